@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING, Any
 from bot.portal import fields
 from bot.portal.page import ORIGIN, list_controls
 from bot.rules.facts.record import Choice
+from bot.views.components.blocks import get_options
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
@@ -100,5 +101,5 @@ def name_step(control: Control, option: Mapping[str, Any] | None) -> str:
 def list_steps(view: View) -> Iterator[tuple[str, Control, Any]]:
     """Yield each button and menu item of a view, with its name in an address."""
     for control in list_controls(view):
-        for option in control.element.get("options", [None]):
+        for option in get_options(control.element) or [None]:
             yield name_step(control, option), control, option

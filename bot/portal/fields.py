@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 from bot.portal.page import ENTERED, OFFERED, UNSENT, NotOfferedError, list_controls
 from bot.portal.questions import cut_to_page, is_answered
-from bot.views.components.blocks import MENU
+from bot.views.components.blocks import MENU, get_options
 from bot.views.components.boxes import is_box
 from bot.views.components.form import MAX_TYPED
 
@@ -57,7 +57,7 @@ def sends_changes(control: Control) -> bool:
 def list_options(control: Control, page: Page) -> list[dict[str, Any]]:
     """Return a field's options. A field for people gets the page's list unless it has its own."""
     if not is_for_people(control):
-        return list(control.element["options"])
+        return get_options(control.element)
     people = control.element.get(OFFERED, page.people)
     counts = Counter(name for _, name in people)
     labels = (
@@ -183,6 +183,6 @@ def build_state(view: View) -> dict[str, dict[str, Any]]:
 def describe_value(control: Control, view: View) -> dict[str, Any]:
     kind = control.element["type"]
     values: list[Any] = get_values(control, view)
-    if "options" in control.element:
-        values = [option for option in control.element["options"] if option["value"] in values]
+    if options := get_options(control.element):
+        values = [option for option in options if option["value"] in values]
     return {"type": kind, STATE_KEYS[kind]: values if takes_several(control) else next(iter(values), None)}

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.portal.page import ANSWERED, ENTERED, list_controls
+from bot.views.components.blocks import get_options
 
 if TYPE_CHECKING:
     from bot.portal.page import Control, View
@@ -27,7 +28,7 @@ def find_page_end(view: View) -> Control | None:
 
 def _is_deciding(control: Control) -> bool:
     block, element = control.block, control.element
-    is_choice = element["type"] in ("radio_buttons", "static_select") and len(element["options"]) > 1
+    is_choice = element["type"] in ("radio_buttons", "static_select") and len(get_options(element)) > 1
     return is_choice and bool(block.get("dispatch_action")) and not block.get("optional")
 
 

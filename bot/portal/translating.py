@@ -13,6 +13,7 @@ from bot.portal.addresses import MAX_STEPS
 from bot.portal.page import ANSWERED, ENTERED, OFFERED, ORIGIN, UNSENT, list_controls
 from bot.portal.presses import find_control
 from bot.portal.questions import cut_to_page
+from bot.views.components.blocks import get_options
 
 if TYPE_CHECKING:
     from bot.portal.page import Control, Page, View
@@ -77,7 +78,7 @@ def _describe_form(view: View) -> object:
         (
             control.key,
             control.element["type"],
-            {option["value"] for option in control.element.get("options", ())},
+            {option["value"] for option in get_options(control.element)},
             {ident for ident, _ in control.element.get(OFFERED, ())},
         )
         for control in filter(fields.is_field, list_controls(view))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from bot.views.components.blocks import get_options
 from tests.views.reading import read
 
 
@@ -42,13 +43,13 @@ class Console:
         return next((block for block in inputs if has_name(block["block_id"])), None)
 
     def options(self, name: str) -> list[str]:
-        return [option["text"]["text"] for option in self.field(name)["element"]["options"]]
+        return [option["text"]["text"] for option in get_options(self.field(name)["element"])]
 
     def _find(self, name: str, wanted: Any) -> tuple[dict[str, Any], Any]:
         block = self.field(name)
         assert block is not None, f"no field {name!r} in: {self.text}"
-        options = block["element"].get("options")
-        if options is None:
+        options = get_options(block["element"])
+        if not options:
             return block, wanted
 
         def find(label: str) -> str:

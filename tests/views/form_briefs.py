@@ -115,6 +115,7 @@ def _render_meeting_forms(own):
     yield "confidential item, none to mark", confidences.marking(replace(sitting, items=()), SAY)
     ahead = replace(sitting, sitting=replace(sitting.sitting, state=SittingState.CALLED))
     yield "edit agenda", edit_agenda.edit_agenda(ahead, SAY)
+    yield "edit heading", edit_agenda.edit_heading(ahead, SAY)
     yield "add items", edit_agenda.add_items(ahead, SAY)
     for name in ("edit_item", "move_to_part_two", "move_to_part_one", "remove_item"):
         yield name.replace("_", " "), getattr(edit_agenda, name)(ahead, ahead.items[1], SAY)

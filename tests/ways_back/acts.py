@@ -203,6 +203,7 @@ OTHERS = {
     """,
     "Arranging and running a meeting, without deciding anything": """
         call_meeting move_meeting stand_down answer_short_notice begin prepare_agenda add_item add_items edit_item
+        edit_heading
         move_item remove_item leave_out agree_agenda send_agenda bring_to_meeting add_paper upload_paper remove_paper
         send_papers invite_guest take_item settle_item finish_item set_progress record_apologies
     """,

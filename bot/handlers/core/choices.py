@@ -11,6 +11,8 @@ import hashlib
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
+from bot.views.components.blocks import get_options
+
 Block = Mapping[str, Any]
 View = Mapping[str, Any]
 MARK = "~"
@@ -49,7 +51,7 @@ def _get_name(block: Block) -> str:
 
 def _list_options(block: Block) -> list[str]:
     """Return the values of a block's options."""
-    return [str(option["value"]) for element in list_elements(block) for option in element.get("options") or ()]
+    return [str(option["value"]) for element in list_elements(block) for option in get_options(element)]
 
 
 def list_elements(block: Block) -> Iterator[Mapping[str, Any]]:

@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from bot.text import Words
-from bot.views.components.blocks import BLOCKS_IN_MODAL, LABEL, OPTIONS, plain
+from bot.views.components.blocks import BLOCKS_IN_MODAL, LABEL, group_options, plain
 from bot.views.components.person_field import find_person_field, is_outside_list, render_list_buttons
 from bot.views.people.away import FORM, NAMING
 
@@ -83,7 +83,7 @@ def _restore_picker(block: Block) -> Block:
 def _split_picker(picker: Block, people: Mapping[str, str], label: str) -> list[Block]:
     options = [{"text": plain(name, LABEL), "value": ident} for ident, name in people.items()]
     element, preset = picker["element"], list_preset(picker)
-    second = {"type": _LIST_TYPES[element["type"]], "action_id": element["action_id"], **_group_options(options)}
+    second = {"type": _LIST_TYPES[element["type"]], "action_id": element["action_id"], **group_options(options)}
     if chosen := [option for option in options if option["value"] in preset]:
         second |= {"initial_option": chosen[0]} if element["type"] == "users_select" else {"initial_options": chosen}
     block_id = picker["block_id"] + SECOND + ("" if picker.get("optional") else REQUIRED)
@@ -91,14 +91,6 @@ def _split_picker(picker: Block, people: Mapping[str, str], label: str) -> list[
         {**picker, "optional": True, "element": _preset(element, [user for user in preset if user not in people])},
         {"type": "input", "block_id": block_id, "label": plain(label, LABEL), "optional": True, "element": second},
     ]
-
-
-def _group_options(options: Sequence[Block]) -> dict[str, Any]:
-    """Split a list that is too long for Slack into groups, each labelled with its first name."""
-    if len(options) <= OPTIONS:
-        return {"options": options}
-    groups = (options[start : start + OPTIONS] for start in range(0, len(options), OPTIONS))
-    return {"option_groups": [{"label": group[0]["text"], "options": group} for group in groups]}
 
 
 def _preset(element: Block, users: Sequence[str]) -> Block:

@@ -19,6 +19,7 @@ from bot.handlers.core.naming import build_ephemeral
 from bot.handlers.core.typed_words import with_words
 from bot.handlers.meetings.edit_agenda import render_editor
 from bot.rules.facts.findings import Refusal
+from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
 from bot.services.meetings.attendance import NoteSelf, note_self
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.calling import CallingQuery, CallMeeting, MeetingCalled, call_meeting, calling
@@ -39,6 +40,7 @@ from bot.views.components.blocks import Message
 from bot.views.meetings import forms as meeting_forms
 from bot.views.meetings import moving as views
 from bot.views.meetings import pages as meeting_pages
+from bot.views.meetings.agenda_lines import add_last_agenda
 from bot.views.meetings.apologies import render_apologies_form
 from bot.views.votes import petitions
 from storage.facts import PresenceState
@@ -77,9 +79,15 @@ async def ask_call(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def redraw_call(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Render the form again after its committee, type or date changes, to show whether the notice is enough."""
+    """Render the form again after its committee, type or date changes, to show whether the notice is enough.
+
+    "Use last agenda" also fills in the items.
+    """
     typed = tap.all_entered
-    body, _, request = tap.value.partition(" ")
+    body, _, request = str(tap.view.get("private_metadata", "")).partition(" ")
+    if tap.name == "call.use-last":
+        lines = await desk.read(find_last_agenda, LastAgendaQuery(act=tap.act, body=typed.get("body", "") or body))
+        typed["matters"] = add_last_agenda(tap.entered("matters"), lines, await desk.words(tap))
     query = CallingQuery(
         act=tap.act,
         body=typed.get("body", "") or body,
@@ -284,6 +292,7 @@ ACTIONS = {
     "call.kind": redraw_call,
     "call.date": redraw_call,
     "call.time": redraw_call,
+    "call.use-last": redraw_call,
     "meeting.stand-down": make_meeting_handler(meeting_forms.stand_down),
     "meeting.agree-stand-down": agree_stand_down,
     "meeting.here": note_me,

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from contextlib import suppress
+from functools import partial
 from typing import TYPE_CHECKING
 
 from slack_sdk.errors import SlackApiError
@@ -18,8 +19,10 @@ from bot.handlers.core.meeting_answers import (
 from bot.handlers.core.slack_people import fetch_person_if_unknown
 from bot.rules.facts.findings import Refusal
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.meetings import agenda_editing as editing
+from bot.services.meetings.agenda_heading import EditHeading, edit_heading
 from bot.services.meetings.agenda_sending import SendAgenda, is_with_others, send_agenda
 from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
 from bot.services.read_models.meeting import meeting_of_item
@@ -27,6 +30,7 @@ from bot.views.components import pages
 from bot.views.console.screen import CALLBACK
 from bot.views.meetings import edit_agenda as views
 from bot.views.meetings import pages as meeting_pages
+from bot.views.meetings.agenda_lines import add_last_agenda
 from bot.views.votes.refused import knowing
 
 if TYPE_CHECKING:
@@ -42,15 +46,17 @@ if TYPE_CHECKING:
 _STEPS = {"agenda.move-up": -1, "agenda.move-down": 1}
 
 
-async def render_editor(desk: HandlerContext, tap: Interaction, brief: MeetingBrief | None, outcome: str = "") -> Block:
+async def render_editor(
+    desk: HandlerContext, tap: Interaction, brief: MeetingBrief | None, outcome: str = "", showing: str = ""
+) -> Block:
     """Render Edit agenda, or the Agenda page if the reader can't edit it or the meeting has begun."""
     words = await desk.words(tap)
     if brief is None:
         return pages.not_found(words)
     if brief.reader is None or not brief.reader.edits_agenda:
-        return meeting_pages.agenda(brief, words, outcome)
+        return meeting_pages.agenda(brief, words, outcome, showing=showing)
     is_asked = await desk.read(is_with_others, MeetingQuery(act=tap.act, meeting=brief.meeting.id))
-    return views.edit_agenda(brief, words, outcome, is_asked=is_asked)
+    return views.edit_agenda(brief, words, outcome, is_asked=is_asked, showing=showing)
 
 
 async def open_editor(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -78,7 +84,7 @@ async def _refresh(desk: HandlerContext, tap: Interaction, result: object, key: 
     outcome = words.say(key) if key else ""
     if isinstance(result, Refusal):
         outcome = knowing(words, brief).reason(result.finding, brief.terms)
-    view = await render_editor(desk, tap, brief, outcome)
+    view = await render_editor(desk, tap, brief, outcome, tap.value)
     await notify_if_unseen(desk, tap, result, shown=await desk.update_modal(tap, view))
 
 
@@ -114,11 +120,42 @@ async def _respond(desk: HandlerContext, tap: Interaction, result: object, key: 
     parent = tap.view.get("previous_view_id")
     if parent and not isinstance(result, Refusal | FieldErrors):
         words = await desk.words(tap)
-        view = await render_editor(desk, tap, await read_meeting_brief(desk, tap, meeting), words.say(key))
+        view = await render_editor(desk, tap, await read_meeting_brief(desk, tap, meeting), words.say(key), tap.value)
         with suppress(SlackApiError, TimeoutError):
             await desk.call_with_deadline(desk.client.views_update(view_id=str(parent), view=view))
             return None
     return await respond_to_meeting_form(desk, tap, result, key, meeting)
+
+
+async def turn_page(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Show another page of a long agenda, on the screen that is open."""
+    brief = await read_meeting_brief(desk, tap, str(tap.view.get("private_metadata", "")))
+    if brief is None or tap.view.get("callback_id") == views.PAGE:
+        await desk.update_modal(tap, await render_editor(desk, tap, brief, showing=tap.value))
+    else:
+        await desk.update_modal(tap, meeting_pages.agenda(brief, await desk.words(tap), showing=tap.value))
+    return None
+
+
+async def ask_for_items(desk: HandlerContext, tap: Interaction) -> Answer:
+    lines = await desk.read(find_last_agenda, LastAgendaQuery(act=tap.act, meeting=tap.value))
+    return await make_meeting_handler(partial(views.add_items, has_last_agenda=bool(lines)), editing.EDIT)(desk, tap)
+
+
+async def use_last_agenda(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Fill Add items with the last meeting's agenda, to be changed before it is added."""
+    meeting, words = str(tap.view.get("private_metadata", "")), await desk.words(tap)
+    if (brief := await read_meeting_brief(desk, tap, meeting)) is not None:
+        lines = await desk.read(find_last_agenda, LastAgendaQuery(act=tap.act, meeting=meeting))
+        entered = tap.all_entered | {"titles": add_last_agenda(tap.entered("titles"), lines, words)}
+        await desk.update_modal(tap, views.add_items(brief, words, entered))
+    return None
+
+
+async def save_heading(desk: HandlerContext, tap: Interaction) -> Answer:
+    name, opening_words = tap.entered("name"), tap.entered("opening_words")
+    command = EditHeading(act=tap.act, meeting=tap.value, name=name, opening_words=opening_words)
+    return await _respond(desk, tap, await desk.run(edit_heading, command), "agenda-heading-saved", tap.value)
 
 
 async def add_items(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -138,6 +175,7 @@ async def edit_item(desk: HandlerContext, tap: Interaction) -> Answer:
         act=tap.act,
         item=tap.value,
         title=changes.get("title"),
+        label=changes.get("label"),
         position=changes.get("position"),
         presenter=changes.get("presenter"),
         minutes=changes.get("minutes"),
@@ -191,7 +229,11 @@ async def remove(desk: HandlerContext, tap: Interaction) -> Answer:
 
 ACTIONS = {
     "agenda.edit": open_editor,
-    "agenda.add-items": make_meeting_handler(views.add_items, editing.EDIT),
+    "agenda.add-items": ask_for_items,
+    "agenda.use-last": use_last_agenda,
+    "agenda.heading": make_meeting_handler(views.edit_heading, editing.EDIT),
+    "agenda.earlier-items": turn_page,
+    "agenda.later-items": turn_page,
     "agenda.edit-item": _make_form_opener(views.edit_item),
     "agenda.part-two": _make_form_opener(views.move_to_part_two),
     "agenda.part-one": _make_form_opener(views.move_to_part_one),
@@ -202,6 +244,7 @@ ACTIONS = {
 }
 VIEWS = {
     "agenda.add-items": add_items,
+    "agenda.heading": save_heading,
     "agenda.edit-item": edit_item,
     "agenda.part-two": change_part,
     "agenda.part-one": change_part,

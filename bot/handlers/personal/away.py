@@ -49,7 +49,7 @@ from bot.views.components.blocks import Block, Message, note
 from bot.views.components.fields import AUTHORITY, FREE
 from bot.views.components.person_field import EMAIL
 from bot.views.meetings.apologies import render_apologies_form
-from bot.views.meetings.proxy_votes import read_votes
+from bot.views.meetings.proxy_votes import check_later_votes, read_votes
 from bot.views.people.away import (
     UNTIL_BACK,
     VIEWS_ONLY,
@@ -157,6 +157,8 @@ async def submit_form(desk: HandlerContext, tap: Interaction) -> Answer:
     if any(choice not in ("", shown) for choice, shown in zip(choices, drawn, strict=True)):
         return {"response_action": "update", "view": await _render_again(desk, tap)}
     instruction = tap.entered("instruction")
+    if errors := check_later_votes(tap.all_entered, await desk.words(tap)):
+        return {"response_action": "errors", "errors": errors}
     command = ReportAbsence(
         act=tap.act,
         body=body,
@@ -167,7 +169,7 @@ async def submit_form(desk: HandlerContext, tap: Interaction) -> Answer:
         authority=AUTHORITY.get(tap.entered("authority")),
         place=int(tap.entered("place") or 0),
         views=tap.entered("words"),
-        answers=read_votes(tap.all_entered),
+        answers=read_votes(tap.all_entered, tap.view.get("blocks", ())),
         until_back=any(block.get("element", {}).get("action_id") == UNTIL_BACK for block in tap.view.get("blocks", ())),
         **{name: tap.entered(name) for name in ("seat", "first", "last", "chair", "item")},
     )

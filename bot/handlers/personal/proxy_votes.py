@@ -18,7 +18,7 @@ from bot.services.read_models.proxy_votes import (
 from bot.services.read_models.typed_cover import TypedCover
 from bot.views.components import pages
 from bot.views.components.blocks import Block
-from bot.views.meetings.proxy_votes import read_votes, render_recording_form
+from bot.views.meetings.proxy_votes import check_later_votes, read_votes, render_recording_form
 from storage.facts import ReceivedBy
 
 
@@ -52,6 +52,8 @@ async def change_member(desk: HandlerContext, tap: Interaction) -> Answer:
 async def submit_form(desk: HandlerContext, tap: Interaction) -> Answer:
     """Lodge the votes. If the form was not showing what that member has already, show it instead."""
     (meeting, _, shown), member = tap.value.partition(" "), tap.entered("member")
+    if errors := check_later_votes(tap.all_entered, await desk.words(tap)):
+        return {"response_action": "errors", "errors": errors}
     command = RecordProxyVotes(
         act=tap.act,
         meeting=meeting,
@@ -59,7 +61,7 @@ async def submit_form(desk: HandlerContext, tap: Interaction) -> Answer:
         holder=tap.entered("holder"),
         received=ReceivedBy(tap.entered("received")),
         received_on=tap.entered("received_on"),
-        answers=read_votes(tap.all_entered),
+        answers=read_votes(tap.all_entered, tap.view.get("blocks", ())),
         shown=shown,
         is_rest_free=bool(tap.entered("rest")),
         reason=(await desk.words(tap)).say("proxy-votes-reason"),

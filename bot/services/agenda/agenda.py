@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_set_agenda, sets_agenda
 from bot.rules.facts.findings import Finding, Refusal
+from bot.rules.parsing.agendas import AgendaLine, read_agenda
 from bot.rules.parsing.links import PAPERS_LIMIT, links_typed
 from bot.services.agenda.agreement import (
     anything_on,
@@ -23,7 +24,14 @@ from bot.services.agenda.items import is_late, is_other_business, set_title
 from bot.services.agenda.order import place_item
 from bot.services.agenda.other_business import can_raise, find_waiting_item, take_raised_item
 from bot.services.agenda.typed_items import add_linked_item, find_item_links
-from bot.services.common.fields import REASON_LIMIT, TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
+from bot.services.common.fields import (
+    ITEM_TITLE_LIMIT,
+    REASON_LIMIT,
+    FieldErrors,
+    check_words,
+    clean_text,
+    wrong_fields,
+)
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
@@ -121,15 +129,16 @@ def add_item(tx: Transaction, command: AddItem) -> ItemAdded | Refusal | FieldEr
     finding = unfit_at(tx, "agenda-item", meeting, command.act.person)
     if finding is not None:
         return refuse_at(tx, "agenda-item", finding, meeting)
+    line = next(iter(read_agenda(clean_text(command.title))), AgendaLine("", ""))
     command = replace(
         command,
-        title=clean_text(command.title),
+        title=line.title,
         words=clean_text(command.words, lines=True),
         papers=clean_text(links_typed(command.papers), lines=True),
         confidential=clean_text(command.confidential, lines=True),
     )
     errors = {
-        "title": check_words(command.title, name="title", limit=TITLE_LIMIT),
+        "title": check_words(command.title, name="title", limit=ITEM_TITLE_LIMIT),
         "words": check_words(command.words, name="text", limit=WORDS_LIMIT, required=False),
         "papers": check_words(command.papers, name="note", limit=PAPERS_LIMIT, required=False),
         "confidential": check_words(command.confidential, name="reason", limit=REASON_LIMIT, required=False),
@@ -145,7 +154,7 @@ def add_item(tx: Transaction, command: AddItem) -> ItemAdded | Refusal | FieldEr
         if links.questions is not None:
             return links.questions
         meeting = prepared(tx, meeting, tx.now())
-        item = _enter_item(tx, meeting, command, links, late=is_raised or is_late(meeting, tx.now()))
+        item = _enter_item(tx, meeting, command, links, line.label, late=is_raised or is_late(meeting, tx.now()))
     if is_raised:
         meeting = take_raised_item(tx, meeting, item)
     update_agendas(tx, meeting.body.id, revived=meeting.meeting.id)
@@ -165,9 +174,14 @@ def _find_links(tx: Transaction, meeting: MeetingFacts, command: AddItem) -> Lin
     return find_item_links(tx, new)
 
 
-def _enter_item(tx: Transaction, meeting: MeetingFacts, command: AddItem, links: Links, *, late: bool) -> AgendaItem:
-    typed = {"title": command.title, "words": command.words, "papers": command.papers}
-    item = add_linked_item(tx, meeting, tx.now(), links, late=late, confidential=command.confidential or None, **typed)
+def _enter_item(
+    tx: Transaction, meeting: MeetingFacts, command: AddItem, links: Links, label: str, *, late: bool
+) -> AgendaItem:
+    typed = {"title": command.title, "words": command.words, "papers": command.papers, "label": label or None}
+    apart = {item.matter for item in tx.items(meeting.meeting.id) if label and item.label}
+    item = add_linked_item(
+        tx, meeting, tx.now(), links, apart, late=late, confidential=command.confidential or None, **typed
+    )
     tx.log(meeting.body.id, "slack:agenda:item-added", {"item": item.id, "late": late, "title": tx.text(item.title)})
     return item
 

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Channel
+from bot.rules.parsing.agendas import Standing, find_standing
 from bot.services.agenda.from_below import answer_below, take_from_below
 from bot.services.agenda.invitations import carry_invitations
 from bot.services.agenda.items import enter_item, is_automatic, is_withdrawn, lies_ahead, names_matters
@@ -245,7 +246,8 @@ def _enter_minutes(tx: Transaction, meeting: MeetingFacts, earlier: Meeting, now
     """Put an earlier meeting's minutes on the agenda, in the place that is held for them if there is one."""
     papers, kind = _get_minutes_location(tx, earlier), ItemKind.MINUTES
     for item in unsettled(tx.items(meeting.meeting.id)):
-        if item.standing == StandingItem.MATTERS_ARISING and not item.title and item.confidential is None:
+        is_for_minutes = not item.title or find_standing(item.title) is Standing.MINUTES
+        if item.standing == StandingItem.MATTERS_ARISING and is_for_minutes and item.confidential is None:
             papers = "\n".join(filter(None, (papers, item.papers)))
             dates = date_links(papers, [item], None)
             tx.update_item(item.id, kind=kind, standing="", decision=earlier.id, papers=papers, link_dates=dates)

@@ -7,6 +7,7 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.calendar.duties import from_meeting
 from bot.rules.facts.findings import Finding, Result
+from bot.rules.parsing.agendas import read_agenda
 from bot.rules.parsing.lists import lines_typed
 from bot.services.agenda.item_interests import apply_to_item
 from bot.services.agenda.order import is_listed, place_item
@@ -78,7 +79,12 @@ def too_late(house: MeetingFacts, item: AgendaItem) -> Finding | None:
 
 def matters_of(notice: str) -> list[str]:
     """Split the matters in a meeting's notice into agenda item titles, one per line, without their numbering."""
-    return lines_typed(notice)
+    return [line.title for line in read_agenda(notice)]
+
+
+def is_in_notice(title: str, notice: str) -> bool:
+    """Return whether a notice names this title. Earlier releases left numbers such as 3.1 in an item's title."""
+    return title in matters_of(notice) or title in lines_typed(notice)
 
 
 def set_title(tx: Transaction, item: AgendaItem, title: str) -> None:
@@ -111,7 +117,7 @@ def is_limited_to_notice(terms: Terms, meeting: Meeting, sitting: Sitting) -> bo
 
 def not_in_notice(house: MeetingFacts, item: AgendaItem) -> Finding | None:
     """Return a finding if the meeting is limited to its notice and that omits the item, so it cannot be decided."""
-    if not names_matters(house) or item.title in matters_of(house.sitting.matters):
+    if not names_matters(house) or is_in_notice(item.title, house.sitting.matters):
         return None
     kind, facts = house.terms.meetings.kinds[house.meeting.kind], {"title": item.title}
     return Finding(code="not-in-the-notice", clause=kind.clause, met=False, facts=facts, reading=kind.reading)
@@ -126,6 +132,7 @@ class ItemDetails(TypedDict, total=False):
     former_titles: str | None
     uploads: str
     link_dates: str | None
+    label: str | None
 
 
 def enter_item(
@@ -142,12 +149,13 @@ def enter_item(
     confidential: str | None = None,
     matter: str = "",
     automatic: bool = False,
+    is_placed: bool = True,
     **details: Unpack[ItemDetails],
 ) -> AgendaItem:
     """Store an item in its usual position on the agenda. A late item is only proposed.
 
     An item about a decision takes that decision's confidentiality and matter. Otherwise it continues `matter`, or
-    starts a matter of its own. An `automatic` item has no proposer.
+    starts a matter of its own. An `automatic` item has no proposer. Unless `is_placed`, it is left at the end.
     """
     about = tx.decision(decision) if decision else None
     items, item_id = tx.items(house.meeting.id), tx.new_id()
@@ -171,12 +179,13 @@ def enter_item(
         matter=about.matter if about else matter or item_id,
         **details,
     )
-    return _store_item(tx, item)
+    return _store_item(tx, item, is_placed=is_placed)
 
 
-def _store_item(tx: Transaction, item: AgendaItem) -> AgendaItem:
+def _store_item(tx: Transaction, item: AgendaItem, *, is_placed: bool) -> AgendaItem:
     tx.add_item(item)
-    place_item(tx, item)
+    if is_placed:
+        place_item(tx, item)
     if item.matter != item.id:
         apply_to_item(tx, item)
         forward_requests(tx, item.matter)

@@ -12,14 +12,14 @@ from itertools import count, product
 from string import ascii_uppercase
 from typing import TYPE_CHECKING
 
-from storage.facts import ItemState
+from storage.facts import ItemKind, ItemState
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Sequence
 
     from storage.facts import AgendaItem
 
-_WHOLE = re.compile(r"(\d{1,4})(?![\d/])")
+_WHOLE = re.compile(r"(\d{1,4})(?!\d|.*/)")
 _ROMAN = re.compile(r"[ivx]+")
 
 
@@ -41,13 +41,13 @@ class Label:
 def label_items(items: Iterable[AgendaItem]) -> dict[str, Label]:
     """Return the label of each item that is on the agenda, by ID. `items` are all of one meeting's, in order."""
     listed = [item for item in items if item.state not in (ItemState.PROPOSED, ItemState.NOT_TAKEN)]
-    labels = label_in_order(tuple(item.label or "" for item in listed))
+    labels = label_in_order(tuple(item.label or ("" if item.kind is ItemKind.MATTER else None) for item in listed))
     return {item.id: label for item, label in zip(listed, labels, strict=True)}
 
 
 @lru_cache(maxsize=256)
-def label_in_order(typed: tuple[str, ...]) -> tuple[Label, ...]:
-    """Return a label for each of an agenda's typed numbers. One that is empty was not typed."""
+def label_in_order(typed: tuple[str | None, ...]) -> tuple[Label, ...]:
+    """Label an agenda from its typed numbers. An item without one has "", or None if it can have no sub-items."""
     cited = _cite_all(typed)
     following = (*cited[1:], "")
     return tuple(
@@ -62,19 +62,28 @@ def is_part_of(cited: str, heading: str) -> bool:
     return rest != cited and re.match(r"[.(]|[a-z]$" if heading[-1:].isdigit() else r"[.(]|\d", rest) is not None
 
 
-def _cite_all(typed: Sequence[str]) -> list[str]:
-    bare = [_strip(number) for number in typed]
-    is_lettered = next(filter(None, bare), "").islower()
+def get_sort_key(cited: str) -> tuple[int, ...]:
+    """Return what puts numbers in order, with 3(b) as 3.2. It is empty for one that does not start with a digit."""
+    parts = re.findall(r"\d+|[a-z]+", cited) if cited[:1].isdigit() else []
+    return tuple(int(part) if part.isdigit() else ord(part[0]) - ord("a") + 1 for part in parts)
+
+
+def _cite_all(typed: Sequence[str | None]) -> list[str]:
+    if not any(typed):
+        return [str(position) for position in range(1, len(typed) + 1)]
+    bare = [strip_marks(number or "") for number in typed]
     taken = {*bare, *(str(whole) for number in bare if (whole := _get_whole(number)) is not None)}
     cited: list[str] = []
     heading, letter = "", ""
     for index, number in enumerate(bare):
         if not number:
-            heading, letter = _make_up(cited, bare[index + 1 :], taken), ""
-            taken.add(heading)
-            cited.append(heading)
-        elif is_lettered or not (number.isalpha() and number.islower()):
+            cited.append(_make_up(cited, bare[index + 1 :], taken))
+            taken.add(cited[-1])
+            heading, letter = "" if typed[index] is None else cited[-1], ""
+        elif not (number.isalpha() and number.islower()):
             heading, letter = number, ""
+            cited.append(number)
+        elif not heading:
             cited.append(number)
         elif letter and _ROMAN.fullmatch(number) and number != chr(ord(letter) + 1):
             cited.append(f"{heading}({letter})({number})")
@@ -84,7 +93,8 @@ def _cite_all(typed: Sequence[str]) -> list[str]:
     return cited
 
 
-def _strip(number: str) -> str:
+def strip_marks(number: str) -> str:
+    """Return a typed number without the full stop or brackets around it."""
     number = number.rstrip(".:")
     return number.strip("()") if number.startswith("(") or "(" not in number else number
 
@@ -96,13 +106,12 @@ def _get_whole(number: str) -> int | None:
 
 def _make_up(before: Sequence[str], after: Sequence[str], taken: Collection[str]) -> str:
     """Return the next whole number if there is room for it, or else the last one with a letter: 4, or 3A."""
-    last = next((number for number in reversed(before) if not (number.isalpha() and number.isupper())), "")
-    whole = _get_whole(last) if before else 0
+    whole = next((whole for number in reversed(before) if (whole := _get_whole(number)) is not None), 0)
     limit = next((later for number in after if (later := _get_whole(number)) is not None), None)
-    is_free = whole is not None and str(whole + 1) not in taken
-    has_room = not any(after) if limit is None else whole is not None and whole + 1 < limit
-    if whole is not None and is_free and has_room:
+    stem = str(whole or "")
+    if before and "/" in before[-1]:  # The next number of such a series may belong to another meeting.
+        stem = before[-1].partition("(")[0].rstrip(ascii_uppercase)
+    elif str(whole + 1) not in taken and (limit is None or whole + 1 < limit):
         return str(whole + 1)
-    stem = str(whole) if whole else last.partition("(")[0].rstrip(ascii_uppercase)
     suffixes = ("".join(letters) for size in count(1) for letters in product(ascii_uppercase, repeat=size))
     return next(stem + suffix for suffix in suffixes if stem + suffix not in taken)

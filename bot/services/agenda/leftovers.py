@@ -52,6 +52,8 @@ def bring(
     confidential: str | None = None,
     matter: str = "",
     different: Collection[str] = (),
+    label: str | None = None,
+    is_placed: bool = True,
 ) -> AgendaItem:
     """Enter an item that someone proposes, in `matter` if that is given.
 
@@ -75,6 +77,8 @@ def bring(
         decision="" if namesake is None else last_tried(tx, namesake),
         confidential=confidential,
         matter=matter if namesake is None else namesake.matter,
+        label=label,
+        is_placed=is_placed,
     )
 
 

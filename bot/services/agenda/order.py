@@ -1,9 +1,11 @@
-"""The order of an agenda: Part I, then Part II, then whatever is not on it. An item's number is its position."""
+"""The order of an agenda: Part I, then Part II, then whatever is not on it."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.rules.parsing.agendas import Standing, find_standing
+from bot.services.agenda.labels import get_sort_key, is_part_of, label_items, strip_marks
 from storage.facts import ItemKind, ItemState, SittingState, StandingItem
 
 if TYPE_CHECKING:
@@ -30,18 +32,128 @@ def place_item(tx: Transaction, item: AgendaItem) -> None:
     """
     sitting, items = tx.sitting(item.meeting), tx.items(item.meeting)
     item = next(other for other in items if other.id == item.id)
+    is_open = sitting is None or sitting.state in (SittingState.CALLED, SittingState.SITTING)
+    if is_open and item.label and _get_group(item) == 0 and _place_by_number(tx, items, item):
+        return
     if sitting is not None and sitting.state is not SittingState.CALLED:
         if sitting.state is SittingState.SITTING and item.state is ItemState.ACCEPTED and item.confidential is None:
             _place_before_other_business(tx, items, item)
         return
+    if item.label and _get_group(item) == 1 and (label := label_items(items)[item.id]).alone != item.label:
+        tx.update_item(item.id, label=label.alone)  # A letter alone means nothing away from its heading.
     others = sorted((other for other in items if other.id != item.id), key=_get_group)
     position = sum(_get_group(other) <= _get_group(item) for other in others)
     opening = [index + 1 for index, other in enumerate(others[:position]) if _is_opening_item(other)]
     if _is_opening_item(item) and item.confidential is None:
-        position = max(opening, default=0)
+        is_pasted = any(other.title for other in others[:position] if _is_opening_item(other))
+        position = _find_opening_place(others[:position], item) if is_pasted else max(opening, default=0)
     elif position and (last := others[position - 1]).standing == StandingItem.OTHER_BUSINESS:
         position -= _get_group(last) == _get_group(item)
     store_order(tx, [*others[:position], item, *others[position:]])
+
+
+def _place_by_number(tx: Transaction, items: Sequence[AgendaItem], item: AgendaItem) -> bool:
+    """Put an item where its typed number belongs, if the agenda's numbers say where that is."""
+    others = [other for other in items if other.id != item.id]
+    _fix_heading_number(tx, others, item)
+    others = [other for other in tx.items(item.meeting) if other.id != item.id]
+    position = _find_numbered_place(others, item)
+    if position is not None:
+        store_order(tx, [*others[:position], item, *others[position:]])
+    return position is not None
+
+
+def _fix_heading_number(tx: Transaction, others: Sequence[AgendaItem], item: AgendaItem) -> None:
+    """If 3.1 is added under an item that Quorate numbered 3, that item must stay 3."""
+    labels, number = label_items(others), strip_marks(item.label or "")
+    for other in others:
+        is_business = other.kind is ItemKind.MATTER and other.id in labels
+        if is_business and not other.label and is_part_of(number, labels[other.id].cited):
+            tx.update_item(other.id, label=labels[other.id].shown)
+
+
+def _find_numbered_place(others: Sequence[AgendaItem], item: AgendaItem) -> int | None:
+    """Return the index after the last typed number below the item's. A number that is in use has no place."""
+    labels, key = label_items(others), get_sort_key(strip_marks(item.label or ""))
+    numbered = ((index, other) for index, other in enumerate(others, 1) if other.label and _get_group(other) == 0)
+    keys = {index: known for index, other in numbered if (known := get_sort_key(labels[other.id].cited))}
+    if not key or not keys or key in keys.values():
+        return None
+    return max((index for index, known in keys.items() if known < key), default=min(keys) - 1)
+
+
+def arrange_lines(tx: Transaction, meeting: str, pasted: Sequence[str]) -> None:
+    """Put the items with these IDs in this order, and fit the rest of the agenda around them.
+
+    On an agenda that already has typed numbers, each goes where its own number belongs.
+    """
+    by_id = {item.id: item for item in tx.items(meeting)}
+    lines = [by_id[ident] for ident in pasted]
+    numbers = {strip_marks(line.label) for line in lines if line.label}
+    for line in lines:
+        if line.label and not any(is_part_of(strip_marks(line.label), number) for number in numbers):
+            _fix_heading_number(tx, [item for item in tx.items(meeting) if item.id not in pasted], line)
+    items = sorted((item for item in tx.items(meeting) if item.id not in pasted), key=_get_group)
+    others = [item for item in items if _get_group(item) == 0]
+    ordered = _merge_lines(others, lines) if any(item.label for item in others) else _surround_lines(others, lines)
+    store_order(tx, [*ordered, *items[len(others) :]])
+
+
+def _merge_lines(others: Sequence[AgendaItem], lines: Sequence[AgendaItem]) -> list[AgendaItem]:
+    ordered, following = list(others), None
+    for line in lines:
+        position = _find_numbered_place(ordered, line)
+        if position is None and _is_opening_item(line):
+            position = max((index for index, item in enumerate(ordered, 1) if _is_opening_item(item)), default=0)
+        elif position is None:
+            position = len(ordered) if _is_closing_item(line) else following or _find_end(ordered)
+        ordered.insert(position, line)
+        following = None if _is_opening_item(line) else position + 1
+    return ordered
+
+
+def _surround_lines(others: Sequence[AgendaItem], lines: Sequence[AgendaItem]) -> list[AgendaItem]:
+    """Keep the lines together, except for the opening items that they don't name, which stay in their usual order."""
+    if not any(map(_is_opening_item, lines)):
+        first = get_sort_key(strip_marks(lines[0].label or "")) if lines else ()
+        end = _find_end(others)
+        if not first or first[0] > end:  # The numbers leave room for what is there already.
+            return [*others[:end], *lines, *others[end:]]
+    ordered = list(lines)
+    for item in others:
+        position = len(ordered) if _is_closing_item(item) else _find_end(ordered)
+        if _is_opening_item(item):
+            position = _find_opening_place(ordered, item)
+        ordered.insert(position, item)
+    return ordered
+
+
+def _find_opening_place(items: Sequence[AgendaItem], item: AgendaItem) -> int:
+    """Return the index after the opening items that usually come before this one, and after their sub-items."""
+    earlier = (
+        index
+        for index, other in enumerate(items, 1)
+        if _is_opening_item(other) and _rank_opening_item(other) <= _rank_opening_item(item)
+    )
+    position, labels = max(earlier, default=0), [label.cited for label in label_items(items).values()]
+    return position + sum(is_part_of(label, labels[position - 1]) for label in labels[position:] if position)
+
+
+def _rank_opening_item(item: AgendaItem) -> int:
+    if item.standing == StandingItem.WELCOME:
+        return 0
+    if item.kind is ItemKind.DECLARATIONS:
+        return 1
+    return 3 if item.standing and find_standing(item.title) is Standing.MATTERS_ARISING else 2
+
+
+def _find_end(items: Sequence[AgendaItem]) -> int:
+    """Return the index of "Any other business", or else of the end."""
+    return next((index for index, item in enumerate(items) if _is_closing_item(item)), len(items))
+
+
+def _is_closing_item(item: AgendaItem) -> bool:
+    return item.standing == StandingItem.OTHER_BUSINESS
 
 
 def _place_before_other_business(tx: Transaction, items: Sequence[AgendaItem], item: AgendaItem) -> None:

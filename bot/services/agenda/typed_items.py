@@ -11,6 +11,7 @@ from bot.services.record.matter_links import Doubt, NewBusiness, find_links
 from bot.services.record.matter_questions import record_links
 
 if TYPE_CHECKING:
+    from collections.abc import Collection
     from datetime import datetime
     from typing import Any
 
@@ -20,10 +21,15 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 
-def add_linked_item(tx: Transaction, meeting: MeetingFacts, now: datetime, links: Links, **fields: Any) -> AgendaItem:
-    """Enter an item in the matter that `links` gives it. `fields` are passed to `bring`."""
+def add_linked_item(
+    tx: Transaction, meeting: MeetingFacts, now: datetime, links: Links, apart: Collection[str] = (), **fields: Any
+) -> AgendaItem:
+    """Enter an item in the matter that `links` gives it. `fields` are passed to `bring`.
+
+    Its title alone does not join it to the matters in `apart`.
+    """
     denied = {doubt.earlier.id for doubt in links.doubts if doubt.denied}
-    item = bring(tx, meeting, now, matter=links.matter, different=denied, **fields)
+    item = bring(tx, meeting, now, matter=links.matter, different={*denied, *apart}, **fields)
     record_links(tx, meeting.body, links, item, tx.act.person)
     return item
 

@@ -11,6 +11,7 @@ from bot.rules.decision.outcome import is_referred_to_parent
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Channel
 from bot.services.agenda.items import is_automatic, is_withdrawn, lies_ahead
+from bot.services.agenda.labels import label_items
 from bot.services.agenda.leftovers import CARRIED, last_tried
 from bot.services.agenda.paper_dates import date_links
 from bot.services.record.confirmers import list_confirmers
@@ -136,6 +137,8 @@ def is_unfinished(tx: Transaction, item: AgendaItem, *, is_over: bool) -> bool:
         return False
     if outcome is not None and outcome.waiting_for.isdisjoint(A_WORD) and _is_result_late(tx, motions[-1], item):
         return outcome.result in UNDECIDED
+    if item.state is ItemState.ACCEPTED and not motions and label_items(tx.items(item.meeting))[item.id].is_heading:
+        return False  # Its sub-items are the business.
     return item.state in CARRIED
 
 

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
+from bot.rules.parsing.letters import beginning
 from bot.services.common.fields import REASON_LIMIT, TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.common.messages import notify_about_body
 from bot.services.common.permissions import check_role, not_met
@@ -103,7 +104,7 @@ def mark_matter(tx: Transaction, command: MarkMatter) -> MatterKept | Refusal | 
         return refuse_in(tx, "matter-marking", bar, body=body.id)
     item = tx.item(command.item) if command.item else None
     item = item if item is not None and item.body == body.id else None
-    title = clean_text(command.title) or (item.title if item is not None else "")
+    title = clean_text(command.title) or (beginning(item.title, TITLE_LIMIT) if item is not None else "")
     errors = {
         "title": check_words(title, name="title", limit=TITLE_LIMIT),
         "whom": check_words(clean_text(command.whom), name="name", limit=NAME_LIMIT, required=False),

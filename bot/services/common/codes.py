@@ -87,7 +87,7 @@ AT_MEETINGS: Mapping[str, str] = {
     "title-in-notice": "The notice gave this title to another item.",
     "removal-needs-setter": "The item can be removed only by those who set the agenda.",
     "agenda-unchanged": "Nothing has changed since the agenda was sent.",
-    "too-many-items": "Too many items were added at once. Facts: most.",
+    "item-number-unreadable": "What was typed as an item's number is not one. Facts: none.",
     "position-unknown": "The position is not in the item's part of the agenda.",
     "minutes-allowed-unreadable": "The time for an item is not a whole number in range. Facts: most.",
     "standing-item": "A standing item takes no motions.",
@@ -310,8 +310,8 @@ MEETING_TIMES: Mapping[str, str] = {
     "minutes-amended": "The minutes were amended after the request to confirm their approval was shown.",
     "approval-unconfirmed": "The approval of the minutes is recorded, and is to be confirmed.",
     "another-meeting": "Another meeting of the committee is in progress. Facts: held_at.",
-    "matter-too-long": "An item in the notice is too long. Facts: length, limit, over, title (how the matter begins).",
-    "matters-too-many": "The notice lists too many items. Facts: most.",
+    "matter-too-long": "A line of an agenda is too long. Facts: length, limit, over, title (how the matter begins).",
+    "matters-too-many": "The agenda would have too many items. Facts: most, over.",
     "not-in-the-notice": "The meeting can decide only items in its notice, and this was added later. Facts: title.",
     "meeting-has-answered": (
         "The meeting went ahead, because a ratification outcome is recorded for it. Facts: held_at."

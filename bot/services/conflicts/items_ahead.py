@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.agenda.declarations import seat_at
 from bot.services.agenda.items import too_late
+from bot.services.agenda.labels import label_items
 from bot.services.common.roles import Phase
 from bot.services.common.visibility import Shown, can_see
 from bot.services.people.at_meeting import load_meeting, out_of_phase
@@ -77,7 +78,7 @@ def list_items(tx: Transaction, person: str, bodies: Iterable[Body], channel: st
     return tuple(
         ItemToDeclareOn(
             item=item.id,
-            title=item_told(tx, item, person).title,
+            title=f"{_find_number(tx, item)} {item_told(tx, item, person).title}".strip(),
             held_at=facts.meeting.held_at,
             zone=facts.meeting.zone,
             body=facts.body.name,
@@ -115,3 +116,9 @@ def _is_current_or_upcoming(facts: MeetingFacts, now: datetime) -> bool:
     if out_of_phase(facts, Phase.OPEN) is not None:
         return False
     return facts.sitting.state is SittingState.SITTING or facts.meeting.held_at > now - A_DAY
+
+
+def _find_number(tx: Transaction, item: AgendaItem) -> str:
+    """Return the number that was typed for an item, which tells it from another with the same title."""
+    label = label_items(tx.items(item.meeting)).get(item.id) if item.label else None
+    return label.alone if label else ""

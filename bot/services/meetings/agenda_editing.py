@@ -6,12 +6,12 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
+from bot.rules.parsing.agendas import is_label, read_agenda
 from bot.rules.parsing.links import PAPERS_LIMIT, links_typed
-from bot.rules.parsing.lists import lines_typed
 from bot.services.agenda.agenda import LeftOut, check_may_agree, leave_off
 from bot.services.agenda.agreement import ask_setters, note_edit
 from bot.services.agenda.coming import prepared, update_agendas
-from bot.services.agenda.items import is_automatic, is_late, lies_ahead, matters_of, names_matters
+from bot.services.agenda.items import is_automatic, is_in_notice, is_late, lies_ahead, names_matters
 from bot.services.agenda.leftovers import CARRIED
 from bot.services.agenda.order import is_listed, list_part, move_within_part
 from bot.services.agenda.outside_minutes import (
@@ -21,8 +21,8 @@ from bot.services.agenda.outside_minutes import (
     remove_outside_minutes,
 )
 from bot.services.agenda.paper_changes import replace_links
-from bot.services.agenda.typed_items import add_linked_item, find_links_unasked
-from bot.services.common.fields import TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
+from bot.services.agenda.pasted import MAX_ITEMS, check_lines, enter_lines
+from bot.services.common.fields import ITEM_TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.meetings.agenda_renaming import find_title_links, rename
@@ -40,7 +40,7 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 EDIT = "agenda-edit"
-MAX_NEW_ITEMS = 30
+MAX_NEW_ITEMS = MAX_ITEMS
 MAX_MINUTES_ALLOWED = 480
 OWN_KINDS = (ItemKind.MATTER, ItemKind.STANDING)
 """The kinds of item that can be renamed, removed or moved to the other part. The rest have to be on the agenda."""
@@ -70,7 +70,9 @@ class EditItem:
     item: str
     title: str | None = None
     position: str | None = None
-    """The item's new number."""
+    """The item's new position on the agenda, from 1."""
+    label: str | None = None
+    """The number to show. If it is empty, Quorate gives it one."""
     presenter: str | None = None
     minutes: str | None = None
     papers: str | None = None
@@ -114,32 +116,35 @@ def add_items(tx: Transaction, command: AddItems) -> AgendaEdited | Refusal | Fi
     meeting = load_editable(tx, command.meeting)
     if isinstance(meeting, Refusal):
         return meeting
-    titles = list(dict.fromkeys(lines_typed(clean_text(command.titles, lines=True))))
-    if len(titles) > MAX_NEW_ITEMS:
-        return FieldErrors(errors={"titles": _build_error("too-many-items", most=MAX_NEW_ITEMS)})
+    lines = read_agenda(clean_text(command.titles, lines=True))
+    if (error := check_lines(lines, tx.items(command.meeting))) is not None:
+        return FieldErrors(errors={"titles": error})
     if command.minutes_date and (error := check_minutes_date(tx, meeting, command.minutes_date)) is not None:
         return FieldErrors(errors={"minutes_date": error})
-    for title in titles or ([] if command.minutes_date else [""]):
-        if (error := check_words(title, name="title", limit=TITLE_LIMIT)) is not None:
-            return FieldErrors(errors={"titles": error})
+    if not (lines or command.minutes_date):
+        return FieldErrors(errors={"titles": _build_error("title-empty")})
 
     now = tx.now()
     if command.minutes_date:
         add_outside_minutes(tx, meeting, command.minutes_date)
         note_edit(tx, meeting)
     meeting = prepared(tx, _keep_business(tx, meeting), now)
-    late = bool(titles) and is_late(meeting, now)
-    for title in titles:
-        item = add_linked_item(tx, meeting, now, find_links_unasked(tx, meeting, title), title=title, late=late)
-        tx.log(meeting.body.id, "slack:agenda:item-added", {"item": item.id, "late": late, "title": tx.text(title)})
-        if late:
-            ask_setters(tx, meeting, item.id)
+    added = enter_lines(tx, meeting, lines, late=is_late(meeting, now))
+    for item in added:
+        data = {"item": item.id, "late": item.late, "title": tx.text(item.title)}
+        tx.log(meeting.body.id, "slack:agenda:item-added", data)
+    # The first late item has a message of its own, and the rest share one.
+    late = [item.id for item in added if item.late]
+    for item_id in dict.fromkeys((*late[:1], *late[-1:])):
+        ask_setters(tx, meeting, item_id)
+    if len(added) < len(lines):
+        note_edit(tx, meeting)
     update_agendas(tx, meeting.body.id, revived=meeting.meeting.id)
-    return AgendaEdited(meeting=command.meeting, needs_agreement=late)
+    return AgendaEdited(meeting=command.meeting, needs_agreement=bool(late))
 
 
 def edit_item(tx: Transaction, command: EditItem) -> AgendaEdited | Refusal | FieldErrors:
-    """Change an item's title, position, presenter, time or papers."""
+    """Change an item's title, number, position, presenter, time or papers."""
     loaded = _load_item(tx, command.item)
     if isinstance(loaded, Refusal):
         return loaded
@@ -237,6 +242,10 @@ def _read_details(item: AgendaItem, command: EditItem) -> tuple[dict[str, str | 
     """Return the columns that the command changes, and any errors in them."""
     values: dict[str, str | int | None] = {}
     errors: dict[str, Finding | None] = {}
+    if command.label is not None:
+        label = clean_text(command.label)
+        values["label"] = label or None
+        errors["label"] = _build_error("item-number-unreadable") if label and not is_label(label) else None
     if command.presenter is not None:
         values["presenter"] = command.presenter
     if command.papers is not None:
@@ -252,7 +261,7 @@ def _read_details(item: AgendaItem, command: EditItem) -> tuple[dict[str, str | 
 
 
 def _list_numbers(tx: Transaction, item: AgendaItem) -> list[str]:
-    """Return the numbers that an item can have without leaving its part."""
+    """Return the positions that an item can have without leaving its part."""
     listed = [other for other in tx.items(item.meeting) if is_listed(other)]
     return [str(listed.index(other) + 1) for other in list_part(listed, item)]
 
@@ -269,14 +278,14 @@ def _check_title(meeting: MeetingFacts, item: AgendaItem, title: str) -> Finding
     if item.kind not in OWN_KINDS:
         return not_met(meeting.terms, "item-required", "meeting")
     # Notice is judged by the title, so an item must not gain it by being given a title that was in the notice.
-    is_borrowed = title != item.title and title in matters_of(meeting.sitting.matters) and title not in item.titles
+    is_borrowed = title != item.title and is_in_notice(title, meeting.sitting.matters) and title not in item.titles
     if is_borrowed:
         return _build_error("title-in-notice")
-    return _check_not_in_notice(meeting, item) or check_words(title, name="title", limit=TITLE_LIMIT)
+    return _check_not_in_notice(meeting, item) or check_words(title, name="title", limit=ITEM_TITLE_LIMIT)
 
 
 def _check_not_in_notice(meeting: MeetingFacts, item: AgendaItem) -> Finding | None:
-    if not names_matters(meeting) or item.title not in matters_of(meeting.sitting.matters):
+    if not names_matters(meeting) or not is_in_notice(item.title, meeting.sitting.matters):
         return None
     kind = meeting.terms.meetings.kinds[meeting.meeting.kind]
     return Finding(code="item-in-notice", clause=kind.clause, met=False, reading=kind.reading)

@@ -2,20 +2,21 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from itertools import chain
 from typing import TYPE_CHECKING
 
 from bot.rules.calendar.notice import check_notice, earliest
 from bot.rules.conduct.meetings import may_call_meeting
 from bot.rules.facts.findings import Finding, Refusal
+from bot.rules.parsing.agendas import read_agenda
 from bot.rules.parsing.links import PLACE_LIMIT, links_typed
 from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.agenda.items import matters_of
-from bot.services.agenda.typed_items import add_linked_item, find_links_unasked
+from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
+from bot.services.agenda.pasted import MAX_ITEMS, check_lines, enter_lines
 from bot.services.common.fields import (
     CLOCKS_CHANGE,
-    TITLE_LIMIT,
     Deadline,
     FieldErrors,
     check_words,
@@ -53,7 +54,8 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 MATTERS_LIMIT = 1500
-MAX_MATTERS = 20
+"""How much of a drafted agenda a message quotes."""
+MAX_MATTERS = MAX_ITEMS
 LENGTHS = (30, 45, 60, 75, 90, 105, 120, 150, 180, 210, 240, 300, 360, 420, 480)
 """The allowed lengths of a meeting, in minutes."""
 
@@ -142,6 +144,7 @@ class CallingBrief:
     """Why the reader can't call a meeting, if they can still enter one that has been held."""
     asks: tuple[str, ...] = ()
     """The names of those who may call this meeting, if the reader is a secretary who can only draft it."""
+    has_last_agenda: bool = False
 
 
 def calling(tx: Transaction, query: CallingQuery) -> CallingBrief | None:
@@ -171,6 +174,7 @@ def calling(tx: Transaction, query: CallingQuery) -> CallingBrief | None:
         notice, past = check_past_date(tx, meeting), preview_notice(tx, meeting)
     return CallingBrief(
         past=past,
+        has_last_agenda=bool(find_last_agenda(tx, LastAgendaQuery(act=query.act, body=body.id))),
         asks=() if past else _list_names(tx, callers.get(kind, ())),
         only_past=None if can_call or not kinds else findings[kind],
         bodies=bodies,
@@ -224,18 +228,6 @@ def may_call(tx: Transaction, body: Body, terms: Terms, kind: str, matters: str)
     roles = actors(tx, body.id, terms, tx.act.person)
     requesters, lines = asked_for(tx, body, terms), matters_of(matters)
     return first_met([may_call_meeting(terms, by=role, kind=kind, matters=lines, asked=requesters) for role in roles])
-
-
-def _check_matters(matters: str) -> Finding | None:
-    """Return why the typed matters cannot all become agenda items unchanged (too many or too long), or None."""
-    lines = matters_of(matters)
-    if len(lines) > MAX_MATTERS:
-        return Finding(code="matters-too-many", met=False, facts={"most": MAX_MATTERS}, reading="entry")
-    for line in lines:
-        error = check_words(line, name="matter", limit=TITLE_LIMIT)
-        if error is not None and "over" in error.facts:
-            return replace(error, facts={**error.facts, "title": line[:40]})
-    return check_words(matters, name="text", limit=MATTERS_LIMIT, required=False)
 
 
 def chosen_moment(terms: Terms, day: str, time: str, which: str = "") -> Deadline | Finding:
@@ -295,7 +287,7 @@ def check_calling_form(tx: Transaction, body: Body, command: CallMeeting) -> tup
 
 def _check_details(matters: str, place: str, lasts: str) -> dict[str, Finding]:
     errors = {
-        "matters": _check_matters(matters),
+        "matters": check_lines(read_agenda(matters)),
         "place": check_words(place, name="note", limit=PLACE_LIMIT, required=False),
         "lasts": _check_length(lasts),
     }
@@ -355,8 +347,7 @@ def _start_agenda(tx: Transaction, meeting: Meeting, matters: str, **details: ob
     if facts is None:
         raise LookupError(meeting.id)
     facts = prepared(tx, change(tx, facts, called_by=tx.act.person, matters=matters, **details), now)
-    for line in matters_of(matters):
-        add_linked_item(tx, facts, now, find_links_unasked(tx, facts, line), title=line)
+    enter_lines(tx, facts, read_agenda(matters))
     update_agendas(tx, facts.body.id)
     return facts
 

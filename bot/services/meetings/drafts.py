@@ -6,9 +6,10 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
+from bot.rules.parsing.letters import beginning
 from bot.rules.parsing.links import links_typed
 from bot.services.agenda.items import matters_of
-from bot.services.common.fields import FieldErrors, clean_text
+from bot.services.common.fields import TITLE_LIMIT, FieldErrors, clean_text
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.meetings.calling import (
@@ -59,7 +60,7 @@ def draft_meeting(tx: Transaction, command: DraftMeeting) -> MeetingAsked | Fiel
         "starts_at": start.instant.isoformat(),
         "zone": terms.time_zone,
     }
-    store_request(tx, body, next(iter(matters_of(matters)), body.name), form)
+    store_request(tx, body, beginning(next(iter(matters_of(matters)), body.name), TITLE_LIMIT), form)
     return MeetingAsked(petition="")
 
 

@@ -15,7 +15,7 @@ from bot.rules.terms.by_class import as_for
 from bot.services.agenda.coming import update_agendas
 from bot.services.agenda.declarations import note_asked, unasked
 from bot.services.agenda.drafts import forget_motions
-from bot.services.agenda.items import matters_of, not_in_notice
+from bot.services.agenda.items import is_in_notice, not_in_notice
 from bot.services.agenda.next_attempts import attempt_now
 from bot.services.alternates.applied_mandates import carry_over
 from bot.services.alternates.at_meetings import let_those_there_act
@@ -420,7 +420,7 @@ def out_of_order(
 
 def _get_notice_time(meeting: MeetingFacts, item: AgendaItem) -> datetime | None:
     """Return when members were first notified of an item: in the meeting's notice, or when the agenda was agreed."""
-    return meeting.sitting.called_at if item.title in matters_of(meeting.sitting.matters) else item.notified_at
+    return meeting.sitting.called_at if is_in_notice(item.title, meeting.sitting.matters) else item.notified_at
 
 
 def _check_supporters(

@@ -63,7 +63,12 @@ def list_enclosures(
 def _find_minuted_meeting(tx: Transaction, brief: MeetingBrief, entry: ItemBrief) -> str:
     """Return the meeting whose minutes go with an item. A pack is for circulation, so an unsent draft stays out."""
     meeting = entry.item.decision if entry.item.kind is ItemKind.MINUTES else ""
-    if entry.item.standing == StandingItem.MATTERS_ARISING:
+    holders = (other.item for _, other in brief.agenda)
+    first = next(
+        (item for item in holders if item.kind is ItemKind.MINUTES or item.standing == entry.item.standing), None
+    )
+    # Matters arising can be an item of its own, after the one that has the minutes.
+    if entry.item.standing == StandingItem.MATTERS_ARISING and (not entry.item.title or entry.item == first):
         earlier = (
             previous.id for previous in tx.meetings_at_hand(brief.body.id) if previous.held_at < brief.meeting.held_at
         )

@@ -112,6 +112,7 @@ class AwayBrief:
     stand_ins: People = ()
     """The members whom the Chair could ask to take the chair."""
     items: tuple[ItemBrief, ...] = ()
+    item_numbers: Mapping[str, str] = field(default_factory=dict)
     can_share_views: bool = False
     cover: tuple[Mandate, ...] = ()
     """The deputies and proxies that the person already has for the chosen meeting, or for periods."""
@@ -344,6 +345,7 @@ def _add_meeting_options(
         unavailable={holder: reason for holder, reason in reasons.items() if reason is not None},
         stand_ins=tuple(member for member in acting.members if names_chair and member[0] not in absent),
         items=list_items_ahead(meeting),
+        item_numbers=meeting.menu_numbers,
         arrangements=arranged(tx, facts, seat),
         proxy=load_instructions(tx, proxy, meeting_id) if (proxy := find_proxy(tx, facts, person)) else None,
         votable=list_votable(tx, facts, meeting, person) if can_instruct(tx, facts) else None,

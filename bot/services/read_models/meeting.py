@@ -206,6 +206,11 @@ class MeetingBrief:
     def has_typed_numbers(self) -> bool:
         return any(entry.item.label for _, entry in self.agenda)
 
+    @property
+    def menu_numbers(self) -> dict[str, str]:
+        """What goes before each title in a menu, by ID. It is empty unless the agenda's numbers were typed."""
+        return {item: label.alone for item, label in self.labels.items()} if self.has_typed_numbers else {}
+
     def label(self, position: int) -> Label:
         """Return the label of the item that has this position in `agenda`."""
         return list(self.labels.values())[position - 1]

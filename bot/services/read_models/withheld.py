@@ -9,7 +9,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
-from bot.services.common.fields import clean_text
+from bot.rules.parsing.agendas import read_agenda
 from bot.services.common.redaction import redact
 from bot.services.people.confidence import decision_told, is_item_hidden, item_told
 
@@ -41,7 +41,8 @@ def items_shown(
     if not hidden:
         return {}
     titles = {title for known in hidden.values() for title in known}
-    matters = [line for line in sitting.matters.split("\n") if clean_text(line) not in titles]
+    lines = read_agenda(sitting.matters)
+    matters = [str(line) for line in lines if titles.isdisjoint((line.title, str(line)))]
     financial_log = None if sitting.financial_log is None else ""
     return {
         "items": visible,

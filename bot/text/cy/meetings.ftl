@@ -45,7 +45,7 @@ call-time = Amser
 call-place = Lleoliad
     .hint = Ystafell neu ddolen i ymuno.
 call-matters = Eitemau’r agenda
-    .hint = Un ar bob llinell.
+    .hint = Un ar bob llinell. Cedwir eich rhifau. Gludwch agenda hir fesul rhan: daw blwch arall pan fydd un bron yn llawn.
 call-given = Bydd yr hysbysiad yn mynd allan pan anfonwch y ffurflen hon.
 call-earliest = Y dyddiad cynharaf, os bydd yr hysbysiad yn mynd allan nawr: { $day }
 call-no-notice = Nid oes cyfnod rhybudd ar gyfer y math hwn o gyfarfod.
@@ -206,6 +206,7 @@ headline-papers-changed = Papurau wedi newid
 papers-not-told = Nid yw’r aelodau wedi cael gwybod. Anfonwch ddiweddariad i roi gwybod iddynt.
 headline-papers-told = Mae’r agenda ddiweddaraf gan yr aelodau
 papers-none = Dim papur eto: { $items }
+papers-none-more = { $count } arall
 papers-wait = Gellir anfon y papurau ar ôl cytuno ar yr agenda.
 papers-late = Aeth yr agenda a’r papurau allan { $days ->
     [one] ddiwrnod

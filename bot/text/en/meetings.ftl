@@ -45,7 +45,7 @@ call-time = Time
 call-place = Venue
     .hint = A room or a joining link.
 call-matters = Agenda items
-    .hint = One per line.
+    .hint = One per line. Your numbers are kept. Paste a long agenda in parts: another box appears when one is nearly full.
 call-given = Notice goes out when you submit this form.
 call-earliest = Earliest date, if notice goes out now: { $day }
 call-no-notice = This type of meeting has no notice period.
@@ -211,6 +211,7 @@ headline-papers-changed = Papers changed
 papers-not-told = Members haven’t been told. Send an update to tell them.
 headline-papers-told = Members have the updated agenda
 papers-none = No paper yet: { $items }
+papers-none-more = { $count } more
 papers-wait = Papers can be sent once the agenda is agreed.
 papers-late = The agenda and papers were sent { $days ->
     [one] 1 day

@@ -737,7 +737,10 @@ finding-no-such-meeting = Your rules have no meeting of the type “{ $kind }”
     .next = Choose another type.
 finding-may-not-call = Only { $who } can call this type of meeting
 finding-matters-needed = List the items to be discussed. The notice must include them
-finding-matters-too-many = List up to { $most } items. You can add more to the agenda later
+finding-matters-too-many = Remove { $over ->
+    [one] 1 line
+   *[other] { $over } lines
+}. An agenda can have up to { $most } items
 finding-not-agreed = This first needs the agreement of { $missing }
 finding-moved-nowhere = The meeting is already at that date and time
     .next = Choose another date, time or venue.

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
@@ -231,6 +231,19 @@ def select_menu(label: str, *buttons: Block | None) -> Block:
         "placeholder": plain(label, LABEL),
         "options": _as_options(buttons),
     }
+
+
+def group_options(options: Sequence[Block]) -> Block:
+    """Return a select's options. A list that is too long for Slack is split into groups, each named by its first."""
+    if len(options) <= OPTIONS:
+        return {"options": options}
+    groups = (options[start : start + OPTIONS] for start in range(0, len(options), OPTIONS))
+    return {"option_groups": [{"label": group[0]["text"], "options": group} for group in groups]}
+
+
+def get_options(element: Mapping[str, Any]) -> list[Block]:
+    """Return an element's options, whether or not they are in groups."""
+    return [option for group in element.get("option_groups") or [element] for option in group.get("options") or ()]
 
 
 def _as_options(buttons: Iterable[Block | None]) -> list[Block]:

@@ -17,6 +17,8 @@ from bot.views.components.blocks import (
     Block,
     actions,
     bounded,
+    get_options,
+    group_options,
     header,
     paragraph,
     plain,
@@ -26,6 +28,8 @@ from bot.views.components.shortened import in_pieces
 
 MAX_TYPED = 3000
 MAX_FIELDS = 7
+MAX_CHOICES = 2 * OPTIONS
+"""A select has room for the longest agenda, with the items that Quorate adds to it."""
 MORE = "more"
 """The block ID of the button that reveals a form's rarely used fields, and of the heading that replaces it."""
 _ERROR_PREFIX = "error."
@@ -127,7 +131,7 @@ def report_typing(block: Block, action: str) -> Block:
 def chosen(field: Field, choices: Iterable[tuple[str, str]], *, entered: str = "", at_once: bool = False) -> Block:
     """Render a single select from (value, label) pairs. With `at_once`, Slack sends each change immediately."""
     options = _build_options(choices)
-    element: Block = {"type": "static_select", "action_id": _get_action_id(field), "options": options}
+    element: Block = {"type": "static_select", "action_id": _get_action_id(field), **group_options(options)}
     _preselect(element, options, entered)
     return _build_input(field, element, at_once=at_once)
 
@@ -137,7 +141,7 @@ def several(
 ) -> Block:
     """Render a multi-select from (value, label) pairs. Preselect `entered`, or everything if `all_` is set."""
     options = _build_options(choices)
-    element: Block = {"type": "multi_static_select", "action_id": _get_action_id(field), "options": options}
+    element: Block = {"type": "multi_static_select", "action_id": _get_action_id(field), **group_options(options)}
     if initial := [option for option in options if all_ or option["value"] in entered]:
         element["initial_options"] = initial
     return _build_input(field, element)
@@ -282,10 +286,10 @@ def _prefill(block: Block, entered: Mapping[str, Any]) -> Block:
     answer: Mapping[str, Any] = next(iter(entered.get(block["block_id"], {}).values()), {})
     element |= {initial: answer[name] for name, initial in _INITIAL_KEYS.items() if answer.get(name)}
     chosen = (answer.get("selected_option") or {}).get("value")
-    if (option := next((item for item in element.get("options", ()) if item["value"] == chosen), None)) is not None:
+    if (option := next((item for item in get_options(element) if item["value"] == chosen), None)) is not None:
         element["initial_option"] = option
     ticked = {item["value"] for item in answer.get("selected_options") or ()}
-    if options := [item for item in element.get("options", ()) if item["value"] in ticked]:
+    if options := [item for item in get_options(element) if item["value"] in ticked]:
         element["initial_options"] = options
     return {**block, "element": element}
 
@@ -295,7 +299,7 @@ def _get_action_id(field: Field) -> str:
 
 
 def _build_options(choices: Iterable[tuple[str, str]]) -> list[Block]:
-    return [{"text": plain(label, LABEL), "value": value} for value, label in choices][:OPTIONS]
+    return [{"text": plain(label, LABEL), "value": value} for value, label in choices][:MAX_CHOICES]
 
 
 def _preselect(element: Block, options: Sequence[Block], entered: str) -> None:

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import can_deputies_vote
 from bot.rules.facts.record import Channel, Ruling
+from bot.services.agenda.standing import is_welcome
 from bot.services.console.steps import Stage
 from bot.services.meetings.ratification_hands import list_hands
 from bot.services.record.dispute_stage import END, NOTICE
@@ -23,7 +24,7 @@ from bot.views.console.parts import MAX_NAME, Entered, Middle, ask, get_item, li
 from bot.views.decisions.hindrances import way_out
 from bot.views.meetings.before_vote import dispute_line
 from bot.views.meetings.closing import render_log, render_ties, render_unput_motions
-from bot.views.meetings.items import declared_on, item_title
+from bot.views.meetings.items import declared_on, listed_title
 from bot.views.meetings.meeting import state_of
 from bot.views.meetings.pages import waiting
 from bot.views.meetings.recalled import mark_line, missing_lines
@@ -87,7 +88,7 @@ def render_start(console: Console, entered: Entered, words: Words) -> Middle:
         blocks += _ask_about_deputy(console, entered, words)
     blocks += _ask_about_others(console, entered, words)
     first = next((entry.item for _, entry in brief.agenda), None)
-    if first is None or (first.standing == StandingItem.WELCOME and not first.title):
+    if first is None or is_welcome(first):
         notes = Field(name=WELCOME, label=words.say("settle-note"), optional=True)
         text = entered.values.get(WELCOME, console.welcome_draft)
         blocks += render_boxes(notes, text, words, entered.boxes.get(WELCOME))
@@ -145,7 +146,7 @@ def render_chair(console: Console, _entered: Entered, words: Words) -> Middle:
 def render_declarations(console: Console, _entered: Entered, words: Words) -> Middle:
     brief = console.meeting
     declared = [
-        words.say("colon", label=item_title(item, words), said=line)
+        words.say("colon", label=listed_title(item, brief, words), said=line)
         for item in brief.items
         if item.item.state != "not-taken" and (line := declared_on(item, brief, words))
     ]
@@ -347,6 +348,6 @@ def render_end(console: Console, _entered: Entered, words: Words) -> Middle:
         *waiting(brief, words),
     ]
     if left:
-        titles = bullets(item_title(item, words) for item in left)
+        titles = bullets(listed_title(item, brief, words) for item in left)
         blocks.append(rich(paragraph(words.say("closing-left"), bold=True), titles))
     return Middle(blocks=blocks, submit="title-closing")

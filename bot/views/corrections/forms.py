@@ -98,7 +98,7 @@ class ChangeForm:
         return [(value, self.words.say(f"{prefix}-{value}"), "") for value in values]
 
     def _list_items(self, items: Iterable[str]) -> list[tuple[str, str]]:
-        return [(item, name_item(self.brief, item, self.words)) for item in items][:MAX_OPTIONS]
+        return [(item, name_item(self.brief, item, self.words)) for item in items]
 
     def _name_attender(self, attender: Attender) -> str:
         brief, words = self.brief, self.words
@@ -279,7 +279,7 @@ class ChangeForm:
         ]
 
     def _ask_order(self) -> list[Block]:
-        items = self._list_items(self.options.order)[: MAX_OPTIONS - 1]
+        items = self._list_items(self.options.order)
         return [
             form.chosen(Field(name="item", label=self.words.say("item-which")), items),
             form.chosen(self._field("after", "correct-after-item"), [(FIRST, self.words.say("correct-first")), *items]),

@@ -7,12 +7,12 @@ from typing import TYPE_CHECKING
 
 from bot.rules.parsing.links import PAPERS_LIMIT
 from bot.services.agenda.paper_dates import list_links
+from bot.services.common.fields import ITEM_TITLE_LIMIT
 from bot.text import Words, linked, own, own_lines, person, strong
 from bot.views.components.blocks import (
     Block,
     Message,
     actions,
-    bullets,
     button,
     message,
     paragraph,
@@ -23,8 +23,15 @@ from bot.views.components.blocks import (
 )
 from bot.views.components.message_data import text_of
 from bot.views.decisions.layout import join_facts
-from bot.views.meetings.agenda_rows import describe_new_title, list_arrangements, list_reason, needs_agreement
+from bot.views.meetings.agenda_rows import (
+    describe_new_title,
+    list_arrangements,
+    list_reason,
+    needs_agreement,
+    render_numbered,
+)
 from bot.views.meetings.items import (
+    add_number,
     describe_outcome,
     describe_stop,
     find_proposer,
@@ -34,7 +41,15 @@ from bot.views.meetings.items import (
     list_summary,
     with_guests,
 )
-from bot.views.meetings.meeting import heading, list_preparations, render_buttons, render_message
+from bot.views.meetings.meeting import (
+    MAX_QUOTED,
+    heading,
+    kind_of,
+    list_preparations,
+    render_buttons,
+    render_message,
+    render_opening_words,
+)
 from bot.views.meetings.papers import count_uploads, describe_added, describe_changes, offer_uploads, papers_lines
 from bot.views.meetings.recalled import recalled
 from bot.views.meetings.who_is_there import who
@@ -56,10 +71,9 @@ def agenda(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     headline = words.say("agenda-updated") if _data.get("update") else headline
     if _data.get("with_papers"):
         headline = words.say("agenda-with-papers")
-    lead = render_message(brief, words, headline, papers_lines(brief, words))
-    items = [
-        agenda_line(item, brief, words) for item in brief.items if item.item.state not in ("proposed", "not-taken")
-    ]
+    name = [kind_of(brief, words)] if brief.sitting.name else []
+    lead = render_message(brief, words, headline, [*name, *papers_lines(brief, words)])
+    lines = [(item, agenda_line(item, brief, words)) for _, item in brief.agenda]
     status, buttons = list_preparations(brief, words)
     if brief.reader is not None and brief.around.mine and brief.sitting.state in ("called", "sitting"):
         status = f"{status} {words.say('agenda-ask-interests')}".strip()
@@ -67,21 +81,21 @@ def agenda(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     buttons[2:2] = offer_uploads(brief, words)
     marks = recalled(brief, words)
     buttons += [choice for row in marks[1:] for choice in row["elements"]]
-    blocks = [*lead.blocks, rich(bullets(items, numbered=True)), *marks[:1]]
+    blocks = [*lead.blocks, *render_opening_words(brief), *render_numbered(lines, brief), *marks[:1]]
     blocks += [rich(paragraph(status))] if status else []
     blocks += [render_buttons("meeting", buttons)] if buttons else []
     subject = words.say("colon", label=headline, said=heading(brief, words))
-    if _data.get("numbered"):  # An email has only this text.
-        items = [f"{number}. {line}" for number, line in enumerate(items, 1)]
-    return message([subject, *papers_lines(brief, words), *items], blocks, rest=words.say("cut-agenda"))
+    is_numbered = _data.get("numbered") or brief.has_typed_numbers  # An email has only this text.
+    items = [add_number(line, item, brief) if is_numbered else line for item, line in lines]
+    opening = own_lines(brief.sitting.opening_words or "", MAX_QUOTED)
+    return message([subject, *name, opening, *papers_lines(brief, words), *items], blocks, rest=words.say("cut-agenda"))
 
 
 def agenda_line(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     """Return an item's entry in the agenda message: status, presenter, summary, guests, lateness and papers."""
     if one.confidential == "":
-        number = next((number for number, entry in brief.agenda if entry is one), 0)
-        return words.say("agenda-confidential-number", number=number)
-    line = item_stands(one, brief, words)
+        return words.say("agenda-confidential-number", number=brief.labels[one.item.id].cited)
+    line = item_stands(one, brief, words, ITEM_TITLE_LIMIT)
     line = join_facts(line, *list_arrangements(one, brief, words), *count_uploads(one, words))
     if one.item.words:
         line = words.say("dash", first=line, second=_summarise(one, words).removesuffix("."))

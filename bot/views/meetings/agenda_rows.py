@@ -5,13 +5,15 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.services.agenda.order import is_listed
-from bot.services.common.visibility import Shown
+from bot.services.common.fields import ITEM_TITLE_LIMIT
 from bot.text import own, pieces, strong
 from bot.views.components.blocks import (
     BLOCKS_IN_MODAL,
     Block,
+    actions,
     bounded,
     bullets,
+    button,
     header,
     paragraph,
     rich,
@@ -20,7 +22,7 @@ from bot.views.components.blocks import (
 )
 from bot.views.components.shortened import in_pieces
 from bot.views.decisions.wording import reason_kept
-from bot.views.meetings.items import TITLE, add_number, item_title
+from bot.views.meetings.items import add_number, numbered_title
 from bot.views.meetings.who_is_there import who
 
 if TYPE_CHECKING:
@@ -32,10 +34,12 @@ if TYPE_CHECKING:
 
 MAX_ROWS = BLOCKS_IN_MODAL - 10
 """The rest of a modal's blocks are kept for its heading and buttons."""
+ITEMS_ON_PAGE = 40
+"""An item with links takes two rows."""
 
 
 def number_items(brief: MeetingBrief) -> dict[str, int]:
-    """Return the number of each item that is on the agenda, by ID."""
+    """Return the position of each item that is on the agenda, by ID."""
     return {entry.item.id: number for number, entry in brief.agenda}
 
 
@@ -53,17 +57,19 @@ def render_rows(
     words: Words,
     describe: Callable[[ItemBrief], list[str]],
     menu: Callable[[ItemBrief], Block | None] = lambda _: None,
+    *,
+    showing: str = "",
 ) -> list[Block]:
-    """Render a row for each item. `describe` gives the lines below its title, and `menu` the control beside it."""
-    # A guest sees only their own items, so their positions are not the items' numbers.
-    numbers = number_items(brief) if Shown.AGENDA in brief.shown else {}
+    """Render a row for each item. `describe` gives the lines below its title, and `menu` the control beside it.
+
+    A long agenda has pages. This is the one with the item whose ID is `showing`, or else the first.
+    """
+    entries = [entry for entry in brief.items if entry.item.state != "not-taken"]
+    index = next((index for index, entry in enumerate(entries) if entry.item.id == showing), 0)
+    start = index - index % ITEMS_ON_PAGE
     groups: dict[str, list[Block]] = {"part-one": [], "part-two": [], "awaiting": []}
-    for entry in brief.items:
-        if entry.item.state == "not-taken":
-            continue
-        title = item_title(entry, words)
-        if entry.item.id in numbers:
-            title = words.say("item-numbered", number=numbers[entry.item.id], title=title)
+    for entry in entries[start : start + ITEMS_ON_PAGE]:
+        title = numbered_title(entry, brief, words)
         part = "part-one" if entry.item.confidential is None else "part-two"
         lines = [strong(title), *describe(entry), describe_new_title(entry, words)]
         # A section shows a web address as plain text, so lines with links go in a block of their own.
@@ -72,7 +78,15 @@ def render_rows(
         rows.append(section(*(line for line in lines if line not in links), accessory=menu(entry)))
         rows += [rich(*map(paragraph, spaced(links)))] if links else []
     blocks = [block for name, rows in groups.items() if rows for block in (header(words.say(f"agenda-{name}")), *rows)]
-    return bounded(blocks, MAX_ROWS, words.say("agenda-rows-cut"))
+    turns = [
+        button(action, words.say(f"button-{action.removeprefix('agenda.')}"), entries[first].item.id)
+        for action, first in (
+            ("agenda.earlier-items", start - ITEMS_ON_PAGE),
+            ("agenda.later-items", start + ITEMS_ON_PAGE),
+        )
+        if 0 <= first < len(entries)
+    ]
+    return [*bounded(blocks, MAX_ROWS, words.say("agenda-rows-cut")), *([actions("pages", *turns)] if turns else [])]
 
 
 def list_arrangements(entry: ItemBrief, brief: MeetingBrief, words: Words) -> list[str]:
@@ -89,7 +103,7 @@ def list_reason(entry: ItemBrief) -> list[str]:
 
 def describe_new_title(entry: ItemBrief, words: Words) -> str:
     title = entry.item.proposed_title
-    return words.say("agenda-new-title", title=own(title, TITLE)) if title else ""
+    return words.say("agenda-new-title", title=own(title, ITEM_TITLE_LIMIT)) if title else ""
 
 
 def needs_agreement(brief: MeetingBrief) -> bool:

@@ -13,7 +13,7 @@ from bot.views.components.blocks import Block, bullets, paragraph, rich
 from bot.views.components.form import Field, question
 from bot.views.decisions.funding import describe_status, list_balances
 from bot.views.decisions.one_line import put_line
-from bot.views.meetings.items import TITLE, item_title
+from bot.views.meetings.items import TITLE, listed_title
 from bot.views.meetings.meeting import which
 from bot.views.meetings.result_status import name_ratification
 from bot.views.meetings.times import render_times
@@ -45,7 +45,7 @@ def closing(brief: MeetingBrief, words: Words, unput_motions: Collection[str] = 
     )
     blocks = [which(brief, words), *render_ties(brief, words), *render_unput_motions(brief, unput_motions, words)]
     if current is not None:
-        field = Field(name="taken", label=words.say("closing-taken", item=item_title(current, words)))
+        field = Field(name="taken", label=words.say("closing-taken", item=listed_title(current, brief, words)))
         choices = [(name, words.say(f"closing-taken-{name}"), "") for name in ("done", "later")]
         outcomes = [motion.outcome for motion in current.put if motion.outcome is not None]
         is_waiting = bool(outcomes) and outcomes[-1].result == "undetermined"  # It was put, and waits for an answer.
@@ -54,14 +54,14 @@ def closing(brief: MeetingBrief, words: Words, unput_motions: Collection[str] = 
     if brief.terms.meetings.closing.financial_log:
         blocks += render_log(brief, words)
     if unfinished:
-        titles = bullets(item_title(entry, words) for entry in unfinished)
+        titles = bullets(listed_title(entry, brief, words) for entry in unfinished)
         blocks.append(rich(paragraph(words.say("closing-left"), bold=True), titles))
     return form.sheet("meeting.close", "closing", blocks, words, about=brief.meeting.id)
 
 
 def render_unput_motions(brief: MeetingBrief, items: Collection[str], words: Words) -> list[Block]:
     """Warn that a motion that was typed under these items will not be in the minutes."""
-    titles = [item_title(entry, words) for entry in brief.items if entry.item.id in items]
+    titles = [listed_title(entry, brief, words) for entry in brief.items if entry.item.id in items]
     return [rich(paragraph(words.say("closing-unput"), bold=True), bullets(titles))] if titles else []
 
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.text import Words, own, person, strong
 from bot.views.components.blocks import Block, Message, actions, button, message, note, paragraph, quote, rich, section
-from bot.views.meetings.items import item_title
+from bot.views.meetings.items import listed_title
 from bot.views.meetings.meeting import nothing_to_declare
 
 if TYPE_CHECKING:
@@ -35,7 +35,9 @@ def declare_asked(brief: MeetingBrief, _data: Data, words: Words) -> Message:
         row = actions("declare", declare_on_item(brief, words), show)
         return message([answered, meeting], [section(strong(meeting), answered), row])
     items = [
-        item_title(entry, words) for entry in brief.items if entry.item.kind == "matter" and entry.item.state in TAKEN
+        listed_title(entry, brief, words)
+        for entry in brief.items
+        if entry.item.kind == "matter" and entry.item.state in TAKEN
     ]
     agenda = [rich(quote("\n".join(items[:MAX_ITEMS])))] if items else []
     row = actions("declare", nothing_to_declare(brief, words), declare_on_item(brief, words), show)

@@ -7,28 +7,35 @@ from typing import TYPE_CHECKING
 from bot.rules.parsing.links import PAPERS_LIMIT
 from bot.services.agenda.order import is_listed, list_part
 from bot.services.agenda.outside_minutes import is_typed_minutes
-from bot.services.common.fields import REASON_LIMIT, TITLE_LIMIT
+from bot.services.common.fields import ITEM_TITLE_LIMIT, REASON_LIMIT
 from bot.services.common.visibility import WITHHELD
 from bot.services.meetings.agenda_editing import OWN_KINDS
+from bot.services.meetings.agenda_heading import NAME_LIMIT, OPENING_LIMIT
 from bot.text import holder_of, own, plainly, strong
 from bot.views.components import form
-from bot.views.components.blocks import OPTIONS, Block, actions, button, context, menu, primary, section
+from bot.views.components.blocks import Block, actions, button, context, menu, primary, section
 from bot.views.components.form import question
 from bot.views.decisions.layout import join_facts
+from bot.views.meetings.agenda_lines import render_lines_field
 from bot.views.meetings.agenda_rows import list_arrangements, list_reason, needs_agreement, number_items, render_rows
-from bot.views.meetings.items import item_title
+from bot.views.meetings.items import item_title, listed_title
+from bot.views.meetings.meeting import kind_of
 from bot.views.meetings.papers import papers_buttons
 
 if TYPE_CHECKING:
+    from collections.abc import Mapping
+
     from bot.services.read_models.items import ItemBrief
     from bot.services.read_models.meeting import MeetingBrief
     from bot.text import Words
 
 PAGE = "page.edit-agenda"
-NAME = 100
+NAME, LABEL_LIMIT = 100, 40
 
 
-def edit_agenda(brief: MeetingBrief, words: Words, outcome: str = "", *, is_asked: bool = False) -> Block:
+def edit_agenda(
+    brief: MeetingBrief, words: Words, outcome: str = "", *, is_asked: bool = False, showing: str = ""
+) -> Block:
     """Render the Edit agenda screen, with a menu beside each item.
 
     `outcome` says what the last action did. `is_asked` means that others have been asked to agree the agenda.
@@ -39,8 +46,16 @@ def edit_agenda(brief: MeetingBrief, words: Words, outcome: str = "", *, is_aske
     status = words.say("agenda-awaiting") if is_waiting else _describe_status(brief, words)
     blocks = [context(join_facts(own(brief.body.name, NAME), when, status))]
     blocks += [section(outcome)] if outcome else []
+    heading = button("agenda.heading", words.say("button-agenda-heading"), brief.meeting.id)
+    blocks.append(
+        section(strong(kind_of(brief, words)), own(brief.sitting.opening_words or "", NAME), accessory=heading)
+    )
     blocks += render_rows(
-        brief, words, lambda entry: _describe(entry, brief, words), lambda entry: _render_menu(entry, brief, words)
+        brief,
+        words,
+        lambda entry: _describe(entry, brief, words),
+        lambda entry: _render_menu(entry, brief, words),
+        showing=showing,
     )
     add = button("agenda.add-items", words.say("title-add-items"), brief.meeting.id)
     blocks.append(actions("agenda", add, None if is_waiting else _render_send(brief, words)))
@@ -116,27 +131,43 @@ def _render_menu(entry: ItemBrief, brief: MeetingBrief, words: Words) -> Block |
     return menu(*(button(f"agenda.{name}", words.say(f"button-agenda-{name}"), item.id) for name in shown))
 
 
-def add_items(brief: MeetingBrief, words: Words) -> Block:
-    """Render the form that adds agenda items, one title per line."""
-    titles = form.typed(question("titles", "agenda-titles", words, optional=True), lines=True)
-    minutes = form.day(question("minutes_date", "agenda-outside-minutes", words, optional=True))
-    return form.sheet("agenda.add-items", "add-items", [titles, minutes], words, about=brief.meeting.id)
+def add_items(
+    brief: MeetingBrief, words: Words, entered: Mapping[str, str] | None = None, *, has_last_agenda: bool = False
+) -> Block:
+    """Render the form that adds agenda items, one per line."""
+    typed, field = entered or {}, question("titles", "agenda-titles", words, optional=True)
+    titles = render_lines_field(field, typed.get("titles", ""), words, "agenda.use-last" if has_last_agenda else "")
+    day = question("minutes_date", "agenda-outside-minutes", words, optional=True)
+    minutes = form.day(day, entered=typed.get("minutes_date", ""))
+    return form.sheet("agenda.add-items", "add-items", [*titles, minutes], words, about=brief.meeting.id)
+
+
+def edit_heading(brief: MeetingBrief, words: Words) -> Block:
+    """Render the form for the meeting's name and opening words."""
+    name = question("name", "agenda-meeting-name", words, optional=True)
+    opening = question("opening_words", "agenda-opening-words", words, optional=True)
+    fields = [
+        form.typed(name, entered=brief.sitting.name or "", most=NAME_LIMIT),
+        form.typed(opening, entered=brief.sitting.opening_words or "", lines=True, most=OPENING_LIMIT),
+    ]
+    return form.sheet("agenda.heading", "agenda-heading", fields, words, about=brief.meeting.id)
 
 
 def edit_item(brief: MeetingBrief, entry: ItemBrief, words: Words) -> Block:
     """Render the form that edits an agenda item. A mandatory item's title is shown but can't be changed."""
     item, numbers, title = entry.item, number_items(brief), plainly(item_title(entry, words))
-    blocks = [section(strong(item_title(entry, words)))]
+    blocks = [section(strong(listed_title(entry, brief, words)))]
     if item.kind in OWN_KINDS:
         key = "item-title" if brief.sitting.agenda_agreed_at is None or brief.is_agenda_past else "agenda-agreed-title"
         entered = item.proposed_title or item.title or title
-        blocks = [form.typed(question("title", key, words), entered=entered, most=TITLE_LIMIT)]
+        blocks = [form.typed(question("title", key, words), entered=entered, most=ITEM_TITLE_LIMIT)]
+    label = question("label", "agenda-number", words, optional=True)
+    blocks.append(form.typed(label, entered=item.label or "", most=LABEL_LIMIT))
     if item.id in numbers:
-        part = [str(numbers[sibling.id]) for sibling in list_part([sibling.item for sibling in brief.items], item)]
-        current = str(numbers[item.id])
-        nearest = part[max(part.index(current) - OPTIONS + 1, 0) :]
+        part = [numbers[sibling.id] for sibling in list_part([sibling.item for sibling in brief.items], item)]
+        choices = [(str(number), brief.label(number).cited) for number in part]
         position = question("position", "agenda-position", words)
-        blocks.append(form.chosen(position, [(number, number) for number in nearest], entered=current))
+        blocks.append(form.chosen(position, choices, entered=str(numbers[item.id])))
     minutes = question("minutes", "agenda-minutes-allowed", words, optional=True)
     papers = question("papers", "agenda-item-papers", words, optional=True)
     blocks += [
@@ -147,20 +178,20 @@ def edit_item(brief: MeetingBrief, entry: ItemBrief, words: Words) -> Block:
     return form.sheet("agenda.edit-item", "edit-item", blocks, words, about=item.id)
 
 
-def move_to_part_two(_brief: MeetingBrief, entry: ItemBrief, words: Words) -> Block:
+def move_to_part_two(brief: MeetingBrief, entry: ItemBrief, words: Words) -> Block:
     """Render the form that asks why an item should move to the confidential Part II."""
     reason = form.typed(question("reason", "agenda-reason", words), most=REASON_LIMIT)
-    blocks = [section(strong(item_title(entry, words))), reason]
+    blocks = [section(strong(listed_title(entry, brief, words))), reason]
     return form.sheet("agenda.part-two", "part-two", blocks, words, about=entry.item.id)
 
 
-def move_to_part_one(_brief: MeetingBrief, entry: ItemBrief, words: Words) -> Block:
+def move_to_part_one(brief: MeetingBrief, entry: ItemBrief, words: Words) -> Block:
     """Render the confirmation for moving an item to Part I. Once read, it can't be made confidential again."""
-    blocks = [section(strong(item_title(entry, words)), words.say("agenda-part-one-warning"))]
+    blocks = [section(strong(listed_title(entry, brief, words)), words.say("agenda-part-one-warning"))]
     return form.sheet("agenda.part-one", "part-one", blocks, words, about=entry.item.id)
 
 
-def remove_item(_brief: MeetingBrief, entry: ItemBrief, words: Words) -> Block:
+def remove_item(brief: MeetingBrief, entry: ItemBrief, words: Words) -> Block:
     """Render the confirmation for removing an item from the agenda."""
-    blocks = [section(strong(item_title(entry, words)), words.say("agenda-remove-warning"))]
+    blocks = [section(strong(listed_title(entry, brief, words)), words.say("agenda-remove-warning"))]
     return form.sheet("agenda.remove", "remove-item", blocks, words, about=entry.item.id)

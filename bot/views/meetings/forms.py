@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
 from bot.rules.parsing.links import PAPERS_LIMIT, PLACE_LIMIT
+from bot.services.common.fields import ITEM_TITLE_LIMIT
 from bot.services.console.ways import list_ways
 from bot.services.meetings.tabling import AGREED
 from bot.text import Words, holder_of, kind_of_meeting, own
@@ -18,6 +19,7 @@ from bot.views.components.callers import name_callers
 from bot.views.components.clock_fields import bank_holiday, clock_change, how_long
 from bot.views.components.form import Field, question
 from bot.views.decisions.rule import label_class
+from bot.views.meetings.agenda_lines import render_lines_field
 from bot.views.meetings.consent import ask_consent
 from bot.views.meetings.items import item_title
 from bot.views.meetings.meeting import which
@@ -68,11 +70,11 @@ def calling(brief: CallingBrief, words: Words, entered: Mapping[str, str] | None
         form.typed(
             question("place", "call-place", words, optional=True), entered=typed.get("place", ""), most=PLACE_LIMIT
         ),
-        form.typed(
+        *render_lines_field(
             question("matters", "call-matters", words, optional=not _must_name_matters(brief)),
-            entered=typed.get("matters", ""),
-            lines=True,
-            most=WORDS,
+            typed.get("matters", ""),
+            words,
+            "call.use-last" if brief.has_last_agenda and not _must_name_matters(brief) else "",
         ),
     ]
     name = "enter-meeting" if brief.past else "draft-meeting" if brief.asks else "call"
@@ -137,7 +139,7 @@ def add_item(brief: MeetingBrief, words: Words, entered: Mapping[str, str] | Non
     """Render the form that adds an item to the agenda. `entered` has values from the form for a vote."""
     title, text, confidential = ((entered or {}).get(name, "") for name in ("title", "text", "confidential"))
     fields = [
-        form.typed(question("title", "item-title", words), entered=title, most=TITLE),
+        form.typed(question("title", "item-title", words), entered=title, most=ITEM_TITLE_LIMIT),
         form.typed(question("words", "item-words", words, optional=True), entered=text, lines=True, most=WORDS),
         form.typed(question("papers", "open-papers", words, optional=True), lines=True, most=PAPERS_LIMIT),
         form.typed(question("confidential", "open-confidential", words, optional=True), entered=confidential, most=500),

@@ -19,7 +19,7 @@ from bot.views.components.blocks import (
 )
 from bot.views.components.form import Field, question
 from bot.views.components.message_data import text_of
-from bot.views.meetings.items import item_now, item_title
+from bot.views.meetings.items import item_now, listed_title
 from bot.views.meetings.meeting import WORDS, coming, render_message, state_of, where, which
 from bot.views.meetings.papers import offer_uploads
 
@@ -40,7 +40,10 @@ def inviting(brief: MeetingBrief, words: Words, done: str = "") -> Block:
     `done` is a confirmation of the last action.
     """
     ahead = [entry for entry in brief.items if entry.item.state.value in AHEAD]
-    choices = [(WHOLE, words.say("invite-whole")), *((entry.item.id, item_title(entry, words)) for entry in ahead)]
+    choices = [
+        (WHOLE, words.say("invite-whole")),
+        *((entry.item.id, listed_title(entry, brief, words)) for entry in ahead),
+    ]
     intro = words.say("invite-intro")
     return form.sheet(
         "meeting.invite",
@@ -70,7 +73,9 @@ def _render_access(words: Words) -> Block:
 
 def _render_invitations(brief: MeetingBrief, words: Words) -> list[Block]:
     """Render the invitations to items not yet taken, each with a button to withdraw it."""
-    titles = {entry.item.id: item_title(entry, words) for entry in brief.items if entry.item.state.value in AHEAD}
+    titles = {
+        entry.item.id: listed_title(entry, brief, words) for entry in brief.items if entry.item.state.value in AHEAD
+    }
     blocks: list[Block] = []
     for at, invitation in enumerate(
         [invitation for invitation in brief.around.invitations if invitation.item in titles][:MAX_INVITED]
@@ -87,7 +92,7 @@ def ended(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
     if item is None:
         return None
     lines = [words.say("invitation-withdrawn-by", who=_name_sender(data, words))]
-    return render_message(brief, words, words.say("invitation-over"), lines, title=item_title(item, words))
+    return render_message(brief, words, words.say("invitation-over"), lines, title=listed_title(item, brief, words))
 
 
 def render_recorded(brief: MeetingBrief, data: Data, words: Words) -> Message:
@@ -137,7 +142,7 @@ def invited(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
     item = next((item for item in brief.items if item.item.id == text_of(data, "item")), None)
     if item is None:
         return None
-    headline, title = words.say("headline-invited-item"), item_title(item, words)
+    headline, title = words.say("headline-invited-item"), listed_title(item, brief, words)
     lines = [words.say("invited-by", who=_name_sender(data, words))]
     if brief.sitting.state == "stood-down":
         return render_message(brief, words, words.say("headline-cancelled"), title=title)

@@ -19,7 +19,7 @@ from bot.views.meetings.result_status import name_ratification
 from bot.views.meetings.who_is_there import who
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Iterable, Mapping
 
     from bot.services.read_models.items import ItemBrief
     from bot.services.read_models.meeting import MeetingBrief
@@ -61,8 +61,12 @@ def numbered_title(entry: ItemBrief, brief: MeetingBrief, words: Words, *, is_al
 
 def listed_title(entry: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     """Return a short title for a menu or a sentence. It has its number if the agenda's numbers were typed."""
-    title = item_title(entry, words, TITLE)
-    return add_number(title, entry, brief, is_alone=True) if brief.has_typed_numbers else title
+    return menu_title(entry, brief.menu_numbers if Shown.AGENDA in brief.shown else {}, words)
+
+
+def menu_title(entry: ItemBrief, numbers: Mapping[str, str], words: Words) -> str:
+    """Like `listed_title`, from a meeting's `menu_numbers`."""
+    return f"{numbers.get(entry.item.id, '')} {item_title(entry, words, TITLE)}".lstrip()
 
 
 def add_number(text: str, entry: ItemBrief, brief: MeetingBrief, *, is_alone: bool = False) -> str:
@@ -121,9 +125,9 @@ def with_guests(said: str, one: ItemBrief, brief: MeetingBrief, words: Words) ->
     return words.say("item-and", first=said, second=words.say("item-invited", names=names))
 
 
-def item_stands(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
+def item_stands(one: ItemBrief, brief: MeetingBrief, words: Words, most: int = TITLE) -> str:
     """Return an item's title with its amount, any reason for confidentiality, its request and its status."""
-    title = item_title(one, words, TITLE)
+    title = item_title(one, words, most)
     if one.about is not None and one.about.amount_pence:
         title = words.say("item-sum", title=title, amount=words.money(one.about.amount_pence))
     if one.item.confidential is not None:

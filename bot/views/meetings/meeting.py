@@ -26,9 +26,11 @@ from bot.views.components.blocks import (
     top_text,
 )
 from bot.views.components.clock_fields import length
+from bot.views.components.shortened import split_text
 from bot.views.decisions.one_line import put_line
+from bot.views.meetings.agenda_rows import render_numbered
 from bot.views.meetings.consent import describe_consent
-from bot.views.meetings.items import item_line, item_title
+from bot.views.meetings.items import item_line, listed_title
 from bot.views.meetings.who_is_there import presence, quorum_line, who
 
 if TYPE_CHECKING:
@@ -38,6 +40,7 @@ if TYPE_CHECKING:
 Data = Mapping[str, object]
 WORDS, NAME = 900, 100
 MAX_BUTTONS = 3
+MAX_QUOTED = 2500
 
 
 def when(brief: MeetingBrief, words: Words) -> str:
@@ -97,6 +100,11 @@ def where(brief: MeetingBrief, words: Words) -> list[str]:
     ]
 
 
+def render_opening_words(brief: MeetingBrief) -> list[Block]:
+    text = brief.sitting.opening_words
+    return [rich(quote(own_lines(text, MAX_QUOTED)))] if text else []
+
+
 def sent_until(brief: MeetingBrief, words: Words) -> list[str]:
     """Return a line that gives the deadline for naming a deputy, or says that it has passed.
 
@@ -133,12 +141,13 @@ def notice(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     blocks = [header(headline), render_facts(body, facts)]
     text = [words.say("colon", label=headline, said=body), *facts]
     if brief.sitting.matters:
-        label, matters = words.say("notice-matters"), own_lines(brief.sitting.matters, 1500)
-        blocks.append(rich(paragraph(label, bold=True), quote(matters)))
-        text += [label, matters]
+        label = words.say("notice-matters")
+        matters = [own_lines(part, MAX_QUOTED) for part in split_text(brief.sitting.matters, MAX_QUOTED)]
+        blocks += [rich(paragraph(label, bold=True), quote(matters[0])), *(rich(quote(part)) for part in matters[1:])]
+        text += [label, *matters]
     caller = brief.sitting.called_by if brief.reader is None else ""
     footer = words.say("notice-by", who=who(brief, caller)) if caller in brief.names else ""
-    return message(text, [*blocks, *before(brief, words)], footer=footer)
+    return message(text, [*blocks, *before(brief, words)], rest=words.say("cut-agenda"), footer=footer)
 
 
 def before(brief: MeetingBrief, words: Words) -> list[Block]:
@@ -217,12 +226,12 @@ def panel(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     """Render the channel's live message for a meeting: current item, open votes, quorum, attendance and agenda."""
     now = [] if brief.sitting.state == "sitting" else [words.say(f"meeting-state-{brief.sitting.state}")]
     if brief.current is not None:
-        now.append(words.say("item-current", item=item_title(brief.current, words)))
+        now.append(words.say("item-current", item=listed_title(brief.current, brief, words)))
     over = brief.sitting.state == "closed"
     now += [vote_line(brief, put, words) for put in brief.open_votes]
     now.append(quorum_line(brief, brief.quorum, words, over=over))
     attendance = presence(brief, words, seats=False)
-    agenda = [item_line(entry, brief, words) for _, entry in brief.agenda]
+    agenda = [(entry, item_line(entry, brief, words)) for _, entry in brief.agenda]
     left_off = [item_line(entry, brief, words) for entry in brief.left_off]
     row = _render_live_buttons(brief, words) if brief.sitting.state == "sitting" else None
     blocks = [
@@ -231,11 +240,12 @@ def panel(brief: MeetingBrief, _data: Data, words: Words) -> Message:
         row or actions("meeting", button("minutes.show", words.say("title-minutes"), brief.meeting.id)),
         rich(*(paragraph(line) for line in spaced(attendance))),
     ]
-    if agenda:
-        blocks.append(rich(paragraph(words.say("title-agenda"), bold=True), bullets(agenda, numbered=True)))
+    blocks += render_numbered(agenda, brief, words.say("title-agenda"))
     blocks += [rich(bullets(left_off))] if left_off else []
     shown = fitted(blocks, BLOCKS_IN_MESSAGE, TEXT_IN_MESSAGE, words.say("cut-agenda"))
-    return Message(top_text([heading(brief, words), *now, *attendance, *agenda, *left_off]), shown)
+    return Message(
+        top_text([heading(brief, words), *now, *attendance, *(line for _, line in agenda), *left_off]), shown
+    )
 
 
 def vote_line(brief: MeetingBrief, put: PutBrief, words: Words) -> str:

@@ -30,7 +30,7 @@ from bot.views.meetings.attendance import invite
 from bot.views.meetings.buttons import minutes_button
 from bot.views.meetings.confidences import mark
 from bot.views.meetings.consent import describe_consent
-from bot.views.meetings.items import item_title
+from bot.views.meetings.items import listed_title
 from bot.views.meetings.meeting import (
     away_button,
     coming,
@@ -38,6 +38,7 @@ from bot.views.meetings.meeting import (
     kind_of,
     nothing_to_declare,
     render_buttons,
+    render_opening_words,
     state_of,
     where,
 )
@@ -99,10 +100,10 @@ def _describe_agreement(brief: MeetingBrief, words: Words) -> str:
     return words.say("agenda-not-set" if unset else "agenda-complete")
 
 
-def agenda(brief: MeetingBrief, words: Words, said: str = "") -> Block:
+def agenda(brief: MeetingBrief, words: Words, said: str = "", *, showing: str = "") -> Block:
     """Render the Agenda page with the buttons that the reader may use. `said` confirms the last action."""
     words = words.naming(brief.held)
-    rows = render_rows(brief, words, lambda entry: describe_item(entry, brief, words))
+    rows = render_rows(brief, words, lambda entry: describe_item(entry, brief, words), showing=showing)
     blocks = [context(said)] if said else []
     runs = brief.reader is not None and brief.reader.may_run and brief.sitting.state == "called"
     lines = [
@@ -115,6 +116,7 @@ def agenda(brief: MeetingBrief, words: Words, said: str = "") -> Block:
     lines += [words.say("papers-wait")] if runs and is_held_up else []
     lines += presence(brief, words, seats=False) if runs else []
     blocks += [header(heading(brief, words)), rich(*(paragraph(line) for line in spaced(lines)))]
+    blocks += render_opening_words(brief)
     blocks += rows or [rich(paragraph(words.say("agenda-empty")))]
     blocks += recalled(brief, words)
     reader = brief.reader
@@ -203,7 +205,7 @@ def waiting(brief: MeetingBrief, words: Words) -> list[Block]:
     if not late:
         return []
     seats = [holder_of(brief.terms, seat, words) for seat in brief.agenda_waits]
-    facts = {"items": words.listing([item_title(entry, words) for entry in late[:MAX_LATE_ITEMS]])}
+    facts = {"items": words.listing([listed_title(entry, brief, words) for entry in late[:MAX_LATE_ITEMS]])}
     text = words.say("late-waiting", people=words.listing(seats), **facts) if seats else words.say("late-now", **facts)
     blocks = [rich(paragraph(text))]
     reader = brief.reader

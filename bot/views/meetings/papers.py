@@ -12,7 +12,7 @@ from bot.views.components import form
 from bot.views.components.blocks import Block, Message, asking_first, button
 from bot.views.components.form import Field, question
 from bot.views.meetings.agenda_rows import needs_agreement
-from bot.views.meetings.items import item_title
+from bot.views.meetings.items import listed_title
 from bot.views.meetings.meeting import render_message, state_of, which
 from bot.writers.uploads import ENDINGS, MAX_MEGABYTES
 
@@ -25,12 +25,15 @@ if TYPE_CHECKING:
     from bot.text import Words
 
 TITLE = 150
+MAX_NAMED = 5
 
 
 def adding(brief: MeetingBrief, words: Words, *, reads_files: bool = False) -> Block:
     """Render the form that adds a paper to an agenda item, as a link or, with `reads_files`, as a file."""
     items = [
-        (entry.item.id, item_title(entry, words)) for entry in brief.items if entry.item.id in brief.around.papers.mine
+        (entry.item.id, listed_title(entry, brief, words))
+        for entry in brief.items
+        if entry.item.id in brief.around.papers.mine
     ]
     fields = [
         form.chosen(Field(name="item", label=words.say("column-item")), items),
@@ -50,8 +53,10 @@ def papers_lines(brief: MeetingBrief, words: Words) -> list[str]:
     if papers.late:
         return [words.say("papers-late", days=papers.late, cited=words.cited(papers.clause))]
     mine = (entry for entry in brief.items if entry.item.id in papers.mine)
-    bare = [item_title(entry, words) for entry in mine if not (entry.item.papers or entry.item.uploads)]
+    bare = [listed_title(entry, brief, words) for entry in mine if not (entry.item.papers or entry.item.uploads)]
     is_awaited = brief.reader is not None and brief.reader.may_run and papers.due is not None and papers.sent_at is None
+    if len(bare) > MAX_NAMED:
+        bare[MAX_NAMED - 1 :] = [words.say("papers-none-more", count=len(bare) - MAX_NAMED + 1)]
     return [words.say("papers-none", items=words.listing(bare))] if bare and is_awaited else []
 
 

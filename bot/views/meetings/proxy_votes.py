@@ -8,14 +8,24 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.record import Choice
 from bot.services.meetings.proxy_votes import ITEM_FIELD
 from bot.services.people.proxy_instructions import REST
-from bot.text import holder_of, own, person, plainly
+from bot.text import cut, holder_of, own, person, plainly
 from bot.views.components import form, pages
-from bot.views.components.blocks import Block, Message, actions, asking_first, bullets, button, context, rich
+from bot.views.components.blocks import (
+    Block,
+    Message,
+    actions,
+    asking_first,
+    bullets,
+    button,
+    context,
+    get_options,
+    rich,
+)
 from bot.views.components.cover import MAX_NAME_LENGTH
 from bot.views.components.form import Field, question
 from bot.views.components.message_data import text_of
 from bot.views.meetings.apologies import render_about_meeting
-from bot.views.meetings.items import item_title
+from bot.views.meetings.items import listed_title, menu_title
 from bot.views.meetings.meeting import heading
 from bot.views.votes.statement_forms import ask_how_received
 from storage.facts.acting import FREE, NO_VOTE
@@ -32,35 +42,65 @@ if TYPE_CHECKING:
 RECORD, MEMBER, DISOWN = "proxyvotes.record", "proxyvotes.member", "proxyvotes.disown"
 BLANK = "blank"
 """The option that gives no vote on an item. Slack has no way to clear every kind of choice."""
+LATER_ITEMS = "later-items"
 MAX_ITEMS, MAX_TITLE = 80, 120
 """A modal holds 100 blocks."""
 
 
 def ask_votes(
-    items: Sequence[ItemBrief], answers: Mapping[str, str], others: Mapping[str, str], scope: str, words: Words
+    items: Sequence[ItemBrief],
+    answers: Mapping[str, str],
+    others: Mapping[str, str],
+    scope: str,
+    words: Words,
+    *,
+    numbers: Mapping[str, str] | None = None,
 ) -> list[Block]:
     """Render a field for each item, with `others` after the votes. One that `answers` lacks has no preset.
 
-    Slack keeps a choice within one `scope`.
+    Slack keeps a choice within one `scope`. The items for which a modal has no room share one field.
     """
     choices = [*((choice.value, words.say(f"choice-{choice}")) for choice in Choice), *others.items()]
     blocks = []
     for entry in items[:MAX_ITEMS]:
         ident, cost = entry.item.id, entry.about.amount_pence if entry.about else None
-        label = plainly(own(item_title(entry, words), MAX_TITLE))
+        label = cut(plainly(menu_title(entry, numbers or {}, words)), MAX_TITLE)
         is_decided = entry.item.state == "done" or any(not put.is_open for put in entry.put)
         hint = words.say("proxy-votes-decided") if is_decided else words.money(cost) if cost else ""
         field = Field(name=f"{ITEM_FIELD}{ident}", label=label, hint=hint, action=f"vote~{scope}")
         blocks.append(form.chosen(field, choices, entered=(answers[ident] or BLANK) if ident in answers else ""))
-    if len(items) > MAX_ITEMS:
-        blocks.append(context(words.say("proxy-votes-too-many", count=MAX_ITEMS)))
+    votes = [(value, label) for value, label in choices if value != BLANK]
+    if later := items[MAX_ITEMS : MAX_ITEMS + form.MAX_CHOICES // len(votes)]:
+        options = [
+            (f"{entry.item.id} {value}", words.say("colon", label=label, said=menu_title(entry, numbers or {}, words)))
+            for entry in later
+            for value, label in votes
+        ]
+        field = question(LATER_ITEMS, "proxy-votes-later", words, optional=True, action=f"votes~{scope}")
+        blocks.append(form.several(field, options, entered={f"{item} {answer}" for item, answer in answers.items()}))
+    if len(items) > MAX_ITEMS + len(later):
+        blocks.append(context(words.say("proxy-votes-too-many", count=MAX_ITEMS + len(later))))
     return blocks
 
 
-def read_votes(entered: Mapping[str, str]) -> dict[str, str]:
+def read_votes(entered: Mapping[str, str], blocks: Sequence[Block] = ()) -> dict[str, str]:
     """Return the answer for each item on a form: a `Choice`, `NO_VOTE`, or "" if it is left blank."""
     fields = ((name, value) for name, value in entered.items() if name.startswith(ITEM_FIELD))
-    return {name.removeprefix(ITEM_FIELD): "" if value == BLANK else value for name, value in fields}
+    shared = (block["element"] for block in blocks if block.get("block_id") == LATER_ITEMS)
+    blank = {option["value"].partition(" ")[0]: "" for element in shared for option in get_options(element)}
+    answers = {name.removeprefix(ITEM_FIELD): "" if value == BLANK else value for name, value in fields}
+    return answers | blank | dict(_list_later_votes(entered))
+
+
+def check_later_votes(entered: Mapping[str, str], words: Words) -> dict[str, str]:
+    """Return the form's error if an item has been given two votes."""
+    votes = _list_later_votes(entered)
+    return {LATER_ITEMS: words.say("proxy-votes-later.twice")} if len(dict(votes)) < len(votes) else {}
+
+
+def _list_later_votes(entered: Mapping[str, str]) -> list[tuple[str, str]]:
+    chosen = (value.partition(" ") for value in entered.get(LATER_ITEMS, "").split(",") if value)
+    return [(item, vote) for item, _, vote in chosen]
 
 
 def render_recording_form(options: ProxyVotesForm, words: Words) -> Block:
@@ -101,7 +141,7 @@ def _ask_recorded_votes(options: ProxyVotesForm, words: Words) -> list[Block]:
     is_own = proxy is not None and proxy.recorded_by is None
     blank = words.say("proxy-votes-unchanged" if is_own or options.answered else "proxy-votes-blank")
     scope = proxy.id if proxy else ""
-    blocks = ask_votes(options.items, answers, {BLANK: blank}, scope, words)
+    blocks = ask_votes(options.items, answers, {BLANK: blank}, scope, words, numbers=options.meeting.menu_numbers)
     if rule is not None and not rule.must_be_instructed and not is_own:
         field = Field(name="rest", label=words.say("proxy-votes-rest"), optional=True, action=f"rest~{scope}")
         ticked = [FREE] if options.recorded.get(REST) else []
@@ -134,7 +174,9 @@ def render_receipt(brief: MeetingBrief, data: Data, words: Words) -> Message:
     holder, recorder, answers = _name(brief, text_of(data, "holder")), text_of(data, "by"), data.get("answers")
     votes = [
         words.say(
-            "colon", label=own(item_title(entry, words), MAX_TITLE), said=_name_answer(answers[entry.item.id], words)
+            "colon",
+            label=own(listed_title(entry, brief, words), MAX_TITLE),
+            said=_name_answer(answers[entry.item.id], words),
         )
         for entry in brief.items
         if isinstance(answers, dict) and entry.item.id in answers

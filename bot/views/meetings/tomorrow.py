@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.views.components.blocks import Message, actions, bullets, button, header, menu, message, paragraph, rich
 from bot.views.components.cover import describe_not_covered
 from bot.views.meetings.declarations import asked_to_declare
-from bot.views.meetings.items import item_title
+from bot.views.meetings.items import listed_title
 from bot.views.meetings.meeting import coming, heading, render_buttons, render_facts, render_message, state_of, where
 
 if TYPE_CHECKING:
@@ -34,7 +34,7 @@ def tomorrow(brief: MeetingBrief, _data: Data, words: Words) -> Message | None:
     text = [words.say("colon", label=headline, said=name), *warnings, *place, status]
     if brief.reader is None or brief.around.absent.keys().isdisjoint(brief.reader.seats):
         items = [
-            item_title(entry, words)
+            listed_title(entry, brief, words)
             for entry in brief.items
             if entry.item.state in AHEAD and entry.item.kind not in ALWAYS_THERE
         ][:MAX_ITEMS]

@@ -12,7 +12,7 @@ from bot.views.components.blocks import OPTIONS, Block, actions, asking_first, b
 from bot.views.components.form import question
 from bot.views.decisions.layout import join_facts
 from bot.views.decisions.paper_fields import describe_file
-from bot.views.meetings.items import item_title
+from bot.views.meetings.items import listed_title
 from bot.views.meetings.meeting import which
 from bot.views.meetings.papers import TITLE, describe_added, offer_update
 
@@ -35,7 +35,7 @@ def render_papers(brief: MeetingBrief, papers: Sequence[ItemPaper], words: Words
         blocks.append(actions("pack", first, both if brief.has_part_two else None, *offer_update(brief, words)))
     for entry in brief.items:
         if under_item := [paper for paper in papers if paper.item == entry.item.id]:
-            blocks.append(section(strong(item_title(entry, words))))
+            blocks.append(section(strong(listed_title(entry, brief, words))))
             blocks += [block for paper in under_item for block in _render_paper(brief, paper, words)]
     blocks += [] if papers else [context(words.say("uploads-none"))]
     title, close, rest = words.say("title-page-papers"), words.say("close-page"), words.say("uploads-cut")
@@ -62,7 +62,7 @@ def choose_to_erase(body: str, uploads: Sequence[Upload], words: Words, skip: in
         (upload.id, plainly(words.say("colon", label=_format_day(upload, words), said=own(upload.title, TITLE))))
         for upload in uploads[skip:]
     ]
-    blocks = [form.chosen(question("paper", "column-paper", words), choices)]
+    blocks = [form.chosen(question("paper", "column-paper", words), choices[:OPTIONS])]
     if len(choices) > OPTIONS:
         blocks.append(
             actions("older", button("papers.erase", words.say("button-older-papers"), f"{body} {skip + OPTIONS}"))

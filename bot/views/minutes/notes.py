@@ -11,7 +11,7 @@ from bot.views.components import form
 from bot.views.components.blocks import Block, paragraph, rich
 from bot.views.components.boxes import TYPING, get_field_name, is_box, read_boxes, render_boxes
 from bot.views.components.form import Field, question
-from bot.views.meetings.items import item_title
+from bot.views.meetings.items import listed_title
 from bot.views.meetings.meeting import heading
 from bot.views.meetings.partners_away import partners_away
 from bot.views.meetings.times import render_times
@@ -64,7 +64,7 @@ def note_fields(brief: MeetingBrief, words: Words, first: str = "", kept: Sequen
         length = sum(len(block["element"].get("initial_value", "")) for block in blocks)
         if len(blocks) <= MAX_ITEMS and (length <= MAX_TEXT or ident == order[start]):
             shown[ident] = fields
-    others = [(ident, item_title(entry, words)) for ident, entry in items.items() if ident not in shown]
+    others = [(ident, listed_title(entry, brief, words)) for ident, entry in items.items() if ident not in shown]
     menu = question(OTHER_ITEM, "notes-other-item", words, optional=True, action=f"{TYPING}~item")
     return [
         *([form.chosen(menu, others, at_once=True)] if others else []),
@@ -87,7 +87,7 @@ def _get_item(block: Block) -> str:
 
 def _render_fields(entry: ItemBrief, brief: MeetingBrief, words: Words) -> list[Block]:
     """Render a field for an item's notes, and one for their translation if the committee is bilingual."""
-    item, title = entry.item, item_title(entry, words)
+    item, title = entry.item, listed_title(entry, brief, words)
     blocks = render_boxes(Field(name=f"note.{item.id}", label=title, optional=True), item.note, words)
     if brief.body.language == BOTH:
         language = _pick_other_language(item.note, words)

@@ -13,9 +13,9 @@ from bot.services.agenda.paper_dates import list_links
 from bot.services.read_models.report import ReportBrief
 from bot.text import own, person
 from bot.views.components.from_paper import drop_signing
-from bot.views.meetings.items import describe_stop, item_title, list_summary
+from bot.views.meetings.items import describe_stop, item_title, list_summary, numbered_title
 from bot.views.meetings.papers import describe_added, describe_withdrawals
-from bot.views.papers.head import also_here, build_lead, by_name, list_time_and_venue, paper_of
+from bot.views.papers.head import also_here, build_lead, by_name, list_opening_words, list_time_and_venue, paper_of
 from bot.views.papers.minute_actions import build_action_table
 from bot.views.papers.minutes import add_part_two
 from bot.views.papers.report import report
@@ -27,6 +27,7 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.papers.paper import Paper, Part, Runs
+    from bot.services.agenda.labels import Label
     from bot.services.read_models.agenda_papers import Enclosure
     from bot.services.read_models.items import ItemBrief
     from bot.services.read_models.meeting import MeetingBrief
@@ -37,6 +38,7 @@ if TYPE_CHECKING:
     Numbered = Sequence[tuple[int, ItemBrief]]
 
 TITLE, REASON = 150, 500
+MAX_NUMBER_WIDTH = 25
 _PAPER = re.compile(r"(?:(?P<title>.*?):? +)?(?P<link>https?://\S+)")
 _WIDTHS = {"number": 7, "item": 0, "presenter": 20, "time": 14}
 """Column widths as percentages of the page. The item's title takes the rest."""
@@ -92,11 +94,13 @@ def _build(brief: MeetingBrief, kind: str, enclosures: dict[str, Paper], uploade
     parts: list[Part] = [*build_lead(brief.body, words), *list_time_and_venue(brief, words)]
     if chair := brief.holders.get(brief.stand_in or brief.terms.chair or ""):
         parts.append(Para(runs=labelled(words.say("paper-chair"), person(chair), words)))
-    parts.append(_make_heading("items", words))
+    parts += [*list_opening_words(brief, words), _make_heading("items", words)]
     parts += _tabulate(brief.part_one, brief, words) if brief.agenda else [_make_sentence("paper-items-none", words)]
     if brief.part_two:
         parts.append(Heading(level=2, runs=runs(words.say("minute-part-two"), words)))
-        parts.append(Bullets(items=tuple(_mention(number, entry, words) for number, entry in brief.part_two)))
+        parts.append(
+            Bullets(items=tuple(_mention(brief.label(number).cited, entry, words) for number, entry in brief.part_two))
+        )
     parts += [_make_sentence("paper-declare", words)] if brief.sitting.state == "called" else []
     parts += _list_actions(brief, words, part_two=False)
 
@@ -121,7 +125,7 @@ def _describe_status(brief: MeetingBrief, words: Words) -> str:
     return words.say("paper-status-agenda", day=words.date(agreed, brief.meeting.zone))
 
 
-def _mention(number: int, entry: ItemBrief, words: Words) -> Runs:
+def _mention(number: str, entry: ItemBrief, words: Words) -> Runs:
     reason = own(entry.confidential or "", REASON).removesuffix(".")
     if not reason:
         return runs(words.say("agenda-confidential-number", number=number), words)
@@ -133,7 +137,7 @@ def _tabulate(items: Numbered, brief: MeetingBrief, words: Words) -> list[Part]:
     starts = _list_start_times(brief, words)
     rows = [
         {
-            "number": str(number),
+            "number": _format_number(brief.label(number)),
             "item": _describe(entry, words),
             "presenter": person(entry.item.presenter) if entry.item.presenter else "",
             "time": _describe_time(entry, starts.get(entry.item.id, ""), words),
@@ -143,6 +147,7 @@ def _tabulate(items: Numbered, brief: MeetingBrief, words: Words) -> list[Part]:
     if not rows:
         return []
     widths = {name: width for name, width in _WIDTHS.items() if any(row[name] for row in rows)}
+    widths["number"] = _measure_numbers(brief, widths["number"])
     widths["item"] = 100 - sum(widths.values())
     table = Table(
         about=words.say("agenda-table-about"),
@@ -151,6 +156,15 @@ def _tabulate(items: Numbered, brief: MeetingBrief, words: Words) -> list[Part]:
         rows=tuple(tuple(runs(row[name], words) for name in widths) for row in rows),
     )
     return [table]
+
+
+def _format_number(label: Label) -> str:
+    return label.shown.removesuffix(".") if label.shown[0].isdigit() else label.shown
+
+
+def _measure_numbers(brief: MeetingBrief, least: int) -> int:
+    """Return a width for the column of numbers in which none, such as 41/2122, has to wrap."""
+    return min(max(least, *(2 * len(label.cited) + 1 for label in brief.labels.values())), MAX_NUMBER_WIDTH)
 
 
 def _describe(entry: ItemBrief, words: Words) -> str:
@@ -193,8 +207,8 @@ def _build_pack(
 ) -> list[Part]:
     details = [
         part
-        for number, entry in items
-        for part in _build_item_details(number, entry, words, is_enclosed=entry.item.id in enclosures)
+        for _, entry in items
+        for part in _build_item_details(entry, brief, words, is_enclosed=entry.item.id in enclosures)
     ]
     parts: list[Part] = [Heading(level=1, runs=runs(words.say("agenda-item-details"), words))] if details else []
     parts += [
@@ -204,14 +218,16 @@ def _build_pack(
     ]
     for number, entry in items:
         if (paper := enclosures.get(entry.item.id)) is not None:
-            parts += _enclose(number, paper, words)
+            parts += _enclose(number, paper, brief, words)
         joined = [upload for upload in uploaded.list_for(entry) if upload.id in uploaded.joined]
         if joined:
-            title = words.say("item-numbered", number=number, title=item_title(entry, words))
+            title = numbered_title(entry, brief, words, is_alone=True)
             parts.append(Heading(level=1, runs=runs(title, words), new_page=True))
         for upload in joined:
             anchor = _make_anchor(number, uploaded.list_for(entry).index(upload) + 1)
-            title = words.say("agenda-enclosure-title", number=number, title=own(upload.title, TITLE))
+            title = words.say(
+                "agenda-enclosure-title", number=brief.label(number).cited, title=own(upload.title, TITLE)
+            )
             follows = runs(words.say("agenda-upload-follows", count=upload.pages), words)
             parts.append(Heading(level=2, runs=runs(title, words), anchor=anchor))
             parts.append(Para(runs=follows, pages_after=upload.pages))
@@ -223,7 +239,7 @@ def _make_anchor(number: int, position: int = 0) -> int:
     return number * 1000 + position
 
 
-def _build_item_details(number: int, entry: ItemBrief, words: Words, *, is_enclosed: bool) -> list[Part]:
+def _build_item_details(entry: ItemBrief, brief: MeetingBrief, words: Words, *, is_enclosed: bool) -> list[Part]:
     """Return an item's details under its title, or nothing if its row on the agenda says everything."""
     about = entry.about
     parts: list[Part] = []
@@ -243,7 +259,7 @@ def _build_item_details(number: int, entry: ItemBrief, words: Words, *, is_enclo
         parts.append(_make_sentence("agenda-enclosed-below", words))
     elif entry.minutes_of is not None and not entry.minutes_sent:
         parts.append(_make_sentence("agenda-minutes-unsent", words))
-    title = words.say("item-numbered", number=number, title=item_title(entry, words))
+    title = numbered_title(entry, brief, words, is_alone=True)
     return [Heading(level=2, runs=runs(title, words)), *parts] if parts else []
 
 
@@ -261,6 +277,7 @@ def _list_papers(
     rows: list[tuple[Runs, ...]] = []
     for number, entry in items:
         papers: list[Runs] = []
+        cited = brief.label(number).cited
         if (enclosed := enclosures.get(entry.item.id)) is not None:
             papers.append(
                 add_page(runs(words.say("agenda-enclosed", title=enclosed.title), words), _make_anchor(number))
@@ -271,14 +288,15 @@ def _list_papers(
         dates = {index: added_at for index, (_, added_at) in enumerate(list_links(entry.item), 1)}
         linked = papers_of("\n".join((entry.item.papers, (entry.about.papers or "") if entry.about else "")))
         for index, (title, link) in enumerate(linked, 1):
-            name = title or words.say("agenda-untitled-paper", number=f"{number}.{index}", site=get_host(link))
+            name = title or words.say("agenda-untitled-paper", number=f"{cited}.{index}", site=get_host(link))
             papers.append(add_date((Run(words=name, link=link),), dates.get(index)))
         papers += [runs(line, words) for line in describe_withdrawals(entry, brief, words)]
-        rows += [(runs(str(number), words), runs(item_title(entry, words), words), paper) for paper in papers]
+        rows += [(runs(cited, words), runs(item_title(entry, words), words), paper) for paper in papers]
     if not rows:
         return _make_sentence("agenda-no-papers-in-part" if brief.part_two else "paper-papers-none", words)
     heads = tuple(words.say(f"column-{name}") for name in ("number", "item", "paper"))
-    return Table(about=words.say("paper-papers-about"), columns=heads, widths=(8, 46, 46), rows=tuple(rows))
+    first = _measure_numbers(brief, 8)
+    return Table(about=words.say("paper-papers-about"), columns=heads, widths=(first, 54 - first, 46), rows=tuple(rows))
 
 
 def _name_upload(upload: Upload, uploaded: Uploaded, words: Words) -> Runs:
@@ -300,9 +318,9 @@ def _render(enclosure: Enclosure, words: Words) -> Paper:
     return report(document, words) if isinstance(document, ReportBrief) else current_minutes(document, words)
 
 
-def _enclose(number: int, paper: Paper, words: Words) -> list[Part]:
+def _enclose(number: int, paper: Paper, brief: MeetingBrief, words: Words) -> list[Part]:
     """Return a whole document as a section of the pack, on a new page and with its own status."""
-    title = words.say("agenda-enclosure-title", number=number, title=paper.title)
+    title = words.say("agenda-enclosure-title", number=brief.label(number).cited, title=paper.title)
     lines = (Para(runs=runs(line, words)) for line in (paper.body, paper.subtitle, paper.status) if line)
     language_note = Para(runs=also_here(words), look="lead")
     # The pack has small print of its own, and its copy of the minutes is not the one that is signed.

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.common.visibility import WITHHELD
 from bot.text import own, person
-from bot.views.meetings.items import item_title
+from bot.views.meetings.items import listed_title
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -61,7 +61,7 @@ def redraft(brief: MeetingBrief, data: Mapping[str, object], words: Words) -> tu
         return None
     request = next(correction for correction in brief.corrections if correction.id == answer.answers)
     items = str(data.get("items", "")).split()
-    titles = [item_title(entry, words) for entry in brief.items if entry.item.id in items]
+    titles = [listed_title(entry, brief, words) for entry in brief.items if entry.item.id in items]
     facts = {"words": own(request.words, CHANGED), "items": words.listing(titles)}
     if request.words == WITHHELD:
         line = words.say("draft-changed-withheld-under" if titles else "draft-changed-withheld", **facts)

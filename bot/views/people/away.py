@@ -17,7 +17,7 @@ from bot.views.components.blocks import Block, Message, context, message, sectio
 from bot.views.components.cover import MAX_ROWS, describe_cover, list_proxy_warnings, render_cover_rows, span
 from bot.views.components.form import Field, question
 from bot.views.components.person_field import ask_for_person
-from bot.views.meetings.items import item_title
+from bot.views.meetings.items import menu_title
 from bot.views.meetings.proxy_votes import BLANK, ask_votes
 from bot.views.people.names import name_both_ways
 from storage.facts.acting import NO_VOTE
@@ -237,7 +237,7 @@ def _ask_item_votes(away: AwayBrief, words: Words, entered: Mapping[str, str]) -
         intro = words.say("proxy-votes-typed", choice=words.say(f"choice-{typed}"))
     blank = words.say("proxy-votes-as-above" if has_default else "proxy-votes-free")
     others = {NO_VOTE: words.say("proxy-votes-none"), BLANK: blank}
-    return [context(intro), *ask_votes(away.votable, answers, others, away.chosen.id, words)]
+    return [context(intro), *ask_votes(away.votable, answers, others, away.chosen.id, words, numbers=away.item_numbers)]
 
 
 def _ask_chair(away: AwayBrief, words: Words) -> list[Block]:
@@ -256,7 +256,7 @@ def _ask_views(away: AwayBrief, cover: str, words: Words) -> list[Block]:
         optional=not is_vote or cover != NO_ONE,
     )
     blocks = [form.typed(field, lines=True, most=VOTE_VIEWS_LIMIT if is_vote else MEETING_VIEWS_LIMIT)]
-    if items := [(entry.item.id, item_title(entry, words)) for entry in away.items]:
+    if items := [(entry.item.id, menu_title(entry, away.item_numbers, words)) for entry in away.items]:
         blocks.append(form.chosen(question("item", "away-item", words, optional=True), items))
     return blocks
 

@@ -10,6 +10,7 @@ from tests.stories.acts import OPEN, Step, play
 from tests.stories.browser.test_acts_meeting import LEAD, SECRETARY
 
 pytestmark = pytest.mark.browser
+PLOTS = "\n".join(f"Plot {number}" for number in range(40))
 
 
 def edit(taps, row="", **more):
@@ -31,6 +32,10 @@ async def test_an_agenda_is_edited_on_the_page(demo, visit):
         edit("agenda.part-two", "Contract", fills={"reason": "Commercial"}, shows=("Part II (confidential)",)),
         edit("agenda.part-one", "Contract", sends=True, shows=("is not confidential",)),
         edit("agenda.remove", "Parking", sends=True, shows=("Item removed",)),
+        edit("agenda.heading", fills={"name": "Annual meeting"}, shows=("Heading saved",)),
         edit("agenda.send", shows=("Sent for agreement",)),
+        edit("agenda.add-items", fills={"titles": PLOTS}, shows=("Later items",)),
+        edit("agenda.later-items", shows=("Plot 39",)),
+        edit("agenda.earlier-items", shows=("Flu clinics",)),
     )
     await play(await visit(), steps)

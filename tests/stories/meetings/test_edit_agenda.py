@@ -10,7 +10,7 @@ __all__ = ["workspace"]
 
 
 def list_rows(workspace):
-    return [block for block in workspace.slack.view(SECRETARY)["blocks"] if "accessory" in block]
+    return [block for block in workspace.slack.view(SECRETARY)["blocks"] if "options" in block.get("accessory", {})]
 
 
 def find_row(workspace, title):

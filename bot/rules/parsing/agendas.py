@@ -1,0 +1,164 @@
+"""Read a pasted agenda: each line's number and title, and whether it names a standing item."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from enum import StrEnum
+
+_BULLET = re.compile(r"^[•·◦▪▫‣⁃●○■□➢➤✓✔☐*–—\ue000-\uf8ff-] +(?=\S)")
+_PART = r"(?:[a-z]|\([a-z]{1,4}\)|\((?:\d{1,2})\))"
+_NUMBER = re.compile(
+    rf"""(?:(?:Item|Eitem)\ )?(?P<label>
+        (?P<serial>[A-Z]{{0,5}}/?\d{{1,4}}(?:[.-]\d{{1,4}})?/\d{{1,5}}(?:[./-]\d{{1,4}}){{0,2}}{_PART}?)[.):]?
+      | (?P<dotted>[A-Z]{{0,3}}\d{{1,4}}(?:\.\d{{1,3}}){{1,3}}{_PART}{{0,2}})[.):]?
+      | \(?(?P<whole>\d{{1,4}})(?P<part>{_PART}{{1,2}})?[.):]?
+      | \(?(?P<letters>[a-z]|[ivx]{{2,5}}|[A-Z]|[IVX]{{2,5}})[.)]
+    )(?:(?:\ ?[-–:])?\ (?P<title>.+)|(?<=[.)])(?P<joined>[A-Z][a-z].*))?""",
+    re.VERBOSE | re.ASCII,
+)
+_ROMAN = ["I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX", "X", "XI", "XII", "XIII", "XIV", "XV"]
+
+
+@dataclass(frozen=True, slots=True)
+class AgendaLine:
+    label: str
+    """The number as it was typed, with its punctuation. Empty if the line has none."""
+    title: str
+
+    def __str__(self) -> str:
+        return f"{self.label} {self.title}".strip()
+
+
+def read_agenda(text: str) -> list[AgendaLine]:
+    """Return every line that is not blank, without its bullet. A number on a line of its own joins the next line.
+
+    Something that may be part of a title, as in "2 new clinics" or "A. Desai reports", is a number only if another
+    line continues its series.
+    """
+    rows = (" ".join(re.sub(r"^\s*o\t", "", row).split()) for row in text.split("\n") if row.strip())
+    texts = [_BULLET.sub("", row) for row in rows]
+    matches = [_NUMBER.fullmatch(row) for row in texts]
+    numbered = [match for match in matches if match]
+    lines: list[AgendaLine] = []
+    waiting = ""
+    for row, match in zip(texts, matches, strict=True):
+        label = match["label"] if match and _is_number(match, numbered) else ""
+        if waiting and label:
+            lines.append(AgendaLine("", waiting))
+        if match and label:
+            title = match["title"] or match["joined"]
+            lines += [AgendaLine(label, title)] if title else []
+            waiting = "" if title else label
+        else:
+            lines.append(AgendaLine(waiting, row))
+            waiting = ""
+    return [*lines, AgendaLine("", waiting)] if waiting else lines
+
+
+def is_label(text: str) -> bool:
+    """Return whether the text is an item's number and nothing else."""
+    match = _NUMBER.fullmatch(text)
+    return (match is not None and match["label"] == text) or re.fullmatch(r"[a-zA-Z]|\d{1,4}[A-Z]", text) is not None
+
+
+def _is_number(match: re.Match[str], numbered: list[re.Match[str]]) -> bool:
+    others = [other for other in numbered if other is not match]
+    is_marked = match["label"][-1] in ".)" or match.start("label") > 0
+    starts_lower = re.match(r"(?!to [a-z])[a-z]", match["title"] or "") is not None
+    if serial := match["serial"]:
+        parts = set(enumerate(serial.split("/")))
+        has_series = any(parts.intersection(enumerate((other["serial"] or "").split("/"))) for other in others)
+        return is_marked or has_series or not (starts_lower or _is_date(serial))
+    if letters := match["letters"]:
+        is_initial = letters.isupper() and match["label"].endswith(".")
+        return not is_initial or any(_are_neighbours(letters, other["letters"] or "") for other in others)
+    if is_marked or (match["dotted"] and not starts_lower):
+        return True
+    gaps = (abs(_get_whole(match) - _get_whole(other)) for other in others if other["whole"] or other["dotted"])
+    if match["dotted"]:
+        return 0 in gaps
+    return not starts_lower and (bool(match["part"]) or any(gap <= 1 for gap in gaps))
+
+
+def _get_whole(match: re.Match[str]) -> int:
+    return int(re.findall(r"\d+", match["label"])[0])
+
+
+def _is_date(serial: str) -> bool:
+    """Return whether this looks like a day or a financial year: 12/03/2026, 2026/27 or 26/27."""
+    if re.fullmatch(r"\d\d?/\d\d?/\d\d(\d\d)?", serial):
+        return True
+    years = re.fullmatch(r"(?:20)?(\d\d)/(?:20)?(\d\d)", serial)
+    return years is not None and int(years[2]) == int(years[1]) + 1
+
+
+def _are_neighbours(first: str, second: str) -> bool:
+    if len(first) == len(second) == 1 and abs(ord(first) - ord(second)) == 1:
+        return True
+    return first in _ROMAN and second in _ROMAN and abs(_ROMAN.index(first) - _ROMAN.index(second)) == 1
+
+
+class Standing(StrEnum):
+    APOLOGIES = "apologies"
+    WELCOME = "welcome"
+    DECLARATIONS = "declarations"
+    MINUTES = "minutes"
+    MATTERS_ARISING = "matters-arising"
+    OTHER_BUSINESS = "other-business"
+
+
+_COMMON = """
+    to the of and for from any a an on in at by as or if be is are s receive receiving note consider record recording
+    accept acceptance approve approval agree confirm confirmation item items member members councillor councillors
+    governor governors trustee trustees chair chairman chairs meeting meetings agenda this
+    y yr r i o am ac ar eu derbyn nodi cymeradwyo cadarnhau unrhyw cyfarfod cadeirydd aelodau
+"""
+_OPENING = """
+    welcome welcomes introduction introductions opening remarks attendance present absence absences absent reasons
+    given consent quorum croeso chroeso cyflwyniadau absenoldeb presenoldeb
+"""
+_EARLIER = """
+    minutes last previous held dated council parish town community full ordinary annual board governing body
+    sign signing signed adopt resolve that true correct accurate accuracy draft matters arising action actions log
+    points not elsewhere covered otherwise review update updates those
+    monday tuesday wednesday thursday friday saturday sunday st nd rd th
+    january february march april may june july august september october november december
+    jan feb mar apr jun jul aug sep sept oct nov dec
+    cofnodion diwethaf blaenorol gynhaliwyd materion yn codi n
+    ionawr chwefror mawrth ebrill mai mehefin gorffennaf awst medi hydref tachwedd rhagfyr
+"""
+_INTERESTS = """
+    declaration declarations declare disclosure disclosures interest interests conflict conflicts pecuniary non
+    disclosable personal prejudicial business other registrable registerable relating relation respect regarding
+    dispensation dispensations request requests accordance with under code conduct
+    datgan datganiad datganiadau buddiant buddiannau fuddiant fuddiannau diddordeb ddiddordeb personol
+"""
+_NAMES = (
+    (Standing.APOLOGIES, r"apologies|ymddiheuriadau", f"{_OPENING} apologies ymddiheuriadau"),
+    (Standing.WELCOME, r"welcome|croeso", _OPENING),
+    (Standing.DECLARATIONS, r"(declar|disclos|conflict|datgan).* (interest|[bf]uddian|d?diddordeb)", _INTERESTS),
+    (
+        Standing.MATTERS_ARISING,
+        r"^(?!.*(minutes|cofnodion).*(arising|codi)).*(matters arising|materion.* codi)",
+        _EARLIER,
+    ),
+    (Standing.MINUTES, r"minutes|cofnodion", _EARLIER),
+    (
+        Standing.OTHER_BUSINESS,
+        r"other (\w+ )?business|\bao[uc]?b\b|^a o b$|[fm]aterion eraill|fater arall|fusnes arall",
+        "other business urgent competent relevant aob aoub aocb o b materion faterion eraill fater fusnes arall",
+    ),
+)
+"""Each standing item, what a title must say to name it, and the other words that the title may have."""
+
+
+def find_standing(title: str) -> Standing | None:
+    """Return the standing item that a title names, if it names nothing else.
+
+    "Minutes of the Finance Committee" and "Declarations of interest policy" are ordinary business.
+    """
+    words = re.findall(r"[^\W\d_]+", title.casefold())
+    text, uncommon = " ".join(words), set(words).difference(_COMMON.split())
+    named = (name for name, needed, allowed in _NAMES if uncommon <= set(allowed.split()) and re.search(needed, text))
+    return next(named, None)

@@ -1,0 +1,54 @@
+"""The last meeting's agenda as lines to paste, so that the next one can start from it."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from bot.rules.parsing.agendas import AgendaLine
+from bot.services.agenda.items import is_automatic, is_other_business
+from bot.services.agenda.order import is_listed
+from bot.services.common.visibility import Shown, can_see
+from bot.services.people.at_meeting import load_meeting, roles_at
+from storage.facts import Act, ItemKind
+
+if TYPE_CHECKING:
+    from storage.facts import AgendaItem
+    from storage.transaction import Transaction
+
+_LOOKED_THROUGH = 5
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LastAgendaQuery:
+    """`meeting` is the one being prepared. If it has yet to be called, give `body`."""
+
+    act: Act
+    meeting: str = ""
+    body: str = ""
+
+
+def find_last_agenda(tx: Transaction, query: LastAgendaQuery) -> tuple[AgendaLine, ...]:
+    """Return Part I of the latest earlier agenda, if the reader may see it. A line for the minutes has no title.
+
+    Business that Quorate added, or that was raised at the meeting, is left out.
+    """
+    meeting = tx.meeting(query.meeting) if query.meeting else None
+    body, before = (meeting.body, meeting.held_at) if meeting else (query.body, tx.now())
+    earlier = [other for other in tx.meetings(body) if other.held_at < before]
+    for other in reversed(earlier[-_LOOKED_THROUGH:]):
+        items = [item for item in tx.items(other.id) if _is_reusable(item)]
+        facts = load_meeting(tx, other.id, lock=False) if items else None
+        if facts is not None and can_see(Shown.AGENDA, roles_at(tx, facts, query.act.person)):
+            return tuple(
+                AgendaLine(item.label or "", "" if item.kind is ItemKind.MINUTES else item.title) for item in items
+            )
+    return ()
+
+
+def _is_reusable(item: AgendaItem) -> bool:
+    if not is_listed(item) or item.confidential is not None or is_other_business(item):
+        return False
+    if item.kind is ItemKind.MATTER:
+        return bool(item.label) or not is_automatic(item)
+    return bool(item.label or item.title) and (item.kind is ItemKind.MINUTES or not item.decision)

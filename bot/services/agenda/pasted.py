@@ -1,0 +1,117 @@
+"""Put the lines of a pasted agenda on a meeting's agenda, each once, with its number and in its order."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.findings import Finding
+from bot.rules.parsing.agendas import Standing, find_standing
+from bot.services.agenda.items import enter_item, is_automatic, lies_ahead
+from bot.services.agenda.order import arrange_lines, is_listed
+from bot.services.agenda.typed_items import add_linked_item, find_links_unasked
+from bot.services.common.fields import ITEM_TITLE_LIMIT, check_words
+from storage.facts import ItemKind, ItemState, StandingItem
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from bot.rules.parsing.agendas import AgendaLine
+    from bot.services.people.meeting_facts import MeetingFacts
+    from bot.services.record.matter_links import Links
+    from storage.facts import AgendaItem
+    from storage.transaction import Transaction
+
+MAX_ITEMS = 100
+_QUOTED = 40
+
+
+def check_lines(lines: Sequence[AgendaLine], items: Sequence[AgendaItem] = ()) -> Finding | None:
+    """Return why these lines can't all join an agenda that has `items`, or None. Quorate's own items don't count."""
+    typed = sum(not is_automatic(item) and item.state is not ItemState.NOT_TAKEN for item in items)
+    total = max(len(lines), typed + len(lines) - len(_match_standing(lines, items))) if lines else 0
+    if total > MAX_ITEMS:
+        facts = {"most": MAX_ITEMS, "over": total - MAX_ITEMS}
+        return Finding(code="matters-too-many", met=False, facts=facts, reading="entry")
+    for line in lines:
+        if (error := check_words(line.title, name="matter", limit=ITEM_TITLE_LIMIT)) is not None:
+            return replace(error, facts={**error.facts, "title": str(line)[:_QUOTED]})
+    return None
+
+
+def enter_lines(
+    tx: Transaction, meeting: MeetingFacts, lines: Sequence[AgendaLine], *, late: bool = False
+) -> list[AgendaItem]:
+    """Return the items that were added. A line that names a standing item gives that item its place instead."""
+    items = tx.items(meeting.meeting.id)
+    standing = _match_standing(lines, items)
+    # Found first, so that no line is taken to continue another of the same agenda.
+    links = {at: find_links_unasked(tx, meeting, line.title) for at, line in enumerate(lines) if at not in standing}
+    added: list[AgendaItem] = []
+    in_order: list[AgendaItem] = []
+    for at, line in enumerate(lines):
+        if at in standing:
+            in_order.append(_place_standing(tx, meeting, line, standing[at]))
+        else:
+            numbered = (item for item in items if line.label and item.label)
+            added.append(_add_line(tx, meeting, line, links[at], [*added, *numbered], late=late))
+            in_order.append(added[-1])
+    arrange_lines(tx, meeting.meeting.id, [item.id for item in in_order if is_listed(item)])
+    return added
+
+
+def _add_line(
+    tx: Transaction, meeting: MeetingFacts, line: AgendaLine, links: Links, others: Sequence[AgendaItem], *, late: bool
+) -> AgendaItem:
+    """Add a line's item. It is separate business from the `others`, even if one of them has the same title."""
+    apart = {item.matter for item in others}
+    label = line.label or None
+    return add_linked_item(
+        tx, meeting, tx.now(), links, apart, title=line.title, label=label, late=late, is_placed=False
+    )
+
+
+def _match_standing(lines: Sequence[AgendaLine], items: Sequence[AgendaItem]) -> dict[int, AgendaItem | None]:
+    """Return the standing item that each line places, by the line's index. None means one has to be made for it."""
+    free = [item for item in items if lies_ahead(item) and item.confidential is None and _is_unrenamed(item)]
+    names = [find_standing(line.title) for line in lines]
+    matched: dict[int, AgendaItem | None] = {}
+    for name in Standing:
+        for at in (at for at, named in enumerate(names) if named is name):
+            item = next((item for item in free if _is_named(item, name)), None)
+            is_first = name not in (names[other] for other in matched)
+            if item is not None:
+                free.remove(item)
+                matched[at] = item
+            elif is_first and name in (Standing.MINUTES, Standing.MATTERS_ARISING):
+                matched[at] = None
+    return matched
+
+
+def _is_unrenamed(item: AgendaItem) -> bool:
+    return not item.title or find_standing(item.title) is not None
+
+
+def _is_named(item: AgendaItem, name: Standing) -> bool:
+    match name:
+        case Standing.APOLOGIES | Standing.WELCOME:
+            return item.standing == StandingItem.WELCOME
+        case Standing.DECLARATIONS:
+            return item.kind is ItemKind.DECLARATIONS
+        case Standing.OTHER_BUSINESS:
+            return item.standing == StandingItem.OTHER_BUSINESS
+    is_place_held = item.standing == StandingItem.MATTERS_ARISING and find_standing(item.title) in (None, name)
+    return is_place_held or (name is Standing.MINUTES and item.kind is ItemKind.MINUTES)
+
+
+def _place_standing(tx: Transaction, meeting: MeetingFacts, line: AgendaLine, item: AgendaItem | None) -> AgendaItem:
+    if item is None:
+        kind, standing = ItemKind.STANDING, StandingItem.MATTERS_ARISING.value
+        item = enter_item(tx, meeting, tx.now(), title="", kind=kind, standing=standing, automatic=True)
+    # One line can't say which of several meetings' minutes it means, so each keeps the title that gives its date.
+    minutes = (other for other in tx.items(item.meeting) if other.kind is ItemKind.MINUTES and is_listed(other))
+    title = "" if item.kind is ItemKind.MINUTES and len(list(minutes)) > 1 else line.title
+    tx.update_item(item.id, title=title, label=line.label or None)
+    data = {"item": item.id, "label": line.label, "title": tx.text(line.title)}
+    tx.log(item.body, "slack:agenda:item-edited", data)
+    return item

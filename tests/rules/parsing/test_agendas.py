@@ -1,0 +1,78 @@
+"""Reading a pasted agenda's numbers, titles and standing items."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.rules.parsing.agendas import Standing, find_standing, is_label, read_agenda
+
+
+@pytest.mark.parametrize(
+    "labels",
+    [
+        ("1.", "2."),
+        ("1", "2"),
+        ("3", "3.1"),
+        ("3.1.2", "3.10."),
+        ("a.", "b)"),
+        ("(a)", "(iv)"),
+        ("4a", "4(b)"),
+        ("A.", "B."),
+        ("IV.", "V."),
+        ("41/2122", "42/2122"),
+        ("26/27", "26/28"),
+        ("FC26/101", "FC26/101.1"),
+        ("112.", "113."),
+    ],
+)
+@pytest.mark.parametrize("gap", [" ", "\t", " - ", "\n"])
+def test_a_number_is_kept_as_it_was_typed(labels, gap):
+    lines = read_agenda(f"{labels[0]}{gap}Finance\r\n\n   {labels[1]}{gap}Roof repairs")
+    assert [(line.label, line.title) for line in lines] == [(labels[0], "Finance"), (labels[1], "Roof repairs")]
+    assert all(map(is_label, labels))
+
+
+def test_a_number_can_be_followed_by_what_the_meeting_is_asked_to_do():
+    assert [line.label for line in read_agenda("6.1 to approve payments")] == ["6.1"]
+
+
+@pytest.mark.parametrize(
+    "title",
+    [
+        "2 new clinics",
+        "3.10 is amended",
+        "A. Desai reports",
+        "2026/27 Budget",
+        "12/03/2026 Fete",
+        "20 High Street",
+        "7.",
+    ],
+)
+def test_a_number_that_belongs_to_a_title_stays_in_it(title):
+    lines = read_agenda(f"• Roof\n{title}")
+    assert [(line.label, line.title) for line in lines] == [("", "Roof"), ("", title)]
+
+
+@pytest.mark.parametrize(
+    ("title", "standing"),
+    [
+        ("To receive and accept apologies for absence.", Standing.APOLOGIES),
+        ("Ymddiheuriadau am absenoldeb", Standing.APOLOGIES),
+        ("Chair’s welcome", Standing.WELCOME),
+        ("Declarations of Pecuniary Interests", Standing.DECLARATIONS),
+        ("Datganiadau o fuddiant", Standing.DECLARATIONS),
+        ("To approve the minutes of the meeting held on 3rd March 2026", Standing.MINUTES),
+        ("Minutes and matters arising", Standing.MINUTES),
+        ("Matters arising from the minutes", Standing.MATTERS_ARISING),
+        ("A.O.B.", Standing.OTHER_BUSINESS),
+        ("Any other urgent business", Standing.OTHER_BUSINESS),
+        ("Unrhyw fater arall", Standing.OTHER_BUSINESS),
+        ("Minutes of the Finance Committee", None),
+        ("Declarations of interest policy", None),
+        ("Welcome packs", None),
+        ("Business plan", None),
+        ("Annual review", None),
+    ],
+)
+def test_a_title_names_a_standing_item_only_if_it_names_nothing_else(title, standing):
+    assert find_standing(title) is standing

@@ -1,0 +1,203 @@
+"""A pasted agenda keeps its numbers, its order and every line."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.labels import label_in_order
+from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
+from bot.services.meetings.agenda_editing import AddItems, EditItem, add_items, edit_item
+from bot.services.meetings.agenda_heading import EditHeading, edit_heading
+from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
+from bot.text import plainly, words
+from bot.views.meetings.agenda_lines import add_last_agenda
+from bot.views.meetings.items import numbered_title
+from bot.views.papers.agenda import agenda
+from bot.views.papers.minutes import minutes
+from storage.facts import ItemKind, ItemState
+from tests.services.conflicts.test_item_conflicts import declare
+from tests.services.meeting_world import HELD, LEAD, add, attended, call, called, gathered, look, matters
+from tests.services.world import PEOPLE, SECRETARY, refused
+from tests.views.papers.reading import lines
+
+EN = words("en")
+PASTED = [
+    "1. Election of a treasurer",
+    "2. Apologies for absence",
+    "3. To receive declarations of interest",
+    "4. Grounds",
+    "a. Warden’s report",
+    "b. Mowing",
+    "5. Hall",
+    "a. Warden’s report",
+    "5.2 Roof",
+    "6. AOB",
+    "7. Date of next meeting",
+]
+TEXT = "\n".join(PASTED)
+WELCOME, DECLARATIONS, OTHER = "Welcome and apologies", "Declarations of interest", "Any other business"
+
+
+async def titles(world, meeting):
+    brief = await look(world, meeting, SECRETARY)
+    return [plainly(numbered_title(entry, brief, EN)) for _, entry in brief.agenda]
+
+
+async def ids(world, meeting):
+    return {label.cited: item for item, label in (await look(world, meeting, SECRETARY)).labels.items()}
+
+
+async def paste(world, meeting, text):
+    return await world.do(add_items, AddItems, SECRETARY, meeting=meeting, titles=text)
+
+
+async def finish(world, meeting, *numbers):
+    items = await ids(world, meeting)
+    for number in numbers:
+        world.now += timedelta(minutes=1)
+        await world.do(settle_item, SettleItem, LEAD, item=items[number], outcome=ItemState.DONE)
+    await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True)
+    assert (await look(world, meeting)).sitting.state == "closed"
+
+
+@pytest.mark.parametrize(
+    ("typed", "cited"),
+    [
+        ((None, "", "", None), "1 2 3 4"),
+        ((None, None, "3.", "3.1", "", None), "1 2 3 3.1 4 5"),
+        ((None, None, "1.", "", "2.", None), "A B 1 1A 2 3"),
+        ((None, "41/2122", "", "42/2122"), "1 41/2122 41/2122A 42/2122"),
+        (("4.", "a)", "i)", "ii)", "b)"), "4 4(a) 4(a)(i) 4(a)(ii) 4(b)"),
+        (("4.", "h.", "i."), "4 4(h) 4(i)"),
+        ((None, "a.", "", "a."), "1 a 2 2(a)"),
+    ],
+)
+def test_items_without_a_number_are_numbered_around_those_with_one(typed, cited):
+    assert [label.cited for label in label_in_order(typed)] == cited.split()
+
+
+def test_a_heading_is_an_item_that_its_sub_items_follow():
+    labels = label_in_order(("1.", "10.", "10.1", "10.10", "11.", "a."))
+    assert [label.cited for label in labels if label.is_heading] == ["10", "11"]
+
+
+@pytest.mark.parametrize("route", ["call", "add items", "past"])
+async def test_every_line_is_kept_once_with_its_number_and_in_its_order(world, route):
+    if route == "past":
+        world.now = HELD + timedelta(days=2)
+    meeting = await called(
+        world, matters="" if route == "add items" else TEXT, notice_date="2026-11-20", notice_time="09:00"
+    )
+    if route == "add items":
+        await paste(world, meeting, TEXT)
+    assert await titles(world, meeting) == PASTED
+    business = await matters(world, meeting)
+    assert len({item.matter for item in business}) == len(business) == 8
+
+
+async def test_standing_items_that_no_line_names_keep_their_usual_places(world):
+    meeting = await called(world, matters="1. Apologies\n1.1 Cover\n2. Hall")
+    assert await titles(world, meeting) == [
+        "1. Apologies",
+        "1.1 Cover",
+        f"1A. {DECLARATIONS}",
+        "2. Hall",
+        f"3. {OTHER}",
+    ]
+
+
+async def test_a_second_paste_goes_where_its_numbers_belong(world):
+    meeting = await called(world, matters=TEXT)
+    await paste(world, meeting, "8. Thanks\n4.3 Hedges\nParking\n2. Apologies for absence")
+    assert await titles(world, meeting) == [*PASTED[:6], "4.3 Hedges", "4A. Parking", *PASTED[6:], "8. Thanks"]
+
+
+async def test_a_sub_item_added_at_the_meeting_has_interests_of_its_own(world):
+    meeting = await gathered(world, matters="Planning\nHall")
+    added = await add(world, meeting, "lead", "3.1 Mill Lane")
+    await declare(world, added.item)
+    expected = [f"1. {WELCOME}", f"2. {DECLARATIONS}", "3. Planning", "3.1 Mill Lane", "4. Hall", f"5. {OTHER}"]
+    assert await titles(world, meeting) == expected
+    brief = await look(world, meeting, SECRETARY)
+    assert [entry.item.title for entry in brief.items if entry.declared] == ["Mill Lane"]
+
+
+async def test_the_minutes_use_the_numbers_and_a_heading_is_neither_noted_nor_carried_over(world):
+    meeting = await gathered(world, matters=TEXT)
+    await declare(world, (await ids(world, meeting))["5(a)"])
+    await finish(world, meeting, "1", "4", "4(a)", "4(b)", "5(a)", "7")
+    text = list(lines(minutes(await look(world, meeting, SECRETARY), EN)))
+    assert [line[3:] for line in text if line.startswith("## ")] == PASTED
+    assert text[text.index("## 4. Grounds") :][1:3] == ["## a. Warden’s report", "NOTED."]
+    assert text[text.index("## 5. Hall") + 1] == "## a. Warden’s report"
+    assert any("in item 5(a)" in line for line in text)
+
+    following = await called(world, date="2027-01-14", matters="1. Minutes of the last meeting\n2. Matters arising")
+    brief = await look(world, following, SECRETARY)
+    assert [item.title for item in await matters(world, following)] == ["Roof"]
+    assert [entry.item.label for entry in brief.items if entry.item.kind is ItemKind.MINUTES] == ["1."]
+    assert (await titles(world, following))[2:5] == ["1. Minutes of the last meeting", "2. Matters arising", "3. Roof"]
+
+
+async def test_minutes_that_come_later_take_the_place_that_a_line_gave_them(world):
+    first = await called(world)
+    second = await called(world, date="2027-01-14", matters="1. Hall\n2. Minutes\n3. Matters arising")
+    world.now = HELD
+    await world.do(begin, Begin, LEAD, meeting=first)
+    await attended(world, first)
+    await finish(world, first, "3", "4")
+    await paste(world, second, "4. Roof")
+    brief = await look(world, second, SECRETARY)
+    assert [entry.item.label for entry in brief.items if entry.item.kind is ItemKind.MINUTES] == ["2."]
+
+
+async def test_an_agenda_takes_100_items_and_titles_of_500_characters(world):
+    meeting = await called(world, matters="\n".join(f"Plot {number}" for number in range(99)))
+    error = (await paste(world, meeting, f"9.1 {'X' * 501}")).errors["titles"]
+    assert plainly(EN.field_error(error, None)).startswith(f"Shorten “9.1 {'X' * 36} …” by 1 character")
+    error = (await paste(world, meeting, "Roof\nHall")).errors["titles"]
+    assert plainly(EN.field_error(error, None)) == "Remove 1 line. An agenda can have up to 100 items."
+    await paste(world, meeting, f"Apologies\n{'x' * 500}")
+    assert len(await matters(world, meeting)) == 100
+    assert (await call(world, matters="Roof\n" * 101)).errors["matters"].facts["over"] == 1
+
+
+async def test_a_number_can_be_changed_or_removed(world):
+    meeting = await called(world)
+    item = (await ids(world, meeting))["3"]
+    assert "label" in (await world.do(edit_item, EditItem, SECRETARY, item=item, label="Third")).errors
+    for label, shown in (("7.1", "7.1"), ("", "3.")):
+        await world.do(edit_item, EditItem, SECRETARY, item=item, label=label)
+        assert (await titles(world, meeting))[2] == f"{shown} Winter pressures"
+
+
+async def test_a_confidential_line_keeps_its_number_and_leaves_the_notice_and_the_next_agenda(world):
+    meeting = await called(world, matters=TEXT)
+    item = (await ids(world, meeting))["4(b)"]
+    await world.do(keep_confidential, KeepConfidential, SECRETARY, item=item, reason="Tenders")
+    assert (await titles(world, meeting))[-1] == "4(b) Mowing"
+    public = [line for line in PASTED if line != "b. Mowing"]
+    assert (await look(world, meeting)).sitting.matters.splitlines() == public
+
+    following = await called(world, date="2027-01-14", matters="")
+    last = await world.ask(find_last_agenda, LastAgendaQuery, SECRETARY, meeting=following)
+    assert add_last_agenda("5. Hall\nParking", last, EN).splitlines() == [*public, "Parking"]
+    assert await world.ask(find_last_agenda, LastAgendaQuery, "U0STRANGER", meeting=following) == ()
+
+
+async def test_a_name_and_opening_words_head_the_agenda_and_minutes(world):
+    meeting = await called(world)
+    heading = {"meeting": meeting, "name": "Annual meeting", "opening_words": "You are summoned to attend."}
+    refused(await world.do(edit_heading, EditHeading, PEOPLE["gp"], **heading), "not-editing-agenda")
+    assert "name" in (await world.do(edit_heading, EditHeading, SECRETARY, meeting=meeting, name="x" * 101)).errors
+    await world.do(edit_heading, EditHeading, SECRETARY, **heading)
+    for build in (agenda, minutes):
+        paper = build(await look(world, meeting, SECRETARY), EN)
+        assert plainly(paper.subtitle).startswith("Annual meeting, ")
+        assert "You are summoned to attend." in lines(paper)
+    await world.do(edit_heading, EditHeading, SECRETARY, meeting=meeting)
+    assert plainly(agenda(await look(world, meeting, SECRETARY), EN).subtitle).startswith("Additional meeting, ")

@@ -1,0 +1,127 @@
+"""Every screen takes an agenda of 100 items with the longest titles. The simulator refuses what Slack would."""
+
+from __future__ import annotations
+
+import json
+
+from bot.services.common.fields import ITEM_TITLE_LIMIT
+from tests.outside.test_rendering import show
+from tests.stories.console import Console
+from tests.stories.meetings.running import CHANNEL, GP, LEAD, MANAGER, SECRETARY, THERE, day, workspace
+from tests.stories.workspace import shown
+
+__all__ = ["workspace"]
+
+PHARMACIST = "U0PHARMACY"
+LINES = [
+    f"{number}/2627 " + f"Plot {number} {'and its hedge ' * 40}"[: ITEM_TITLE_LIMIT - 1] + "."
+    for number in range(1, 101)
+]
+LAST = "100/2627 Plot 100"
+
+
+async def open_screen(workspace, user, command):
+    screen = Console(workspace.slack, user, CHANNEL)
+    while screen.view:
+        await workspace.slack.close(user)
+    await workspace.slack.command(user, CHANNEL, command)
+    return screen
+
+
+async def paste(screen, name, lines):
+    """Paste five lines into each box, as another appears after one that is nearly full."""
+    for box, start in enumerate(range(0, len(lines), 5), 1):
+        await screen.choose(f"{name}+{box}" if start else name, "\n".join(lines[start : start + 5]))
+
+
+def offers_last_item(screen, field):
+    """Return whether a menu has the last item, in Slack and on the web page."""
+    return any(LAST in option for option in screen.options(field)) and LAST in show(screen.view).text
+
+
+async def test_every_screen_takes_the_longest_agenda(workspace):
+    form = await open_screen(workspace, LEAD, "/quorate meeting new")
+    await form.choose("kind", "additional")
+    await paste(form, "matters", LINES)
+    await form.submit(date=day(workspace, 10), time="14:00")
+    notice = shown(await workspace.said("Additional meeting on "))
+    assert LINES[0] in notice
+    assert "The rest doesn’t fit here." in notice
+
+    page = await open_screen(workspace, SECRETARY, "/quorate agenda")
+    pages = [page.text, await page.press("agenda.later-items"), await page.press("agenda.later-items")]
+    assert all(sum(f"*{line}*" in text for text in pages) == 1 for line in LINES)
+    assert LINES[-1] in show(page.view).text
+    await page.press("agenda.paper")
+    assert offers_last_item(page, "item")
+    await page.submit(item=LAST, title="Plan", link="https://files.example/plan")
+
+    editor = await open_screen(workspace, SECRETARY, "/quorate agenda")
+    for action in ("agenda.edit", "agenda.later-items", "agenda.later-items"):
+        await editor.press(action)
+    row = next(block for block in editor.view["blocks"] if LAST in block.get("text", {}).get("text", ""))
+    await workspace.slack.press_view(
+        SECRETARY, "menu", row["accessory"]["options"][0]["value"], block_id=row["block_id"]
+    )
+    assert f"{LINES[-1]}*\\n5 min · 1 paper" in json.dumps(
+        await editor.submit(minutes="5") and editor.view, ensure_ascii=False
+    )
+    await editor.press("agenda.send")
+    for person in (LEAD, MANAGER):
+        await workspace.answer(person, "Agree the agenda", "agenda.agree")
+    assert LINES[0] in shown(await workspace.said("Agenda agreed"))
+
+    away = await open_screen(workspace, PHARMACIST, "/quorate agenda")
+    await away.press("away.open")
+    await away.choose("cover", "A proxy")
+    assert offers_last_item(away, "later-items")
+    twice = {"holder": GP, "later-items": [f"For: {LAST}", f"Against: {LAST}"]}
+    assert await away.try_submit(**twice) == "Choose only one vote for each item."
+    await away.submit(**{"later-items": [f"Against: {LAST}"]})
+    receipt = await workspace.said("Your proxy votes are lodged", to=PHARMACIST)
+    assert f"{LAST} and" in shown(receipt)
+    assert "Against" in shown(receipt)
+
+    await workspace.move(to=f"{day(workspace, 10)}T14:00:00+00:00")
+    run = Console(workspace.slack, LEAD, CHANNEL)
+    await run.start("lead", *THERE)
+    await run.open_business()
+    await run.press("console.agenda")
+    assert offers_last_item(run, "go_to")
+    assert LAST in await run.submit(go_to=LAST)
+    await run.put("That the hedge is cut.", "hands")
+    await run.submit(most="For")
+    await run.close_meeting(confirmed="yes")
+
+    minutes = await open_screen(workspace, SECRETARY, "/quorate minutes")
+    await minutes.press("minutes.notes")
+    assert offers_last_item(minutes, "other-item")
+    minutes = await open_screen(workspace, SECRETARY, "/quorate minutes")
+    await minutes.press("correct.open")
+    order = next(value for value in json.dumps(minutes.view).split('"') if value.endswith(" order"))
+    await workspace.slack.press_view(SECRETARY, "menu", order)
+    assert offers_last_item(minutes, "item")
+
+
+async def test_an_agenda_starts_from_the_last_one(workspace):
+    agenda = "1. Apologies\n2. Hall\n2.1 Roof"
+    form = await open_screen(workspace, LEAD, "/quorate meeting new")
+    assert "call.use-last" not in str(form.view)
+    await form.choose("kind", "additional")
+    await form.submit(date=day(workspace, 10), time="14:00", matters=agenda)
+    await workspace.move(to=f"{day(workspace, 11)}T14:00:00+00:00")
+
+    form = await open_screen(workspace, LEAD, "/quorate meeting new")
+    await form.choose("kind", "additional")
+    await form.choose("matters", "3. Parking")
+    await form.press("call.use-last")
+    assert form.field("matters")["element"]["initial_value"] == f"{agenda}\n3. Parking"
+    await form.submit(date=day(workspace, 30), time="14:00", matters="")
+
+    editor = await open_screen(workspace, SECRETARY, "/quorate agenda")
+    await editor.press("agenda.edit")
+    assert "Heading saved" in await editor.fill_in("agenda.heading", name="Annual meeting")
+    await editor.press("agenda.add-items")
+    await editor.press("agenda.use-last")
+    text = await editor.submit()
+    assert [text.count(line) for line in ("Annual meeting", "1. Apologies", "2. Hall", "Roof")] == [1, 1, 1, 1]
