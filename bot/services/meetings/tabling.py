@@ -11,6 +11,7 @@ from bot.rules.conduct.support import check_named_support, seconders
 from bot.rules.conduct.votes import may_open
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel
+from bot.rules.parsing.letters import beginning
 from bot.rules.terms.by_class import as_for
 from bot.services.agenda.coming import update_agendas
 from bot.services.agenda.declarations import note_asked, unasked
@@ -116,6 +117,8 @@ class PutDecision:
     """This and `same_matter` are as in `OpenDecision`."""
     is_counted: bool = False
     """The meeting took a show of hands."""
+    is_uncounted: bool = False
+    """The meeting agreed it without a count, under terms that have no consensus."""
     is_in_slack: bool = True
     """Members vote on it themselves, so it gets a card. False if their hands are to be recorded."""
     rescinds: bool = False
@@ -150,8 +153,13 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
     roll = take_roll(tx, meeting, item)
     if (finding := finding or check_chair_is_free(roll)) is not None:
         return refuse_at(tx, "decision", finding, meeting)
-    read = _read_rescinding(tx, item, command)
+    read = _read_rescinding(tx, item, replace(command, title=clean_text(command.title) or name_after_item(item)))
     return read if isinstance(read, FieldErrors) else _check_and_put(tx, meeting, roll, item, read)
+
+
+def name_after_item(item: AgendaItem) -> str:
+    """Return the title to store for a motion that has none of its own. Queries then show it by its wording."""
+    return beginning(item.title, TITLE_LIMIT).rstrip()
 
 
 def _read_rescinding(tx: Transaction, item: AgendaItem, command: PutDecision) -> PutDecision | FieldErrors:
@@ -374,7 +382,7 @@ def _put(
         presiding=house.chair_seat,
         looked_at=clean_text(form.looked_at) or None,
         supported_by=",".join(dict.fromkeys(form.supported_by)) or None,
-        counted=form.is_counted or None,
+        counted=False if form.is_uncounted else form.is_counted or None,
     )
     tx.add_tabled(tabled)
     if decision.again_of:  # Any sooner, the item would have no motion, and could be taken off as finished business.
@@ -392,7 +400,9 @@ def _put(
         post_card(tx, decision)
     refresh_card(tx, decision)
     result = close_now(tx, house, decision, item, tx.now()).result.value if agreed else ""
-    return DecisionPut(decision=decision.id, ref=decision.ref, title=decision.title, result=result)
+    return DecisionPut(
+        decision=decision.id, ref=decision.ref, title=(tx.decision(decision.id) or decision).title, result=result
+    )
 
 
 def out_of_order(
