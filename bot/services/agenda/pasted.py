@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding
 from bot.rules.parsing.agendas import Standing, find_standing
 from bot.services.agenda.items import enter_item, is_automatic, lies_ahead
+from bot.services.agenda.leftovers import has_title
 from bot.services.agenda.order import arrange_lines, is_listed
 from bot.services.agenda.typed_items import add_linked_item, find_links_unasked
 from bot.services.common.fields import ITEM_TITLE_LIMIT, check_words
@@ -29,7 +30,7 @@ _QUOTED = 40
 def check_lines(lines: Sequence[AgendaLine], items: Sequence[AgendaItem] = ()) -> Finding | None:
     """Return why these lines can't all join an agenda that has `items`, or None. Quorate's own items don't count."""
     typed = sum(not is_automatic(item) and item.state is not ItemState.NOT_TAKEN for item in items)
-    total = max(len(lines), typed + len(lines) - len(_match_standing(lines, items))) if lines else 0
+    total = max(len(lines), typed + len(lines) - len(_match_items(lines, items))) if lines else 0
     if total > MAX_ITEMS:
         facts = {"most": MAX_ITEMS, "over": total - MAX_ITEMS}
         return Finding(code="matters-too-many", met=False, facts=facts, reading="entry")
@@ -42,16 +43,16 @@ def check_lines(lines: Sequence[AgendaLine], items: Sequence[AgendaItem] = ()) -
 def enter_lines(
     tx: Transaction, meeting: MeetingFacts, lines: Sequence[AgendaLine], *, late: bool = False
 ) -> list[AgendaItem]:
-    """Return the items that were added. A line that names a standing item gives that item its place instead."""
+    """Return the items that were added. A line that names a standing or carried-over item places it instead."""
     items = tx.items(meeting.meeting.id)
-    standing = _match_standing(lines, items)
+    placed = _match_items(lines, items)
     # Found first, so that no line is taken to continue another of the same agenda.
-    links = {at: find_links_unasked(tx, meeting, line.title) for at, line in enumerate(lines) if at not in standing}
+    links = {at: find_links_unasked(tx, meeting, line.title) for at, line in enumerate(lines) if at not in placed}
     added: list[AgendaItem] = []
     in_order: list[AgendaItem] = []
     for at, line in enumerate(lines):
-        if at in standing:
-            in_order.append(_place_standing(tx, meeting, line, standing[at]))
+        if at in placed:
+            in_order.append(_place_item(tx, meeting, line, placed[at]))
         else:
             numbered = (item for item in items if line.label and item.label)
             added.append(_add_line(tx, meeting, line, links[at], [*added, *numbered], late=late))
@@ -71,9 +72,19 @@ def _add_line(
     )
 
 
+def _match_items(lines: Sequence[AgendaLine], items: Sequence[AgendaItem]) -> dict[int, AgendaItem | None]:
+    """Return the item of Quorate's own that each line places, by the line's index. None means that it must be made."""
+    own = [item for item in items if lies_ahead(item) and item.confidential is None]
+    matched = _match_standing(lines, [item for item in own if item.kind is not ItemKind.MATTER])
+    for item in (item for item in own if item.kind is ItemKind.MATTER and is_automatic(item)):
+        free = ((at, line) for at, line in enumerate(lines) if at not in matched and item.label in (None, line.label))
+        if (at := next((at for at, line in free if has_title(item, line.title)), None)) is not None:
+            matched[at] = item
+    return matched
+
+
 def _match_standing(lines: Sequence[AgendaLine], items: Sequence[AgendaItem]) -> dict[int, AgendaItem | None]:
-    """Return the standing item that each line places, by the line's index. None means one has to be made for it."""
-    free = [item for item in items if lies_ahead(item) and item.confidential is None and _is_unrenamed(item)]
+    free = [item for item in items if _is_unrenamed(item)]
     names = [find_standing(line.title) for line in lines]
     matched: dict[int, AgendaItem | None] = {}
     for name in Standing:
@@ -104,13 +115,14 @@ def _is_named(item: AgendaItem, name: Standing) -> bool:
     return is_place_held or (name is Standing.MINUTES and item.kind is ItemKind.MINUTES)
 
 
-def _place_standing(tx: Transaction, meeting: MeetingFacts, line: AgendaLine, item: AgendaItem | None) -> AgendaItem:
+def _place_item(tx: Transaction, meeting: MeetingFacts, line: AgendaLine, item: AgendaItem | None) -> AgendaItem:
     if item is None:
         kind, standing = ItemKind.STANDING, StandingItem.MATTERS_ARISING.value
         item = enter_item(tx, meeting, tx.now(), title="", kind=kind, standing=standing, automatic=True)
     # One line can't say which of several meetings' minutes it means, so each keeps the title that gives its date.
     minutes = (other for other in tx.items(item.meeting) if other.kind is ItemKind.MINUTES and is_listed(other))
     title = "" if item.kind is ItemKind.MINUTES and len(list(minutes)) > 1 else line.title
+    title = item.title if item.kind is ItemKind.MATTER else title
     tx.update_item(item.id, title=title, label=line.label or None)
     data = {"item": item.id, "label": line.label, "title": tx.text(line.title)}
     tx.log(item.body, "slack:agenda:item-edited", data)

@@ -129,18 +129,20 @@ async def test_a_sub_item_added_at_the_meeting_has_interests_of_its_own(world):
 async def test_the_minutes_use_the_numbers_and_a_heading_is_neither_noted_nor_carried_over(world):
     meeting = await gathered(world, matters=TEXT)
     await declare(world, (await ids(world, meeting))["5(a)"])
-    await finish(world, meeting, "1", "4", "4(a)", "4(b)", "5(a)", "7")
+    await finish(world, meeting, "1", "2", "3", "4", "4(a)", "4(b)", "5(a)", "6", "7")
     text = list(lines(minutes(await look(world, meeting, SECRETARY), EN)))
     assert [line[3:] for line in text if line.startswith("## ")] == PASTED
     assert text[text.index("## 4. Grounds") :][1:3] == ["## a. Warden’s report", "NOTED."]
     assert text[text.index("## 5. Hall") + 1] == "## a. Warden’s report"
     assert any("in item 5(a)" in line for line in text)
 
-    following = await called(world, date="2027-01-14", matters="1. Minutes of the last meeting\n2. Matters arising")
+    following = await called(world, date="2026-12-14", matters="1. Minutes of the last meeting\n2. Matters arising")
     brief = await look(world, following, SECRETARY)
     assert [item.title for item in await matters(world, following)] == ["Roof"]
     assert [entry.item.label for entry in brief.items if entry.item.kind is ItemKind.MINUTES] == ["1."]
     assert (await titles(world, following))[2:5] == ["1. Minutes of the last meeting", "2. Matters arising", "3. Roof"]
+    await paste(world, following, "6. Roof")
+    assert [(item.label, item.title) for item in await matters(world, following)] == [("6.", "Roof")]
 
 
 async def test_minutes_that_come_later_take_the_place_that_a_line_gave_them(world):

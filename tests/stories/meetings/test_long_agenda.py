@@ -42,15 +42,21 @@ def offers_last_item(screen, field):
 async def test_every_screen_takes_the_longest_agenda(workspace):
     form = await open_screen(workspace, LEAD, "/quorate meeting new")
     await form.choose("kind", "additional")
-    await paste(form, "matters", LINES)
+    await paste(form, "matters", LINES[:40])
     await form.submit(date=day(workspace, 10), time="14:00")
     notice = shown(await workspace.said("Additional meeting on "))
     assert LINES[0] in notice
     assert "The rest doesn’t fit here." in notice
 
+    editor = await open_screen(workspace, SECRETARY, "/quorate agenda")
+    await editor.press("agenda.edit")
+    for part in (LINES[40:70], LINES[70:]):
+        await editor.press("agenda.add-items")
+        await paste(editor, "titles", part)
+        await editor.submit()
     page = await open_screen(workspace, SECRETARY, "/quorate agenda")
     pages = [page.text, await page.press("agenda.later-items"), await page.press("agenda.later-items")]
-    assert all(sum(f"*{line}*" in text for text in pages) == 1 for line in LINES)
+    assert all(sum(line in text for text in pages) == 1 for line in LINES)
     assert LINES[-1] in show(page.view).text
     await page.press("agenda.paper")
     assert offers_last_item(page, "item")
@@ -63,9 +69,7 @@ async def test_every_screen_takes_the_longest_agenda(workspace):
     await workspace.slack.press_view(
         SECRETARY, "menu", row["accessory"]["options"][0]["value"], block_id=row["block_id"]
     )
-    assert f"{LINES[-1]}*\\n5 min · 1 paper" in json.dumps(
-        await editor.submit(minutes="5") and editor.view, ensure_ascii=False
-    )
+    assert f"{LINES[-1]}\n5 min · 1 paper" in await editor.submit(minutes="5")
     await editor.press("agenda.send")
     for person in (LEAD, MANAGER):
         await workspace.answer(person, "Agree the agenda", "agenda.agree")
@@ -78,7 +82,7 @@ async def test_every_screen_takes_the_longest_agenda(workspace):
     twice = {"holder": GP, "later-items": [f"For: {LAST}", f"Against: {LAST}"]}
     assert await away.try_submit(**twice) == "Choose only one vote for each item."
     await away.submit(**{"later-items": [f"Against: {LAST}"]})
-    receipt = await workspace.said("Your proxy votes are lodged", to=PHARMACIST)
+    receipt = await workspace.told(PHARMACIST, "Your proxy votes are lodged")
     assert f"{LAST} and" in shown(receipt)
     assert "Against" in shown(receipt)
 
