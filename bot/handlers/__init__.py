@@ -50,6 +50,7 @@ from bot.handlers.decisions import (
     vote_papers,
 )
 from bot.handlers.meetings import (
+    action_log,
     after_votes,
     attending,
     beforehand,
@@ -62,6 +63,7 @@ from bot.handlers.meetings import (
     files,
     inviting,
     minutes,
+    own_minutes,
     papers,
     petitions,
     running,
@@ -99,6 +101,7 @@ from bot.handlers.votes import (
 
 HANDLERS = (
     voting,
+    action_log,
     conflicts,
     declaring,
     alternates,
@@ -148,6 +151,7 @@ HANDLERS = (
     running,
     correcting,
     minutes,
+    own_minutes,
     consensus,
     stating,
     casting,

@@ -560,7 +560,9 @@ CODES: Mapping[str, str] = {
     "declarations-unasked": "Some members present have not been asked to declare interests. Facts: count (seats).",
     "consensus-unsaid": "The form must say whether consensus was sought and reached.",
     "due-unreadable": "The due date cannot be read.",
-    "owner-missing": "The action needs an owner.",
+    "not-action-keeper": "Only someone who runs the meetings can change, reopen or remove an action.",
+    "action-removed": "The action has been removed from the log.",
+    "due-before-meeting": "An action's due date is before the meeting that agreed it.",
     # --- around a meeting -------------------------------------------------------------------------------
     "venue-unchanged": "The venue is empty, or the meeting is already there.",
     "moved-nowhere": "The meeting is already at that date and time. Facts: held_at (ISO instant).",
@@ -580,6 +582,11 @@ CODES: Mapping[str, str] = {
     "minutes-not-approved": "The minutes cannot be released until they have been approved.",
     "minutes-altered": "The stored copy of the minutes is missing or does not match its logged hash.",
     "minutes-now-confidential": "The approved minutes describe an item that has since been made confidential.",
+    "minutes-file-type": "A secretary's own minutes must be a Word or PDF file.",
+    "minutes-file-unconfirmed": "The user has not confirmed the current list of what the file must leave out.",
+    "minutes-file-not-for-you": "The file of the minutes is erased, suspended, or only for the committee.",
+    "no-minutes-file": "The minutes have no uploaded file to keep, drop or publish.",
+    "public-copy-type": "The public copy of a file of minutes must be a PDF.",
     "minutes-released-already": "The minutes were released to the members already.",
     # --- after the close -----------------------------------------------------------------------------
     "no-signature-wanted": "The decision is not waiting for a signature. Facts: ref, result.",
@@ -618,7 +625,8 @@ CODES: Mapping[str, str] = {
     "class-replaces-spending": (
         "The decision would replace spending in force, but has no cost or financial class. Facts: ref."
     ),
-    "amount-garbled": "The proposal mentions an amount that cannot be read. Facts: named.",
+    "amount-or-not-stated": "A motion to spend needs a cost, or must say that it was not stated.",
+    "amount-before-online-vote": "A motion that members vote on online must state its cost.",
     "amount-zero": "The cost of a financial decision must be more than zero.",
     "amount-missing": "This class of decision requires a cost.",
     "amount-not-a-number": "The amount cannot be read as pounds and pence. Facts: typed.",

@@ -407,19 +407,16 @@ settled-done = Saved for the minutes.
 action-words = Action
     .hint = One sentence, for the minutes.
 action-owner = Who will do it?
+    .hint = For several people or an outsider, name them in the action instead.
 action-due = Due date
 action-keeps = Does this commit an absent partner?
 action-keeps-yes = Yes, in line with their written position
-action-added-done = Action added. The person responsible has been told.
+action-added-done = Action added.
 action-finished-done = Marked as done.
 headline-action = New action for you
 headline-action-due = Action due { $day }
 headline-action-done = Action done
 actions-none = There are no open actions.
-actions-more = { $count ->
-    [one] 1 more action is open.
-   *[other] { $count } more actions are open.
- }
 action-line = { $words } – { $who }
 action-line-due = { $words } – { $who }, due { $day }
 action-done = (done)
@@ -481,6 +478,7 @@ notes-other-item = Show another item’s notes
     .hint = They don’t all fit at once. Your changes stay in the form.
 minutes-cut = The rest doesn’t fit here. Download the minutes to read it.
 notes-amended-done = Notes saved. Members will see them when you send the draft.
+notes-venue = Venue
 notes-summary = What have you changed?
     .hint = Members get a new draft, and this is listed with the corrections.
 notes-redrafted-done = Notes saved. Members will get the new draft.

@@ -502,7 +502,8 @@ finding-amount-zero = Enter an amount above £0. If it isn’t known yet, enter 
 finding-amount-negative = Enter an amount that isn’t negative
 finding-amount-too-large = Enter a smaller amount, with up to { $digits } digits including pence
 finding-amount-not-a-number = Enter an amount like 12,500 or 1,234.50, in pounds. Quorate can’t read “{ $typed }”
-finding-amount-garbled = Write “{ $named }” like £50,000 or £1,234.50
+finding-amount-or-not-stated = Enter the cost. If no sum was agreed, type “not stated”
+finding-amount-before-online-vote = Enter the cost. A vote online needs one
 finding-amount-unclear = Write the amount in figures. “{ $named }” could mean { $less } or { $more }
 
 ## Deadlines and dates
@@ -861,7 +862,6 @@ finding-not-all-voted = Present but yet to vote: { $seats }
     .next = Ask them now. If you close the vote without them, the result will name them.
 finding-proxy-not-cast = Proxy vote not cast yet for: { $seats }
     .next = Ask the member who holds the proxy now. Then you can close the vote without it.
-finding-owner-missing = Choose who will do this
 finding-partner-absent = { $organisation } is absent and sent no written position, so can’t be given an action
     .next = Ask them after the meeting, or defer the item.
 finding-partner-wrote = { $organisation } is absent, so any action must be within its written position

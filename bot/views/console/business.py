@@ -20,7 +20,17 @@ from bot.views.components.fields import carrier
 from bot.views.components.form import Field, question
 from bot.views.components.person_field import ask_for_person
 from bot.views.console.motions import describe_result
-from bot.views.console.parts import MAX_NAME, Entered, Middle, ask, get_item, list_choices, name_person, render_quote
+from bot.views.console.parts import (
+    CHANGED,
+    MAX_NAME,
+    Entered,
+    Middle,
+    ask,
+    get_item,
+    list_choices,
+    name_person,
+    render_quote,
+)
 from bot.views.decisions.hindrances import way_out
 from bot.views.meetings.before_vote import dispute_line
 from bot.views.meetings.closing import render_log, render_ties, render_unput_motions
@@ -31,7 +41,8 @@ from bot.views.meetings.recalled import mark_line, missing_lines
 from bot.views.meetings.show_of_hands import render_optional_hands, render_show_of_hands
 from bot.views.meetings.times import render_times
 from bot.views.meetings.who_is_there import describe_shortfall, presence, who
-from bot.views.minutes.actions import point
+from bot.views.minutes.arising import render_inline
+from bot.views.minutes.own_file import own_file_button
 from bot.views.votes.decision_forms import describe_proxies_against
 from storage.facts import Conflict, InError, StandingItem
 
@@ -46,7 +57,7 @@ PRESENT = "present"
 """The checkboxes at the start are named `present.0`, `present.1` and so on."""
 APOLOGIES, WELCOME = "apologies", "welcome"
 MAX_GUESTS_LENGTH = 1000
-GROUP_SIZE, MAX_MARKS, MAX_OPEN_ACTIONS = 10, 5, 10
+GROUP_SIZE, MAX_MARKS = 10, 5
 _RULING_LABELS = {
     Ruling.TAKE_PART: "button-take-part",
     Ruling.SPEAK: "button-speak",
@@ -272,13 +283,20 @@ def render_minutes(console: Console, _entered: Entered, words: Words) -> Middle:
     if console.doubts:
         key = "console-doubts" if console.can_settle else "console-doubts-other-officer"
         lines.append(strong(words.say(key, count=console.doubts)))
-    is_own = item.minutes_of is not None and not item.minutes_of.earlier
+    is_own = item.minutes_of is not None and not item.minutes_of.earlier and not console.has_minutes_file
     answers = ("approved" if item.minutes_sent else "send", *(["outside"] if is_own else []), "deferred")
     choices = list_choices("console-minutes", answers, words)
     if item.minutes_sent and console.approval_waits:
         choices[0] = ("approved", words.say("console-minutes-approved"), words.say("minutes-approval-waits"))
+    if is_own:
+        choices[1] = (*choices[1][:2], words.say("console-minutes-outside-only"))
+    upload = own_file_button(item.item.decision, words, has_file=console.has_minutes_file)
     outcome = form.picked(Field(name="minutes", label=words.say("settle-outcome")), choices)
-    blocks = [section(*lines), outcome, *_render_open_actions(console, words)]
+    blocks = [
+        section(*lines, accessory=upload if console.can_upload_minutes else None),
+        outcome,
+        *_render_open_actions(console, words),
+    ]
     read = button("minutes.show", words.say("console-read-minutes"), item.item.decision)
     settle = button("correct.settle", words.say("title-settle-doubt"), item.item.decision)
     submit = "console-record-outcome" if item.minutes_sent else "console-continue"
@@ -288,12 +306,7 @@ def render_minutes(console: Console, _entered: Entered, words: Words) -> Middle:
 
 
 def _render_open_actions(console: Console, words: Words) -> list[Block]:
-    """List the matters arising, with the earliest deadline first."""
-    due_first = sorted(console.open_actions, key=lambda action: (not action.due, action.due))
-    lines = [point(action, words) for action in due_first[:MAX_OPEN_ACTIONS]]
-    if len(due_first) > MAX_OPEN_ACTIONS:
-        lines.append(words.say("console-more-actions", count=len(due_first) - MAX_OPEN_ACTIONS))
-    return [rich(paragraph(words.say("agenda-actions-part-one"), bold=True), bullets(lines))] if lines else []
+    return render_inline(console.open_actions, console.arising, console.meeting.meeting.id, words, CHANGED)
 
 
 def render_ratification(console: Console, entered: Entered, words: Words) -> Middle:

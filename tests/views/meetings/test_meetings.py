@@ -7,7 +7,6 @@ import dataclasses
 import pytest
 
 from bot.rules.facts.findings import Finding
-from bot.services.minutes.actions import ActionLine
 from bot.services.read_models.items import ItemBrief
 from bot.services.read_models.meeting import OtherEntry, OwnEntry
 from bot.services.read_models.meetings import NamedMeeting
@@ -30,7 +29,6 @@ from tests.views.meetings.meeting_briefs import (
     DATA,
     NAMES,
     SAY,
-    action,
     brief,
     called,
     calling,
@@ -87,9 +85,8 @@ def messages(own):
     )
     waiting = brief(own, entries_to_confirm=(OtherEntry(entry=approval, minutes_of=held),))
     yield "write-up-request", AT_MEETINGS["write-up-request"](waiting, DATA, SAY)
-    line = ActionLine(action=action(own), body=b.body(name=own), late=True, mine=True)
-    yield "actions", points.action_list((line,) * 30, SAY)
-    yield "no actions", points.action_list((), SAY)
+    for ended in ("removed", "reassigned"):
+        yield f"action-given ({ended})", points.action_given(closed(own), {"action": "A1", "ended": ended}, SAY)
     yield "meetings", meeting_pages.meetings((called(own), brief(own), closed(own)), SAY)
     yield "no meetings", meeting_pages.meetings((), SAY)
 
@@ -187,8 +184,8 @@ def test_an_item_that_was_left_off_the_agenda_is_shown_only_if_it_had_been_sent_
 def test_minutes_are_sent_and_corrected_until_they_are_approved_which_is_done_at_the_next_meeting(state):
     shown = [one["action_id"] for one in buttons(minutes.minutes(closed(state=MinutesState(state)), SAY)["blocks"])]
     wanted = {
-        "none": ["correct.open", "minutes.send", "minutes.correct", "file.ask"],
-        "draft": ["correct.open", "minutes.correct", "file.ask"],
+        "none": ["correct.open", "minutes.send", "minutes.own", "minutes.correct", "file.ask"],
+        "draft": ["correct.open", "minutes.own", "minutes.correct", "file.ask"],
         "approved": ["file.ask", "minutes.release"],
     }
     assert shown == wanted[state]
