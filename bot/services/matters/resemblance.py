@@ -9,7 +9,7 @@ import re
 import unicodedata
 from dataclasses import dataclass
 from difflib import SequenceMatcher
-from functools import cached_property
+from functools import cached_property, lru_cache
 from itertools import pairwise, product
 
 from bot.rules.terms.titles import names_of
@@ -101,12 +101,16 @@ class _Phrase:
         return [word for word in self.words if not word.spelling.isdigit() and not _is_committee_word(word.spelling)]
 
 
+_read_title = lru_cache(maxsize=4096)(_Phrase)
+"""Each line of a pasted agenda is compared with every title of the last year."""
+
+
 class Wording:
     """The title and text of a proposal or agenda item, with their translations."""
 
     def __init__(self, title: str, text: str = "") -> None:
         self.title, self.text = title, text
-        self._titles = [_Phrase(name) for name in names_of(title)]
+        self._titles = [_read_title(name) for name in names_of(title)]
         self._texts = [_Phrase(name) for name in names_of(text)]
 
     def has_title_of(self, other: Wording) -> bool:

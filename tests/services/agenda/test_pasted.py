@@ -21,7 +21,7 @@ from bot.views.papers.minutes import minutes
 from storage.facts import ItemKind, ItemState
 from tests.services.conflicts.test_item_conflicts import declare
 from tests.services.meeting_world import HELD, LEAD, add, attended, call, called, gathered, look, matters
-from tests.services.world import PEOPLE, SECRETARY, refused
+from tests.services.world import PEOPLE, SECRETARY, Query, refused
 from tests.views.papers.reading import lines
 
 EN = words("en")
@@ -136,7 +136,8 @@ async def test_the_minutes_use_the_numbers_and_a_heading_is_neither_noted_nor_ca
     assert text[text.index("## 5. Hall") + 1] == "## a. Warden’s report"
     assert any("in item 5(a)" in line for line in text)
 
-    following = await called(world, date="2026-12-14", matters="1. Minutes of the last meeting\n2. Matters arising")
+    following = await world.ask(lambda tx, _: tx.meetings(world.body, after=HELD)[0].id, Query, SECRETARY)
+    await paste(world, following, "1. Minutes of the last meeting\n2. Matters arising")
     brief = await look(world, following, SECRETARY)
     assert [item.title for item in await matters(world, following)] == ["Roof"]
     assert [entry.item.label for entry in brief.items if entry.item.kind is ItemKind.MINUTES] == ["1."]

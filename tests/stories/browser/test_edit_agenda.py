@@ -39,3 +39,22 @@ async def test_an_agenda_is_edited_on_the_page(demo, visit):
         edit("agenda.earlier-items", shows=("Flu clinics",)),
     )
     await play(await visit(), steps)
+
+
+async def test_an_agenda_starts_from_the_last_one_on_the_page(demo, visit):
+    now = datetime.fromisoformat((await demo.move(seconds=1))["now"])
+    first, second = ((now + timedelta(days=days)).date().isoformat() for days in (10, 30))
+    call = {"kind": "Additional", "date": first, "time": "14:00", "matters": "1. Apologies\n2. Hall"}
+    page = await visit()
+    await play(page, (Step(who=LEAD, types="/quorate meeting new", fills=call, sees=("Meeting called.",)),))
+    await demo.move(days=11)
+    again = {"kind": "Additional", "date": second, "time": "14:00"}
+    steps = (
+        Step(who=LEAD, types="/quorate meeting new", shows=("Use last agenda",), keeps=True),
+        Step(who=LEAD, at=OPEN, taps="call.use-last", fills=again, sees=("2. Hall",)),
+        Step(who=SECRETARY, types="/quorate agenda", keeps=True),
+        edit("agenda.edit", shows=("Not sent yet",)),
+        edit("agenda.add-items", shows=("Use last agenda",)),
+        edit("agenda.use-last", sends=True, shows=("1. Apologies",)),
+    )
+    await play(page, steps)

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import json
-
 from bot.services.common.fields import ITEM_TITLE_LIMIT
 from tests.outside.test_rendering import show
 from tests.stories.console import Console
@@ -39,7 +37,7 @@ def offers_last_item(screen, field):
     return any(LAST in option for option in screen.options(field)) and LAST in show(screen.view).text
 
 
-async def test_every_screen_takes_the_longest_agenda(workspace):
+async def prepare_agenda(workspace):
     form = await open_screen(workspace, LEAD, "/quorate meeting new")
     await form.choose("kind", "additional")
     await paste(form, "matters", LINES[:40])
@@ -75,6 +73,9 @@ async def test_every_screen_takes_the_longest_agenda(workspace):
         await workspace.answer(person, "Agree the agenda", "agenda.agree")
     assert LINES[0] in shown(await workspace.said("Agenda agreed"))
 
+
+async def test_every_screen_takes_the_longest_agenda(workspace):
+    await prepare_agenda(workspace)
     away = await open_screen(workspace, PHARMACIST, "/quorate agenda")
     await away.press("away.open")
     await away.choose("cover", "A proxy")
@@ -98,13 +99,13 @@ async def test_every_screen_takes_the_longest_agenda(workspace):
     await run.close_meeting(confirmed="yes")
 
     minutes = await open_screen(workspace, SECRETARY, "/quorate minutes")
+    await minutes.press("correct.open")
     await minutes.press("minutes.notes")
     assert offers_last_item(minutes, "other-item")
     minutes = await open_screen(workspace, SECRETARY, "/quorate minutes")
     await minutes.press("correct.open")
-    order = next(value for value in json.dumps(minutes.view).split('"') if value.endswith(" order"))
-    await workspace.slack.press_view(SECRETARY, "menu", order)
-    assert offers_last_item(minutes, "item")
+    await minutes.press_row("chair")
+    assert offers_last_item(minutes, "items")
 
 
 async def test_an_agenda_starts_from_the_last_one(workspace):
