@@ -38,6 +38,7 @@ _STORIES = {
     "test_an_agenda_is_edited_on_the_page": """
         agenda.edit agenda.add-items agenda.add-items+ agenda.move-up agenda.move-down agenda.edit-item agenda.edit-item+
         agenda.part-two agenda.part-two+ agenda.part-one agenda.part-one+ agenda.remove agenda.remove+ agenda.send
+        agenda.heading agenda.heading+ agenda.earlier-items agenda.later-items
     """,
     "test_every_act_around_a_decision_is_done_on_the_page": """
         /again /agree /attest /authorised /authority /block /casting /concern /decisions /extend /money /move-on
@@ -164,6 +165,7 @@ _STORIES = {
     "test_a_meeting_is_called_at_short_notice_and_a_member_withdraws_consent": """
         meeting.consent meeting.withdraw-consent
     """,
+    "test_an_agenda_starts_from_the_last_one_on_the_page": "agenda.use-last call.use-last",
     "test_the_lead_says_whether_two_matters_are_the_same": "matter.same matter.different",
     "test_a_decision_that_was_marked_confidential_by_mistake_is_opened_up": """
         decision.disclose decision.disclose+ open.more
