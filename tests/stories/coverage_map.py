@@ -38,6 +38,7 @@ _STORIES = {
     "test_an_agenda_is_edited_on_the_page": """
         agenda.edit agenda.add-items agenda.add-items+ agenda.move-up agenda.move-down agenda.edit-item agenda.edit-item+
         agenda.part-two agenda.part-two+ agenda.part-one agenda.part-one+ agenda.remove agenda.remove+ agenda.send
+        agenda.heading agenda.heading+ agenda.earlier-items agenda.later-items
     """,
     "test_every_act_around_a_decision_is_done_on_the_page": """
         /again /agree /attest /authorised /authority /block /casting /concern /decisions /extend /money /move-on
@@ -55,6 +56,11 @@ _STORIES = {
         correct.drop correct.oppose correct.confirm correct.settle correct.settle+
     """,
     "test_the_secretary_records_that_the_lead_nominated_a_member": "meeting.nomination",
+    "test_the_secretary_writes_up_from_the_agenda": """
+        console.rows console.earlier console.later console.steps console.open console.decide console.put-off
+        console.no-interests console.action console.interest console.notes console.add-item console.add-item+
+        console.sub-item console.sub-item+ console.close+
+    """,
     "test_the_secretary_enters_a_late_count_again": "console.recount console.names console.numbers",
     "test_every_act_about_people_and_bodies_is_done_on_the_page": """
         /alternate /appoint /erase record.erase record.erase+ /budgets budget.change budget.change+ budget.enter budget.enter+ budgets.show guidance.enter guidance.enter+ /confirm /interests /members /move /outside /setup /terms
@@ -159,6 +165,7 @@ _STORIES = {
     "test_a_meeting_is_called_at_short_notice_and_a_member_withdraws_consent": """
         meeting.consent meeting.withdraw-consent
     """,
+    "test_an_agenda_starts_from_the_last_one_on_the_page": "agenda.use-last call.use-last",
     "test_the_lead_says_whether_two_matters_are_the_same": "matter.same matter.different",
     "test_a_decision_that_was_marked_confidential_by_mistake_is_opened_up": """
         decision.disclose decision.disclose+ open.more

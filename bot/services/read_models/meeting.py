@@ -19,7 +19,7 @@ from bot.services.people.attendance import load_attendance_list
 from bot.services.people.confidence import decision_told
 from bot.services.people.looking_at_meetings import seen_at
 from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
-from bot.services.people.meeting_hours import EARLY, dispersed, has_day_passed, is_agenda_past
+from bot.services.people.meeting_hours import EARLY, dispersed, has_day_passed, is_agenda_past, was_observed
 from bot.services.people.room import THERE
 from bot.services.people.seats import held_on, judged_as_of, seated_at, terms_on
 from bot.services.people.short_notice import ShortNotice, read_short_notice
@@ -173,6 +173,11 @@ class MeetingBrief:
         return dispersed(self.terms, self.meeting, self.now) is not None
 
     @property
+    def is_write_up(self) -> bool:
+        """Whether a meeting that has started is being recorded afterwards, rather than as it happens."""
+        return not was_observed(self.meeting, self.sitting, self.now)
+
+    @property
     def is_agenda_past(self) -> bool:
         """Whether its agenda is being entered after the meeting."""
         return is_agenda_past(self.meeting, self.sitting, self.now)
@@ -208,6 +213,11 @@ class MeetingBrief:
     @property
     def has_typed_numbers(self) -> bool:
         return any(entry.item.label for _, entry in self.agenda)
+
+    @property
+    def menu_numbers(self) -> dict[str, str]:
+        """What goes before each title in a menu, by ID. It is empty unless the agenda's numbers were typed."""
+        return {item: label.alone for item, label in self.labels.items()} if self.has_typed_numbers else {}
 
     def label(self, position: int) -> Label:
         """Return the label of the item that has this position in `agenda`."""

@@ -10,6 +10,7 @@ from tests.stories.acts import OPEN, Step, play
 from tests.stories.browser.test_acts_meeting import LEAD, SECRETARY
 
 pytestmark = pytest.mark.browser
+PLOTS = "\n".join(f"Plot {number}" for number in range(40))
 
 
 def edit(taps, row="", **more):
@@ -31,6 +32,29 @@ async def test_an_agenda_is_edited_on_the_page(demo, visit):
         edit("agenda.part-two", "Contract", fills={"reason": "Commercial"}, shows=("Part II (confidential)",)),
         edit("agenda.part-one", "Contract", sends=True, shows=("is not confidential",)),
         edit("agenda.remove", "Parking", sends=True, shows=("Item removed",)),
+        edit("agenda.heading", fills={"name": "Annual meeting"}, shows=("Heading saved",)),
         edit("agenda.send", shows=("Sent for agreement",)),
+        edit("agenda.add-items", fills={"titles": PLOTS}, shows=("Later items",)),
+        edit("agenda.later-items", shows=("Plot 39",)),
+        edit("agenda.earlier-items", shows=("Flu clinics",)),
     )
     await play(await visit(), steps)
+
+
+async def test_an_agenda_starts_from_the_last_one_on_the_page(demo, visit):
+    now = datetime.fromisoformat((await demo.move(seconds=1))["now"])
+    first, second = ((now + timedelta(days=days)).date().isoformat() for days in (10, 30))
+    call = {"kind": "Additional", "date": first, "time": "14:00", "matters": "1. Apologies\n2. Hall"}
+    page = await visit()
+    await play(page, (Step(who=LEAD, types="/quorate meeting new", fills=call, sees=("Meeting called.",)),))
+    await demo.move(days=11)
+    again = {"kind": "Additional", "date": second, "time": "14:00"}
+    steps = (
+        Step(who=LEAD, types="/quorate meeting new", shows=("Use last agenda",), keeps=True),
+        Step(who=LEAD, at=OPEN, taps="call.use-last", fills=again, sees=("2. Hall",)),
+        Step(who=SECRETARY, types="/quorate agenda", keeps=True),
+        edit("agenda.edit", shows=("Not sent yet",)),
+        edit("agenda.add-items", shows=("Use last agenda",)),
+        edit("agenda.use-last", sends=True, shows=("1. Apologies",)),
+    )
+    await play(page, steps)
