@@ -115,6 +115,7 @@ class WordingChange:
     budget: str = ""
     cost_confirmed_by: str | None = None
     named_pence: int | None = None
+    lacks_cost: bool | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -124,6 +125,15 @@ class SupportChange:
     kind: Literal["support"] = "support"
     decision: str
     people: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordedChange:
+    """Whether a motion's vote was a recorded vote, which names its voters to everyone who may read it."""
+
+    kind: Literal["recorded"] = "recorded"
+    decision: str
+    is_recorded: bool
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -162,6 +172,7 @@ Change = (
     | VotesChange
     | WordingChange
     | SupportChange
+    | RecordedChange
     | ItemChange
     | OrderChange
     | ProxyChange

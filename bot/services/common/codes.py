@@ -87,7 +87,7 @@ AT_MEETINGS: Mapping[str, str] = {
     "title-in-notice": "The notice gave this title to another item.",
     "removal-needs-setter": "The item can be removed only by those who set the agenda.",
     "agenda-unchanged": "Nothing has changed since the agenda was sent.",
-    "too-many-items": "Too many items were added at once. Facts: most.",
+    "item-number-unreadable": "What was typed as an item's number is not one. Facts: none.",
     "position-unknown": "The position is not in the item's part of the agenda.",
     "minutes-allowed-unreadable": "The time for an item is not a whole number in range. Facts: most.",
     "standing-item": "A standing item takes no motions.",
@@ -310,8 +310,8 @@ MEETING_TIMES: Mapping[str, str] = {
     "minutes-amended": "The minutes were amended after the request to confirm their approval was shown.",
     "approval-unconfirmed": "The approval of the minutes is recorded, and is to be confirmed.",
     "another-meeting": "Another meeting of the committee is in progress. Facts: held_at.",
-    "matter-too-long": "An item in the notice is too long. Facts: length, limit, over, title (how the matter begins).",
-    "matters-too-many": "The notice lists too many items. Facts: most.",
+    "matter-too-long": "A line of an agenda is too long. Facts: length, limit, over, title (how the matter begins).",
+    "matters-too-many": "The agenda would have too many items. Facts: most, over.",
     "not-in-the-notice": "The meeting can decide only items in its notice, and this was added later. Facts: title.",
     "meeting-has-answered": (
         "The meeting went ahead, because a ratification outcome is recorded for it. Facts: held_at."
@@ -560,7 +560,9 @@ CODES: Mapping[str, str] = {
     "declarations-unasked": "Some members present have not been asked to declare interests. Facts: count (seats).",
     "consensus-unsaid": "The form must say whether consensus was sought and reached.",
     "due-unreadable": "The due date cannot be read.",
-    "owner-missing": "The action needs an owner.",
+    "not-action-keeper": "Only someone who runs the meetings can change, reopen or remove an action.",
+    "action-removed": "The action has been removed from the log.",
+    "due-before-meeting": "An action's due date is before the meeting that agreed it.",
     # --- around a meeting -------------------------------------------------------------------------------
     "venue-unchanged": "The venue is empty, or the meeting is already there.",
     "moved-nowhere": "The meeting is already at that date and time. Facts: held_at (ISO instant).",
@@ -580,6 +582,11 @@ CODES: Mapping[str, str] = {
     "minutes-not-approved": "The minutes cannot be released until they have been approved.",
     "minutes-altered": "The stored copy of the minutes is missing or does not match its logged hash.",
     "minutes-now-confidential": "The approved minutes describe an item that has since been made confidential.",
+    "minutes-file-type": "A secretary's own minutes must be a Word or PDF file.",
+    "minutes-file-unconfirmed": "The user has not confirmed the current list of what the file must leave out.",
+    "minutes-file-not-for-you": "The file of the minutes is erased, suspended, or only for the committee.",
+    "no-minutes-file": "The minutes have no uploaded file to keep, drop or publish.",
+    "public-copy-type": "The public copy of a file of minutes must be a PDF.",
     "minutes-released-already": "The minutes were released to the members already.",
     # --- after the close -----------------------------------------------------------------------------
     "no-signature-wanted": "The decision is not waiting for a signature. Facts: ref, result.",
@@ -618,7 +625,8 @@ CODES: Mapping[str, str] = {
     "class-replaces-spending": (
         "The decision would replace spending in force, but has no cost or financial class. Facts: ref."
     ),
-    "amount-garbled": "The proposal mentions an amount that cannot be read. Facts: named.",
+    "amount-or-not-stated": "A motion to spend needs a cost, or must say that it was not stated.",
+    "amount-before-online-vote": "A motion that members vote on online must state its cost.",
     "amount-zero": "The cost of a financial decision must be more than zero.",
     "amount-missing": "This class of decision requires a cost.",
     "amount-not-a-number": "The amount cannot be read as pounds and pence. Facts: typed.",

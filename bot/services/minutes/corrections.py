@@ -10,17 +10,19 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.terms.titles import elsewhere_of
 from bot.services.agenda.notes import check_notes, is_joined, merge_notes, store_note
 from bot.services.common.fields import FieldErrors, check_words, clean_text
-from bot.services.common.files import Tongue, Wanted, send_file
+from bot.services.common.files import ORIGINAL, Tongue, Wanted, send_file
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.visibility import Shown, can_see
+from bot.services.meetings.venue import amend_venue, check_minuted_venue
 from bot.services.minutes.minutes import approved_already, name_draft
+from bot.services.minutes.stored import find_stored
 from bot.services.people.at_meeting import load_meeting, members, refuse_at, retell_at, roles_at, tell_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
 from bot.services.people.meeting_times import NO_TIMES, EnteredTimes, amend_times, check_times
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.approved_drafts import refresh_approval_requests
-from storage.facts import Act, Correction, MinutesState
+from storage.facts import Act, Correction, MinutesState, SittingState
 from storage.facts.record_corrections import CorrectionState
 from storage.queries.inbox import service_result
 
@@ -51,6 +53,8 @@ class AmendNotes:
     shown: Mapping[str, str] = field(default_factory=dict)
     """The text that each field of the form opened with, by field. Anything saved since is kept."""
     times: EnteredTimes = NO_TIMES
+    place: str | None = None
+    """The venue, or None to keep it."""
 
 
 @service_result
@@ -90,6 +94,7 @@ class AnswerCorrection:
     times: EnteredTimes = NO_TIMES
     needs_change: bool = False
     """Refuse to accept a request if nothing in the minutes has changed since it was made."""
+    place: str | None = None
 
 
 @service_result
@@ -103,28 +108,29 @@ class CorrectionAnswered:
 def amend_notes(
     tx: Transaction, command: AmendNotes, store_copies: StoreCopies | None = None
 ) -> NotesAmended | Refusal | FieldErrors:
-    """Change the notes and times of a meeting that is over. The log keeps each version.
+    """Change the notes, times and venue of a meeting that has started. The log keeps each version.
 
     Once the draft has been sent, a change is an accepted correction: it is listed, and members get the new draft.
     """
     meeting = load_meeting(tx, command.meeting)
     if meeting is None:
         return refuse_unknown("no-such-meeting-here")
-    finding = unfit_at(tx, "minutes-noting", meeting, command.act.person) or approved_already(meeting)
+    permission = "item" if meeting.sitting.state is SittingState.SITTING else "minutes-noting"
+    finding = unfit_at(tx, permission, meeting, command.act.person) or approved_already(meeting)
     is_sent = meeting.sitting.minutes is not MinutesState.NONE
     if finding is None and is_sent and command.summary is None:
         finding = not_met(meeting.terms, "minutes-sent-already", "meeting")
     if finding is not None:
         return refuse_at(tx, "minutes-noting", finding, meeting)
     notes, elsewhere, has_joined = _merge_with_saved(tx, command)
-    errors = wrong_notes(notes, elsewhere) | check_times(meeting, command.times)
+    errors = wrong_notes(notes, elsewhere) | check_times(meeting, command.times) | check_minuted_venue(command.place)
     summary = clean_text(command.summary or "", lines=True)
     if (error := check_words(summary, name="text", limit=WORDS_LIMIT, required=is_sent)) is not None:
         errors["summary"] = error
     if errors:
         return FieldErrors(errors=errors)
     changed = amended(tx, meeting, notes, elsewhere)
-    count = len(changed) + amend_times(tx, meeting, command.times)
+    count = len(changed) + amend_times(tx, meeting, command.times) + amend_venue(tx, meeting, command.place)
     if is_sent and count:
         request = _record_request(tx, meeting, summary)
         answer = _record_answer(tx, meeting, request, "", taken=True)
@@ -226,13 +232,16 @@ def answer_correction(
     words = clean_text(command.words, lines=True)
     notes, elsewhere, has_joined = _merge_with_saved(tx, command)
     errors = wrong_notes(notes, elsewhere) | check_times(meeting, command.times) if command.taken else {}
+    errors |= check_minuted_venue(command.place) if command.taken else {}
     if (error := check_words(words, name="text", limit=WORDS_LIMIT, required=not command.taken)) is not None:
         errors["words"] = error
     if errors:
         return FieldErrors(errors=errors)
 
     changed = amended(tx, meeting, notes, elsewhere) if command.taken else ()
-    is_changed = command.taken and amend_times(tx, meeting, command.times) + len(changed)
+    is_changed = command.taken and (
+        amend_times(tx, meeting, command.times) + amend_venue(tx, meeting, command.place) + len(changed)
+    )
     if command.taken and command.needs_change and not is_changed and not _is_changed_since(tx, meeting, request):
         return FieldErrors(errors={"became": Finding(code="correction-not-made", met=False, reading="entry")})
     answer_id = _record_answer(tx, meeting, request.id, words, taken=command.taken)
@@ -325,8 +334,10 @@ def send_redraft(tx: Transaction, house: MeetingFacts, asked: Correction, answer
         return
     changed = {"correction": asked.id, "items": " ".join(items)}
     files = _list_issued_files(tx, house)
+    stored = find_stored(tx, house.body.id, house.meeting.id)
+    original = (ORIGINAL,) if stored is not None and stored.file is not None else ()
     for person, issued in files.items():
-        forms = tuple(dict.fromkeys(file.form for file in issued))
+        forms = (*original, *(dict.fromkeys(file.form for file in issued if file.form != ORIGINAL) or ("pdf",)))
         tongue = _choose_languages(tx, person, {file.language for file in issued})
         wanted = Wanted(document="minutes", about=house.meeting.id, forms=forms, tongue=tongue, changed=changed)
         send_file(tx, house.body.id, person, wanted, once=answer)

@@ -9,7 +9,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
-from bot.services.common.fields import clean_text
+from bot.rules.parsing.agendas import read_agenda
 from bot.services.common.redaction import redact
 from bot.services.people.confidence import decision_told, is_item_hidden, item_told
 
@@ -41,19 +41,25 @@ def items_shown(
     if not hidden:
         return {}
     titles = {title for known in hidden.values() for title in known}
-    matters = [line for line in sitting.matters.split("\n") if clean_text(line) not in titles]
+    lines = read_agenda(sitting.matters)
+    matters = [str(line) for line in lines if titles.isdisjoint((line.title, str(line)))]
     financial_log = None if sitting.financial_log is None else ""
     return {
         "items": visible,
         "sitting": replace(sitting, matters="\n".join(matters), financial_log=financial_log),
-        "actions": tuple(action for action in actions if action.item not in hidden or action.owner == person),
+        "actions": tuple(action for action in actions if action.item not in hidden or _is_own(action, person)),
         "corrections": (),
     }
 
 
 def actions_shown(tx: Transaction, actions: tuple[ActionPoint, ...], person: str) -> tuple[ActionPoint, ...]:
     """Drop the actions that came from an item which `person` may not read, except their own."""
-    return tuple(action for action in actions if action.owner == person or not is_item_hidden(tx, action.item, person))
+    return tuple(action for action in actions if _is_own(action, person) or not is_item_hidden(tx, action.item, person))
+
+
+def _is_own(action: ActionPoint, person: str) -> bool:
+    """An empty `person` is the public, who do not own an action that has no owner."""
+    return bool(person) and action.owner == person
 
 
 def redact_around(tx: Transaction, around: Around, person: str) -> Around:

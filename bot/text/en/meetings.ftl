@@ -45,7 +45,7 @@ call-time = Time
 call-place = Venue
     .hint = A room or a joining link.
 call-matters = Agenda items
-    .hint = One per line.
+    .hint = One per line. Your numbers are kept. Paste a long agenda in parts: another box appears when one is nearly full.
 call-given = Notice goes out when you submit this form.
 call-earliest = Earliest date, if notice goes out now: { $day }
 call-no-notice = This type of meeting has no notice period.
@@ -211,6 +211,7 @@ headline-papers-changed = Papers changed
 papers-not-told = Members haven’t been told. Send an update to tell them.
 headline-papers-told = Members have the updated agenda
 papers-none = No paper yet: { $items }
+papers-none-more = { $count } more
 papers-wait = Papers can be sent once the agenda is agreed.
 papers-late = The agenda and papers were sent { $days ->
     [one] 1 day
@@ -406,19 +407,16 @@ settled-done = Saved for the minutes.
 action-words = Action
     .hint = One sentence, for the minutes.
 action-owner = Who will do it?
+    .hint = For several people or an outsider, name them in the action instead.
 action-due = Due date
 action-keeps = Does this commit an absent partner?
 action-keeps-yes = Yes, in line with their written position
-action-added-done = Action added. The person responsible has been told.
+action-added-done = Action added.
 action-finished-done = Marked as done.
 headline-action = New action for you
 headline-action-due = Action due { $day }
 headline-action-done = Action done
 actions-none = There are no open actions.
-actions-more = { $count ->
-    [one] 1 more action is open.
-   *[other] { $count } more actions are open.
- }
 action-line = { $words } – { $who }
 action-line-due = { $words } – { $who }, due { $day }
 action-done = (done)
@@ -480,6 +478,7 @@ notes-other-item = Show another item’s notes
     .hint = They don’t all fit at once. Your changes stay in the form.
 minutes-cut = The rest doesn’t fit here. Download the minutes to read it.
 notes-amended-done = Notes saved. Members will see them when you send the draft.
+notes-venue = Venue
 notes-summary = What have you changed?
     .hint = Members get a new draft, and this is listed with the corrections.
 notes-redrafted-done = Notes saved. Members will get the new draft.

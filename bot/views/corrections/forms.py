@@ -46,6 +46,7 @@ if TYPE_CHECKING:
 
 CALLBACK, PICK = "correct.change", "correct.pick"
 NEW_GUEST, NUMBERS, NO_VOTE, FIRST = "new-guest", "numbers", "none", "first"
+YES, NO = "yes", "no"
 EXCEPTIONS = (Choice.AGAINST.value, Choice.ABSTAIN.value, NO_VOTE)
 DECLARABLE = (ItemKind.MATTER, ItemKind.RATIFICATION)
 MAX_OPTIONS, MAX_QUESTIONS = 100, 90
@@ -67,6 +68,7 @@ class ChangeForm:
             "result": self._ask_result,
             "wording": self._ask_wording,
             "support": self._ask_support,
+            "recorded": self._ask_recorded,
             "item": self._ask_item,
             "order": self._ask_order,
             "votes": self._ask_votes,
@@ -98,7 +100,7 @@ class ChangeForm:
         return [(value, self.words.say(f"{prefix}-{value}"), "") for value in values]
 
     def _list_items(self, items: Iterable[str]) -> list[tuple[str, str]]:
-        return [(item, name_item(self.brief, item, self.words)) for item in items][:MAX_OPTIONS]
+        return [(item, name_item(self.brief, item, self.words)) for item in items]
 
     def _name_attender(self, attender: Attender) -> str:
         brief, words = self.brief, self.words
@@ -227,15 +229,14 @@ class ChangeForm:
         if business is None:
             return [which_one]
         motion, words, terms = business.decision, self.words, self.brief.terms
+        cost = words.say("cost-not-stated") if motion.lacks_cost else sum_written(motion.amount_pence)
         fields = [
             which_one,
             form.typed(
                 self._field("title", "correct-title", optional=True), entered=motion.own_title, most=TITLE_LIMIT
             ),
             form.typed(self._field("text", "correct-text"), entered=motion.text, lines=True, most=TEXT_LIMIT),
-            form.typed(
-                self._field("amount", "correct-cost", optional=True), entered=sum_written(motion.amount_pence), most=30
-            ),
+            form.typed(self._field("amount", "correct-cost", optional=True), entered=cost, most=30),
         ]
         if motion.rescinds:
             return fields[:-1]  # It has no cost, and its type is that of the decision that it rescinds.
@@ -271,6 +272,15 @@ class ChangeForm:
             form.several(form.question("seconders", "correct-seconders", self.words, optional=True), people),
         ]
 
+    def _ask_recorded(self) -> list[Block]:
+        which_one, business = self._choose_business([row for row in self.options.business if row.has_names])
+        if business is None:
+            return [which_one]
+        say = self.words.say
+        answers = [(key, say(f"correct-recorded-{key}"), say(f"correct-recorded-{key}.gloss")) for key in (YES, NO)]
+        field = self._field("recorded", "correct-recorded")
+        return [which_one, form.picked(field, answers, entered=YES if business.is_recorded else NO)]
+
     def _ask_item(self) -> list[Block]:
         states = self._list_choices("correct-item", (ItemState.DONE, ItemState.DEFERRED))
         return [
@@ -281,7 +291,7 @@ class ChangeForm:
         ]
 
     def _ask_order(self) -> list[Block]:
-        items = self._list_items(self.options.order)[: MAX_OPTIONS - 1]
+        items = self._list_items(self.options.order)
         return [
             form.chosen(Field(name="item", label=self.words.say("item-which")), items),
             form.chosen(self._field("after", "correct-after-item"), [(FIRST, self.words.say("correct-first")), *items]),

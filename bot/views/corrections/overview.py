@@ -65,6 +65,7 @@ def _list_kinds(brief: MeetingBrief, options: Options) -> list[str]:
         "result": any(business.ways for business in options.business),
         "wording": any(business.takes_numbers for business in options.business),
         "support": any(business.is_motion for business in options.business),
+        "recorded": any(business.has_names for business in options.business),
         "item": bool(options.open_items),
         "order": len(options.order) > 1,
         "reopen": options.can_reopen,
@@ -83,7 +84,9 @@ def _render_choices(brief: MeetingBrief, options: Options, words: Words) -> list
         control = button("correct.form", label, f"{meeting} {kind}", words.say("colon", label=label, said=what))
         rows.append(section(what, accessory=control))
     proxies = [section(words.say("correct-what-proxy"), accessory=lodge) for lodge in offer_recording(brief, words)]
-    return [*rows[:2], *proxies, *rows[2:]]
+    label, what = words.say("button-correct"), words.say("correct-what-actions")
+    log = section(what, accessory=button("action.log", label, meeting, words.say("colon", label=label, said=what)))
+    return [*rows[:2], *proxies, log, *rows[2:]]
 
 
 def _render_objections(brief: MeetingBrief, options: Options, words: Words) -> list[Block]:
