@@ -4,11 +4,17 @@ from __future__ import annotations
 
 from typing import Any
 
+from bot.views.components.blocks import get_options
 from tests.views.reading import read
 
 
 class Console:
-    """One person's screen. Fields are named by block ID, and options by value or by part of their label."""
+    """One person's screen. Fields are named by block ID, and options by value or by part of their label.
+
+    A write-up opens on its agenda. Unless `uses_agenda` is set, this driver goes on from there to the first item.
+    """
+
+    uses_agenda = False
 
     def __init__(self, slack, user: str, channel: str) -> None:
         self.slack, self.user, self.channel = slack, user, channel
@@ -42,13 +48,13 @@ class Console:
         return next((block for block in inputs if has_name(block["block_id"])), None)
 
     def options(self, name: str) -> list[str]:
-        return [option["text"]["text"] for option in self.field(name)["element"]["options"]]
+        return [option["text"]["text"] for option in get_options(self.field(name)["element"])]
 
     def _find(self, name: str, wanted: Any) -> tuple[dict[str, Any], Any]:
         block = self.field(name)
         assert block is not None, f"no field {name!r} in: {self.text}"
-        options = block["element"].get("options")
-        if options is None:
+        options = get_options(block["element"])
+        if not options:
             return block, wanted
 
         def find(label: str) -> str:
@@ -63,6 +69,12 @@ class Console:
         while self.view:
             await self.slack.close(self.user)
         await self.slack.command(self.user, self.channel, "/quorate run")
+        return await self.go_item_by_item()
+
+    async def go_item_by_item(self) -> str:
+        blocks = self.view["blocks"] if self.view else ()
+        if not self.uses_agenda and any(block["block_id"] == "write-up" for block in blocks):
+            await self.press("console.steps")
         return self.text
 
     def show_earlier_page(self, *controls: dict[str, Any]) -> None:
@@ -75,7 +87,7 @@ class Console:
     async def press(self, action: str) -> str:
         self.taps += 1
         await self.slack.press_view(self.user, action)
-        return self.text
+        return await self.go_item_by_item() if action == "meeting.run" else self.text
 
     async def press_row(self, label: str) -> str:
         """Press the button beside the first text that contains `label`."""
@@ -101,7 +113,9 @@ class Console:
         for name, wanted in values.items():
             await self.choose(name, wanted)
         self.taps += 1
-        return "\n".join((await self.slack.submit(self.user, {})).errors.values())
+        outcome = await self.slack.submit(self.user, {})
+        await self.go_item_by_item()
+        return "\n".join(outcome.errors.values())
 
     async def submit(self, **values: Any) -> str:
         errors = await self.try_submit(**values)

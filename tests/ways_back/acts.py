@@ -28,6 +28,7 @@ class Shown(NamedTuple):
 
 _UNDONE = {
     # Acts, then the act that undoes them: the test, by default below tests/services.
+    "add_public_copy > remove_public_copy": "minutes/test_own_minutes.py::test_a_public_copy_that_was_added_by_mistake_is_removed",
     "open_decision > withdraw_decision": "duties/test_decisions_owed.py::test_a_withdrawn_decision_is_owed_nothing",
     "take_action > withdraw_decision": "tests/stories/deciding/test_mistaken_action.py::test_a_second_action_replaces_the_first_and_is_then_withdrawn_by_command",
     "correct_decision > correct_decision": "running/test_correcting.py::test_the_chairs_own_vote_does_not_stop_her_and_is_not_carried_over",
@@ -203,13 +204,16 @@ OTHERS = {
     """,
     "Arranging and running a meeting, without deciding anything": """
         call_meeting move_meeting stand_down answer_short_notice begin prepare_agenda add_item add_items edit_item
+        edit_heading
         move_item remove_item leave_out agree_agenda send_agenda bring_to_meeting add_paper upload_paper remove_paper
+        open_item declare_no_interests add_missing_item
         send_papers invite_guest take_item settle_item finish_item set_progress record_apologies
     """,
     "Notes, tasks and copies": """
         keep_draft save_drafts save_notes amend_notes answer_correction send_minutes copy_minutes witness_record
         add_action finish_action take_back_duty mark_matter close_matter send_up ask_file remind_now remind_owners nudge
-        notify_unseen_refusal
+        use_own_minutes keep_own_minutes remove_public_copy
+        notify_unseen_refusal change_action remove_action reopen_action tick_actions
     """,
     "Taking a paper off a vote, which keeps every ballot": """
         remove_vote_paper

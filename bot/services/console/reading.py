@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
@@ -19,7 +19,10 @@ from bot.services.meetings.quorum import count_uncounted_proxies
 from bot.services.meetings.ratification import AskedToRatify, find_ratifying_meeting
 from bot.services.meetings.recorded_casting import find_voter_to_record
 from bot.services.meetings.recorded_nominations import find_possible_nominee
+from bot.services.meetings.untouched import Unfinished, sort_unfinished
+from bot.services.minutes.arising import Arising, load_arising
 from bot.services.minutes.minutes import will_approval_wait
+from bot.services.own_minutes import can_upload, has_file
 from bot.services.people.confidence import is_item_hidden
 from bot.services.people.meeting_facts import ItemQuery
 from bot.services.people.meeting_hours import before_its_time
@@ -76,9 +79,14 @@ class Console:
     count_form: CountForm | None = None
     """The same show of hands as three numbers, if it can be entered without names."""
     open_actions: tuple[ActionPoint, ...] = ()
-    """Open actions from earlier meetings, shown under matters arising."""
+    """The earlier actions that anyone may read, to tick off under matters arising."""
+    arising: Arising = field(default_factory=Arising)
+    has_actions: bool = False
     corrections_made: int = 0
     """How many corrections to the minutes that are up for approval were accepted."""
+    has_minutes_file: bool = False
+    """Those minutes are the secretary's own file."""
+    can_upload_minutes: bool = False
     doubts: int = 0
     """How many questions about their record this meeting can settle."""
     can_settle: bool = True
@@ -141,11 +149,23 @@ def read_console(tx: Transaction, query: MeetingQuery) -> Console | None:
     if shown.reader is None or not shown.reader.may_run:
         return console
     console = replace(console, unput_motions=_find_unput_motions(tx, shown, reader))
+    console = replace(console, has_actions=bool(shown.actions or tx.actions_open(meeting.body.id)))
     if console.is_hidden:
         return console
     if step.stage is Stage.NOT_QUORATE and console.item is not None:
         console = replace(console, uncounted_proxies=count_uncounted_proxies(tx, meeting, console.item.item))
     return _add_details(tx, query, meeting, console)
+
+
+def read_closing(tx: Transaction, query: MeetingQuery) -> tuple[Console, Unfinished] | None:
+    """Return the data for the form that closes a write-up, or None if the reader has no such meeting to close now."""
+    console, meeting = read_console(tx, query), meeting_known_to(tx, query.meeting, query.act.person)
+    if console is None or meeting is None or console.step.stage in (Stage.START, Stage.OVER):
+        return None
+    brief = console.meeting
+    if brief.open_votes or brief.reader is None or not brief.reader.may_run:
+        return None
+    return console, sort_unfinished(tx, meeting, query.act.person)
 
 
 def _find_unput_motions(tx: Transaction, meeting: MeetingBrief, reader: str) -> frozenset[str]:
@@ -221,13 +241,16 @@ def _can_vote(tx: Transaction, meeting: MeetingFacts, vote: Decision, seat: str)
 
 
 def _add_matters_arising(tx: Transaction, console: Console, meeting: MeetingFacts, item: AgendaItem) -> Console:
-    earlier = (action for action in tx.actions(item.body) if action.meeting != item.meeting and action.done_at is None)
+    arising = load_arising(tx, console.meeting.meeting, console.reader)
     corrections = tx.corrections(item.decision) if item.decision else ()
     # The screen may be shared with the room during Part I, so it shows only the actions that anyone may read.
     return replace(
         console,
-        open_actions=tuple(action for action in earlier if not is_item_hidden(tx, action.item, "")),
+        open_actions=arising.public,
+        arising=arising,
         corrections_made=sum(bool(entry.answers and entry.taken) for entry in corrections),
+        has_minutes_file=has_file(tx, item.body, item.decision),
+        can_upload_minutes=can_upload(tx, item.decision),
         doubts=count_doubts(tx, item.decision, tx.act.person),
         can_settle=check_settler(tx, meeting, tx.act.person) is None,
     )

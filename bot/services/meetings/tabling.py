@@ -16,7 +16,7 @@ from bot.rules.terms.by_class import as_for
 from bot.services.agenda.coming import update_agendas
 from bot.services.agenda.declarations import note_asked, unasked
 from bot.services.agenda.drafts import forget_motions
-from bot.services.agenda.items import matters_of, not_in_notice
+from bot.services.agenda.items import is_in_notice, not_in_notice
 from bot.services.agenda.next_attempts import attempt_now
 from bot.services.alternates.applied_mandates import carry_over
 from bot.services.alternates.at_meetings import let_those_there_act
@@ -200,6 +200,7 @@ def _check_and_put(
     agreed = sought is not None and command.consensus == AGREED
     is_online = command.is_in_slack and not agreed and dispersed(meeting.terms, meeting.meeting, tx.now()) is None
     error = out_of_order(tx, meeting, item, draft.decision_class, command.supported_by, needs_names=is_online)
+    error = error or (_check_cost_is_stated(draft) if is_online else None)
     error = error or check_replaces(tx, item, command.replaces, rescinds=command.rescinds)
     error = error or check_motion_keeps_spending(tx, meeting.terms, item, draft, command.replaces)
     if (error := error or _check_all_heard(tx, roll, command, draft, agreed=agreed)) is not None:
@@ -217,6 +218,12 @@ def _check_and_put(
     motion = _put(tx, meeting.at_item(item.id), item, draft, agreed=agreed, form=command)
     _record_doubts(tx, meeting, item, links, tx.decision(motion.decision))
     return motion
+
+
+def _check_cost_is_stated(draft: Draft) -> FieldErrors | None:
+    """No correction can add a cost to what members have voted on themselves."""
+    finding = Finding(code="amount-before-online-vote", met=False, reading="entry")
+    return FieldErrors(errors={"amount": finding}) if draft.lacks_cost else None
 
 
 def _choose_earlier(tx: Transaction, item: AgendaItem, draft: Draft, command: PutDecision) -> str:
@@ -430,7 +437,7 @@ def out_of_order(
 
 def _get_notice_time(meeting: MeetingFacts, item: AgendaItem) -> datetime | None:
     """Return when members were first notified of an item: in the meeting's notice, or when the agenda was agreed."""
-    return meeting.sitting.called_at if item.title in matters_of(meeting.sitting.matters) else item.notified_at
+    return meeting.sitting.called_at if is_in_notice(item.title, meeting.sitting.matters) else item.notified_at
 
 
 def _check_supporters(

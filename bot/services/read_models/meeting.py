@@ -19,7 +19,7 @@ from bot.services.people.attendance import load_attendance_list
 from bot.services.people.confidence import decision_told
 from bot.services.people.looking_at_meetings import seen_at
 from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
-from bot.services.people.meeting_hours import EARLY, dispersed, has_day_passed, is_agenda_past
+from bot.services.people.meeting_hours import EARLY, dispersed, has_day_passed, is_agenda_past, was_observed
 from bot.services.people.room import THERE
 from bot.services.people.seats import held_on, judged_as_of, seated_at, terms_on
 from bot.services.people.short_notice import ShortNotice, read_short_notice
@@ -30,8 +30,9 @@ from bot.services.read_models.corrected_items import correct_items, list_applied
 from bot.services.read_models.items import ItemBrief, PutBrief, items_of
 from bot.services.read_models.meeting_as_seen import Parts, as_seen
 from bot.services.read_models.minuted import Minuted, minuted, record_attendance
+from bot.services.read_models.minutes_file import FileBrief, describe_file
 from bot.services.read_models.readers import MeetingReader, reader_of
-from bot.services.read_models.stored_minutes import Reader, ReadersCopy, find_readers_copy
+from bot.services.read_models.stored_minutes import Reader, ReadersCopy, find_last_stored, find_readers_copy
 from bot.services.read_models.withheld import actions_shown, items_shown, redact_around
 from bot.services.record.budgets import budgets_of, offer_motion_budgets
 from bot.services.record.meeting_entries import list_entries
@@ -133,6 +134,8 @@ class MeetingBrief:
     """For anyone but members, `names` has only the names that they may know."""
     stored: ReadersCopy | None = None
     """The minutes as they were sent or approved, in the reader's edition. None if they are not stored."""
+    file: FileBrief | None = None
+    """The secretary's own file, if that is the minutes. `stored` is then Quorate's note."""
     short_notice: ShortNotice | None = None
     """Who consents, if the meeting was called at short notice."""
     is_corrected: bool = False
@@ -170,6 +173,11 @@ class MeetingBrief:
         return dispersed(self.terms, self.meeting, self.now) is not None
 
     @property
+    def is_write_up(self) -> bool:
+        """Whether a meeting that has started is being recorded afterwards, rather than as it happens."""
+        return not was_observed(self.meeting, self.sitting, self.now)
+
+    @property
     def is_agenda_past(self) -> bool:
         """Whether its agenda is being entered after the meeting."""
         return is_agenda_past(self.meeting, self.sitting, self.now)
@@ -205,6 +213,11 @@ class MeetingBrief:
     @property
     def has_typed_numbers(self) -> bool:
         return any(entry.item.label for _, entry in self.agenda)
+
+    @property
+    def menu_numbers(self) -> dict[str, str]:
+        """What goes before each title in a menu, by ID. It is empty unless the agenda's numbers were typed."""
+        return {item: label.alone for item, label in self.labels.items()} if self.has_typed_numbers else {}
 
     def label(self, position: int) -> Label:
         """Return the label of the item that has this position in `agenda`."""
@@ -276,14 +289,16 @@ def with_stored_minutes(
         return brief
     sees_interests = readers is Readers.MEMBERS and Shown.INTERESTS in brief.shown
     reader = Reader(person=person, readers=readers, sees_interests=sees_interests)
-    return replace(brief, stored=find_readers_copy(tx, brief.sitting, reader))
+    stored = find_last_stored(tx, brief.sitting)
+    copy = stored and find_readers_copy(tx, brief.sitting, reader, stored)
+    return replace(brief, stored=copy, file=describe_file(tx, stored, reader))
 
 
 def told_to(tx: Transaction, brief: MeetingBrief, person: str) -> MeetingBrief:
     """Redact the confidential matters that `person` may not read. An empty `person` may read none of them."""
     is_partial = bool(person) and any(budget.left_out for budget in brief.budgets)
     return replace(
-        brief if brief.stored is None else with_stored_minutes(tx, brief, person),
+        brief if brief.stored is None and brief.file is None else with_stored_minutes(tx, brief, person),
         minuted=replace(brief.minuted, earlier=actions_shown(tx, brief.minuted.earlier, person)),
         around=redact_around(tx, brief.around, person),
         reader_budgets=budgets_of(tx, brief.body, brief.sitting.closed_at, person) if is_partial else (),
@@ -455,4 +470,4 @@ def named_there(
 def named_after(corrections: Iterable[Correction], actions: Iterable[ActionPoint]) -> Iterator[str]:
     """Yield the user IDs of those who requested or answered a correction, and of the actions' owners."""
     yield from (correction.person for correction in corrections)
-    yield from (action.owner for action in actions)
+    yield from (action.owner for action in actions if action.owner)

@@ -45,7 +45,7 @@ call-time = Amser
 call-place = Lleoliad
     .hint = Ystafell neu ddolen i ymuno.
 call-matters = Eitemau’r agenda
-    .hint = Un ar bob llinell.
+    .hint = Un ar bob llinell. Cedwir eich rhifau. Gludwch agenda hir fesul rhan: daw blwch arall pan fydd un bron yn llawn.
 call-given = Bydd yr hysbysiad yn mynd allan pan anfonwch y ffurflen hon.
 call-earliest = Y dyddiad cynharaf, os bydd yr hysbysiad yn mynd allan nawr: { $day }
 call-no-notice = Nid oes cyfnod rhybudd ar gyfer y math hwn o gyfarfod.
@@ -206,6 +206,7 @@ headline-papers-changed = Papurau wedi newid
 papers-not-told = Nid yw’r aelodau wedi cael gwybod. Anfonwch ddiweddariad i roi gwybod iddynt.
 headline-papers-told = Mae’r agenda ddiweddaraf gan yr aelodau
 papers-none = Dim papur eto: { $items }
+papers-none-more = { $count } arall
 papers-wait = Gellir anfon y papurau ar ôl cytuno ar yr agenda.
 papers-late = Aeth yr agenda a’r papurau allan { $days ->
     [one] ddiwrnod
@@ -405,19 +406,16 @@ settled-done = Wedi’i gadw ar gyfer y cofnodion.
 action-words = Cam gweithredu
     .hint = Un frawddeg, ar gyfer y cofnodion.
 action-owner = Pwy fydd yn ei wneud?
+    .hint = Ar gyfer sawl person neu rywun o’r tu allan, enwch nhw yn y cam gweithredu yn lle hynny.
 action-due = Dyddiad cau
 action-keeps = A yw hyn yn ymrwymo partner sy’n absennol?
 action-keeps-yes = Ydy, yn unol â safbwynt ysgrifenedig y partner
-action-added-done = Mae’r cam gweithredu wedi’i ychwanegu. Mae’r person cyfrifol wedi cael gwybod.
+action-added-done = Mae’r cam gweithredu wedi’i ychwanegu.
 action-finished-done = Wedi’i nodi fel un sydd wedi’i wneud.
 headline-action = Cam gweithredu newydd i chi
 headline-action-due = Cam gweithredu erbyn { $day }
 headline-action-done = Cam gweithredu wedi’i wneud
 actions-none = Nid oes cam gweithredu ar agor.
-actions-more = { $count ->
-    [one] Mae un cam gweithredu arall ar agor.
-   *[other] Camau gweithredu eraill ar agor: { $count }.
- }
 action-line = { $words } – { $who }
 action-line-due = { $words } – { $who }, erbyn { $day }
 action-done = (wedi’i wneud)
@@ -473,6 +471,7 @@ notes-other-item = Dangos nodiadau eitem arall
     .hint = Nid oes lle i bob un ar unwaith. Mae eich newidiadau’n aros yn y ffurflen.
 minutes-cut = Nid oes lle i’r gweddill yma. Lawrlwythwch y cofnodion i’w ddarllen.
 notes-amended-done = Mae’r nodiadau wedi’u cadw. Bydd yr aelodau’n eu gweld pan anfonwch y drafft.
+notes-venue = Lleoliad
 notes-summary = Beth ydych wedi’i newid?
     .hint = Caiff yr aelodau ddrafft newydd, a rhestrir hyn gyda’r cywiriadau.
 notes-redrafted-done = Mae’r nodiadau wedi’u cadw. Caiff yr aelodau’r drafft newydd.

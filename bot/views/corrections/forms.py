@@ -100,7 +100,7 @@ class ChangeForm:
         return [(value, self.words.say(f"{prefix}-{value}"), "") for value in values]
 
     def _list_items(self, items: Iterable[str]) -> list[tuple[str, str]]:
-        return [(item, name_item(self.brief, item, self.words)) for item in items][:MAX_OPTIONS]
+        return [(item, name_item(self.brief, item, self.words)) for item in items]
 
     def _name_attender(self, attender: Attender) -> str:
         brief, words = self.brief, self.words
@@ -229,15 +229,14 @@ class ChangeForm:
         if business is None:
             return [which_one]
         motion, words, terms = business.decision, self.words, self.brief.terms
+        cost = words.say("cost-not-stated") if motion.lacks_cost else sum_written(motion.amount_pence)
         fields = [
             which_one,
             form.typed(
                 self._field("title", "correct-title", optional=True), entered=motion.own_title, most=TITLE_LIMIT
             ),
             form.typed(self._field("text", "correct-text"), entered=motion.text, lines=True, most=TEXT_LIMIT),
-            form.typed(
-                self._field("amount", "correct-cost", optional=True), entered=sum_written(motion.amount_pence), most=30
-            ),
+            form.typed(self._field("amount", "correct-cost", optional=True), entered=cost, most=30),
         ]
         if motion.rescinds:
             return fields[:-1]  # It has no cost, and its type is that of the decision that it rescinds.
@@ -292,7 +291,7 @@ class ChangeForm:
         ]
 
     def _ask_order(self) -> list[Block]:
-        items = self._list_items(self.options.order)[: MAX_OPTIONS - 1]
+        items = self._list_items(self.options.order)
         return [
             form.chosen(Field(name="item", label=self.words.say("item-which")), items),
             form.chosen(self._field("after", "correct-after-item"), [(FIRST, self.words.say("correct-first")), *items]),
