@@ -49,7 +49,9 @@ async def test_the_history_verifies_and_leaves_nothing_long_overdue(tmp_path, da
         assert (log.count(". Carried and final. "), log.count(". Not carried. ")) == (3, 1)
         assert "Cluster development fund: £73,800 left" in log  # £90,000, less £6,800 and £9,400
         await slack.command("U0SECRETARY", CHANNEL, "/quorate minutes")
-        assert "Spirometry training – £6,800 – Ratified" in shown({"text": "", **slack.view("U0SECRETARY")})
+        assert "Spirometry training for practice nurses – £6,800 – Ratified" in shown(
+            {"text": "", **slack.view("U0SECRETARY")}
+        )
 
         act = Act(team=slack.world.team_id, person="U0SECRETARY", request="", via="test")
         committees = (await demo.bot.store.read(duties_of, DutiesQuery(act=act))).bodies
