@@ -290,7 +290,7 @@ def with_stored_minutes(
     sees_interests = readers is Readers.MEMBERS and Shown.INTERESTS in brief.shown
     reader = Reader(person=person, readers=readers, sees_interests=sees_interests)
     stored = find_last_stored(tx, brief.sitting)
-    copy = stored and find_readers_copy(tx, brief.sitting, reader, stored)
+    copy = find_readers_copy(tx, brief.sitting, reader, stored) if stored else None
     return replace(brief, stored=copy, file=describe_file(tx, stored, reader))
 
 

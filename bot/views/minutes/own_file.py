@@ -155,13 +155,13 @@ def render_public_copy_form(brief: MeetingBrief, contents: Contents, words: Word
     lines += [words.say("leave-out-names", who=_name_people(list(contents.unnamed), words))] if contents.unnamed else []
     lines.append(words.say("leave-out-votes"))
     choice = (contents.name_confirmation(is_public=True), words.say("public-copy-confirm"), "")
-    blocks = [
-        which(brief, words),
-        form.file(field, "pdf") if reads_files else section(words.say("public-copy-reused")),
-        rich(paragraph(words.say("minutes-file-leave-out"), bold=True), bullets(lines)),
-        form.ticked(question("confirmed", "public-copy-check", words), [choice]),
-        *removal,
-    ]
+    listed = rich(paragraph(words.say("minutes-file-leave-out"), bold=True), bullets(lines))
+    confirmation = form.ticked(question("confirmed", "public-copy-check", words), [choice])
+    if reads_files:
+        fields = [form.file(field, "pdf"), listed, confirmation]
+    else:
+        fields = [section(words.say("public-copy-reused")), confirmation, listed]
+    blocks = [which(brief, words), *fields, *removal]
     return form.sheet("minutes.public-copy", "public-copy", blocks, words, about=brief.meeting.id)
 
 

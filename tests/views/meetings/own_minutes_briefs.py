@@ -13,7 +13,7 @@ from tests.views.meetings.meeting_briefs import closed
 
 OPEN = Contents(items=(), decisions=(), interests=(), confidential=(), withheld=(), unnamed=())
 PRIVATE = replace(OPEN, confidential=("I1",), withheld=(("X1", "U0DENTAL"),), unnamed=("U0SECRETARY",))
-CROWDED = replace(PRIVATE, unnamed=tuple(f"U0{number:09}" for number in range(300)))
+CROWDED = replace(PRIVATE, unnamed=("U0DEVELOPMENTMANAGER",) * 300)
 
 
 def with_file(own, state=MinutesState.DRAFT, **facts):
