@@ -30,6 +30,8 @@ from storage.proof.matching import Phrase, map_json_text
         ("(a+b)*", "x(a+b)* aab", "xX aab"),
         ("100% of a_b", "100% of a_b, 100x of axb", "X, 100x of axb"),
         ("Mrs Jones of Hill Street", "Care of Mrs Jones of Hi… Mrs Jo…", "Care of X Mrs Jo…"),
+        ("That the bid from Mrs Jones be refused.", "Lost: That the bid … be refused (item 3)", "Lost: X (item 3)"),
+        ("That the bid from Jo be not taken up", "That the bid … not taken …; Jones", "X; Jones"),
         ("----", "a ---- b", "a ---- b"),
     ],
 )  # fmt: skip

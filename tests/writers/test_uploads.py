@@ -10,12 +10,17 @@ import pytest
 from pikepdf import Array, Dictionary, Encryption, Name
 from pypdf import PdfReader, PdfWriter
 
+from bot.text import words
+from bot.writers import MEDIA
 from bot.writers.pack import count_pages, join
-from bot.writers.uploads import MAX_BYTES, UnfitPaperError, check_paper
-from tests.writers.uploaded import make_pdf, make_word
+from bot.writers.uploads import ENDINGS, MAX_BYTES, UnfitPaperError, check_paper
+from tests.writers.uploaded import make_open_document, make_pdf, make_picture, make_word
 
 pytestmark = pytest.mark.e2e
-WORD = make_word()
+WORD, JPEG, PNG = make_word(), make_picture("JPEG"), make_picture("PNG")
+WITH_THUMBNAIL = make_picture("JPEG", comment=b"\xff\xd8 a thumbnail \xff\xd9")
+HEIC = b"\0\0\0\x18ftypmif1\0\0\0\0mif1heic" + b"\0\0\0\x0cmeta\0\0\0\0" + b"\0\0\0\x0cmdatdata"
+TABLE = "Payee,Amount\r\nCafé Môn,£12.50\r\n"
 
 
 def with_macros(data):
@@ -43,6 +48,24 @@ def make_pack():
         ("docx", WORD[:2000], "damaged"),
         ("docx", with_macros(WORD), "macros"),
         ("docx", b"\xd0\xcf\x11\xe0" + "EncryptedPackage".encode("utf-16-le"), "password"),
+        ("odt", WORD, "content"),
+        ("ods", make_open_document("text"), "content"),
+        ("odt", make_open_document()[:150], "damaged"),
+        ("odt", make_open_document(manifest="<manifest:encryption-data/>"), "password"),
+        ("odt", make_open_document(more=("Basic/Standard/Module1.xml",)), "macros"),
+        ("odt", make_open_document(more=("Scripts/python/pay.py",)), "macros"),
+        ("csv", b" \r\n", "not-csv"),
+        ("csv", WORD, "not-csv"),
+        ("csv", b"\xef\xbb\xbf<!DOCTYPE html><p>Sign in", "not-csv"),
+        ("jpg", b"", "not-photo"),
+        ("png", b"<svg/>", "not-photo"),
+        ("heic", HEIC.replace(b"heic", b"mp42"), "not-photo"),
+        ("jpg", JPEG[:-1], "damaged-photo"),
+        ("jpg", JPEG[:100], "damaged-photo"),
+        ("jpg", WITH_THUMBNAIL[:-500], "damaged-photo"),
+        ("png", PNG[:-1], "damaged-photo"),
+        ("png", PNG[:100] + bytes([PNG[100] ^ 1]) + PNG[101:], "damaged-photo"),
+        ("heic", HEIC[:-1], "damaged-photo"),
         ("pdf", b"%PDF-1.7\nnothing more", "damaged"),
         (
             "pdf",
@@ -53,8 +76,36 @@ def make_pack():
     ids=lambda value: value if isinstance(value, str) else "",
 )
 def test_an_unfit_file_is_refused_with_its_reason(ending, data, why):
-    with pytest.raises(UnfitPaperError, match=why):
+    with pytest.raises(UnfitPaperError, match=f"^{why}$"):
         check_paper(ending, data)
+    assert words().has(f"upload-unfit-{why}")
+
+
+@pytest.mark.parametrize(
+    ("ending", "data"),
+    [
+        ("jpg", JPEG),
+        ("jpeg", make_picture("JPEG", progressive=True)),
+        ("jpg", WITH_THUMBNAIL + b"a phone's video"),
+        ("jpg", PNG),
+        ("png", PNG),
+        ("heic", HEIC),
+        ("odt", make_open_document(more=("Basic/script-lc.xml", "Basic/Standard/script-lb.xml"))),
+        ("ods", make_open_document("spreadsheet")),
+        ("odp", make_open_document("presentation")),
+        *(("csv", TABLE.encode(encoding)) for encoding in ("utf-8", "utf-8-sig", "cp1252", "utf-16")),
+        ("csv", b"<5 years;2\n"),
+    ],
+    ids=lambda value: value if isinstance(value, str) else "",
+)
+def test_a_photograph_a_csv_file_or_an_open_document_is_taken_and_stays_out_of_the_pack(ending, data):
+    assert check_paper(ending, data) == 0
+
+
+@pytest.mark.parametrize("ending", ENDINGS)
+def test_every_kind_of_paper_can_be_named_and_downloaded(ending):
+    assert ending in MEDIA
+    assert words().has(f"upload-type-{ending}")
 
 
 def test_the_size_limit_is_exact():

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import io
+from zipfile import ZipFile
 
 import docx
 import pikepdf
 from pikepdf import Dictionary, Name
+from PIL import Image
 
 
 def make_pdf(*pages: str, **saving) -> bytes:
@@ -34,4 +36,18 @@ def make_word(text: str = "A report") -> bytes:
     document = docx.Document()
     document.add_paragraph(text)
     document.save(out := io.BytesIO())
+    return out.getvalue()
+
+
+def make_picture(form: str, **saving) -> bytes:
+    Image.effect_noise((64, 64), 50).convert("RGB").save(out := io.BytesIO(), form, **saving)
+    return out.getvalue()
+
+
+def make_open_document(kind: str = "text", *, manifest: str = "", more: tuple[str, ...] = ()) -> bytes:
+    with ZipFile(out := io.BytesIO(), "w") as archive:
+        archive.writestr("mimetype", f"application/vnd.oasis.opendocument.{kind}")
+        archive.writestr("META-INF/manifest.xml", f"<manifest:manifest>{manifest}</manifest:manifest>")
+        for name in ("content.xml", *more):
+            archive.writestr(name, "<office:document-content/>")
     return out.getvalue()

@@ -41,7 +41,7 @@ _FILLER = """
 _FILLER_WORDS = frozenset(_FILLER.split())
 _ENDINGS = (
     (re.compile(r"(\w{4,}?)(?:y|ies)"), "y|ies"),
-    (re.compile(r"(\w{4,})(?:ing|ed)"), "|e|e?s|ed|ing"),
+    (re.compile(r"(\w{4,}|\w\wy)(?:ing|ed)"), "|e|e?s|ed|ing"),
     (re.compile(r"(\w{2,}(?:[sxz]|[cs]h))es"), "|e"),
     (re.compile(r"(\w{2,}[^s])s"), ""),
     (re.compile(r"(\w{3,}?)(?:i?au|oedd|ydd)"), ""),

@@ -4,10 +4,12 @@ from __future__ import annotations
 
 import json
 import re
+from dataclasses import replace
 
 import pytest
 
 from bot.text import catalogue, words
+from bot.views.papers import registers
 from tests.released.outputs.commands import record_files, run
 from tests.released.outputs.samples import read_samples
 from tests.released.outputs.vocabulary import record_vocabulary
@@ -43,8 +45,18 @@ def correct_released(row):
 
 @pytest.fixture(params=["0.3.0", "0.2.0", "0.1"])
 def release(request, monkeypatch):
+    """The register of decisions has gained a last column, except for 0.1. Everything before it is compared."""
+    build = registers._build_decisions
+
+    def build_without_wording(*arguments):
+        table = build(*arguments)
+        assert table.columns[-1].key == "wording"
+        return replace(table, columns=table.columns[:-1], rows=tuple(row[:-1] for row in table.rows))
+
     if request.param == "0.1":
         monkeypatch.setenv("QUORATE_COMPAT", "0.1")
+    else:
+        monkeypatch.setattr(registers, "_build_decisions", build_without_wording)
     return request.param
 
 

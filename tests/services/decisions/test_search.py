@@ -107,7 +107,7 @@ async def test_a_decision_is_found_by_its_date_and_by_ordinary_words(either):
     }
     logs = {typed: await search(either, words=typed) for typed in expected}
     assert {typed: [line.ref for line in log.lines] for typed, log in logs.items()} == expected
-    assert not any(log.is_partial for log in logs.values())
+    assert [typed for typed, log in logs.items() if log.is_partial] == []
 
 
 async def test_if_nothing_matches_every_word_the_closest_are_shown_and_it_says_so(either, monkeypatch):
@@ -122,7 +122,7 @@ async def test_if_nothing_matches_every_word_the_closest_are_shown_and_it_says_s
         "buy van hall": [van],
         "van hall roof cafe": [roof],
         "hire cafe van": [cafe],
-        "zebra 18 Dec": [roof],
+        "zebra 17 Dec": [van],
         "zebra saturdays": ["12/26"],
         "van saturdays": [van, "12/26"],
     }

@@ -9,7 +9,7 @@ import pytest
 
 from bot.handlers.meetings import papers
 from tests.stories.workspace import CHANNEL, open_prepared_workspace
-from tests.writers.uploaded import make_filled_form, make_pdf, make_word
+from tests.writers.uploaded import make_filled_form, make_pdf, make_picture, make_word
 
 SECRETARY, MEMBER = "U0SECRETARY", "U0PHARMACY"
 WORD = make_word()
@@ -41,12 +41,13 @@ async def wait_for(workspace, text):
     await workspace.until(lambda: text in str(workspace.slack.view(SECRETARY)), text)
 
 
-async def test_the_form_states_its_limits_and_a_member_gets_the_paper_from_home(workspace):
+@pytest.mark.parametrize(("ending", "data"), [("docx", WORD), ("jpg", make_picture("JPEG"))], ids=["word", "photo"])
+async def test_the_form_states_its_limits_and_a_member_gets_the_paper_from_home(workspace, ending, data):
     slack = workspace.slack
     assert "up to 10 MB" in str(slack.view(SECRETARY))
     assert "Choose a file, or" in (await submit(slack)).errors["file"]
     assert "not both" in (await submit(slack, "a.docx", WORD, "https://example.org/a")).errors["file"]
-    await submit(slack, "Winter Rota.DOCX", WORD)
+    await submit(slack, f"Winter Rota.{ending.upper()}", data)
     await wait_for(workspace, "Paper added")
 
     await slack.home(MEMBER)
@@ -54,7 +55,7 @@ async def test_the_form_states_its_limits_and_a_member_gets_the_paper_from_home(
     await slack.press_view(MEMBER, "papers.get")
     message = await workspace.until(lambda: next((m for m in slack.dms(MEMBER) if m.get("files")), None), "the paper")
     (file,) = message["files"]
-    assert (file["name"].endswith("-winter-rota.docx"), slack.stage.files[file["id"]].data) == (True, WORD)
+    assert (file["name"].endswith(f"-winter-rota.{ending}"), slack.stage.files[file["id"]].data) == (True, data)
 
 
 def go_to(home):
