@@ -36,7 +36,7 @@ from tests.views.reading import read
 
 GP, DENTIST = PEOPLE["gp"], PEOPLE["dental"]
 RECEIPT, HOLD, SECOND = "write-up-receipt", timedelta(hours=2), timedelta(seconds=1)
-PER_MOTION = {"card", "result", "result-notice", "recorded-receipt", "counted", "vote-objected", "count-denied"}
+PER_MOTION = {"card", "result", "result-notice", "recorded-receipt", "counted"}
 
 
 async def deliver(world):
@@ -45,7 +45,13 @@ async def deliver(world):
     while due := await world.store.claim(200, world.now, 60):
         for message in due:
             shown = None
-            if message.kind in PER_MOTION | {RECEIPT, "write-up-summary", "meeting-over"}:
+            if message.kind in PER_MOTION | {
+                RECEIPT,
+                "write-up-summary",
+                "meeting-over",
+                "vote-objected",
+                "count-denied",
+            }:
                 about, _ = await load_message_data(world.store, message)
                 shown = render(message.kind, about, message.data, (words().at(world.now),), again=bool(message.sent_ts))
             if shown is not None:
