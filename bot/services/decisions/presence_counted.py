@@ -44,7 +44,7 @@ class Counts(StrEnum):
     voting. `proxied` is like `silent` for a member whose proxy counts only if they were absent. `gone` is not counted,
     because someone else recorded that they had left. `unnamed` is among those whose hands were counted without names.
     `by-proxy` and `set-aside` were absent, and their proxy vote was counted, or was not cast on a different question.
-    `unlisted` is a voting member whom no one recorded as present. They get no notice, but can object.
+    `unlisted` is a voting member whom no one recorded as present. Their receipt says so, unless they sent apologies.
     """
 
     AGREED = "agreed"
@@ -100,7 +100,8 @@ def counted_as(tx: Transaction, facts: DecisionFacts, person: str) -> Counted | 
     The meeting that ratified the decision takes precedence over the one that took it.
     """
     counted = next((counted for counted in _list_all(tx, facts) if counted.person == person), None)
-    if (counted := counted or _find_unlisted(tx, facts, person)) is None:
+    counted = counted or next((member for member in _list_unlisted(tx, facts) if member.person == person), None)
+    if counted is None:
         return None
     if is_minuted(tx, counted.meeting) and counted.seat not in apply_denials(facts).presence_unsure:
         return replace(counted, is_final=True)
@@ -110,13 +111,16 @@ def counted_as(tx: Transaction, facts: DecisionFacts, person: str) -> Counted | 
     return replace(counted, other_answers=tuple(votes if counted.how.is_left_out else [*votes, Denies.ABSENT]))
 
 
-def _find_unlisted(tx: Transaction, facts: DecisionFacts, person: str) -> Counted | None:
-    """Find a voting member whose seat the record has as empty, unless they said themselves that they had left."""
-    answer, room = facts.ratification, facts.room
+def _list_unlisted(tx: Transaction, facts: DecisionFacts, *, is_ratification: bool = True) -> list[Counted]:
+    """List the voting members whose seats the record has as empty, except any who said themselves that they had left.
+
+    This is about the decision's ratification if there was one, unless `is_ratification` is False.
+    """
+    answer, room = facts.ratification if is_ratification else None, facts.room
     vote = answer.vote if answer is not None else None
     meeting = tx.meeting(answer.meeting) if answer and vote else tx.meeting(room.meeting) if room else None
     if meeting is None or facts.decision.state is not DecisionState.CLOSED:
-        return None
+        return []
     if vote is not None:
         held, until = load_as_held(tx, meeting), answer.at if answer else None
         holders, voters = held.holders, held.terms.voters
@@ -124,15 +128,21 @@ def _find_unlisted(tx: Transaction, facts: DecisionFacts, person: str) -> Counte
     else:
         holders, voters, until = facts.holders, tx.terms_on(facts.decision).voters, facts.decision.closed_at
         taken = {*(room.there if room else ()), *facts.answered, *facts.doubled}
-    own = [seat for seat, holder in holders.items() if holder == person and seat in voters]
-    if not (empty := [seat for seat in own if seat not in taken]):
-        return None
+    empty = {seat: holder for seat, holder in holders.items() if holder and seat in voters and seat not in taken}
+    if not empty:
+        return []
     left = (row for row in load_attendance_list(tx, meeting.id).entries if row.state is PresenceState.LEFT)
-    has_left = any(row.person == person and row.at <= (until or row.at) for row in left)
-    if has_left or person in tx.present_seats(meeting.id, until=until).values():
-        return None
-    held_at = meeting.held_at.isoformat()
-    return Counted(meeting=meeting.id, seat=empty[0], person=person, by="", how=Counts.UNLISTED, held_at=held_at)
+    listed = {row.person for row in left if row.at <= (until or row.at)}
+    listed.update(tx.present_seats(meeting.id, until=until).values())
+    build = partial(Counted, meeting=meeting.id, by="", how=Counts.UNLISTED, held_at=meeting.held_at.isoformat())
+    return [build(seat=seat, person=person) for seat, person in empty.items() if person not in listed]
+
+
+def list_unexplained_absences(tx: Transaction, facts: DecisionFacts) -> list[Counted]:
+    """List the members who have neither attendance nor apologies recorded for a motion, which may be a slip."""
+    unlisted = _list_unlisted(tx, facts, is_ratification=False)
+    apologies = load_attendance_list(tx, unlisted[0].meeting).apologies if unlisted else {}
+    return [member for member in unlisted if member.seat not in apologies]
 
 
 def _list_possible_votes(tx: Transaction, facts: DecisionFacts, counted: Counted) -> tuple[str, ...]:
@@ -300,7 +310,8 @@ def tell_counted(tx: Transaction, ident: str) -> None:
     facts = load_facts(tx, decision)
     counted = [member for member in _list_counted(tx, facts) if member.person not in {member.by, tx.act.person}]
     if (batch := find_held_batch(tx, decision)) is not None:  # Only a question that decides the result goes at once.
-        queue_receipts(tx, batch, (member.person for member in counted))
+        absent = {member.person for member in list_unexplained_absences(tx, facts)} - {tx.act.person}
+        queue_receipts(tx, batch, absent.union(member.person for member in counted))
         counted = [member for member in counted if _is_awaited(decision, member.how)]
     no_hand = _find_without_hand(tx, facts)
     for how in Counts:

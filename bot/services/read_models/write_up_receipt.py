@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.services.alternates.deputy_votes import find_member_covered
 from bot.services.common.batch_reads import read_decisions, read_votes
 from bot.services.common.write_ups import list_batches
-from bot.services.decisions.presence_counted import list_counted_at
+from bot.services.decisions.presence_counted import list_counted_at, list_unexplained_absences
 from bot.services.people.confidence import decision_told
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import OwnEntry, meeting_brief
@@ -75,7 +75,10 @@ def _list_recorded(tx: Transaction, facts: DecisionFacts, meeting: str, person: 
     if is_motion:
         yield from _list_votes(tx, facts, person)
         yield from _list_deputy_votes(tx, facts, person)
-    for counted in list_counted_at(tx, facts, meeting, person)[:1]:
+    records = list_counted_at(tx, facts, meeting, person)
+    if is_motion and not records and facts.room is not None and person not in facts.room.there.values():
+        records = [member for member in list_unexplained_absences(tx, facts) if member.person == person]
+    for counted in records[:1]:
         if counted.by != person and not (is_motion and counted.seat in facts.recused):
             denials = (
                 denial for denial in tx.denials(decision.id) if (denial.person, denial.meeting) == (person, meeting)

@@ -81,7 +81,7 @@ def render_receipt(brief: MeetingBrief, _data: Data, words: Words) -> Message | 
         room -= sum(weight(_render_row(brief, row, words, 0, is_short=True)) for row in rows)
         share = min(MAX_WORDING, room // max(1, sum(row.has_wording for row in rows)))
         blocks = [_render_row(brief, row, words, share, is_short=True) for row in rows]
-    recorders = dict.fromkeys(entry.by for row in rows for entry in row.entries)
+    recorders = dict.fromkeys(entry.by for row in rows for entry in row.entries if entry.by)
     who, date = (
         words.listing(_name(brief, by) for by in recorders),
         words.past(brief.meeting.held_at, brief.meeting.zone),

@@ -65,7 +65,7 @@ async def test_a_member_who_checked_in_also_gets_a_receipt_for_what_was_agreed(w
     meeting = await gathered(world, SEVEN[1:])
     await here(world, meeting, "gp")
     decision = (await put(world, meeting, consensus="agreed")).decision
-    assert await list_receipted(world, decision) == sorted(PEOPLE[seat] for seat in SEVEN)
+    assert await list_receipted(world, decision) == sorted(who for who in PEOPLE.values() if who != PEOPLE["lead"])
 
 
 async def test_only_members_can_object_and_only_to_a_closed_decision(world):

@@ -51,7 +51,7 @@ async def test_spending_still_needs_its_nine_votes(committee, present, result):
     meeting = await gathered(committee, MEMBERS[: present - 1])
     outcome = await agree(committee, meeting, **SPENDING)
     assert (outcome.result, outcome.votes_for, outcome.votes_against) == (result, present, 0)
-    assert len(await committee.parcels("write-up-receipt")) == present
+    assert len(await committee.parcels("write-up-receipt")) == 12  # Those who were left out are told so.
 
 
 async def test_a_member_who_left_the_room_is_not_counted_and_no_show_of_hands_is_claimed(committee):
