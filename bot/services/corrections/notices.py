@@ -212,17 +212,31 @@ def _tell_named(
     """Tell each person whose attendance, interest, vote or chairing was corrected, or whose objection was met."""
     named: dict[str, list[str]] = {}
     ended = [row for row in tx.settled_denials(meeting.meeting.id) if row.settled_by == corrections[-1].id]
+    voters_of = {row.id: _list_voters(tx, meeting, row.change) for row in corrections}
+    all_voters = {person for voters in voters_of.values() for person in voters}
+    attenders = {row.change.person for row in corrections if isinstance(row.change, AttendanceChange)}
     for correction in corrections:
         change = correction.change
         if isinstance(change, InterestChange) and (item := tx.item(change.item)) is not None:
             apply_interests(tx, item.matter)
         about = change.decision if isinstance(change, ResultChange) else ""
         objectors = {row.person for row in ended if row.decision == about and row.said is not Denies.NOTHING}
-        for person in (_list_named(tx, meeting, change, preview) | objectors) - {correction.author, tx.act.person}:
+        people, voters = _list_named(tx, meeting, change, preview), voters_of[correction.id]
+        if voters:  # Several changes can be about one result, and each goes only to its own voters.
+            people = (people - (all_voters - voters)) | (voters & attenders)
+        for person in (people | objectors) - {correction.author, tx.act.person}:
             if tx.person(person) is not None:
                 named.setdefault(person, []).append(correction.id)
     for person, names in sorted(named.items()):
         tell_at(tx, PERSONAL, meeting, person, names[-1], corrections=" ".join(names))
+
+
+def _list_voters(tx: Transaction, meeting: MeetingFacts, change: Change) -> set[str]:
+    """Return the people in the seats whose votes a change lists."""
+    if not isinstance(change, ResultChange | VotesChange):
+        return set()
+    seats = {vote.seat for vote in change.votes}
+    return {row.person for row in list_attendance(tx, meeting) if row.seat in seats and row.state in ARRIVED}
 
 
 def _list_named(tx: Transaction, meeting: MeetingFacts, change: Change, preview: Preview) -> set[str]:

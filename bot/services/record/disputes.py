@@ -52,6 +52,8 @@ class Dispute:
     """A new vote began during the dispute, and ends it. Withdrawing an objection would revive this result."""
     meeting: str = ""
     """The meeting whose record is objected to, while its minutes can still be corrected."""
+    deputies: tuple[tuple[str, str], ...] = ()
+    """The seat and name of each objector who was not that seat's member."""
 
     @property
     def stops_action(self) -> bool:
@@ -132,7 +134,17 @@ def dispute_of(tx: Transaction, facts: DecisionFacts) -> Dispute | None:
         fallen=facts.ratification.meeting if facts.ratification and facts.fallen else "",
         is_left_to_new_vote=is_left_to_new_vote,
         meeting=_find_correctable(tx, facts, denied),
+        deputies=_name_deputies(tx, facts, objected, denied),
     )
+
+
+def _name_deputies(
+    tx: Transaction, facts: DecisionFacts, ballots: Collection[str], denied: Iterable[Denial]
+) -> tuple[tuple[str, str], ...]:
+    votes = (vote for vote in tx.recorded_votes(facts.decision.id) if vote.ballot in ballots and vote.proxy is None)
+    objectors = {vote.seat: vote.person for vote in votes} | {denial.seat: denial.person for denial in denied}
+    deputies = {seat: tx.person(who) for seat, who in objectors.items() if who != facts.holders.get(seat)}
+    return tuple((seat, deputy.name) for seat, deputy in deputies.items() if deputy is not None)
 
 
 def _find_correctable(tx: Transaction, facts: DecisionFacts, denied: Iterable[Denial]) -> str:

@@ -3,8 +3,8 @@
 title-proxy-votes = Cofnodi procsi
 submit-proxy-votes = Cofnodi
 button-proxy-votes-change = Newid pleidleisiau
-proxy-votes-intro = Rhowch eich pleidlais ar unrhyw eitem. Mae’n cyfrif ar bob cynnig o dan yr eitem honno, ac ni fydd eich procsi yn ei gweld.
-proxy-votes-typed = Dewiswch { $choice } ar bob eitem sydd gennych mewn golwg. Ni fydd eich procsi yn ei gweld.
+proxy-votes-intro = Rhowch eich pleidlais ar unrhyw eitem. Mae’n cyfrif ar bob cynnig o dan yr eitem honno, ac ni fydd eich procsi yn ei gweld ymlaen llaw.
+proxy-votes-typed = Dewiswch { $choice } ar bob eitem sydd gennych mewn golwg. Ni fydd eich procsi yn ei gweld ymlaen llaw.
 proxy-votes-free = Fy mhrocsi sy’n penderfynu
 proxy-votes-as-above = Fel uchod
 proxy-votes-none = Dim pleidlais

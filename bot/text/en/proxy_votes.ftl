@@ -3,8 +3,8 @@
 title-proxy-votes = Lodge proxy vote
 submit-proxy-votes = Lodge
 button-proxy-votes-change = Change proxy votes
-proxy-votes-intro = Give your vote on any item. It counts on each motion under that item, and your proxy won’t see it.
-proxy-votes-typed = Choose { $choice } on each item that you mean. Your proxy won’t see it.
+proxy-votes-intro = Give your vote on any item. It counts on each motion under that item, and your proxy won’t see it beforehand.
+proxy-votes-typed = Choose { $choice } on each item that you mean. Your proxy won’t see it beforehand.
 proxy-votes-free = My proxy decides
 proxy-votes-as-above = As above
 proxy-votes-none = No vote

@@ -65,6 +65,7 @@ def objections(brief: DecisionBrief, words: Words, *, but: str = "") -> str:
     dispute = brief.dispute
     if dispute is None:
         return ""
+    words = name_objectors(dispute, words)
     absent = {denial.seat for denial in dispute.denials if denial.kind == "absent"}
     seats = tuple(seat for seat in dispute.seats if seat not in absent)
     others = replace(dispute, denials=tuple(denial for denial in dispute.denials if denial.seat != but))
@@ -82,6 +83,11 @@ def objections(brief: DecisionBrief, words: Words, *, but: str = "") -> str:
         sentences.append(words.say(f"votes-objected-{how}" if seats else f"{subject}-denied-{how}", count=len(seats)))
         sentences.append(way_out(dispute, words))
     return " ".join(sentence for sentence in sentences if sentence)
+
+
+def name_objectors(dispute: Dispute, words: Words) -> Words:
+    """Return words that name a deputy who objects, in place of the member whose seat they took."""
+    return replace(words, held={**words.held, **dict(dispute.deputies)})
 
 
 def denied(dispute: Dispute, terms: Terms, words: Words) -> str:

@@ -18,7 +18,7 @@ from bot.text import body_words, own
 from bot.text.marks import plainly
 from bot.text.urgent import choose_urgent_key
 from bot.views.decisions.consulted import who_was
-from bot.views.decisions.hindrances import denied, describe_settling, describe_successor, way_out
+from bot.views.decisions.hindrances import denied, describe_settling, describe_successor, name_objectors, way_out
 from bot.views.decisions.how_reached import describe_no_vote, describe_set_aside
 from bot.views.decisions.money import all_said
 from bot.views.decisions.result import told_once
@@ -487,7 +487,7 @@ def _describe_ratification(
 
 def _describe_challenge(dispute: Dispute | None, answer: Ratification, brief: MeetingBrief, words: Words) -> str:
     if dispute is not None and dispute.fallen == answer.meeting:
-        return denied(dispute, brief.terms, words)
+        return denied(dispute, brief.terms, name_objectors(dispute, words))
     if dispute is None or dispute.stands:
         return ""
     if dispute.overtaken:

@@ -7,6 +7,8 @@ import pytest
 from bot.rules.facts.record import Choice
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.text import plainly, words
+from bot.views.decisions.hindrances import objections
 from storage.facts import PresenceState
 from tests.services.alternates.test_acting_here import acts
 from tests.services.alternates.test_alternate_confirmations import answers, named
@@ -64,3 +66,6 @@ async def test_a_deputy_who_is_noted_as_gone_hears_of_it_and_can_object(world):
     await close(world, decision)
     assert [p["data"]["how"] for p in await world.parcels("counted") if p["to"] == COLLEAGUE] == ["gone"]
     assert (await says(world, decision, COLLEAGUE)).disputed
+    name = await world.look(lambda tx: tx.person(COLLEAGUE).name)
+    said = objections(await world.brief(decision), words().naming({"gp": "The member"}))
+    assert plainly(said).startswith(f"{name} says")

@@ -6,6 +6,7 @@ import pytest
 
 from bot.services.corrections.drafts import AcceptObjection, accept_objection
 from bot.services.decisions.objections import ObjectToVote, object_to_vote
+from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.text import words
 from bot.views.votes.presence_denied import counted
 from storage.facts.around_meetings import Denies
@@ -28,7 +29,7 @@ from tests.services.meeting_world import gathered
 from tests.services.meetings.test_unnamed_counts import count, put_motion
 from tests.services.secrecy.months import accepted
 from tests.services.world import CHANNEL, PEOPLE, SEATS, SECRETARY
-from tests.services.write_up_world import SPENDING, audit, finish_meeting
+from tests.services.write_up_world import SPENDING, audit, enter_motion, finish_meeting, start_write_up
 from tests.views.reading import buttons
 from tests.views.reading import read as read_blocks
 
@@ -159,6 +160,33 @@ async def test_one_tap_adds_an_unticked_member_and_their_vote(world, tmp_path, i
         await accept_only_objection(world, meeting)
     assert ((await get_count(world, motion))[1:], await is_stopped(world, motion)) == ((9, 2), False)
     assert await audit(world, tmp_path) == ""
+
+
+async def test_a_member_who_was_left_out_gets_a_receipt_unless_they_sent_apologies(world):
+    meeting = await start_write_up(world, seats=TEN)
+    accepted(await world.do(note_others, NoteOthers, SECRETARY, meeting=meeting, seats={SEATS[11]: "apologies"}))
+    await enter_motion(world, meeting)
+    await finish_meeting(world, meeting)
+    inbox = Inbox(world, *KINDS)
+    (receipt,) = await inbox.texts(PEOPLE[UNTICKED])
+    assert "Check how you were recorded" in receipt
+    assert "You’re not recorded as present when this was decided." in receipt
+    assert await list_actions(inbox, PEOPLE[UNTICKED]) == ["vote.object"]
+    assert await inbox.texts(PEOPLE[SEATS[11]]) == []
+
+
+async def test_each_objector_is_told_of_their_own_corrected_vote(world):
+    meeting, motion = await hold_meeting(world, against=TEN[:2], is_signed=False)
+    accepted(await world.do(object_to_vote, ObjectToVote, GP, decision=motion, claim="for"))
+    accepted(await says(world, motion, UNTICKED, claim="against"))
+    for objection in (await read(world, meeting)).options.objections:
+        accepted(await world.do(accept_objection, AcceptObjection, SECRETARY, meeting=meeting, key=objection.key))
+    assert (await save(world, meeting)).is_waiting
+    accepted(await confirm(world, meeting))
+    inbox = Inbox(world, "record-corrected")
+    first, second = await read_all(inbox, GP), await read_all(inbox, PEOPLE[UNTICKED])
+    assert ("For: " in first, "Against: " in first) == (True, False)
+    assert ("For: " in second, "Against: " in second) == (False, True)
 
 
 async def test_ticking_a_member_does_not_lose_the_hand_that_a_count_without_names_may_lack(world):
