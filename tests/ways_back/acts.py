@@ -190,7 +190,6 @@ CONFIRMED: dict[str, dict[str, str | Shown | None]] = {
 OTHERS = {
     "They only run another act, or are part of one": """
         take_step start_proposal call_drafted_meeting run_for_new_person count_doubts store_minutes store_earlier_minutes
-        store_new_draft
     """,
     "Drafts and requests, which take effect only through another act": """
         draft_change draft_votes draft_wording discard_change accept_objection correct propose decline ask_to_return
@@ -207,6 +206,7 @@ OTHERS = {
         call_meeting move_meeting stand_down answer_short_notice begin prepare_agenda add_item add_items edit_item
         edit_heading
         move_item remove_item leave_out agree_agenda send_agenda bring_to_meeting add_paper upload_paper remove_paper
+        open_item declare_no_interests add_missing_item
         send_papers invite_guest take_item settle_item finish_item set_progress record_apologies
     """,
     "Notes, tasks and copies": """
