@@ -95,8 +95,7 @@ def _read_form(
     kind = choose_class(tx.terms(motion.terms), command.decision_class, pence, motion.replaced_pence)
     if MONEY not in errors and "class" not in errors and kind != motion.decision_class:
         errors |= _check_new_class(tx, meeting, business, kind)
-    day = date_decision(tx, motion)
-    budget = "" if motion.amount_pence else budget_named(tx, meeting.body, form, pence, day)
+    budget = "" if motion.amount_pence else budget_named(tx, meeting.body, form, pence, date_decision(tx, motion))
     if isinstance(budget, Finding):
         errors["budget"] = budget
     confirmed_by, named = _find_cost_answer(motion, form, pence)

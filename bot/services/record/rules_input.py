@@ -172,7 +172,8 @@ def build_record(facts: DecisionFacts, *, at_close: bool = False) -> Record:
 
 
 def _build_record(facts: DecisionFacts, *, at_close: bool) -> Record:
-    record = _add_rule_answers(_convert_facts(facts, at_close=at_close), facts, at_close=at_close)
+    counted = rewind_to_close(facts) if at_close else apply_denials(facts)
+    record = _add_rule_answers(_convert_facts(counted, at_close=at_close), facts, at_close=at_close)
     return exclude_lapsed(_add_nomination(record, facts, at_close=at_close), facts.lapses)
 
 
@@ -188,7 +189,6 @@ def _add_nomination(record: Record, facts: DecisionFacts, *, at_close: bool) -> 
 
 
 def _convert_facts(facts: DecisionFacts, *, at_close: bool) -> Record:
-    facts = rewind_to_close(facts) if at_close else apply_denials(facts)
     decision, room, statements, ballots = facts.decision, facts.room, facts.statements, build_ballots(facts)
     seats = {elector.seat: elector.person for elector in facts.electorate}
     alternates, doubled = _find_acting(facts, ballots, at_close=at_close)
