@@ -301,7 +301,7 @@ def _add_figures(
         return words.say("minute-by-casting-vote-of", result=label, figures=figures, who=name_person(who, brief, words))
     dispute = find_dispute(put.dispute, put.disputed_at, brief)
     is_opposed = outcome.votes_against or outcome.abstentions or (dispute is not None and _list_objectors(dispute))
-    if result == "resolved" and not is_opposed and outcome.votes_for - len(put.proxies) >= outcome.present:
+    if result == "resolved" and not is_opposed and outcome.votes_for - len(put.proxies) >= (outcome.present or 0):
         return words.say("minute-unanimously", result=label)
     if result != "resolved" and outcome.votes_for > outcome.votes_against and explains_result(outcome):
         figures = words.say("minute-figures-required", figures=figures, needed=outcome.needed)
