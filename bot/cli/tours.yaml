@@ -184,7 +184,7 @@
       words: One item was agreed. Tap “Decision” under it, choose “Record as agreed”, enter the motion and tap “Record outcome”. (/quorate run reopens the window.)
     - number: 4
       when: {state: closed}
-      words: That is all you took down. Tap “Close meeting”, choose “Dealt with” for the other items, and tap “Close meeting” again. (/quorate run reopens the window.)
+      words: Nothing else was decided. Tap “Close meeting”, choose “Dealt with” for the other items, and tap “Close meeting” again. (/quorate run reopens the window.)
     - number: 2
       when: {stage: declarations}
       words: The write-up shows the agenda. No one had an interest, so tap “None declared”. (/quorate run reopens the window.)

@@ -8,9 +8,8 @@ import pytest
 
 from bot.services.agenda.missing_items import AddMissingItem, add_missing_item
 from bot.services.console.opening_items import OpenItem, open_item
-from bot.services.meetings.agenda_editing import AddItems, add_items
 from tests.write_ups.meetings.committees import ANN, CAT
-from tests.write_ups.meetings.playing import SECRETARY, identify
+from tests.write_ups.meetings.playing import identify
 from tests.write_ups.models import close, open_write_up, read_record, read_states, start
 
 pytestmark = pytest.mark.e2e
@@ -138,6 +137,19 @@ async def test_an_interest_in_a_sub_item_leaves_the_rest_of_the_item_alone(tmp_p
         assert "Overtime" not in record.part_one
 
 
+async def test_a_sub_item_continues_her_numbering_and_keeps_a_number_that_she_types(tmp_path):
+    agenda = ("3. Finance", "a) Payments", "b) Precept", "4. Planning", "4.1 Mill Lane")
+    async with open_write_up(tmp_path, agenda) as (_, screen):
+        await start(screen)
+        for heading, title in (("Finance", "Audit"), ("Planning", "4.7 Old Barn"), ("Planning", "Payments")):
+            await screen.tap_row(heading, "Add sub-item")
+            await screen.submit(title=title)
+        assert list_rows(screen)[2:-1] == [
+            *("3. Finance", "3(a) Payments", "3(b) Precept", "3(c) Audit"),
+            *("4. Planning", "4.1 Mill Lane", "4.7 Old Barn", "4.8 Payments"),
+        ]
+
+
 async def test_a_count_must_be_finished_before_the_agenda_returns(tmp_path):
     async with open_write_up(tmp_path, AGENDA) as (_, screen):
         await start(screen)
@@ -163,21 +175,24 @@ async def test_a_member_cannot_use_the_rows(tmp_path):
 
 
 async def test_every_one_of_100_items_can_be_reached(tmp_path):
-    titles = [f"Topic {number:03}" for number in range(3, 100)]
-
-    async def prepare(council):
-        for first in range(1, len(titles), 24):
-            batch = "\n".join(titles[first : first + 24])
-            await council.run(add_items, AddItems, SECRETARY, meeting=council.meeting, titles=batch)
-
-    async with open_write_up(tmp_path, titles[:1], prepare=prepare) as (council, screen):
+    titles = [f"Topic {number:03}" for number in range(3, 103)]
+    async with open_write_up(tmp_path, titles[:-1]) as (council, screen):
         await start(screen)
+        await screen.fill_in("console.add-item", title=titles[-1])
+        await screen.press("console.add-item")
+        assert "up to 100 items" in await screen.try_submit(title="One too many")
+        await screen.slack.close(screen.user)
         pages = [list_rows(screen)]
         for _ in range(2):
             await screen.press("console.later")
             pages.append(list_rows(screen))
-        assert [len(page) for page in pages] == [40, 40, 20]
-        assert [row for page in pages for row in page][2:-1] == [f"{int(title[6:])}. {title}" for title in titles]
+        assert [len(page) for page in pages] == [40, 40, 23]
+        listed = [
+            *(f"{int(title[6:])}. {title}" for title in titles[:-1]),
+            "101A. Topic 102",
+            "102. Any other business",
+        ]
+        assert [row for page in pages for row in page][2:] == listed
         await screen.add_decision("Topic 099", "That it be adopted.")
         assert screen.read_row("Topic 099")[1:] == ["Carried and final: That it be adopted."]
         await screen.press("console.earlier")
@@ -185,6 +200,6 @@ async def test_every_one_of_100_items_can_be_reached(tmp_path):
         await screen.submit(words="Write back", owner=identify(CAT))
         assert list_rows(screen) == pages[1]
         await screen.submit()
-        assert "the 96 items with nothing entered" in screen.text
+        assert "the 99 items with nothing entered" in screen.text
         await screen.submit(untouched="Dealt with")
         assert [name for name, state in (await read_states(council)).items() if state != "done"] == ["declarations"]

@@ -10,12 +10,21 @@ import re
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from bot.rules.parsing.agendas import AgendaLine, read_agenda
 from bot.services.agenda.agenda import ItemAdded
 from bot.services.agenda.coming import update_agendas
 from bot.services.agenda.labels import Label, is_part_of, label_items
 from bot.services.agenda.order import store_order
+from bot.services.agenda.pasted import check_lines
 from bot.services.agenda.typed_items import add_linked_item, find_links_unasked
-from bot.services.common.fields import REASON_LIMIT, TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
+from bot.services.common.fields import (
+    ITEM_TITLE_LIMIT,
+    REASON_LIMIT,
+    FieldErrors,
+    check_words,
+    clean_text,
+    wrong_fields,
+)
 from bot.services.common.refusals import refuse_unknown
 from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
@@ -34,7 +43,10 @@ _LAST_PART = re.compile(r"(\d+|[a-y])(?=\W*$)")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AddMissingItem:
-    """It follows the item `after` and that item's sub-items. A sub-item is as confidential as the item above it."""
+    """It follows the item `after` and that item's sub-items, and keeps any number that starts its `title`.
+
+    A sub-item is as confidential as the item above it.
+    """
 
     act: Act
     after: str
@@ -63,27 +75,29 @@ def add_missing_item(tx: Transaction, command: AddMissingItem) -> ItemAdded | Re
         return refuse_unknown("no-such-meeting-here")
     if (finding := unfit_at(tx, "item", meeting, command.act.person)) is not None:
         return refuse_at(tx, "agenda-item", finding, meeting)
-    labels = label_items(tx.items(after.meeting))
+    items = tx.items(after.meeting)
+    labels = label_items(items)
     parts = map_main_items(labels).get(after.id)
     if parts is None or was_observed(meeting.meeting, meeting.sitting, tx.now()):
         return refuse_unknown("step-changed")
     title, reason = clean_text(command.title), clean_text(command.confidential, lines=True)
+    line = next(iter(read_agenda(title)), AgendaLine("", ""))
     errors = {
-        "title": check_words(title, name="title", limit=TITLE_LIMIT),
+        "title": check_words(line.title, name="title", limit=ITEM_TITLE_LIMIT) or check_lines([line], items),
         "confidential": check_words(reason, name="reason", limit=REASON_LIMIT, required=False),
     }
     if (error := wrong_fields(errors)) is not None:
         return error
 
     confidential = after.confidential if command.is_sub_item else reason or None
-    links = find_links_unasked(tx, meeting, title)
-    item = add_linked_item(tx, meeting, tx.now(), links, title=title, confidential=confidential)
-    if command.is_sub_item:
-        tx.update_item(item.id, label=_number_sub_item(labels[after.id], [labels[part] for part in parts]))
+    number = _number_sub_item(labels[after.id], [labels[part] for part in parts]) if command.is_sub_item else None
+    links, apart = find_links_unasked(tx, meeting, line.title), {other.matter for other in items}
+    fields = {"title": line.title, "label": line.label or number, "confidential": confidential}
+    item = add_linked_item(tx, meeting, tx.now(), links, apart, **fields)
     _insert(tx, item, [after.id, *parts][-1], labels)
     tx.log(meeting.body.id, "slack:agenda:item-added", {"item": item.id, "late": False, "title": tx.text(item.title)})
     update_agendas(tx, meeting.body.id, revived=item.meeting)
-    return ItemAdded(item=item.id, meeting=item.meeting, title=title, late=False)
+    return ItemAdded(item=item.id, meeting=item.meeting, title=line.title, late=False)
 
 
 def _number_sub_item(heading: Label, parts: list[Label]) -> str:

@@ -163,7 +163,7 @@ closing-unput = Teipiwyd cynnig ond ni chafodd ei roi gerbron. Ni fydd yn y cofn
 
 ## A write-up's agenda
 
-write-up-footer = Ychwanegwch yr hyn a nodwyd gennych yn unig. Bydd cau’r cyfarfod yn holi am y gweddill.
+write-up-footer = Ychwanegwch yr hyn sydd angen ei gofnodi yn unig. Bydd cau’r cyfarfod yn holi am y gweddill.
 write-up-steps = Mynd fesul eitem
 write-up-earlier = Eitemau cynharach
 write-up-later = Eitemau diweddarach
@@ -173,7 +173,7 @@ write-up-defer = Gohirio
 write-up-open = Agor
 write-up-interest = Cofnodi buddiant
 write-up-sub-item = Ychwanegu is-eitem
-write-up-no-interests = Dim rhagor
+write-up-no-interests = Dim buddiant arall
     .none = Dim wedi’u datgan
 write-up-recorded = Cofnodwyd y penderfyniad.
 write-up-after = Ar ôl pa eitem?

@@ -163,7 +163,7 @@ closing-unput = A motion was typed but not put. It won’t be in the minutes unl
 
 ## A write-up's agenda
 
-write-up-footer = Add only what you took down. Closing the meeting asks about the rest.
+write-up-footer = Add only what you need to record. Closing the meeting asks about the rest.
 write-up-steps = Go item by item
 write-up-earlier = Earlier items
 write-up-later = Later items
@@ -173,7 +173,7 @@ write-up-defer = Defer
 write-up-open = Open
 write-up-interest = Record interest
 write-up-sub-item = Add sub-item
-write-up-no-interests = No more interests
+write-up-no-interests = No other interests
     .none = None declared
 write-up-recorded = Decision recorded.
 write-up-after = After which item?

@@ -5,12 +5,11 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.services.agenda.missing_items import map_main_items
-from bot.services.common.fields import REASON_LIMIT
+from bot.services.common.fields import ITEM_TITLE_LIMIT, REASON_LIMIT
 from bot.views.components import form
 from bot.views.components.blocks import OPTIONS, Block, context, paragraph, rich
 from bot.views.components.form import question
 from bot.views.console.screen import number_item
-from bot.views.meetings.forms import TITLE
 from storage.facts import StandingItem
 
 if TYPE_CHECKING:
@@ -43,4 +42,4 @@ def render_sub_item(brief: MeetingBrief, words: Words) -> Block:
 
 
 def _ask_title(words: Words) -> Block:
-    return form.typed(question("title", "item-title", words), most=TITLE)
+    return form.typed(question("title", "item-title", words), most=ITEM_TITLE_LIMIT)
