@@ -12,7 +12,7 @@ from storage.facts.uploads import Upload
 from tests.views.meetings.meeting_briefs import closed
 
 OPEN = Contents(items=(), decisions=(), interests=(), confidential=(), withheld=(), unnamed=())
-PRIVATE = replace(OPEN, confidential=("I1",), withheld=(("X1", "U0DENTAL"),), unnamed=("U0SECRETARY",))
+PRIVATE = replace(OPEN, confidential=("I1",), withheld=(("X1", "U0DENTAL"),), unnamed=("U0DEVELOPMENTMANAGER",))
 CROWDED = replace(PRIVATE, unnamed=("U0DEVELOPMENTMANAGER",) * 300)
 
 
