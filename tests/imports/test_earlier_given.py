@@ -68,12 +68,14 @@ def test_the_empty_workbook_is_written_filled_in_and_taken_in(tmp_path, known, l
     assert (status, out.startswith(f"{path}: empty workbook created.")) == (0, True)
     assert heading in [cell.value for cell in load_workbook(path)[sheet][3]]
 
-    filled(path, sheet, ["Mend the gate", "Sian Maddocks", "1 May 2027"], ["Paint it", "Sian Madocks"])
+    filled(
+        path, sheet, ["Mend the gate", "Sian Maddocks", "1 May 2027"], ["Paint it", "Sian Madocks", "", "1 May 2099"]
+    )
     assert "not changed" in run(tmp_path, "adopt", file, "--workbook", DATABASE_URL=known)[1]
     status, out, err = run(tmp_path, "adopt", file, "--team", "T1", DATABASE_URL=known)
     assert (status, out) == (1, "")
-    said = "Correct the name. No one in this workspace is called “Sian Madocks”. Similar names: Siân Maddocks."
-    assert f"allotments: {path}: {sheet}, row 6: {said}\n" in re.sub("[\u2066-\u2069]", "", err)
+    said = "Check the date."
+    assert f"allotments: {path}: {sheet}, row 6: {said}" in re.sub("[\u2066-\u2069]", "", err)
 
     book = load_workbook(path)
     book[sheet].delete_rows(6)

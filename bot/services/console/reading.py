@@ -20,7 +20,7 @@ from bot.services.meetings.ratification import AskedToRatify, find_ratifying_mee
 from bot.services.meetings.recorded_casting import find_voter_to_record
 from bot.services.meetings.recorded_nominations import find_possible_nominee
 from bot.services.meetings.untouched import Unfinished, sort_unfinished
-from bot.services.minutes.arising import Arising, load_arising
+from bot.services.minutes.arising import Arising, list_arising, load_arising
 from bot.services.minutes.minutes import will_approval_wait
 from bot.services.own_minutes import can_upload, has_file
 from bot.services.people.confidence import is_item_hidden
@@ -82,6 +82,8 @@ class Console:
     """The earlier actions that anyone may read, to tick off under matters arising."""
     arising: Arising = field(default_factory=Arising)
     has_actions: bool = False
+    has_arising: bool = False
+    """There are earlier actions to tick off. It is set only for a write-up, whose agenda offers them."""
     corrections_made: int = 0
     """How many corrections to the minutes that are up for approval were accepted."""
     has_minutes_file: bool = False
@@ -149,7 +151,9 @@ def read_console(tx: Transaction, query: MeetingQuery) -> Console | None:
     if shown.reader is None or not shown.reader.may_run:
         return console
     console = replace(console, unput_motions=_find_unput_motions(tx, shown, reader))
-    console = replace(console, has_actions=bool(shown.actions or tx.actions_open(meeting.body.id)))
+    has_arising = shown.is_write_up and bool(list_arising(tx, meeting.meeting, reader))
+    has_actions = has_arising or bool(shown.actions or tx.actions_open(meeting.body.id))
+    console = replace(console, has_actions=has_actions, has_arising=has_arising)
     if console.is_hidden:
         return console
     if step.stage is Stage.NOT_QUORATE and console.item is not None:

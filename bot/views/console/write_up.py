@@ -90,6 +90,7 @@ def _render_controls(console: Console, entered: Entered, words: Words) -> Block:
         select_menu(
             words.say("details-more"),
             button("console.steps", words.say("write-up-steps"), meeting),
+            button("action.log", words.say("paper-actions"), meeting) if console.has_actions else None,
             button("meeting.preside", words.say("title-preside"), meeting) if console.can_hand_over else None,
             left_rules.render_button(brief, words),
             *offer_recording(brief, words),
@@ -116,6 +117,8 @@ def _render_row(entry: ItemBrief, console: Console, words: Words) -> Iterator[Bl
         [row_button(action, key, item.id, title, words) for action, key in choices]
         for choices in _list_choices(entry, console.meeting)
     )
+    if console.has_arising and (item.kind is ItemKind.MINUTES or item.standing == StandingItem.MATTERS_ARISING):
+        offered.append(button("action.arising", words.say("title-earlier-actions"), item.meeting))
     text = section(strong(title), *_describe_entries(entry, console, words), accessory=menu(*more))
     yield {**text, "block_id": f"{ROW}{item.id}"}
     yield actions(f"{ROW}{item.id}.add", *offered)

@@ -110,6 +110,7 @@ async def test_each_doubt_is_said_at_its_sheet_and_row_and_nothing_is_kept(world
         ("Interests", 4, "earlier-person-unknown"),
         ("Minutes", 2, "earlier-cell-missing"),
     ]
+    assert "Person U02" in answer.errors["4.who.Interests"].facts["near"]
     kept = await world.look(lambda tx: (tx.earlier_marks(world.body), tx.earlier_meetings(world.body)))
     assert kept == (frozenset(), ())
 

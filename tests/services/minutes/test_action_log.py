@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+import io
 from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from bot.evidence.bundle import Export, export
+from bot.evidence.verifier.main import verify
 from bot.handlers.core.stored_minutes import (
     add_action_and_store,
     change_action_and_store,
@@ -14,6 +17,7 @@ from bot.handlers.core.stored_minutes import (
     tick_actions_and_store,
 )
 from bot.papers.kept import said_in
+from bot.services.bodies.erasure import Erase, erase
 from bot.services.common.visibility import Readers
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.action_log import ActionsQuery, read_action_log
@@ -31,6 +35,8 @@ from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.services.read_models.meeting import meeting_brief, told_to
 from bot.text import words
+from bot.views.components.blocks import BLOCKS_IN_MODAL
+from bot.views.minutes import drafted
 from bot.views.minutes.actions import action_given
 from bot.views.papers.documents import drawn
 from tests.services.duties.owing import named, owed
@@ -47,7 +53,8 @@ from tests.services.minutes.stored_world import (
     send,
     text,
 )
-from tests.services.world import SECRETARY, refused
+from tests.services.world import SECRETARY, TEAM, refused
+from tests.traces import read_columns
 
 
 async def add(world, meeting, task="Book the hall", by=SECRETARY, **facts):
@@ -248,3 +255,29 @@ async def test_a_confidential_action_stays_confidential_without_an_owner(world):
         assert "solicitor" not in await text(world, meeting, GP, part_two=True)
         query = {"document": Document.MINUTES, "about": meeting.meeting, "owed": True, "readers": Readers.MEMBERS}
         assert "solicitor" not in said_in(drawn(await world.ask(document, DocumentQuery, "", **query), words()))
+
+
+async def test_every_version_of_an_action_can_be_erased_and_the_record_still_verifies(world, tmp_path):
+    held = await hold_meeting(world)
+    await send(world, held)
+    for task in ("Write to Quillfeather", "Ring Quillfeather"):
+        await change(world, held.action, task, owner=GP)
+    await tick(world, await begin_next_meeting(world), held.action)
+    await remove(world, held.action)
+    assert "quillfeather" in str(await read_columns(world.store, TEAM))
+    facts = {"words": "Quillfeather", "person": "", "reason": "Asked", "instead": "[x]"}
+    await world.do(erase, Erase, SECRETARY, body=world.body, **facts)
+    assert "quillfeather" not in str(await read_columns(world.store, TEAM))
+    assert (await world.look(lambda tx: tx.compare_with_log())).problems == ()
+    assert verify(await world.ask(export, Export, body="cluster", folder=tmp_path), (), None, (), io.StringIO()) == 0
+
+
+async def test_minutes_with_200_long_actions_have_them_all_and_still_open_in_slack(world):
+    meeting = await gathered(world)
+    item = (await matters(world, meeting))[0].id
+    for number in range(200):
+        await add(world, meeting, f"Task {number:03} ".ljust(500, "ŵ"), item=item)
+    assert (await add(world, meeting, "ŵ" * 501)).errors.keys() == {"words"}
+    minutes = await text(world, await close(world, meeting), SECRETARY)
+    assert minutes.count("ŵ" * 491) == 400  # Each is under its item, and in the table.
+    assert len(drafted.minutes(await look(world, meeting, SECRETARY), words())["blocks"]) <= BLOCKS_IN_MODAL

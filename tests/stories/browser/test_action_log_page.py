@@ -44,7 +44,7 @@ AT_THE_MEETING = (
     Step(
         who=SECRETARY,
         at=OPEN,
-        row="Task 1 ",
+        row="Task 1 –",
         taps="action.close",
         shows=("Closed at this meeting.", "of 100"),
         keeps=True,
