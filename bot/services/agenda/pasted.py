@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
 from bot.rules.parsing.agendas import Standing, find_standing
+from bot.services.agenda.coming import takes_other_business
 from bot.services.agenda.items import enter_item, is_automatic, lies_ahead
 from bot.services.agenda.leftovers import has_title
 from bot.services.agenda.order import arrange_lines, is_listed
@@ -46,6 +47,8 @@ def enter_lines(
     """Return the items that were added. A line that names a standing or carried-over item places it instead."""
     items = tx.items(meeting.meeting.id)
     placed = _match_items(lines, items)
+    if not takes_other_business(meeting):  # It has no minutes of Quorate's, so such a line is ordinary business.
+        placed = {at: item for at, item in placed.items() if item is not None}
     # Found first, so that no line is taken to continue another of the same agenda.
     links = {at: find_links_unasked(tx, meeting, line.title) for at, line in enumerate(lines) if at not in placed}
     added: list[AgendaItem] = []

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
+from bot.rules.parsing.agendas import find_standing
 from bot.services.common.fields import ITEM_TITLE_LIMIT
 from bot.services.common.visibility import Shown
 from bot.services.record.decision_status import MayAct
@@ -32,7 +33,7 @@ TITLE = 150
 def item_title(one: ItemBrief, words: Words, most: int = ITEM_TITLE_LIMIT) -> str:
     """Return an agenda item's title. One that Quorate added has a translated title, unless a line has placed it."""
     kind = one.item.kind.value
-    if kind in ("declarations", "minutes") and one.item.title and not one.is_withheld:
+    if kind in ("declarations", "minutes") and find_standing(one.item.title):
         return own(one.item.title, most)
     if one.item.standing and not one.item.title:
         return words.say(f"item-standing-{one.item.standing}")

@@ -2,23 +2,27 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
 
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.items import not_in_notice
 from bot.services.agenda.labels import label_in_order
 from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
 from bot.services.meetings.agenda_editing import AddItems, EditItem, add_items, edit_item
 from bot.services.meetings.agenda_heading import EditHeading, edit_heading
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
+from bot.services.people.at_meeting import load_meeting
 from bot.text import plainly, words
 from bot.views.meetings.agenda_lines import add_last_agenda
 from bot.views.meetings.items import numbered_title
 from bot.views.papers.agenda import agenda
 from bot.views.papers.minutes import minutes
 from storage.facts import ItemKind, ItemState
+from tests.services.agenda.test_leftovers import extraordinary
 from tests.services.conflicts.test_item_conflicts import declare
 from tests.services.meeting_world import HELD, LEAD, add, attended, call, called, gathered, look, matters
 from tests.services.world import PEOPLE, SECRETARY, Query, refused
@@ -204,3 +208,15 @@ async def test_a_name_and_opening_words_head_the_agenda_and_minutes(world):
         assert "You are summoned to attend." in lines(paper)
     await world.do(edit_heading, EditHeading, SECRETARY, meeting=meeting)
     assert plainly(agenda(await look(world, meeting, SECRETARY), EN).subtitle).startswith("Additional meeting, ")
+
+
+async def test_a_meeting_that_is_limited_to_its_notice_can_decide_each_numbered_line(world):
+    meeting = await extraordinary(world, "1. Apologies\n2. Approve the minutes\n2.1 Roof")
+    house = await world.ask(lambda tx, _: load_meeting(tx, meeting, lock=False), Query, SECRETARY)
+    business = await matters(world, meeting)
+    assert [(item.title, not_in_notice(house, item)) for item in business] == [
+        ("Approve the minutes", None),
+        ("Roof", None),
+    ]
+    assert not_in_notice(house, replace(business[1], title="2.1 Roof")) is None  # As an earlier release stored it.
+    assert not_in_notice(house, replace(business[1], title="Hall")).code == "not-in-the-notice"

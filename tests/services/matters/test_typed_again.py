@@ -243,7 +243,7 @@ async def test_a_chair_who_is_ruled_out_is_not_the_one_asked(world):
 async def test_a_motion_under_any_other_business_is_asked_about(world):
     first = await open_with_ruling(world)
     await withdraws(world, first)
-    meeting = await gathered(world, SEATS[1:], matters="Any other business")
+    meeting = await gathered(world, SEATS[1:], matters="Other matters")
     motion = {**REVISED, "decision_class": "financial", "can_ask": True}
     assert list_questions(await put(world, meeting, **motion)) == [first]
     second = await put(world, meeting, **motion, same_matter={first: "same"})
@@ -252,7 +252,7 @@ async def test_a_motion_under_any_other_business_is_asked_about(world):
 
 async def test_a_motion_that_is_linked_loses_its_quorum_with_the_member_who_is_ruled_out(world):
     first = await open_with_ruling(world)
-    meeting = await gathered(world, ("gp", "pharmacy", "dental", "optometry", "nursing"), matters="Any other business")
+    meeting = await gathered(world, ("gp", "pharmacy", "dental", "optometry", "nursing"), matters="Other matters")
     result = await put(world, meeting, **REVISED, decision_class="financial", same_matter={first: "same"})
     assert "quor" in result.finding.code
 
@@ -267,7 +267,7 @@ async def test_a_no_on_an_item_is_not_asked_again_for_a_motion_with_its_title(wo
 
 
 async def test_a_replacing_motion_takes_the_place_of_the_carried_decision(world):
-    meeting = await called(world, matters="Any other business")
+    meeting = await called(world, matters="Other matters")
     first = await decide(world)
     world.now = HELD
     await world.do(begin, Begin, LEAD, meeting=meeting)
