@@ -101,5 +101,5 @@ def name_step(control: Control, option: Mapping[str, Any] | None) -> str:
 def list_steps(view: View) -> Iterator[tuple[str, Control, Any]]:
     """Yield each button and menu item of a view, with its name in an address."""
     for control in list_controls(view):
-        for option in get_options(control.element) or [None]:
+        for option in get_options(control.element) or (None,):
             yield name_step(control, option), control, option

@@ -526,7 +526,7 @@ def _describe_ending(item: ItemBrief, brief: MeetingBrief, words: Words) -> list
         key = "minutes-item-not-approved" if is_closed else ""
     elif state in (ItemState.DEFERRED, ItemState.REFERRED):
         key = "minute-deferred" if state is ItemState.DEFERRED else "minute-referred"
-    elif not item.put and (label := brief.labels.get(item.item.id)) and label.is_heading:
+    elif not item.put and (number := brief.labels.get(item.item.id)) and number.is_heading:
         key = ""  # Its sub-items say what happened.
     elif state is ItemState.DONE:
         # A note may record the outcome itself, which NOTED could contradict.

@@ -22,7 +22,7 @@ from bot.views.meetings.items import numbered_title
 from bot.views.papers.agenda import agenda
 from bot.views.papers.minutes import minutes
 from storage.facts import ItemKind, ItemState
-from tests.services.agenda.test_leftovers import extraordinary
+from tests.services.agenda.test_leftovers import extraordinary, refused_once
 from tests.services.conflicts.test_item_conflicts import declare
 from tests.services.meeting_world import HELD, LEAD, add, attended, call, called, gathered, look, matters
 from tests.services.world import PEOPLE, SECRETARY, Query, refused
@@ -211,6 +211,7 @@ async def test_a_name_and_opening_words_head_the_agenda_and_minutes(world):
 
 
 async def test_a_meeting_that_is_limited_to_its_notice_can_decide_each_numbered_line(world):
+    await refused_once(world)
     meeting = await extraordinary(world, "1. Apologies\n2. Approve the minutes\n2.1 Roof")
     house = await world.ask(lambda tx, _: load_meeting(tx, meeting, lock=False), Query, SECRETARY)
     business = await matters(world, meeting)
