@@ -30,13 +30,14 @@ def build_note(brief: MeetingBrief, sha256: str, words: Words) -> Paper:
     whole = minutes.minutes(brief, words)
     opening = takewhile(lambda part: _has_look(part, "lead"), whole.parts)
     decisions = takewhile(lambda part: not _has_look(part, "quiet"), minutes.note(brief, words).parts)
-    closing = dropwhile(lambda part: _get_section(part) not in _CLOSING_SECTIONS, whole.parts)
-    sentences = [words.say("minutes-note-explained")]
-    if brief.readers is Readers.MEMBERS:
-        sentences.append(words.say("minutes-note-hash", hash=sha256))
+    closing: list[Part] = []
+    for part in dropwhile(lambda part: _get_section(part) not in _CLOSING_SECTIONS, whole.parts):
+        closing.append(part)
+        if _get_section(part) == "approval" and brief.readers is Readers.MEMBERS:
+            closing.append(Para(runs=runs(words.say("minutes-note-hash", hash=sha256), words), keep_with_next=True))
     parts = (
         *opening,
-        *(Para(runs=runs(sentence, words)) for sentence in sentences),
+        Para(runs=runs(words.say("minutes-note-explained"), words)),
         *(part for part in decisions if not _has_look(part, "lead")),
         *closing,
     )
