@@ -47,7 +47,7 @@ async def test_an_agenda_starts_from_the_last_one_on_the_page(demo, visit):
     call = {"kind": "Additional", "date": first, "time": "14:00", "matters": "1. Apologies\n2. Hall"}
     page = await visit()
     await play(page, (Step(who=LEAD, types="/quorate meeting new", fills=call, sees=("Meeting called.",)),))
-    await demo.move(days=11)
+    await demo.move(seconds=11 * 24 * 3600)
     again = {"kind": "Additional", "date": second, "time": "14:00"}
     steps = (
         Step(who=LEAD, types="/quorate meeting new", shows=("Use last agenda",), keeps=True),
