@@ -161,7 +161,7 @@ class Room:
         def find_held(tx):
             meeting = tx.sitting_now(tx.body_in_channel(self.channel).id)
             motions = (tx.decision(tabled.decision) for tabled in (tx.tabled_at(meeting) if meeting else ()))
-            return next((motion.ref for motion in motions if motion.title == title and find_held_batch(tx, motion)), "")
+            return next((row.ref for row in motions if row.title.endswith(title) and find_held_batch(tx, row)), "")
 
         if not (ref := await read_store(self.workspace, find_held)):
             return await self.taps(who, "decision.explain", on=words)

@@ -11,6 +11,7 @@ from functools import wraps
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Channel, Choice, Ruling
+from bot.rules.parsing.motion_titles import get_stored_title
 from bot.services.agenda.after_votes import BringToMeeting, bring_to_meeting
 from bot.services.agenda.agenda import AddItem, AgreeAgenda, add_item, agree_agenda
 from bot.services.alternates.applied_mandates import BeginMandates, begin_mandates
@@ -467,7 +468,8 @@ class Life:
             return response
         self.seen["outcome: asked whether it is the same matter"] += 1
         tx = self.database.read()
-        titles = {matter: (*tx.matter_decisions(matter), *tx.matter_items(matter))[0].title for matter in matters}
+        firsts = {matter: (*tx.matter_decisions(matter), *tx.matter_items(matter))[0] for matter in matters}
+        titles = {matter: get_stored_title(first.title) for matter, first in firsts.items()}
         answers = {matter: answer if title == fields["title"] else "different" for matter, title in titles.items()}
         return self.database.run(open_decision, OpenDecision, self.chair, can_ask=True, same_matter=answers, **fields)
 

@@ -72,7 +72,7 @@ async def test_during_a_meeting_the_page_leads_with_attendance_and_the_open_vote
     ]
     assert "Venue: Town hall" in phone.page.text
     home = await phone.open()
-    assert home.text.index("Winter pressures") < home.text.index("A new fridge")
+    assert home.text.index("That we open on Saturdays") < home.text.index("A new fridge")
     assert "You voted Against." in (await phone.press("Against")).text
     await demo.said("1 of 7")
 

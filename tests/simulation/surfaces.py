@@ -20,14 +20,14 @@ from bot.services.read_models.decision_log import LogQuery, Search, search_log
 from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.services.read_models.meeting import MeetingBrief, meeting_brief
 from bot.services.registers.published import SiteQuery, site
-from bot.text import words
+from bot.text import own, words
 from bot.views import emails
 from bot.views.bodies.budgets import budgets
 from bot.views.decisions import log_search
 from bot.views.duties import committees
 from bot.views.messages import render
 from bot.views.notifications import HEADING
-from bot.views.papers import site_pages
+from bot.views.papers import in_short, site_pages
 from bot.views.papers.documents import drawn
 from bot.views.papers.financial_log import financial_log
 from bot.views.votes.decided import render_modal
@@ -73,7 +73,7 @@ def read_message(surface: str, blocks: Sequence[Any]) -> Statement:
 
 def read_summary(surface: str, lines: Iterable[str], decision: Decision, number: int) -> Iterator[Statement]:
     """Find the label under which a meeting's summary lists a decision. It has only titles, so namesakes are skipped."""
-    title = re.escape(decision.title[:60].strip())
+    title = re.escape(own(decision.title, in_short.TITLE)[:60].strip())
     entry = re.compile(rf"(?:: |; ){title}[^;]*?(, signature declined)? \(item {number}\)")
     found = [(line, match) for line in lines for match in entry.finditer(line)]
     if len(found) == 1:

@@ -122,12 +122,12 @@ async def body(world, key):
 
 
 async def decision(world, title):
-    return next(one.id for one in await world.store.open_decisions() if one.title == title)
+    return next(one.id for one in await world.store.open_decisions() if one.stored_title == title)
 
 
 async def any_decision(world, title):
     decisions = await world.look(lambda tx: tx.decisions(body=world.body))
-    return next(candidate.id for candidate in decisions if candidate.title == title)
+    return next(candidate.id for candidate in decisions if candidate.stored_title == title)
 
 
 async def test_offers_on_an_open_decision_are_answered_its_conflict_is_ruled_on_and_it_is_closed(world):
@@ -214,7 +214,7 @@ async def test_time_closes_what_nobody_finishes_and_every_message_that_was_owed_
         await jumps_to(world, DEADLINE)
         await world.carry()
     assert trouble == []
-    assert {one.title for one in await world.store.open_decisions()} == {PLAN}
+    assert {one.stored_title for one in await world.store.open_decisions()} == {PLAN}
     assert await world.store.backlog(world.now) == (0, None)
 
 

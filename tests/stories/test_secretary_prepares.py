@@ -149,7 +149,7 @@ async def write_up_without_the_lead(story: Story) -> None:
     assert "has not confirmed nominating" in await story.read_result(REF)
     (request,) = find_messages(story, LEAD, "to chair this meeting")
     assert "Not nominated by you?" in str(request)
-    assert not find_messages(story, SIGNATORY, "Flu clinics")
+    assert not find_messages(story, SIGNATORY, "That we hold flu clinics")
 
 
 @with_story
@@ -159,7 +159,7 @@ async def test_a_result_waits_until_the_lead_confirms_a_recorded_nomination(stor
     result = await story.read_result(REF)
     assert "Do not spend until this is signed." in result
     assert "signature" in (await download_log_row(story.workspace, REF))[2]
-    assert find_messages(story, SIGNATORY, "Flu clinics")
+    assert find_messages(story, SIGNATORY, "That we hold flu clinics")
     assert not find_messages(story, GP, "has not yet confirmed nominating", CHANNEL)
 
 

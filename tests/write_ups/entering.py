@@ -144,7 +144,7 @@ def _pass_over_ratification(entry: Entry) -> None:
 def _give_confirmations(entry: Entry) -> None:
     tx = entry.database.read()
     motions = (tx.decision(tabled.decision) for tabled in tx.tabled_at(entry.meeting))
-    entry.confirmers = {motion.title: list_confirmers(tx, load_facts(tx, motion)) for motion in motions}
+    entry.confirmers = {motion.stored_title: list_confirmers(tx, load_facts(tx, motion)) for motion in motions}
     for tabled in entry.database.read().tabled_at(entry.meeting):
         tx = entry.database.read()
         for person in list_confirmers(tx, load_facts(tx, tx.decision(tabled.decision)))[:1]:

@@ -8,6 +8,7 @@ from datetime import date
 from typing import Any
 
 from bot.exports import for_export
+from bot.rules.parsing.motion_titles import get_stored_title
 from bot.services.people.came import came
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import meeting_brief
@@ -49,15 +50,17 @@ def read_record(entry: Entry) -> dict[str, Any]:
     logs = {year.year: financial_log(tx, Asked(**about, since=year)) for year in YEARS}
     return {
         "refusals": entry.refusals,
-        "results": {line.decision.title: line.outcome for line in register.decisions},
+        "results": {line.decision.stored_title: line.outcome for line in register.decisions},
         "register": [register_paper._make_decision_row(line, register, exported)[1:] for line in register.decisions],
         "decision log": {
-            line.title: _DAY.findall(state(line, english))
+            get_stored_title(line.title): _DAY.findall(state(line, english))
             for line in register_lines(tx, [body], DecisionState.CLOSED, 10)
         },
-        "cards": {shown.title: _DAY.findall(str(card(shown, english).blocks)) for shown in briefs},
+        "cards": {get_stored_title(shown.title): _DAY.findall(str(card(shown, english).blocks)) for shown in briefs},
         "timelines": {
-            shown.title: [event for event in list_events(shown, english) if not _CONFIRMED.match(event)]
+            get_stored_title(shown.title): [
+                event for event in list_events(shown, english) if not _CONFIRMED.match(event)
+            ]
             for shown in briefs
         },
         "attendance": came(tx, entry.meeting),
@@ -109,7 +112,9 @@ def _read_receipt(entry: Entry, person: str, data: dict[str, str]) -> list[tuple
     tx, entries = entry.database.read(person), tuple(data["entries"].split())
     about = {"meeting": entry.meeting, "batch": data["batch"], "entries": entries}
     rows = read_receipt(tx, ReceiptQuery(act=tx.act, reader=person, owed=True, **about)).own_entries
-    return [(tx.decision(row.decision).title, row.by, row.how, row.choice, row.answer, row.for_seat) for row in rows]
+    return [
+        (tx.decision(row.decision).stored_title, row.by, row.how, row.choice, row.answer, row.for_seat) for row in rows
+    ]
 
 
 def compare_late_with_live(meeting: Meeting, gap: Gap) -> dict[str, tuple[Any, Any]]:

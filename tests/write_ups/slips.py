@@ -206,7 +206,7 @@ class Corrector:
             declared = {"interest_kind": INTEREST["kind"], "nature": INTEREST["nature"], "ruling": INTEREST["ruling"]}
             self._draft(InterestChange(item=item, person=right.withdrawn, **declared))
         listed = list_business(tx, load_as_held(tx, tx.meeting(self.entry.meeting)), SECRETARY)
-        business = next(row for row in listed if row.decision.title == right.subject)
+        business = next(row for row in listed if row.decision.stored_title == right.subject)
         ident = business.decision.id
         if (wrong.pounds, wrong.text) != (right.pounds, right.text):
             cost = {"decision_class": "financial" if right.pounds else "ordinary", "amount": str(right.pounds or "")}
@@ -230,7 +230,7 @@ class Corrector:
             SeatVote(
                 decision=vote.decision,
                 seat=vote.seat,
-                choice=Choice(hands[tx.decision(vote.decision).title][vote.seat]),
+                choice=Choice(hands[tx.decision(vote.decision).stored_title][vote.seat]),
             )
             for vote in get_preview(list_drafts(tx, self.entry.meeting, SECRETARY)).missing
         )

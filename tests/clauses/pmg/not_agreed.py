@@ -20,7 +20,7 @@ async def voted(room, title, *, ccg="against", card=""):
     `card` is what the card in the channel must say while the vote is open.
     """
     await room.console(CHAIR).go_to(title)
-    await room.console(CHAIR).put(f"That we agree to the {title.lower()}.")
+    await room.console(CHAIR).put(f"That we agree to the {title}.")
     if card:
         assert title in await room.said(card)
     await room.taps(COUNCIL, "vote.for", on=title)

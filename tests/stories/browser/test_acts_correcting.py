@@ -27,7 +27,7 @@ async def hold_meeting(demo):
     await chair.open_business()
     await chair.go_to("Winter pressures")
     await chair.put("That we open more beds.")
-    card = await demo.said("Winter pressures")
+    card = await demo.said("That we open more beds")
     for seat in ("lead", *running.THERE, "medicines", "thirdsector"):
         await demo.slack.press(f"U0{seat.upper()}", CHANNEL, card["ts"], "vote.for")
     await chair.close_vote()

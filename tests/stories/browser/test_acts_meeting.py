@@ -114,11 +114,11 @@ def at_it(after: str) -> tuple[Step, ...]:
     """Begun, presided over, taken item by item, with a vote, an action and the close."""
     there = {"present": (LEAD, *(name for name in THERE if name != OPTICIAN))}
     motion = {"text": "That we hold flu clinics on Saturdays."}
-    put = {"title": "Flu clinics", "class": "Ordinary", "how": "Vote in Slack"}
+    put = {"title": "Saturday clinics", "class": "Ordinary", "how": "Vote in Slack"}
     declares = {"member": GP, "kind": "Personal", "nature": "His sister is a nurse.", "ruling": "Took part"}
     abstains = {"seat": "Medicines", "reason": "Your shop sells the vaccine."}
     voters = (LEAD, GP, "Anita Desai", "Margaret Osei", "Tomos Vaughan", "Siân Maddocks")
-    votes = tuple(Step(who=name, on=("Flu clinics", "in favour to carry"), taps="vote.for") for name in voters)
+    votes = tuple(Step(who=name, on=("Saturday clinics", "in favour to carry"), taps="vote.for") for name in voters)
     return (
         Step(who=LEAD, types="/quorate run", keeps=True, shows=("Who is present?",)),
         Step(who=LEAD, at=OPEN, taps="console.others", keeps=True, shows=("Absent member",)),

@@ -13,7 +13,7 @@ pytestmark = pytest.mark.browser
 CHAIR, VICE, PLANNER = "Dr Kwame Boateng", "Gwenllian Parry", "Simon Castell"
 SECRETARY = "Mair Hopkin"
 THERE = (VICE, PLANNER, "Robert Ashdown", "Carys Llewellyn", "Dewi Samuel", "Mostyn", "Eady")
-PUT = {"title": "One team", "how": "Agreed by consensus"}
+PUT = {"title": "One team for all", "how": "Agreed by consensus"}
 EXPLAIN = f"/quorate explain pcpg-{YEAR}-1"
 BEFORE = (
     Step(who=VICE, at="pcpg", types="/quorate agenda", keeps=True, shows=("Agenda",)),

@@ -54,7 +54,7 @@ def check_urgent(tx, action, outcome):
 def check_partners(tx, motion, outcome):
     assert (outcome.result, outcome.votes_for, outcome.votes_against) == (Result.REFERRED, 1, 1)
     following = tx.meetings(motion.body, after=tx.now())[0]
-    assert any(motion.title in item.title for item in tx.items(following.id))
+    assert any(motion.stored_title in item.title for item in tx.items(following.id))
 
 
 def check_write_up(tx, motion, outcome):

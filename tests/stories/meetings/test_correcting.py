@@ -63,7 +63,7 @@ async def test_the_chair_confirms_from_her_list_of_tasks(workspace):
     await secretary.submit(reason="A slip.")
     await workspace.slack.command(LEAD, chair.channel, "/quorate duties")
     tasks = await workspace.shown_privately(LEAD, "Your tasks")
-    row = next(block for block in tasks["blocks"] if "Winter pressures" in str(block))
+    row = next(block for block in tasks["blocks"] if "That we spend £6,000 on flu clinics" in str(block))
     await workspace.slack.press(LEAD, chair.channel, tasks["ts"], "task.open", block_id=row["block_id"])
     assert "If corrected: Not carried" in await chair.press("correct.open")
     assert "Your answer is recorded." in await chair.press("correct.confirm")
@@ -86,7 +86,7 @@ async def test_the_minutes_leave_out_a_motion_that_was_never_put(workspace):
     await secretary.press_row("How something was decided")
     await secretary.submit(how="not-put")
     assert "£6,000" not in await confirm(workspace, secretary)
-    assert "Winter pressures" in shown(await workspace.told(LEAD, "This was not put to the meeting."))
+    assert "That we spend £6,000" in shown(await workspace.told(LEAD, "This was not put to the meeting."))
 
 
 async def test_the_minutes_gain_an_interest_and_lose_it_again(workspace):

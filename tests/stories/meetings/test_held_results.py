@@ -49,8 +49,8 @@ async def test_the_next_meeting_is_asked_to_confirm_it_and_not_to_vote_again(wor
     await workspace.move(to=f"{day(workspace, 23)}T14:00:00+00:00")
     await screen.start("lead", *THERE)
     await screen.press("console.agenda")
-    (title,) = [title for title in screen.options("go_to") if "Winter pressures" in title]
-    assert "Result to be confirmed: Winter pressures" in title
+    (title,) = [title for title in screen.options("go_to") if "mend the roof" in title]
+    assert "Result to be confirmed: That we mend the roof" in title
     assert RULE in await screen.submit(go_to=title)
     if is_confirmed:
         assert "Carried" in await screen.press("rule.met")

@@ -79,7 +79,7 @@ async def test_a_ratification_and_a_motion_are_entered_afterwards_and_reach_the_
     assert "RESOLVED (11 for, 1 against): to ratify" in minutes
     receipt = await workspace.told(GP, "Your vote: Against")
     assert "vote.change" not in str(receipt)
-    assert "Winter pressures" in shown(await workspace.said("Meeting summary"))
+    assert "Carried: That each practice holds one flu clinic (item" in shown(await workspace.said("Meeting summary"))
     assert f"RESOLVED (10 for, 2 against): {MOTION}" in minutes
 
 

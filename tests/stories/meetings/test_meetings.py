@@ -211,7 +211,7 @@ async def test_a_motion_keeps_its_items_papers_unless_its_details_are_changed(wo
     await console(workspace).go_to("Parking")
     await console(workspace).put("That it is free.", **{"class": "ordinary"})
     decisions = await read_store(workspace, lambda tx: tx.decisions(limit=20))
-    assert [decision.papers for decision in decisions if decision.title == "Parking"] == [link]
+    assert [decision.papers for decision in decisions if decision.title == "That it is free"] == [link]
 
 
 async def test_a_motions_details_keep_the_other_answers_and_reach_its_record(workspace):

@@ -30,6 +30,6 @@ async def test_a_past_meeting_goes_from_the_call_form_to_its_confirmation(worksp
     await secretary.go_to("Flu clinics")
     await secretary.put("That we hold flu clinics.", "agreed")
     assert (await secretary.close_meeting(confirmed="yes")).count("TO BE CONFIRMED") == 2
-    assert "That we hold flu clinics." in shown(await workspace.told(LEAD, "Confirm 2 results"))
+    assert "That we hold flu clinics" in shown(await workspace.told(LEAD, "Confirm 2 results"))
     await workspace.answer(LEAD, "Confirm 2 results", "entry.confirm")
     await workspace.told(LEAD, "Nothing more to confirm here")

@@ -64,11 +64,11 @@ async def test_the_preview_has_the_words_of_the_site_and_says_what_each_figure_i
     await secretary.press("publish.preview")
     page = await preview(secretary, "Decisions in 2026")
     assert secretary.title == "Rhydfelin Cluster: Decisions in 2026"
-    assert "Decision: Winter pressures – Amount: £2,400 – Result: Carried" in page
+    assert "Decision: That the cluster buys a fridge – Amount: £2,400 – Result: Carried" in page
     assert ".html" not in str(secretary.view)
 
-    assert "An authorised signatory to sign by" in await preview(secretary, "Winter pressures")
-    assert secretary.title == "Rhydfelin Cluster: Winter pressures"
+    assert "An authorised signatory to sign by" in await preview(secretary, "buys a fridge")
+    assert secretary.title == "Rhydfelin Cluster: That the cluster buys a fridge"
 
 
 async def test_part_two_of_past_minutes_can_be_downloaded_and_the_list_keeps_to_the_committee(workspace, secretary):
