@@ -191,8 +191,9 @@ def _sort_again(rows: Iterable[tuple[Rank, int, T]]) -> Iterator[tuple[Rank, T]]
 
 
 def _list_terms(search: Search) -> list[Term]:
-    """The database checks the terms in this order, so those that are likely to rule out most come first."""
-    return sorted(parse_search(search.words), key=lambda term: (not term.is_subject, -len(term.spellings[0])))
+    """The database checks the terms in this order, so long words come first: they are quick, and rule out most."""
+    terms = parse_search(search.words)
+    return sorted(terms, key=lambda term: (not term.is_subject, term.day is not None, -len(term.spellings[0])))
 
 
 class _Scorer:
