@@ -75,7 +75,7 @@ async def the_ccg_is_reminded_of_its_budget(room):
 @clause("6.1")
 async def what_is_not_agreed_can_be_raised_between_the_partners(room):
     """When partners disagree, the explanation says that they can also raise the matter with each other directly."""
-    explained = await room.explains("COUNCILS151OFFICER", "Not carried: Falls pilot")
+    explained = await room.explains("COUNCILS151OFFICER", "Not carried: That we agree to the Falls pilot")
     assert "raise it with each other directly (clause 6.1)" in explained
 
 
