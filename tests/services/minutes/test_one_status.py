@@ -55,7 +55,7 @@ def test_a_disputed_decision_is_disputed_everywhere():
         (Document.NOTE, Readers.MEMBERS),
     ):
         text = read(motion.life, kind, meeting, readers=readers)
-        assert (f"Disputed: {MATTER}, £4,000" in text) is (kind is Document.NOTE)
+        assert ("\n- Disputed: " in text) is (kind is Document.NOTE)
         assert "£4,000" in text
         assert "DISPUTED (9 for, 3 against):" in text
         assert "disputed the vote recorded for them." in text

@@ -89,12 +89,12 @@ EVENTS = (
     Event(
         "An applicant is co-opted unanimously",
         says("Co-option", f"AGREED: That {HAL} be co-opted."),
-        has_row("decisions", "Co-option", DAY, 6, "Carried"),
+        has_row("decisions", "Co-option", DAY, "At a meeting, agreed", "Carried"),
     ),
     Event(
         "The new member sits and votes from then on",
         lists("Present", f"{HAL} (from item 3)"),
-        has_row("decisions", "Planning: Mill Lane", 7),
+        has_row("decisions", "Planning: Old Barn", 5, 2, "At a meeting, by vote"),
     ),
     Event(
         "A member declares an interest in the insurance",
@@ -123,7 +123,7 @@ EVENTS = (
     ),
     Event(
         "One has an appendix",
-        says("Mill Lane", "RESOLVED"),
+        says("Mill Lane", "AGREED"),
         workaround="The secretary must attach the appendix to the minutes.",
     ),
     Event(
@@ -147,7 +147,11 @@ EVENTS = (
         has_row("log", DAY, 76993),
     ),
     Event("Reports are noted", says_only("Reports", "NOTED.")),
-    Event("A member leaves", lists("Present", f"{FAY} (left after item 14)"), has_row("decisions", "Payments", 6)),
+    Event(
+        "A member leaves",
+        lists("Present", f"{FAY} (left after item 14)"),
+        has_row("decisions", "Payments", "At a meeting, agreed"),
+    ),
     Event(
         "Seven payments, £663.50 in all, pass together",
         says("Payments", "AGREED: That the seven payments listed be made.", "£663.50"),
