@@ -107,14 +107,17 @@ def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
         earlier=tuple(sorted(earlier, key=lambda action: (action.due or "9999", action.entered_at))),
         next=following,
         next_venue=sitting.place if following and (sitting := tx.sitting(following.id)) else "",
-        replaces_draft=house.sitting.reopened_at is not None and _count_drafts_sent(tx, house.meeting) > 1,
+        replaces_draft=house.sitting.reopened_at is not None and _was_sent_before_reopening(tx, house.meeting),
     )
 
 
-def _count_drafts_sent(tx: Transaction, meeting: Meeting) -> int:
-    """Corrections are not counted. A draft is only sent again after the meeting has been reopened."""
-    events = tx.entries_of(meeting.body, "slack:minutes:sent")
-    return sum(json.loads(event.bytes)["data"]["meeting"] == meeting.id for event in events)
+def _was_sent_before_reopening(tx: Transaction, meeting: Meeting) -> bool:
+    def list_positions(kind: str) -> list[int]:
+        events = tx.entries_of(meeting.body, kind)
+        return [event.seq for event in events if json.loads(event.bytes)["data"]["meeting"] == meeting.id]
+
+    reopened = max(list_positions("slack:meeting:reopened"), default=0)
+    return any(sent < reopened for sent in list_positions("slack:minutes:sent"))
 
 
 def _is_quorate_without(tx: Transaction, meeting: MeetingFacts, seats: set[str]) -> bool:
