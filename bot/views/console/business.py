@@ -254,10 +254,11 @@ def render_not_quorate(console: Console, _entered: Entered, words: Words) -> Mid
     return Middle(blocks=blocks, submit="console-next-item", details=details)
 
 
-def render_missing_chair(console: Console, words: Words) -> list[Block]:
+def render_missing_chair(console: Console, words: Words, *, is_agenda: bool = False) -> list[Block]:
     """Say that the quorum lacks only the absent Chair, ahead of the first item that this would stop."""
     brief = console.meeting
-    if console.step.stage in (Stage.START, Stage.NOT_QUORATE) or brief.quorum.met is not False:
+    is_said_below = console.step.stage in (Stage.START, Stage.NOT_QUORATE) and not is_agenda
+    if is_said_below or brief.quorum.met is not False:
         return []
     lacking = [finding for finding in brief.quorum.findings if finding.met is False and finding.code != "inquorate"]
     if [finding.code for finding in lacking] != ["quorum-office"]:

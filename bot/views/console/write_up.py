@@ -66,7 +66,7 @@ def render_write_up(console: Console, words: Words, entered: Entered, notice: st
     blocks = [{**section(notice), "block_id": NOTICE}] if notice else []
     blocks += [
         {**context(facts, marked=True), "block_id": _HEADING},
-        *business.render_missing_chair(console, words),
+        *business.render_missing_chair(console, words, is_agenda=True),
         _render_controls(console, entered, words),
         *_render_pages(items, start, "pages", words),
     ]
