@@ -98,7 +98,11 @@ async def test_spending_goes_from_vote_to_signature_to_ratification(story):
         *("the downloaded decision log", "the downloaded decision log's codes", "the financial log"),
         *("the financial log's codes", "Budgets", "the published site", "the published financial log"),
         *("the agenda", "the meeting's summary", "the note of decisions", "the draft minutes"),
-        *("the summary in the draft minutes", "the spending table in the draft minutes", "the report to the parent"),
+        *(
+            "the summary in the note of decisions",
+            "the spending table in the draft minutes",
+            "the report to the parent",
+        ),
         *("the committee's page", "Your committees", "a new email", "the last email"),
         *("a sent card", "a sent result", "a sent signature-request", "a sent summary"),
     }
