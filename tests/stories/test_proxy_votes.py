@@ -66,9 +66,7 @@ async def test_a_member_votes_on_two_items_and_accepts_that_one_motion_asks_some
     assert not [message for message in story.slack.dms(SIGNATORY) if MOTION in shown(message)]
 
     request = shown(read_last(story, PHARMACIST, "Confirm this result"))
-    assert all(
-        part in request for part in ("That we fund a podiatrist.", "£6,000", "Your proxy vote (Against) was not")
-    )
+    assert all(part in request for part in ("That we fund a podiatrist", "£6,000", "Your proxy vote (Against) was not"))
     await story.press(PHARMACIST, "entry.confirm")
     assert "The proxy vote of Anita Desai was not cast" in await story.read_result(MOTION)
     assert read_last(story, SIGNATORY, MOTION)
