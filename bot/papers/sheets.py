@@ -51,6 +51,7 @@ class Sheet:
     """Further columns that only JSON has: the key of each, and its code for each row."""
     guide: str = ""
     """How a person should read it. Only a workbook has this, after the description."""
+    is_in_csv: bool = True
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -65,4 +66,4 @@ class Book:
 
     @property
     def csv_sheets(self) -> tuple[Sheet, ...]:
-        return tuple(sheet for sheet in self.sheets if not sheet.is_grid)
+        return tuple(sheet for sheet in self.sheets if sheet.is_in_csv and not sheet.is_grid)

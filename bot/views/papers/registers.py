@@ -10,7 +10,7 @@ from bot.compatibility import Compatibility
 from bot.exports import for_export
 from bot.papers import Column
 from bot.rules.facts.record import Channel
-from bot.rules.parsing.motion_titles import get_stored_title
+from bot.rules.parsing.motion_titles import MotionTitle, get_stored_title
 from bot.rules.terms.bands import get_class_title
 from bot.services.common.visibility import Readers
 from bot.services.people.came import Came
@@ -94,13 +94,16 @@ def registers(found: Registers, words: Words) -> Book:
     if found.attendance and found.attendance[0].by_meeting and words.release is not Compatibility.V0_1:
         after = next(place for place, table in enumerate(sheets, 1) if table.key == "attendance")
         sheets.insert(after, _render_attendance_grid(found.attendance, found, words))
+    untitled = [line for line in found.decisions or () if isinstance(line.decision.title, MotionTitle)]
+    if untitled and words.release is not Compatibility.V0_1:
+        sheets.append(_build_wordings(untitled, found, words))
     return book(found.asked, name, sheets, words, is_confidential=found.is_confidential)
 
 
 def _build_decisions(data: Registers, words: Words) -> Sheet:
     """Build the register of decisions. It lists every decision with a reference, so no number is missing."""
     lines, imported = data.decisions or (), len(data.earlier)
-    table = sheet(
+    return sheet(
         "decisions",
         (
             ("reference", 17, "plain"), ("decided-on", 14, "date"), ("decision", 40, "text"), ("class", 20, "text"),
@@ -124,13 +127,23 @@ def _build_decisions(data: Registers, words: Words) -> Sheet:
             "set_aside_codes": (*map(codes.list_set_aside, lines), *[()] * imported),
         },
     )  # fmt: skip
-    if for_export(words).release is Compatibility.V0_1:
-        return table
-    # It comes last, so that every column that programs already read keeps its place.
-    column = Column(key="wording", heading=for_export(words).say("column-wording"), width=50, kind="text")
-    wordings = (*(own_lines(words.called(line.decision.text)) or None for line in lines), *[None] * imported)
-    rows = tuple((*row, wording) for row, wording in zip(table.rows, wordings, strict=True))
-    return replace(table, columns=(*table.columns, column), rows=rows)
+
+
+def _build_wordings(lines: Iterable[DecisionLine], data: Registers, words: Words) -> Sheet:
+    """List the motions that the register names after their items. CSV leaves this out, so that one file stays one."""
+    rows = (
+        (
+            line.decision.ref,
+            title_for_export(line, words),
+            own_lines(words.called(line.decision.text)),
+            status(line, words),
+        )
+        for line in lines
+    )
+    columns = (("reference", 17, "plain"), ("decision", 40, "text"), ("wording", 70, "text"), ("status", 24, "text"))
+    return replace(
+        sheet("wordings", columns, rows, data.asked, words, said=words.say("wordings-said")), is_in_csv=False
+    )
 
 
 def _make_decision_row(line: DecisionLine, data: Registers, words: Words) -> tuple[Value, ...]:

@@ -4,12 +4,11 @@ from __future__ import annotations
 
 import json
 import re
-from dataclasses import replace
+from itertools import takewhile
 
 import pytest
 
 from bot.text import catalogue, words
-from bot.views.papers import registers
 from tests.released.outputs.commands import record_files, run
 from tests.released.outputs.samples import read_samples
 from tests.released.outputs.vocabulary import record_vocabulary
@@ -33,6 +32,8 @@ SET_ASIDE = re.compile(
     r"|Nid yw’r ffigurau’n cynnwys pleidleisiau a roddwyd o’r neilltu: 1 yn) cluster-2026-1\."
 )
 """A ruling voided one vote in the sample. A table's description, which programs may not parse, now says so."""
+NEW_LAST_SHEET = {"sheet wordings", "sheet Wording of motions", "sheet Geiriad cynigion"}
+"""The registers have gained a sheet, which a release may do. It comes last, so the others keep their places."""
 
 
 def correct_released(row):
@@ -45,18 +46,8 @@ def correct_released(row):
 
 @pytest.fixture(params=["0.3.0", "0.2.0", "0.1"])
 def release(request, monkeypatch):
-    """The register of decisions has gained a last column, except for 0.1. Everything before it is compared."""
-    build = registers._build_decisions
-
-    def build_without_wording(*arguments):
-        table = build(*arguments)
-        assert table.columns[-1].key == "wording"
-        return replace(table, columns=table.columns[:-1], rows=tuple(row[:-1] for row in table.rows))
-
     if request.param == "0.1":
         monkeypatch.setenv("QUORATE_COMPAT", "0.1")
-    else:
-        monkeypatch.setattr(registers, "_build_decisions", build_without_wording)
     return request.param
 
 
@@ -82,6 +73,10 @@ def remove_new_codes(line, released_codes):
     return match[1] + json.dumps(kept, ensure_ascii=False)
 
 
+def remove_new_sheet(rows, release):
+    return rows if release == "0.1" else takewhile(lambda row: row not in NEW_LAST_SHEET, rows)
+
+
 def get_case(line):
     return line.split(" | ")[0]
 
@@ -98,6 +93,7 @@ def assert_vocabulary(today, release):
     today = {section: [SET_ASIDE.sub("", line) for line in lines] for section, lines in today.items()}
     correct_statuses(released["decisions.status"])
     if release != "0.1":
+        assert today.pop("registers: wordings")
         assert today == released
         return
     for section, title in WARNINGS_KEPT.items():
@@ -126,7 +122,8 @@ def test_commands_write_the_files_of_the_release(database, tmp_path, release):
     codes = set(CODE.findall(str(released)))
     today = record_files(tmp_path, database)
     assert {
-        line: [remove_new_codes(SET_ASIDE.sub("", row), codes) for row in rows] for line, rows in today.items()
+        line: [remove_new_codes(SET_ASIDE.sub("", row), codes) for row in remove_new_sheet(rows, release)]
+        for line, rows in today.items()
     } == released
 
 
