@@ -87,7 +87,7 @@ async def test_a_tour_says_so_when_the_visitor_does_something_else_and_can_then_
         await ask(do="tour", title="Partners who disagree")
         await ask(do="leave")
         await ask(do="tour", title="Partners who disagree")
-        await tap("U0CCGCHIEFFINANCEOFFICER", "C0PMG", "Reablement beds in Brynhyfryd", "vote.for")
+        await tap("U0CCGCHIEFFINANCEOFFICER", "C0PMG", "care home in Brynhyfryd", "vote.for")
         assert (await ask(do="step", button="Let them accept"))["number"] == 2
         assert "Carried, because both partners agreed" in (await ask(do="step", button="Close the meeting"))["words"]
 
