@@ -18,6 +18,7 @@ from bot.views.messages import render
 from bot.views.votes import explanation as pages
 from tests.views import (
     acting_briefs,
+    action_briefs,
     away_briefs,
     body_briefs,
     decision_briefs,
@@ -34,7 +35,7 @@ from tests.views.meetings import consoles, test_meetings
 from tests.views.reading import buttons, read
 
 SPEAKING = (
-    *(every, test_bodies, test_meetings, acting_briefs, away_briefs, body_briefs),
+    *(every, test_bodies, test_meetings, acting_briefs, action_briefs, away_briefs, body_briefs),
     *(decision_briefs, duty_briefs, form_briefs, interest_briefs, result_briefs, consoles),
 )
 DRAWING = (every, test_bodies, test_meetings)

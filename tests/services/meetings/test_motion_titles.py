@@ -57,9 +57,10 @@ async def test_it_is_shown_by_its_wording_and_exported_under_its_items_name(eith
         assert (shown.count(WORDING), shown.count(f"{ITEM} · cluster-2026-1")) == (1, 1)
     assert [row.title for row in await either.look(lambda tx: tx.latest([either.body], limit=5))] == [WORDING]
 
-    (sheet,) = (await load(either, Document.DECISIONS)).sheets
-    row = dict(zip((column.heading for column in sheet.columns), sheet.rows[0], strict=True))
-    assert (row["Decision"], row["Wording"]) == (ITEM, f"{WORDING}.")
+    book = await load(either, Document.DECISIONS)
+    register, wordings = book.sheets
+    assert (register.rows[0][2], book.csv_sheets) == (ITEM, (register,))
+    assert wordings.rows == (("cluster-2026-1", ITEM, f"{WORDING}.", "Final"),)
     assert said_in(first_minutes.minutes(brief, words().as_released())).count(WORDING) == 1
     assert await audit(either, tmp_path) == ""
 
