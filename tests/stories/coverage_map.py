@@ -59,7 +59,7 @@ _STORIES = {
     "test_the_secretary_writes_up_from_the_agenda": """
         console.rows console.earlier console.later console.steps console.open console.decide console.put-off
         console.no-interests console.action console.interest console.notes console.add-item console.add-item+
-        console.sub-item console.sub-item+ console.close+
+        console.sub-item console.sub-item+ console.close+ console.undefer console.minutes console.minutes+
     """,
     "test_the_secretary_enters_a_late_count_again": "console.recount console.names console.numbers",
     "test_every_act_about_people_and_bodies_is_done_on_the_page": """

@@ -27,6 +27,7 @@ from bot.text import Words, own
 from bot.views.components import pages
 from bot.views.components.blocks import Block, note
 from bot.views.console.forms import render_agenda
+from bot.views.console.position import Position
 from bot.views.meetings import pages as meeting_pages
 from bot.views.meetings.edit_agenda import PAGE as EDITOR
 from bot.views.meetings.edit_agenda import edit_agenda
@@ -145,7 +146,9 @@ def has_joined_notes(result: object) -> bool:
     return isinstance(result, NotesAmended | CorrectionAnswered | ItemSettled) and result.has_joined_notes
 
 
-async def refresh_parent_modal(desk: HandlerContext, tap: Interaction, text: str, meeting: str = "") -> bool:
+async def refresh_parent_modal(
+    desk: HandlerContext, tap: Interaction, text: str, meeting: str = "", position: Position | None = None
+) -> bool:
     """Refresh the modal beneath a form with `text`, so that closing the form leads back to it.
 
     It shows the agenda before the meeting, "Run meeting" during it, and the minutes afterwards. Returns False if there
@@ -161,7 +164,7 @@ async def refresh_parent_modal(desk: HandlerContext, tap: Interaction, text: str
     if not is_starting and (render := _PAGE_BY_STATE.get(brief.sitting.state)):
         page = render(brief, await desk.words(tap), text)
     else:
-        page = await render_current(desk, tap, done=text, meeting=brief.meeting.id)
+        page = await render_current(desk, tap, done=text, meeting=brief.meeting.id, position=position)
     try:
         await desk.call_with_deadline(desk.client.views_update(view_id=str(parent_view_id), view=dict(page)))
     except (SlackApiError, TimeoutError):

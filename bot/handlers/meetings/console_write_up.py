@@ -3,20 +3,28 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 from typing import TYPE_CHECKING
 
 from bot.handlers.core.console_answers import render_current
 from bot.handlers.core.context import get_meeting_below, mark_origin
-from bot.handlers.core.meeting_answers import make_meeting_handler, open_meeting_modal, respond_to_meeting_form
+from bot.handlers.core.meeting_answers import (
+    make_meeting_handler,
+    open_meeting_modal,
+    refresh_parent_modal,
+    respond_to_meeting_form,
+)
 from bot.rules.facts.findings import Refusal
 from bot.services.agenda.missing_items import AddMissingItem, add_missing_item
+from bot.services.console.earlier_minutes import DateMinutes, date_minutes
 from bot.services.console.opening_items import OpenItem, declare_no_interests, open_item
 from bot.services.console.reading import read_closing
-from bot.services.meetings.running import CloseMeeting, close_meeting
+from bot.services.console.undoing import undo_deferral
+from bot.services.meetings.running import CloseMeeting, ItemTaken, close_meeting
 from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
 from bot.services.read_models.meeting import meeting_of_item
 from bot.views.console.interest_form import render_declarer
-from bot.views.console.missing_item_form import render_missing_item, render_sub_item
+from bot.views.console.missing_item_form import render_minutes_date, render_missing_item, render_sub_item
 from bot.views.console.motions import DEFER
 from bot.views.console.position import Mode, Position
 from bot.views.console.write_up_closing import read_answers, render_closing
@@ -71,6 +79,12 @@ async def declare_none(desk: HandlerContext, tap: Interaction) -> Answer:
     return None
 
 
+async def undefer(desk: HandlerContext, tap: Interaction) -> Answer:
+    result = await desk.run(undo_deferral, OpenItem(act=tap.act_on_page, item=tap.value))
+    await _show(desk, tap, Position(Mode.AGENDA, tap.value), result)
+    return None
+
+
 async def _open_form_for_row(desk: HandlerContext, tap: Interaction, draw: Draw, permission: str) -> None:
     """Open a form of "Run meeting" as if the row's item were the current one."""
 
@@ -88,19 +102,37 @@ async def ask_action(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def ask_interest(desk: HandlerContext, tap: Interaction) -> Answer:
     """Open the form for an interest. A completed item is reopened first, because only an open one can take it."""
+    item, _, conflict = tap.value.partition(" ")
+    tap = replace(tap, value=item)
     context = await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))
     if context and context[1].item.kind is ItemKind.MATTER and context[1].item.state is not ItemState.ACCEPTED:
         result = await desk.run(open_item, OpenItem(act=tap.act_on_page, item=tap.value))
         if isinstance(result, Refusal):
             await _show(desk, tap, Position(Mode.AGENDA, tap.value), result)
             return None
-    await _open_form_for_row(desk, tap, render_declarer, "item")
+    await _open_form_for_row(desk, tap, partial(render_declarer, conflict=conflict), "item")
     return None
 
 
 async def ask_sub_item(desk: HandlerContext, tap: Interaction) -> Answer:
     await _open_form_for_row(desk, tap, render_sub_item, "item")
     return None
+
+
+async def ask_minutes_date(desk: HandlerContext, tap: Interaction) -> Answer:
+    await _open_form_for_row(desk, tap, render_minutes_date, "item")
+    return None
+
+
+async def save_minutes_date(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Lead on to the step that records whether the minutes were approved."""
+    result = await desk.run(date_minutes, DateMinutes(act=tap.act, item=tap.value, day=tap.entered("day")))
+    meeting = get_meeting_below(tap)
+    if isinstance(result, ItemTaken) and await refresh_parent_modal(
+        desk, tap, "", meeting, Position(Mode.ITEM, result.item)
+    ):
+        return None
+    return await respond_to_meeting_form(desk, tap, result, "item-taken-done", meeting)
 
 
 async def add_item(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -158,5 +190,12 @@ ACTIONS = {
     "console.notes": make_meeting_handler(notes, "item"),
     "console.add-item": make_meeting_handler(render_missing_item, "item"),
     "console.sub-item": ask_sub_item,
+    "console.undefer": undefer,
+    "console.minutes": ask_minutes_date,
 }
-VIEWS = {"console.add-item": add_item, "console.sub-item": add_item, "console.close": close}
+VIEWS = {
+    "console.add-item": add_item,
+    "console.sub-item": add_item,
+    "console.minutes": save_minutes_date,
+    "console.close": close,
+}

@@ -44,8 +44,8 @@ def check_minutes_date(tx: Transaction, meeting: MeetingFacts, typed: str) -> Fi
     return None
 
 
-def add_outside_minutes(tx: Transaction, meeting: MeetingFacts, typed: str) -> None:
-    """Store an earlier meeting whose minutes await approval, like one that was imported."""
+def add_outside_minutes(tx: Transaction, meeting: MeetingFacts, typed: str) -> str:
+    """Store an earlier meeting whose minutes await approval, like one that was imported. Return its ID."""
     body, zone, ident = meeting.body, meeting.meeting.zone, tx.new_id()
     held_at = min(datetime.combine(date.fromisoformat(typed), time(12), ZoneInfo(zone)).astimezone(UTC), tx.now())
     kind = next(iter(meeting.terms.meetings.kinds))
@@ -66,6 +66,7 @@ def add_outside_minutes(tx: Transaction, meeting: MeetingFacts, typed: str) -> N
         )
     )
     tx.log(body.id, "slack:minutes:listed", {"meeting": ident, "day": typed})
+    return ident
 
 
 def remove_outside_minutes(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> None:

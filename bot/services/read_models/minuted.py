@@ -72,6 +72,8 @@ class Minuted:
     """Who chaired each item that was taken, by its ID, if the chair changed hands."""
     nominees: frozenset[str] = frozenset()
     """The seats of the members whom the Chair nominated to chair, or is recorded as having nominated."""
+    what_happened: Mapping[tuple[str, str, str], str] = field(default_factory=dict)
+    """By matter, member and ruling, the item under which it was entered as what happened, and not given as a ruling."""
 
     @property
     def people(self) -> set[str]:
@@ -96,6 +98,7 @@ def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
     return replace(
         attended,
         chair=chair,
+        what_happened=_map_what_happened(tx, house.meeting),
         item_chairs=item_chairs,
         was_always_quorate=_is_quorate_without(tx, house, moved),
         action_numbers=number_actions(tx, house.body.id, house.terms.time_zone),
@@ -109,6 +112,23 @@ def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
         next_venue=sitting.place if following and (sitting := tx.sitting(following.id)) else "",
         replaces_draft=house.sitting.reopened_at is not None and _was_sent_before_reopening(tx, house.meeting),
     )
+
+
+def _map_what_happened(tx: Transaction, meeting: Meeting) -> dict[tuple[str, str, str], str]:
+    """Only the audit log says how a ruling was entered. What was entered at this meeting comes first."""
+    if not tx.item_conflicts(meeting.id):
+        return {}
+    kinds = ("slack:item-conflict:ruled", "slack:item-conflict:corrected")
+    events = sorted((event for kind in kinds for event in tx.entries_of(meeting.body, kind)), key=lambda row: row.seq)
+    here: dict[tuple[str, str, str], str] = {}
+    elsewhere: dict[tuple[str, str, str], str] = {}
+    for data in (json.loads(event.bytes)["data"] for event in events):
+        entry = tx.item_conflict(data["conflict"]) if "conflict" in data else None
+        if (item := tx.item(data.get("item", ""))) is not None and data["ruling"]:
+            key = (item.matter, entry.declared_by if entry else data.get("person", ""), data["ruling"])
+            is_recorded = "by" in data or "correction" in data
+            (here if item.meeting == meeting.id else elsewhere)[key] = item.id if is_recorded else ""
+    return elsewhere | here
 
 
 def _was_sent_before_reopening(tx: Transaction, meeting: Meeting) -> bool:

@@ -92,7 +92,7 @@ item-ruled-send-alternate = Mae { $who } wedi dyfarnu na chewch bleidleisio, ond
 item-not-counted = Nid ydych yn cyfrif tuag at y cworwm na’r mwyafrif.
     .yet = Nes i rywun bleidleisio ar eich rhan, nid ydych yn cyfrif tuag at y cworwm na’r mwyafrif.
 interest-recorded = Mae { $who } wedi cofnodi eich bod wedi datgan buddiant.
-    .ruling = Cofnododd { $who } hyn fel eich dyfarniad yn y cyfarfod.
+    .ruling = Cofnododd { $who } hyn. Mae ganddo effaith dyfarniad gennych chi.
     .happened = { $ruling ->
         [take-part] Cofnodwyd eich bod yn cymryd rhan yn yr eitem hon.
         [speak] Cofnodwyd eich bod yn siarad ar yr eitem hon ond heb bleidleisio.

@@ -111,6 +111,21 @@ minute-own-ruling = Dewisodd { $who } { $ruling ->
     [speak] siarad ond peidio â phleidleisio
    *[withdraw] adael ar gyfer yr eitem
 }.
+minute-happened = { $ruling ->
+    [take-part] Cymerodd { $who } ran yn yr eitem
+    [speak] Siaradodd { $who } ond ni phleidleisiodd
+   *[withdraw] Gadawodd { $who } yr ystafell
+}.
+    .recalled = Roedd { $who } wedi datgan buddiant, { $ruling ->
+        [take-part] a chymerodd ran
+        [speak] a siaradodd ond ni phleidleisiodd
+       *[withdraw] a gadawodd yr ystafell
+    } (gweler eitem { $number }).
+    .earlier = Pan drafodwyd y mater o’r blaen, { $ruling ->
+        [take-part] cymerodd { $who } ran
+        [speak] siaradodd { $who } ond ni phleidleisiodd
+       *[withdraw] gadawodd { $who } yr ystafell
+    }.
 minute-late-ruling = Ar ôl y bleidlais, dyfarnodd { $by } { $counted ->
     [yes] fod { $who } yn cyfrif
    *[no] nad oedd { $who } yn cyfrif

@@ -86,7 +86,7 @@ item-ruled-send-alternate = { $who } ruled that you cannot vote, but { A($altern
 item-not-counted = You don’t count towards the quorum or the majority.
     .yet = Until someone votes for you, you don’t count towards the quorum or the majority.
 interest-recorded = { $who } recorded that you declared an interest.
-    .ruling = { $who } recorded this as your ruling at the meeting.
+    .ruling = { $who } recorded this. It has the effect of a ruling by you.
     .happened = { $ruling ->
         [take-part] You are recorded as taking part in this item.
         [speak] You are recorded as speaking on this item but not voting.

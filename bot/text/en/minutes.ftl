@@ -116,6 +116,21 @@ minute-own-ruling = { CAP($who) } chose to { $ruling ->
     [speak] speak but not vote
    *[withdraw] withdraw
 }.
+minute-happened = { CAP($who) } { $ruling ->
+    [take-part] took part in the item
+    [speak] spoke but did not vote
+   *[withdraw] left the room
+}.
+    .recalled = { CAP($who) } had an interest and { $ruling ->
+        [take-part] took part
+        [speak] spoke but did not vote
+       *[withdraw] left the room
+    } (see item { $number }).
+    .earlier = When the matter was discussed before, { $who } { $ruling ->
+        [take-part] took part
+        [speak] spoke but did not vote
+       *[withdraw] left the room
+    }.
 minute-late-ruling = After the vote, { $by } ruled that { $who } { $counted ->
     [yes] was to be counted
    *[no] was not to be counted

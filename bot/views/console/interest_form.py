@@ -19,8 +19,13 @@ CALLBACK = "console.declare"
 _RULINGS = (Ruling.TAKE_PART, Ruling.SPEAK, Ruling.WITHDRAW)
 
 
-def render_declarer(brief: MeetingBrief, words: Words) -> Block:
-    """Ask whose interest it is, and what happened. The person in the chair can instead ask a member to abstain."""
+def render_declarer(brief: MeetingBrief, words: Words, conflict: str = "") -> Block:
+    """Ask whose interest it is, and what happened. The person in the chair can instead ask a member to abstain.
+
+    The form starts from the interest whose ID is `conflict`, if there is one.
+    """
+    known = next((entry for item in brief.items for entry in item.declared if entry.id == conflict), None)
+    member, kind_given, nature_given = (known.declared_by, known.kind, known.nature) if known else ("", "", "")
     words = words.naming(brief.held)
     title, items = words.say("title-interest"), [item for item in brief.items if _takes_votes(item)]
     if not items:
@@ -30,12 +35,12 @@ def render_declarer(brief: MeetingBrief, words: Words) -> Block:
     kinds = [(kind, words.say(f"conflict-kind-{kind}"), "") for kind in KINDS]
     nature = Field(name="nature", label=words.say("console-nature"), hint=words.say("interest-nature.minutes"))
     blocks = [
-        form.one_of(question("member", "console-declarer", words), _list_members_present(brief, words)),
+        form.one_of(question("member", "console-declarer", words), _list_members_present(brief, words), entered=member),
         form.chosen(
             Field(name="item", label=words.say("item-which")), choices, entered=current.item.id if current else ""
         ),
-        form.picked(Field(name="kind", label=words.say("interest-kind")), kinds),
-        form.typed(nature, lines=True, most=MAX_NATURE_LENGTH),
+        form.picked(Field(name="kind", label=words.say("interest-kind")), kinds, entered=kind_given),
+        form.typed(nature, entered=nature_given, lines=True, most=MAX_NATURE_LENGTH),
         _ask_what_happened(brief, words),
         *_offer_abstention(brief, words),
     ]
@@ -58,8 +63,8 @@ def _list_members_present(brief: MeetingBrief, words: Words) -> list[tuple[str, 
 
 
 def _ask_what_happened(brief: MeetingBrief, words: Words) -> Block:
-    """The answer is optional if someone else rules, because they may not have done so yet."""
-    is_ruled = not brief.terms.conflicts.members_decide
+    """In a live meeting the answer is optional if someone else rules, because they may not have done so yet."""
+    is_ruled = not (brief.terms.conflicts.members_decide or brief.is_write_up)
     hint = words.say("console-happened.hint", **body_words(brief.terms)) if is_ruled else ""
     field = Field(name="ruling", label=words.say("console-happened"), hint=hint, optional=is_ruled)
     return form.picked(field, list_choices("console-happened", (ruling.value for ruling in _RULINGS), words))

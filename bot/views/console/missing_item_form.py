@@ -1,4 +1,4 @@
-"""The form that adds an item or a sub-item during a write-up."""
+"""The forms that supply what a write-up's agenda lacks: an item, a sub-item or the date of earlier minutes."""
 
 from __future__ import annotations
 
@@ -39,6 +39,12 @@ def render_sub_item(brief: MeetingBrief, words: Words) -> Block:
     blocks.append(_ask_title(words))
     blocks += [context(words.say("write-up-own-interests"))] if entry and entry.declared else []
     return form.sheet("console.sub-item", "item", blocks, words, about=brief.sitting.item)
+
+
+def render_minutes_date(brief: MeetingBrief, words: Words) -> Block:
+    """Ask which meeting's minutes the current item is for."""
+    day = form.day(question("day", "write-up-minutes-date", words))
+    return form.sheet("console.minutes", "minutes-date", [day], words, about=brief.sitting.item)
 
 
 def _ask_title(words: Words) -> Block:

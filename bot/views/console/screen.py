@@ -36,6 +36,7 @@ from bot.views.meetings.meeting import heading
 from bot.views.meetings.partners_away import partners_away
 from bot.views.meetings.proxy_votes import offer_recording
 from bot.views.meetings.who_is_there import describe_quorum, doubts
+from storage.facts import ItemConflict
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
@@ -169,8 +170,17 @@ def _render_middle(console: Console, entered: Entered, words: Words) -> Middle:
         wait = motions.describe_wait(console, words) if console.is_waiting else words.say("console-handed-over")
         middle = Middle(blocks=[section(strong(wait))], submit="console-save-notes")
     if stage in (Stage.CHAIR, Stage.RULING) and not is_voting:
-        return replace(middle, buttons=[motions.finish_button(get_item(console), words)])
+        return replace(middle, buttons=[_offer_way_on(console, words)])
     return middle
+
+
+def _offer_way_on(console: Console, words: Words) -> Block:
+    """A write-up need not wait for a ruling on an item, because what the member did is already known."""
+    conflict = console.step.conflict
+    is_unruled = isinstance(conflict, ItemConflict) and conflict.ruling is None and conflict.in_error is None
+    if conflict is not None and is_unruled and console.meeting.is_write_up and console.is_waiting:
+        return button("console.interest", words.say("write-up-happened"), f"{console.step.item} {conflict.id}")
+    return motions.finish_button(get_item(console), words)
 
 
 def _render_top(console: Console, words: Words) -> Iterator[Block]:

@@ -7,10 +7,21 @@ from datetime import date
 from typing import TYPE_CHECKING, Any
 
 from bot.services.agenda.missing_items import map_main_items
+from bot.services.console.earlier_minutes import can_date_minutes
 from bot.services.console.steps import Stage
+from bot.services.console.undoing import can_undo_deferral
 from bot.services.meetings.running import can_reopen
 from bot.text import own, strong
-from bot.views.components.blocks import Block, actions, button, context, menu, row_button, section, select_menu
+from bot.views.components.blocks import (
+    Block,
+    actions,
+    button,
+    context,
+    menu,
+    row_button,
+    section,
+    select_menu,
+)
 from bot.views.console import business
 from bot.views.console.position import Mode, Position
 from bot.views.console.screen import LONG_MENU, NOTICE, frame_screen, number_item
@@ -117,6 +128,13 @@ def _render_row(entry: ItemBrief, console: Console, words: Words) -> Iterator[Bl
         [row_button(action, key, item.id, title, words) for action, key in choices]
         for choices in _list_choices(entry, console.meeting)
     )
+    if can_undo_deferral(item, has_result=any(motion.outcome for motion in entry.put)):
+        offered.insert(0, row_button("console.undefer", "write-up-undefer", item.id, title, words))
+    is_datable = can_date_minutes(item, entry.minutes_of, has_business=bool(entry.put or entry.declared))
+    if is_datable and item.kind is ItemKind.MINUTES:
+        more.append(row_button("console.minutes", "write-up-approval.change", item.id, title, words))
+    elif is_datable and not console.meeting.sitting.lacks_notice:
+        offered.insert(0, row_button("console.minutes", "write-up-approval", item.id, title, words))
     if console.has_arising and (item.kind is ItemKind.MINUTES or item.standing == StandingItem.MATTERS_ARISING):
         offered.append(button("action.arising", words.say("title-earlier-actions"), item.meeting))
     text = section(strong(title), *_describe_entries(entry, console, words), accessory=menu(*more))

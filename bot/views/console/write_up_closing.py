@@ -14,6 +14,7 @@ from bot.views.meetings.closing import render_log, render_ties, render_unput_mot
 from bot.views.meetings.meeting import which
 from bot.views.meetings.times import render_times
 from bot.views.papers.minute_order import sort_as_taken
+from storage.facts import ItemKind
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping
@@ -34,13 +35,20 @@ def render_closing(console: Console, unfinished: Unfinished, words: Words, notic
         *render_ties(brief, words),
         *render_unput_motions(brief, console.unput_motions, words),
         *_ask_about_untouched(unfinished.untouched, words),
-        *_list_items("write-up-formal", unfinished.formal, brief, words),
+        *_list_items("write-up-formal", _list_not_reached(unfinished, brief), brief, words),
         *_ask_about_order(brief, words),
         *render_times(brief, words),
         *(render_log(brief, words) if brief.terms.meetings.closing.financial_log else ()),
         *_list_items("write-up-untouched-list", unfinished.untouched, brief, words),
     ]
     return form.sheet("console.close", "closing", blocks, words, about=brief.meeting.id)
+
+
+def _list_not_reached(unfinished: Unfinished, brief: MeetingBrief) -> set[str]:
+    """Leave out the declarations if the minutes will set out interests there."""
+    has_interests = any(entry.interests for _, entry in brief.part_one)
+    minuted = (entry.item.id for entry in brief.items if has_interests and entry.item.kind is ItemKind.DECLARATIONS)
+    return set(unfinished.formal).difference(minuted)
 
 
 def _list_items(key: str, items: Collection[str], brief: MeetingBrief, words: Words) -> list[Block]:

@@ -50,6 +50,7 @@ def ruling_asked(about: object, data: Data, words: Words) -> Message:
         can_rule=current is None or current.reader in current.rulers,
         rulers=words.listing(map(person, current.rulers), of_choices=True) if current and current.rulers else "",
         choices=[button(action, words.say(key, **own_words), conflict) for action, key in choices],
+        is_recorded=bool(recorded),
         notes=[] if ruling else [words.say("item-ruling-effect", who=member)],
     )
     return render_request(request, words)

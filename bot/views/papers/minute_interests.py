@@ -10,7 +10,7 @@ from bot.text import body_words, own
 from bot.views.decisions.conflicts import NATURE, after_close
 from bot.views.papers.minute_names import find_occupant, is_own_chair, name_member, name_person
 from bot.views.papers.runs import runs
-from storage.facts import Conflict, InError, ItemConflict
+from storage.facts import Conflict, InError, ItemConflict, ItemKind, ItemState, SittingState
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -24,14 +24,21 @@ Entry: TypeAlias = Conflict | ItemConflict
 
 
 def list_declarations(part_one: Sequence[tuple[int, ItemBrief]], brief: MeetingBrief, words: Words) -> list[Part]:
-    """Return the text of the declarations item. It is the same whether or not anything was declared in Part II."""
+    """Return the text of the declarations item. It is the same whether or not anything was declared in Part II.
+
+    It says that there were no interests, or no others, only if the item was taken.
+    """
     parts = [part for number, item in part_one for part in describe_interests(number, item, brief, words)]
     scope = "part-one" if len(part_one) < len(brief.agenda) else "all"
-    sentences = [words.say("minute-no-other-interests" if parts else "minute-no-interests", scope=scope)]
+    sentences = []
+    if any(item.item.kind is ItemKind.DECLARATIONS and item.item.state is ItemState.DONE for _, item in part_one):
+        sentences.append(words.say("minute-no-other-interests" if parts else "minute-no-interests", scope=scope))
+    elif not parts and brief.sitting.state is SittingState.CLOSED:
+        sentences.append(words.say("item-became-not-taken"))
     silent = filter(None, (find_occupant(seat, brief) for seat in brief.around.unanswered))
     if names := [name_person(who, brief, words) for who in silent]:
         sentences.append(words.say("minute-no-declaration", names=words.listing(names)))
-    return [*parts, Para(runs=runs(" ".join(sentences), words))]
+    return [*parts, Para(runs=runs(" ".join(sentences), words))] if sentences else parts
 
 
 def describe_interests(number: int, item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
@@ -49,7 +56,7 @@ def recall_interests(item: ItemBrief, declared_at: int | None, brief: MeetingBri
     sentences = [_describe_late(entries[0], item, brief, words) for entries in late]
     sentences += [
         words.say(
-            "minute-interest-recalled",
+            "minute-happened.recalled" if _is_as_happened(entries[-1], item, brief) else "minute-interest-recalled",
             who=name_person(entries[-1].declared_by, brief, words),
             ruling=entries[-1].ruling.value if entries[-1].ruling else "none",
             number=brief.label(declared_at).cited,
@@ -68,6 +75,15 @@ def recall_interests(item: ItemBrief, declared_at: int | None, brief: MeetingBri
     if names := [name_member(seat, brief, words) for seat in dict.fromkeys(barred) if seat not in listed]:
         sentences.append(words.say("full-stop", sentence=words.say("item-recused", seats=words.listing(names))))
     return list(dict.fromkeys(sentences))
+
+
+def _find_recording(entry: Entry, item: ItemBrief, brief: MeetingBrief) -> str | None:
+    """Return the ID of the item under which an entry's ruling was entered as what happened, if it was."""
+    return brief.minuted.what_happened.get((item.item.matter, entry.declared_by, entry.ruling or ""))
+
+
+def _is_as_happened(entry: Entry, item: ItemBrief, brief: MeetingBrief) -> bool:
+    return _find_recording(entry, item, brief) == item.item.id
 
 
 def _is_after_the_vote(entries: Sequence[Entry], item: ItemBrief) -> bool:
@@ -126,10 +142,14 @@ def _describe_ruling(entry: Entry, item: ItemBrief, brief: MeetingBrief, words: 
         return words.say(
             "minute-in-error.own" if entry.ruled_by == entry.declared_by else "minute-in-error", by=by, who=who
         )
+    if _is_as_happened(entry, item, brief):
+        return words.say("minute-happened", who=who, ruling=entry.ruling.value)
     motions = (put.decision for put in item.put if isinstance(entry, Conflict) and put.decision.id == entry.decision)
     closed = next((motion.closed_at for motion in motions), brief.sitting.closed_at)
     if after_close(entry, closed):
         return words.say("minute-late-ruling", by=by, who=who, counted="no" if entry.ruling.recuses else "yes")
+    if _find_recording(entry, item, brief):
+        return words.say("minute-happened.earlier", who=who, ruling=entry.ruling.value)
     if entry.ruled_by == entry.declared_by:
         return words.say("minute-own-ruling", who=who, ruling=entry.ruling.value)
     return words.say("minute-ruling", by=by, who=who, ruling=entry.ruling.value, **body_words(brief.terms))

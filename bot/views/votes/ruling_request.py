@@ -62,6 +62,8 @@ class Request:
     deadline: str = ""
     details: Block | None = None
     change_later: Block | None = None
+    is_recorded: bool = False
+    """Someone entered what happened in the room, which has the effect of the ruling."""
 
 
 def render_request(request: Request, words: Words) -> Message:
@@ -104,6 +106,8 @@ def _describe_answer(request: Request, words: Words) -> str:
     if not request.ruling:
         return words.say("ruling-too-late")
     ruling = "in-error" if request.in_error == InError.AGREED else request.ruling
+    if request.is_recorded and request.in_error != InError.AGREED:
+        return words.say("minute-happened", who=request.short_name, ruling=ruling)
     key = "ruling-given-by" if request.ruled_by else "ruling-given-by-you"
     return words.say(key, ruling=ruling, who=request.ruled_by, name=request.short_name, **request.vocabulary)
 

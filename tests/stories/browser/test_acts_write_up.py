@@ -39,6 +39,7 @@ async def test_the_secretary_writes_up_from_the_agenda(demo, visit):
         step("Flu clinics", taps="console.rows"),
         step("Bring back from", row="Flu clinics", taps="console.put-off"),
         step("Deferred to the next meeting", sends=True),
+        step("Flu clinics", row="Flu clinics", taps="console.undefer"),
         step("What is the interest?", row="Declarations of interest", taps="console.interest"),
     )
     await play(window, steps)
@@ -50,6 +51,11 @@ async def test_the_secretary_writes_up_from_the_agenda(demo, visit):
         step(".1 Extra beds", fills={"title": "Extra beds"}),
         step("After which item?", taps="console.add-item"),
         step("Car parking", fills={"title": "Car parking"}),
+        step("After which item?", taps="console.add-item"),
+        step("Record approval", fills={"title": "Previous minutes"}),
+        step("Date of the meeting", row="Previous minutes", taps="console.minutes"),
+        step("Approved as an accurate record", fills={"day": "2020-01-06"}),
+        step("Car parking", taps="console.rows"),
         step("Started", taps="console.notes"),
         step("Car parking", sends=True),
         step("Back to agenda", row="Any other business", taps="console.open"),

@@ -125,7 +125,8 @@ class Secretary(Console):
     def list_row_controls(self, title: str) -> dict[str, tuple[str, str, str | None]]:
         """Return the action ID, block ID and menu value of each of a row's buttons and menu options, by label."""
         row = self.find_row(title)
-        below = next(block for block in self.view["blocks"] if block["block_id"] == f"{row['block_id']}.add")
+        name = row["block_id"].partition("~")[0]
+        below = next(block for block in self.view["blocks"] if block["block_id"].partition("~")[0] == f"{name}.add")
         buttons = {
             button["text"]["text"]: (button["action_id"], below["block_id"], None) for button in below["elements"]
         }
