@@ -6,6 +6,10 @@ import re
 from dataclasses import dataclass
 from enum import StrEnum
 
+SUB_ITEM = "•"
+"""The label of a line that has no number, and was bulleted or indented under another."""
+_MIN_INDENT = 2
+_WORD_SUB_BULLET = re.compile(r"^\s*o\t")
 _BULLET = re.compile(r"^[•·◦▪▫‣⁃●○■□➢➤✓✔☐*–—\ue000-\uf8ff-] +(?=\S)")
 _PART = r"(?:[a-z]|\([a-z]{1,4}\)|\((?:\d{1,2})\))"
 _NUMBER = re.compile(
@@ -14,36 +18,58 @@ _NUMBER = re.compile(
       | (?P<dotted>[A-Z]{{0,3}}\d{{1,4}}(?:\.\d{{1,3}}){{1,3}}{_PART}{{0,2}})[.):]?
       | \(?(?P<whole>\d{{1,4}})(?P<part>{_PART}{{1,2}})?[.):]?
       | \(?(?P<letters>[a-z]|[ivx]{{2,5}}|[A-Z]|[IVX]{{2,5}})[.)]
+      | (?P<stem>\d{{1,4}}|[a-zA-Z]|[IVX]{{2,5}})[A-Z]\.
     )(?:(?:\ ?[-–:])?\ (?P<title>.+)|(?<=[.)])(?P<joined>[A-Z][a-z].*))?""",
     re.VERBOSE | re.ASCII,
 )
-_ROMAN = ["I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX", "X", "XI", "XII", "XIII", "XIV", "XV"]
+_UNITS = ("", "I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX")
+ROMAN = tuple("X" * tens + units for tens in range(4) for units in _UNITS)[1:]
 
 
 @dataclass(frozen=True, slots=True)
 class AgendaLine:
     label: str
-    """The number as it was typed, with its punctuation. Empty if the line has none."""
+    """The number as it was typed, with its punctuation. Empty or `SUB_ITEM` if the line has none."""
     title: str
 
     def __str__(self) -> str:
         return f"{self.label} {self.title}".strip()
 
 
+def bullet_indented_lines(text: str) -> str:
+    """Give a bullet to each unnumbered line that is indented under another, so that the text can lose its indents."""
+    rows = [_WORD_SUB_BULLET.sub("\t\t• ", row).expandtabs(4) for row in text.splitlines() if row.strip()]
+    indents = [len(row) - len(row.lstrip()) for row in rows]
+    texts = [_BULLET.sub("", " ".join(row.split())) for row in rows]
+    numbers = _list_numbers(texts)
+    if rows[2:] and not numbers[0] and texts[0] == rows[0].strip():  # A form may trim the first line's indent.
+        indents[0] = max(indents[0], min(indents[1:]))
+    above, indented = 0, set()
+    for at, indent in enumerate(indents):
+        if not numbers[at] and indent >= indents[above] + _MIN_INDENT:
+            indented.add(at)
+        else:
+            above = at
+    if not indented:
+        return text
+    outer = texts if _BULLET.match(rows[0].strip()) else rows
+    return "\n".join(f"{SUB_ITEM} {texts[at]}" if at in indented else row for at, row in enumerate(outer))
+
+
 def read_agenda(text: str) -> list[AgendaLine]:
     """Return every line that is not blank, without its bullet. A number on a line of its own joins the next line.
 
     Something that may be part of a title, as in "2 new clinics" or "A. Desai reports", is a number only if another
-    line continues its series.
+    line continues its series. A bulleted line is a sub-item, unless the main items have bullets too.
     """
-    rows = (" ".join(re.sub(r"^\s*o\t", "", row).split()) for row in text.split("\n") if row.strip())
+    rows = [" ".join(_WORD_SUB_BULLET.sub("• ", row).split()) for row in text.split("\n") if row.strip()]
     texts = [_BULLET.sub("", row) for row in rows]
-    matches = [_NUMBER.fullmatch(row) for row in texts]
-    numbered = [match for match in matches if match]
     lines: list[AgendaLine] = []
-    waiting = ""
-    for row, match in zip(texts, matches, strict=True):
-        label = match["label"] if match and _is_number(match, numbered) else ""
+    waiting, has_heading = "", False
+    for typed, row, match in zip(rows, texts, _list_numbers(texts), strict=True):
+        label = match["label"] if match else ""
+        if typed == row:
+            has_heading = bool(label or waiting) or rows[0] == texts[0]
         if waiting and label:
             lines.append(AgendaLine("", waiting))
         if match and label:
@@ -51,7 +77,7 @@ def read_agenda(text: str) -> list[AgendaLine]:
             lines += [AgendaLine(label, title)] if title else []
             waiting = "" if title else label
         else:
-            lines.append(AgendaLine(waiting, row))
+            lines.append(AgendaLine(waiting or (SUB_ITEM if has_heading and typed != row else ""), row))
             waiting = ""
     return [*lines, AgendaLine("", waiting)] if waiting else lines
 
@@ -59,7 +85,14 @@ def read_agenda(text: str) -> list[AgendaLine]:
 def is_label(text: str) -> bool:
     """Return whether the text is an item's number and nothing else."""
     match = _NUMBER.fullmatch(text)
-    return (match is not None and match["label"] == text) or re.fullmatch(r"[a-zA-Z]|\d{1,4}[A-Z]", text) is not None
+    is_bare = text == SUB_ITEM or re.fullmatch(r"[a-zA-Z]|\d{1,4}[A-Z]", text) is not None
+    return is_bare or (match is not None and match["label"] == text)
+
+
+def _list_numbers(texts: list[str]) -> list[re.Match[str] | None]:
+    matches = [_NUMBER.fullmatch(text) for text in texts]
+    numbered = [match for match in matches if match]
+    return [match if match and _is_number(match, numbered) else None for match in matches]
 
 
 def _is_number(match: re.Match[str], numbered: list[re.Match[str]]) -> bool:
@@ -70,15 +103,24 @@ def _is_number(match: re.Match[str], numbered: list[re.Match[str]]) -> bool:
         parts = set(enumerate(serial.split("/")))
         has_series = any(parts.intersection(enumerate((other["serial"] or "").split("/"))) for other in others)
         return is_marked or has_series or not (starts_lower or _is_date(serial))
-    if letters := match["letters"]:
-        is_initial = letters.isupper() and match["label"].endswith(".")
-        return not is_initial or any(_are_neighbours(letters, other["letters"] or "") for other in others)
+    if match["letters"] or match["stem"]:
+        return _is_lettered(match, [other["letters"] for other in others if other["letters"]])
     if is_marked or (match["dotted"] and not starts_lower):
         return True
     gaps = (abs(_get_whole(match) - _get_whole(other)) for other in others if other["whole"] or other["dotted"])
     if match["dotted"]:
         return 0 in gaps
     return not starts_lower and (bool(match["part"]) or any(gap <= 1 for gap in gaps))
+
+
+def _is_lettered(match: re.Match[str], others: list[str]) -> bool:
+    """Return whether letters are a number, and not an initial. `others` are the letters of the other lines."""
+    if stem := match["stem"]:
+        return stem.isdigit() or stem in others
+    letters = match["letters"]
+    is_initial = letters.isupper() and match["label"].endswith(".")
+    is_only_part = letters == "A" and {"I", "II"} <= set(others)
+    return not is_initial or is_only_part or any(_are_neighbours(letters, other) for other in others)
 
 
 def _get_whole(match: re.Match[str]) -> int:
@@ -96,7 +138,7 @@ def _is_date(serial: str) -> bool:
 def _are_neighbours(first: str, second: str) -> bool:
     if len(first) == len(second) == 1 and abs(ord(first) - ord(second)) == 1:
         return True
-    return first in _ROMAN and second in _ROMAN and abs(_ROMAN.index(first) - _ROMAN.index(second)) == 1
+    return first in ROMAN and second in ROMAN and abs(ROMAN.index(first) - ROMAN.index(second)) == 1
 
 
 class Standing(StrEnum):
@@ -116,7 +158,7 @@ _COMMON = """
 """
 _OPENING = """
     welcome welcomes introduction introductions opening remarks attendance present absence absences absent reasons
-    given consent quorum croeso chroeso cyflwyniadau absenoldeb presenoldeb
+    given consent quorum call order roll croeso chroeso cyflwyniadau absenoldeb presenoldeb
 """
 _EARLIER = """
     minutes last previous held dated council parish town community full ordinary annual board governing body
@@ -136,7 +178,7 @@ _INTERESTS = """
 """
 _NAMES = (
     (Standing.APOLOGIES, r"apologies|ymddiheuriadau", f"{_OPENING} apologies ymddiheuriadau"),
-    (Standing.WELCOME, r"welcome|croeso", _OPENING),
+    (Standing.WELCOME, r"welcome|croeso|call to order", _OPENING),
     (Standing.DECLARATIONS, r"(declar|disclos|conflict|datgan).* (interest|[bf]uddian|d?diddordeb)", _INTERESTS),
     (
         Standing.MATTERS_ARISING,

@@ -8,10 +8,11 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 from functools import lru_cache
-from itertools import count, product
-from string import ascii_uppercase
+from itertools import count, pairwise, product
+from string import ascii_lowercase, ascii_uppercase
 from typing import TYPE_CHECKING
 
+from bot.rules.parsing.agendas import ROMAN, SUB_ITEM, find_standing
 from storage.facts import ItemKind, ItemState
 
 if TYPE_CHECKING:
@@ -20,7 +21,13 @@ if TYPE_CHECKING:
     from storage.facts import AgendaItem
 
 _WHOLE = re.compile(r"(\d{1,4})(?!\d|.*/)")
-_ROMAN = re.compile(r"[ivx]+")
+_SERIES = {
+    "1": tuple(map(str, range(1, 100))),
+    "A": tuple(ascii_uppercase),
+    "a": tuple(ascii_lowercase),
+    "I": ROMAN,
+    "i": tuple(map(str.lower, ROMAN)),
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,18 +48,22 @@ class Label:
 def label_items(items: Iterable[AgendaItem]) -> dict[str, Label]:
     """Return the label of each item that is on the agenda, by ID. `items` are all of one meeting's, in order."""
     listed = [item for item in items if item.state not in (ItemState.PROPOSED, ItemState.NOT_TAKEN)]
-    labels = label_in_order(tuple(item.label or ("" if item.kind is ItemKind.MATTER else None) for item in listed))
+    labels = label_in_order(
+        tuple(
+            item.label or ("" if item.kind is ItemKind.MATTER or find_standing(item.title) else None) for item in listed
+        )
+    )
     return {item.id: label for item, label in zip(listed, labels, strict=True)}
 
 
 @lru_cache(maxsize=256)
 def label_in_order(typed: tuple[str | None, ...]) -> tuple[Label, ...]:
     """Label an agenda from its typed numbers. An item without one has "", or None if it can have no sub-items."""
-    cited = _cite_all(typed)
-    following = (*cited[1:], "")
+    numbers = _number_all(typed)
+    following = (*(cited for _, cited in numbers[1:]), "")
     return tuple(
-        Label(number or f"{own}.", own, is_heading=is_part_of(after, own))
-        for number, own, after in zip(typed, cited, following, strict=False)
+        Label(shown, cited, is_heading=is_part_of(after, cited))
+        for (shown, cited), after in zip(numbers, following, strict=False)
     )
 
 
@@ -68,29 +79,86 @@ def get_sort_key(cited: str) -> tuple[int, ...]:
     return tuple(int(part) if part.isdigit() else ord(part[0]) - ord("a") + 1 for part in parts)
 
 
-def _cite_all(typed: Sequence[str | None]) -> list[str]:
-    if not any(typed):
-        return [str(position) for position in range(1, len(typed) + 1)]
-    bare = [strip_marks(number or "") for number in typed]
+@dataclass(frozen=True, slots=True)
+class _Level:
+    """An item that the next one may belong under."""
+
+    style: str
+    """The first number of its series: "1", "A", "I", "a" or "i". Empty for a number such as 3.1."""
+    number: str
+    cited: str
+
+
+def _number_all(typed: Sequence[str | None]) -> list[tuple[str, str]]:
+    """Return what is shown and what is cited for each item."""
+    bare = ["" if number == SUB_ITEM else strip_marks(number or "") for number in typed]
     taken = {*bare, *(str(whole) for number in bare if (whole := _get_whole(number)) is not None)}
-    cited: list[str] = []
-    heading, letter = "", ""
+    main = _find_main_style([number for number in bare if number])
+    labels: list[tuple[str, str]] = []
+    above: list[_Level] = []
     for index, number in enumerate(bare):
-        if not number:
-            cited.append(_make_up(cited, bare[index + 1 :], taken))
-            taken.add(cited[-1])
-            heading, letter = "" if typed[index] is None else cited[-1], ""
-        elif not (number.isalpha() and number.islower()):
-            heading, letter = number, ""
-            cited.append(number)
-        elif not heading:
-            cited.append(number)
-        elif letter and _ROMAN.fullmatch(number) and number != chr(ord(letter) + 1):
-            cited.append(f"{heading}({letter})({number})")
+        if typed[index] == SUB_ITEM and labels:
+            above = above or [_Level(main, labels[-1][1], labels[-1][1])]
+            shown = cited = next(part for n in count(1) if (part := f"{above[-1].cited}.{n}") not in taken)
+        elif own := number or _continue_parts(above, bare[index + 1 :], main, taken):
+            above = _enter_level(above, own, main)
+            shown, cited = (number and typed[index]) or f"{own}.", above[-1].cited
         else:
-            letter = number if len(number) == 1 and (letter or number != "i") else ""
-            cited.append(f"{heading}({number})")
-    return cited
+            cited = _make_up([cited for _, cited in labels], bare[index + 1 :], taken, main)
+            shown, above = f"{cited}.", [] if typed[index] is None else [_Level(main, cited, cited)]
+        labels.append((shown, cited))
+        taken.add(cited)
+    return labels
+
+
+def _get_style(number: str, above: Sequence[_Level] = ()) -> str:
+    """I, V and X are Roman numerals unless they follow H, U and W."""
+    if re.fullmatch(r"\d+[A-Z]*", number):
+        return "1"
+    if not number.isalpha():
+        return ""
+    stem = number if number.upper() in ROMAN else number[:-1] or number
+    is_letter = len(stem) == 1 and any(level.number[0] == chr(ord(stem) - 1) for level in above)
+    style = "I" if stem.upper() in ROMAN and not is_letter else "A"
+    return style if stem.isupper() else style.lower()
+
+
+def _find_main_style(numbers: Sequence[str]) -> str:
+    """Return whether the main items go 1, 2, 3 or A, B, C or I, II, III."""
+    styled = [(_get_style(number), number) for number in numbers if not re.fullmatch(r"0[A-Z]", number)]
+    styles = [style for style, _ in styled if not style.islower()]
+    if not styles or styles[0] != "A":
+        return "I" if styles[:1] == ["I"] else "1"
+    if "1" not in styles:
+        return "A" if numbers.count("A") <= 1 else "1"
+    resumes = (first == "1" and second == "A" and number != "A" for (first, _), (second, number) in pairwise(styled))
+    return "A" if any(resumes) else "1"
+
+
+def _enter_level(above: Sequence[_Level], number: str, main: str) -> list[_Level]:
+    """Return the levels that lead to this number. It replaces one of its own style, or else goes under the last."""
+    style = _get_style(number, above)
+    depth = next((at for at, level in enumerate(above) if level.style == style), len(above))
+    kept = [] if style in ("", main) or re.fullmatch(r"0[A-Z]", number) else list(above[:depth])
+    return [*kept, _Level(style, number, f"{kept[-1].cited}({number})" if kept else number)]
+
+
+def _continue_parts(above: Sequence[_Level], after: Sequence[str], main: str, taken: Collection[str]) -> str:
+    """Return the number of an item between two sub-items of one series: b between a and c, or else aA. Or ""."""
+    following = next(filter(None, after), "")
+    style = _get_style(following, above)
+    if not style:
+        last = above[-1].number.rstrip(ascii_uppercase) if above else ""
+        is_between = "." in last and "/" not in last and last.rpartition(".")[0] == following.rpartition(".")[0]
+        return _add_letter(last, taken) if is_between else ""
+    level = next((level for level in above[1:] if level.style == style), None)
+    if level is None or style in (main, following):
+        return ""
+    series = _SERIES[style]
+    stem = level.number if level.number in series else level.number[:-1]
+    if stem in series[:-1] and following != (free := series[series.index(stem) + 1]):
+        return free
+    return _add_letter(stem, {stem + letter for letter in ascii_uppercase if stem + letter <= level.number})
 
 
 def strip_marks(number: str) -> str:
@@ -104,14 +172,24 @@ def _get_whole(number: str) -> int | None:
     return int(match[1]) if match else None
 
 
-def _make_up(before: Sequence[str], after: Sequence[str], taken: Collection[str]) -> str:
-    """Return the next whole number if there is room for it, or else the last one with a letter: 4, or 3A."""
+def _make_up(before: Sequence[str], after: Sequence[str], taken: Collection[str], main: str) -> str:
+    """Return the next main number if there is room for it, or else the last one with a letter: 4, or 3A."""
+    if main != "1":
+        series = _SERIES[main]
+        last = next((number for number in reversed(before) if number in series), "")
+        following = next(iter(series[series.index(last) + 1 if last else 0 :]), "")
+        is_free = following and following not in taken and (last or series[1] in after)
+        return following if is_free else _add_letter(last or "0", taken)
     whole = next((whole for number in reversed(before) if (whole := _get_whole(number)) is not None), 0)
     limit = next((later for number in after if (later := _get_whole(number)) is not None), None)
-    stem = str(whole or "")
+    stem = str(whole or ("0" if "A" in after else ""))
     if before and "/" in before[-1]:  # The next number of such a series may belong to another meeting.
-        stem = before[-1].partition("(")[0].rstrip(ascii_uppercase)
+        stem = re.sub(r"\.\d+$", "", before[-1].partition("(")[0]).rstrip(ascii_uppercase)
     elif str(whole + 1) not in taken and (limit is None or whole + 1 < limit):
         return str(whole + 1)
+    return _add_letter(stem, taken)
+
+
+def _add_letter(stem: str, taken: Collection[str]) -> str:
     suffixes = ("".join(letters) for size in count(1) for letters in product(ascii_uppercase, repeat=size))
     return next(stem + suffix for suffix in suffixes if stem + suffix not in taken)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.rules.parsing.agendas import AgendaLine
+from bot.rules.parsing.agendas import SUB_ITEM, AgendaLine
 from bot.services.agenda.items import is_automatic, is_other_business
 from bot.services.agenda.order import is_listed
 from bot.services.common.visibility import Shown, can_see
@@ -31,19 +31,30 @@ class LastAgendaQuery:
 def find_last_agenda(tx: Transaction, query: LastAgendaQuery) -> tuple[AgendaLine, ...]:
     """Return Part I of the latest earlier agenda, if the reader may see it. A line for the minutes has no title.
 
-    Business that Quorate added, or that was raised at the meeting, is left out.
+    Business that Quorate added, or that was added at the meeting or in its write-up, is left out.
     """
     meeting = tx.meeting(query.meeting) if query.meeting else None
     body, before = (meeting.body, meeting.held_at) if meeting else (query.body, tx.now())
     earlier = [other for other in tx.meetings(body) if other.held_at < before]
     for other in reversed(earlier[-_LOOKED_THROUGH:]):
-        items = [item for item in tx.items(other.id) if _is_reusable(item)]
-        facts = load_meeting(tx, other.id, lock=False) if items else None
+        lines = _list_lines(tx, other.id)
+        facts = load_meeting(tx, other.id, lock=False) if lines else None
         if facts is not None and can_see(Shown.AGENDA, roles_at(tx, facts, query.act.person)):
-            return tuple(
-                AgendaLine(item.label or "", "" if item.kind is ItemKind.MINUTES else item.title) for item in items
-            )
+            return lines
     return ()
+
+
+def _list_lines(tx: Transaction, meeting: str) -> tuple[AgendaLine, ...]:
+    sitting = tx.sitting(meeting)
+    began_at = sitting.began_at if sitting else None
+    lines, has_heading = [], False
+    for item in (item for item in tx.items(meeting) if began_at is None or item.proposed_at <= began_at):
+        if item.label != SUB_ITEM:
+            has_heading = _is_reusable(item)
+        if _is_reusable(item):
+            label = item.label if item.label and has_heading else ""
+            lines.append(AgendaLine(label, "" if item.kind is ItemKind.MINUTES else item.title))
+    return tuple(lines)
 
 
 def _is_reusable(item: AgendaItem) -> bool:
@@ -51,4 +62,6 @@ def _is_reusable(item: AgendaItem) -> bool:
         return False
     if item.kind is ItemKind.MATTER:
         return bool(item.label) or not is_automatic(item)
-    return bool(item.label or item.title) and (item.kind is ItemKind.MINUTES or not item.decision)
+    if item.kind is ItemKind.MINUTES:
+        return bool(item.label or item.title)
+    return bool(item.title) and not item.decision

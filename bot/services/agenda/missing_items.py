@@ -16,7 +16,7 @@ from bot.services.agenda.coming import update_agendas
 from bot.services.agenda.labels import Label, is_part_of, label_items
 from bot.services.agenda.order import store_order
 from bot.services.agenda.pasted import check_lines
-from bot.services.agenda.typed_items import add_linked_item, find_links_unasked
+from bot.services.agenda.typed_items import add_linked_item, find_line_links
 from bot.services.common.fields import (
     ITEM_TITLE_LIMIT,
     REASON_LIMIT,
@@ -38,7 +38,7 @@ if TYPE_CHECKING:
     from storage.facts import AgendaItem
     from storage.transaction import Transaction
 
-_LAST_PART = re.compile(r"(\d+|[a-y])(?=\W*$)")
+_LAST_PART = re.compile(r"(\d+|(?<![a-zA-Z])[a-yA-Y])(?=\W*$)")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -91,7 +91,7 @@ def add_missing_item(tx: Transaction, command: AddMissingItem) -> ItemAdded | Re
 
     confidential = after.confidential if command.is_sub_item else reason or None
     number = _number_sub_item(labels[after.id], [labels[part] for part in parts]) if command.is_sub_item else None
-    links, apart = find_links_unasked(tx, meeting, line.title), {other.matter for other in items}
+    links, apart = find_line_links(tx, meeting, line.title), {other.matter for other in items}
     fields = {"title": line.title, "label": line.label or number, "confidential": confidential}
     item = add_linked_item(tx, meeting, tx.now(), links, apart, **fields)
     _insert(tx, item, [after.id, *parts][-1], labels)

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+from itertools import takewhile
 from typing import TYPE_CHECKING
 
-from bot.rules.parsing.agendas import Standing, find_standing
+from bot.rules.parsing.agendas import SUB_ITEM, Standing, find_standing
 from bot.services.agenda.labels import get_sort_key, is_part_of, label_items, strip_marks
 from storage.facts import ItemKind, ItemState, SittingState, StandingItem
 
@@ -33,6 +34,9 @@ def place_item(tx: Transaction, item: AgendaItem) -> None:
     sitting, items = tx.sitting(item.meeting), tx.items(item.meeting)
     item = next(other for other in items if other.id == item.id)
     is_open = sitting is None or sitting.state in (SittingState.CALLED, SittingState.SITTING)
+    if not is_listed(item) or (item.confidential is not None and not (sitting and sitting.began_at)):
+        items = _release_bullets(tx, items, item)
+        item = next(other for other in items if other.id == item.id)
     if is_open and item.label and _get_group(item) == 0 and _place_by_number(tx, items, item):
         return
     if sitting is not None and sitting.state is not SittingState.CALLED:
@@ -50,6 +54,18 @@ def place_item(tx: Transaction, item: AgendaItem) -> None:
     elif position and (last := others[position - 1]).standing == StandingItem.OTHER_BUSINESS:
         position -= _get_group(last) == _get_group(item)
     store_order(tx, [*others[:position], item, *others[position:]])
+
+
+def _release_bullets(tx: Transaction, items: Sequence[AgendaItem], item: AgendaItem) -> list[AgendaItem]:
+    """Make main items of the bullets that would fall under the wrong item when this one leaves its place."""
+    bullets = takewhile(_is_bullet, items[items.index(item) + 1 :])
+    for bullet in [item] if _is_bullet(item) else bullets:
+        tx.update_item(bullet.id, label=None)
+    return list(tx.items(item.meeting))
+
+
+def _is_bullet(item: AgendaItem) -> bool:
+    return item.label == SUB_ITEM
 
 
 def _place_by_number(tx: Transaction, items: Sequence[AgendaItem], item: AgendaItem) -> bool:
@@ -95,16 +111,22 @@ def arrange_lines(tx: Transaction, meeting: str, pasted: Sequence[str]) -> None:
             _fix_heading_number(tx, [item for item in tx.items(meeting) if item.id not in pasted], line)
     items = sorted((item for item in tx.items(meeting) if item.id not in pasted), key=_get_group)
     others = [item for item in items if _get_group(item) == 0]
-    ordered = _merge_lines(others, lines) if any(item.label for item in others) else _surround_lines(others, lines)
+    is_numbered = any(item.label and not _is_bullet(item) for item in others)
+    ordered = _merge_lines(others, lines) if is_numbered else _surround_lines(others, lines)
     store_order(tx, [*ordered, *items[len(others) :]])
 
 
 def _merge_lines(others: Sequence[AgendaItem], lines: Sequence[AgendaItem]) -> list[AgendaItem]:
     ordered, following = list(others), None
-    for line in lines:
+    for at, line in enumerate(lines):
+        if at and _is_bullet(line):
+            ordered.insert(ordered.index(lines[at - 1]) + 1, line)
+            following = following and following + 1
+            continue
         position = _find_numbered_place(ordered, line)
         if position is None and _is_opening_item(line):
             position = max((index for index, item in enumerate(ordered, 1) if _is_opening_item(item)), default=0)
+            position += len(list(takewhile(_is_bullet, ordered[position:])))
         elif position is None:
             position = len(ordered) if _is_closing_item(line) else following or _find_end(ordered)
         ordered.insert(position, line)
@@ -136,7 +158,8 @@ def _find_opening_place(items: Sequence[AgendaItem], item: AgendaItem) -> int:
         if _is_opening_item(other) and _rank_opening_item(other) <= _rank_opening_item(item)
     )
     position, labels = max(earlier, default=0), [label.cited for label in label_items(items).values()]
-    return position + sum(is_part_of(label, labels[position - 1]) for label in labels[position:] if position)
+    position += sum(is_part_of(label, labels[position - 1]) for label in labels[position:] if position)
+    return position + len(list(takewhile(_is_bullet, items[position:])))
 
 
 def _rank_opening_item(item: AgendaItem) -> int:

@@ -6,13 +6,13 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
-from bot.rules.parsing.agendas import Standing, find_standing
+from bot.rules.parsing.agendas import SUB_ITEM, Standing, bullet_indented_lines, find_standing
 from bot.services.agenda.coming import takes_other_business
 from bot.services.agenda.items import enter_item, is_automatic, lies_ahead
 from bot.services.agenda.leftovers import has_title
 from bot.services.agenda.order import arrange_lines, is_listed
-from bot.services.agenda.typed_items import add_linked_item, find_links_unasked
-from bot.services.common.fields import ITEM_TITLE_LIMIT, check_words
+from bot.services.agenda.typed_items import add_linked_item, find_line_links
+from bot.services.common.fields import ITEM_TITLE_LIMIT, check_words, clean_text
 from storage.facts import ItemKind, ItemState, StandingItem
 
 if TYPE_CHECKING:
@@ -26,6 +26,11 @@ if TYPE_CHECKING:
 
 MAX_ITEMS = 100
 _QUOTED = 40
+
+
+def clean_agenda(text: str) -> str:
+    """Normalise a pasted agenda for storage. What its indents showed is kept as bullets."""
+    return clean_text(bullet_indented_lines(text), lines=True)
 
 
 def check_lines(lines: Sequence[AgendaLine], items: Sequence[AgendaItem] = ()) -> Finding | None:
@@ -50,7 +55,7 @@ def enter_lines(
     if not takes_other_business(meeting):  # It has no minutes of Quorate's, so such a line is ordinary business.
         placed = {at: item for at, item in placed.items() if item is not None}
     # Found first, so that no line is taken to continue another of the same agenda.
-    links = {at: find_links_unasked(tx, meeting, line.title) for at, line in enumerate(lines) if at not in placed}
+    links = {at: find_line_links(tx, meeting, line.title) for at, line in enumerate(lines) if at not in placed}
     added: list[AgendaItem] = []
     in_order: list[AgendaItem] = []
     for at, line in enumerate(lines):
@@ -69,7 +74,8 @@ def _add_line(
 ) -> AgendaItem:
     """Add a line's item. It is separate business from the `others`, even if one of them has the same title."""
     apart = {item.matter for item in others}
-    label = line.label or None
+    # Late items join the agenda one by one, so a bullet could fall under the wrong one.
+    label = None if late and line.label == SUB_ITEM else line.label or None
     return add_linked_item(
         tx, meeting, tx.now(), links, apart, title=line.title, label=label, late=late, is_placed=False
     )
@@ -90,8 +96,9 @@ def _match_standing(lines: Sequence[AgendaLine], items: Sequence[AgendaItem]) ->
     free = [item for item in items if _is_unrenamed(item)]
     names = [find_standing(line.title) for line in lines]
     matched: dict[int, AgendaItem | None] = {}
+    main_first = sorted(range(len(lines)), key=lambda at: lines[at].label == SUB_ITEM)
     for name in Standing:
-        for at in (at for at, named in enumerate(names) if named is name):
+        for at in (at for at in main_first if names[at] is name):
             item = next((item for item in free if _is_named(item, name)), None)
             is_first = name not in (names[other] for other in matched)
             if item is not None:

@@ -39,6 +39,12 @@ def find_links_unasked(tx: Transaction, meeting: MeetingFacts, title: str, words
     return find_item_links(tx, NewBusiness(body=meeting.body.id, person=tx.act.person, wording=Wording(title, words)))
 
 
+def find_line_links(tx: Transaction, meeting: MeetingFacts, title: str) -> Links:
+    """Return the links of a line of an agenda, whose title may be one that comes up at every meeting."""
+    new = NewBusiness(body=meeting.body.id, person=tx.act.person, wording=Wording(title), may_recur=True)
+    return find_item_links(tx, new)
+
+
 def find_item_links(tx: Transaction, new: NewBusiness) -> Links:
     """Link an item to at most one matter, preferring one with interests. The Chair is asked about any others."""
     links = find_links(tx, new)

@@ -21,7 +21,7 @@ from bot.services.agenda.outside_minutes import (
     remove_outside_minutes,
 )
 from bot.services.agenda.paper_changes import replace_links
-from bot.services.agenda.pasted import MAX_ITEMS, check_lines, enter_lines
+from bot.services.agenda.pasted import MAX_ITEMS, check_lines, clean_agenda, enter_lines
 from bot.services.common.fields import ITEM_TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
@@ -116,7 +116,7 @@ def add_items(tx: Transaction, command: AddItems) -> AgendaEdited | Refusal | Fi
     meeting = load_editable(tx, command.meeting)
     if isinstance(meeting, Refusal):
         return meeting
-    lines = read_agenda(clean_text(command.titles, lines=True))
+    lines = read_agenda(clean_agenda(command.titles))
     if (error := check_lines(lines, tx.items(command.meeting))) is not None:
         return FieldErrors(errors={"titles": error})
     if command.minutes_date and (error := check_minutes_date(tx, meeting, command.minutes_date)) is not None:

@@ -14,7 +14,7 @@ from bot.rules.parsing.links import PLACE_LIMIT, links_typed
 from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.agenda.items import matters_of
 from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
-from bot.services.agenda.pasted import MAX_ITEMS, check_lines, enter_lines
+from bot.services.agenda.pasted import MAX_ITEMS, check_lines, clean_agenda, enter_lines
 from bot.services.common.fields import (
     CLOCKS_CHANGE,
     Deadline,
@@ -247,7 +247,7 @@ def call_meeting(tx: Transaction, command: CallMeeting) -> MeetingCalled | Refus
     if (body := tx.body(command.body)) is None:
         return refuse_unknown("no-such-body")
     now, terms = tx.now(), tx.terms(body.terms)
-    matters = clean_text(command.matters, lines=True)
+    matters = clean_agenda(command.matters)
     chosen = chosen_moment(terms, command.date, command.time, command.which)
     if isinstance(chosen, Deadline) and chosen.instant < now and not command.proposal:
         return _enter_past_meeting(tx, _describe_past(body, command.kind, chosen.instant, command), command)
@@ -281,7 +281,7 @@ def check_calling_form(tx: Transaction, body: Body, command: CallMeeting) -> tup
     chosen = chosen_moment(terms, command.date, command.time, command.which)
     errors, members = wrong_date(terms, command.kind, chosen, now), map_members(tx, body.id, terms, now)
     errors, consent = check_reported_consent(terms, command.kind, errors, members, command.consent)
-    matters, place = clean_text(command.matters, lines=True), clean_text(links_typed(command.place))
+    matters, place = clean_agenda(command.matters), clean_text(links_typed(command.place))
     return errors | _check_details(matters, place, command.lasts), consent
 
 
@@ -298,7 +298,7 @@ def _enter_past_meeting(
     tx: Transaction, past: PastMeeting, command: CallMeeting
 ) -> MeetingCalled | Refusal | FieldErrors:
     body, terms = past.body, tx.terms(past.body.terms)
-    matters, place = clean_text(command.matters, lines=True), clean_text(links_typed(command.place))
+    matters, place = clean_agenda(command.matters), clean_text(links_typed(command.place))
     finding = may_call(tx, body, terms, past.kind, "?")
     if not finding.met and not (past.kind in terms.meetings.kinds and _is_secretary(tx, body)):
         return refuse_in(tx, "meeting", finding, body=body.id)

@@ -9,6 +9,7 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.parsing.letters import beginning
 from bot.rules.parsing.links import links_typed
 from bot.services.agenda.items import matters_of
+from bot.services.agenda.pasted import clean_agenda
 from bot.services.common.fields import TITLE_LIMIT, FieldErrors, clean_text
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
@@ -47,7 +48,7 @@ def draft_meeting(tx: Transaction, command: DraftMeeting) -> MeetingAsked | Fiel
         finding = not_met(terms, "not-asked-for-meeting", "meeting") if finding.met else finding
         return refuse_in(tx, "meeting", finding, body=body.id)
     errors, consent = check_calling_form(tx, body, command)
-    matters, rule = clean_text(command.matters, lines=True), terms.meetings.kinds[command.kind]
+    matters, rule = clean_agenda(command.matters), terms.meetings.kinds[command.kind]
     if rule.names_matters and not matters_of(matters):
         errors["matters"] = Finding(code="matters-needed", clause=rule.clause, met=False, facts={"kind": command.kind})
     start = chosen_moment(terms, command.date, command.time, command.which)

@@ -19,6 +19,7 @@ from bot.services.record.similar_matters import (
     get_wording,
     read_matter,
     show_occasion,
+    was_dealt_with,
 )
 from bot.services.record.spending_reports import is_open_spending_vote
 from bot.services.record.withdrawn_actions import check_action_withdrawal, find_correctable
@@ -56,6 +57,8 @@ class NewBusiness:
     can_replace: bool = False
     """Whether it is a decision that could take the place of an earlier one."""
     is_chairs_action: bool = False
+    may_recur: bool = False
+    """Whether it is only a title, such as "Payments", under which each meeting may take new business."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -125,7 +128,10 @@ def ask_what_is_rescinded(tx: Transaction, new: NewBusiness) -> FieldErrors | No
 def _match_matters(tx: Transaction, new: NewBusiness) -> Links:
     same, doubts, questions, replaces, rescinds = [], [], {}, "", False
     decider = new.person if new.is_chairs_action else ""
-    for earlier in find_earlier_matters(tx, new.body, new.wording, decider=decider, named=new.answers):
+    matters = find_earlier_matters(tx, new.body, new.wording, decider=decider, named=new.answers)
+    # Of the earlier meetings' business under a recurring title, only the latest is asked about.
+    routine = [each.id for each in matters if new.may_recur and _is_obvious(each, new) and was_dealt_with(tx, each)]
+    for earlier in (each for each in matters if each.id not in routine[1:]):
         conflicted = earlier.conflicts(decider)
         # Someone with an interest in a confidential matter already knows of it, so they are asked by its reference.
         may_answer = conflicted or can_read(tx, earlier.occasion, new.person)
@@ -148,7 +154,7 @@ def _match_matters(tx: Transaction, new: NewBusiness) -> Links:
             doubts.append(Doubt(earlier=earlier, denied=True, conflicted=conflicted))
         elif new.can_ask and may_answer:
             questions[FIELD_PREFIX + earlier.id] = _build_question(tx, earlier.occasion, new, carried, vote)
-        elif not new.can_ask and _is_obvious(earlier, new):
+        elif not new.can_ask and _is_obvious(earlier, new) and earlier.id not in routine:
             same.append(earlier)
         elif earlier.resembles:
             doubts.append(Doubt(earlier=earlier, denied=False, conflicted=conflicted))

@@ -143,6 +143,14 @@ def _is_finished(tx: Transaction, matter: EarlierMatter) -> bool:
     return outcome is not None and outcome.result in _FINAL and not outcome.waiting_for
 
 
+def was_dealt_with(tx: Transaction, matter: EarlierMatter) -> bool:
+    """Return whether a meeting completed the matter's last item, and its last motion, if any, was carried."""
+    items = [item for item in tx.matter_items(matter.id) if item.kind is ItemKind.MATTER]
+    put = [decision for decision in matter.decisions if decision.current_state is not DecisionState.WITHDRAWN]
+    is_carried = all(_is_carried(tx, decision) and not has_failed(tx, decision) for decision in put[-1:])
+    return bool(items) and items[-1].state is ItemState.DONE and is_carried
+
+
 def find_occasion(tx: Transaction, occasion_id: str) -> Occasion | None:
     return tx.decision(occasion_id) or tx.item(occasion_id)
 

@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.parsing.agendas import read_agenda
-from bot.services.common.fields import clean_text
+from bot.services.agenda.pasted import clean_agenda
 from bot.views.components.blocks import Block, actions, button
 from bot.views.components.boxes import render_boxes
 
@@ -29,5 +29,5 @@ def render_lines_field(field: Field, text: str, words: Words, last_agenda: str =
 def add_last_agenda(typed: str, lines: Sequence[AgendaLine], words: Words) -> str:
     """Return the last agenda, followed by any other lines that have been typed."""
     last = [str(replace(line, title=line.title or words.say("agenda-last-minutes"))) for line in lines]
-    others = (line for line in map(str, read_agenda(clean_text(typed, lines=True))) if line not in last)
+    others = (line for line in map(str, read_agenda(clean_agenda(typed))) if line not in last)
     return "\n".join((*last, *others))

@@ -201,7 +201,9 @@ def _minute_item(number: int, item: ItemBrief, brief: MeetingBrief, words: Words
     if item.item.standing == StandingItem.OTHER_BUSINESS:
         parts += _make_paragraphs(_refer_to_other_business(brief, words), words)
     is_placed = item.item.standing == StandingItem.MATTERS_ARISING and bool(item.item.title)
-    if len(parts) == 1 and item.item.standing and not is_placed and brief.sitting.state is SittingState.CLOSED:
+    has_business = item.item.standing != StandingItem.WELCOME and brief.label(number).is_heading
+    is_empty = len(parts) == 1 and not has_business
+    if is_empty and item.item.standing and not is_placed and brief.sitting.state is SittingState.CLOSED:
         parts.append(
             _make_sentence("minute-welcome" if item.item.standing == "welcome" else "minute-no-other-business", words)
         )

@@ -7,10 +7,12 @@ from datetime import timedelta
 
 import pytest
 
+from bot.rules.facts.record import Ruling
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.agenda.items import not_in_notice
 from bot.services.agenda.labels import label_in_order
 from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
+from bot.services.agenda.missing_items import AddMissingItem, add_missing_item
 from bot.services.meetings.agenda_editing import AddItems, EditItem, add_items, edit_item
 from bot.services.meetings.agenda_heading import EditHeading, edit_heading
 from bot.services.meetings.beginning import Begin, begin
@@ -23,7 +25,7 @@ from bot.views.papers.agenda import agenda
 from bot.views.papers.minutes import minutes
 from storage.facts import ItemKind, ItemState
 from tests.services.agenda.test_leftovers import extraordinary, refused_once
-from tests.services.conflicts.test_item_conflicts import declare
+from tests.services.conflicts.test_item_conflicts import declare, rule
 from tests.services.meeting_world import HELD, LEAD, add, attended, call, called, gathered, look, matters
 from tests.services.world import PEOPLE, SECRETARY, Query, refused
 from tests.views.papers.reading import lines
@@ -78,6 +80,16 @@ async def finish(world, meeting, *numbers):
         (("4.", "a)", "i)", "ii)", "b)"), "4 4(a) 4(a)(i) 4(a)(ii) 4(b)"),
         (("4.", "h.", "i."), "4 4(h) 4(i)"),
         ((None, "a.", "", "a."), "1 a 2 2(a)"),
+        ((None, "I.", "A.", "II.", "", "III.", "A.", None), "0A I I(A) II IIA III III(A) IV"),
+        (("0A.", "I.", "1.", "2.", "II.", "1.", "a)", "", "III."), "0A I I(1) I(2) II II(1) II(1)(a) IIA III"),
+        ((None, "A.", "B.", "", "C.", None), "0A A B BA C D"),
+        (("A.", "1.", "B.", "1.", None), "A A(1) B B(1) C"),
+        (("A.", "B.", "1.", "2."), "A B 1 2"),
+        ((None, "1.", "A.", "B.", "2."), "0A 1 1(A) 1(B) 2"),
+        (("I.", "H.", "I.", "II."), "I I(H) I(I) II"),
+        (("4.", "a)", "", "", "b)", "", "d)"), "4 4(a) 4(aA) 4(aB) 4(b) 4(c) 4(d)"),
+        (("3.", "3.1", "", "3.2"), "3 3.1 3.1A 3.2"),
+        ((None, "•", "•", "", "•", None), "1 1.1 1.2 2 2.1 3"),
     ],
 )
 def test_items_without_a_number_are_numbered_around_those_with_one(typed, cited):
@@ -221,3 +233,86 @@ async def test_a_meeting_that_is_limited_to_its_notice_can_decide_each_numbered_
     ]
     assert not_in_notice(house, replace(business[1], title="2.1 Roof")) is None  # As an earlier release stored it.
     assert not_in_notice(house, replace(business[1], title="Hall")).code == "not-in-the-notice"
+
+
+async def add_in_write_up(world, meeting, after, title, **fields):
+    world.now += timedelta(minutes=1)
+    item = (await ids(world, meeting))[after]
+    await world.do(add_missing_item, AddMissingItem, SECRETARY, after=item, title=title, **fields)
+
+
+async def write_up(world, text):
+    meeting = await called(world, matters=text)
+    world.now = HELD + timedelta(days=1)
+    await world.do(begin, Begin, LEAD, meeting=meeting)
+    return meeting
+
+
+async def test_roman_numerals_and_capitals_keep_their_series(world):
+    typed = ["I. Consent", "A. Previous minutes", "B. Accounts", "II. Reports", "A. Finance"]
+    rest = ["- Contracts", "Governance", "C. Staff", "III. New business", "    A. Training"]
+    meeting = await write_up(world, "\n".join(["Welcome and call to order", *typed, *rest]))
+    await add_in_write_up(world, meeting, "III", "Parking", is_sub_item=True)
+    await add_in_write_up(world, meeting, "III", "Lease")
+    opening = ["0A. Welcome and call to order", f"0B. {DECLARATIONS}"]
+    issued = [*typed, "II(A).1 Contracts", "B. Governance", "C. Staff", "III. New business", "A. Training"]
+    assert await titles(world, meeting) == [*opening, *issued, "B. Parking", "IIIA. Lease", f"IV. {OTHER}"]
+
+    following = await called(world, date="2027-01-14", matters="")
+    last = await world.ask(find_last_agenda, LastAgendaQuery, SECRETARY, meeting=following)
+    await paste(world, following, add_last_agenda("", last, EN))
+    assert await titles(world, following) == [*opening, *issued, f"IV. {OTHER}"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Hall\n- Roof\n- Door\nAOB\n• Website\nClose",
+        "Hall\n  Roof\n\tDoor\nAOB\n    Website\n Close",
+        "• Hall\n    • Roof\no\tDoor\n• AOB\n    - Website\n• Close",
+        "3. Hall\n- Roof\n   Door\n4. AOB\n* Website\n5. Close",
+    ],
+)
+async def test_bulleted_and_indented_lines_are_sub_items(world, text):
+    meeting = await gathered(world, matters=text)
+    assert (await titles(world, meeting))[2:] == [
+        "3. Hall",
+        "3.1 Roof",
+        "3.2 Door",
+        "4. AOB",
+        "4.1 Website",
+        "5. Close",
+    ]
+    await finish(world, meeting, "2", "3", "3.1", "3.2", "4", "4.1", "5")
+    text = list(lines(minutes(await look(world, meeting, SECRETARY), EN)))
+    assert text[text.index("## 4. AOB") + 1] == "## 4.1 Website"
+
+
+@pytest.mark.parametrize("text", ["- Hall\n- Roof\n- Door", "Hall\n    Roof\n    Door"])
+async def test_a_list_that_is_bulleted_or_indented_throughout_has_no_sub_items(world, text):
+    assert (await titles(world, await called(world, matters=text)))[2:5] == ["3. Hall", "4. Roof", "5. Door"]
+
+
+@pytest.mark.parametrize(
+    ("moved", "expected"),
+    [("4", ["4. Pay", f"5. {OTHER}", "6. Staff"]), ("4.1", ["4. Staff", f"5. {OTHER}", "6. Pay"])],
+)
+async def test_a_bullet_does_not_fall_under_another_item_after_a_move_to_part_two(world, moved, expected):
+    meeting = await called(world, matters="Hall\nStaff\n- Pay")
+    item = (await ids(world, meeting))[moved]
+    await world.do(keep_confidential, KeepConfidential, SECRETARY, item=item, reason="Personal")
+    assert (await titles(world, meeting))[3:] == expected
+
+
+@pytest.mark.parametrize(("outcome", "kept", "questions"), [(ItemState.DONE, 0, 1), (ItemState.DEFERRED, 1, 0)])
+async def test_a_recurring_title_keeps_a_ruling_only_if_the_business_is_unfinished(world, outcome, kept, questions):
+    meeting = await gathered(world, matters="Planning applications")
+    item = (await ids(world, meeting))["3"]
+    await rule(world, await declare(world, item), Ruling.WITHDRAW)
+    await world.do(settle_item, SettleItem, LEAD, item=item, outcome=outcome)
+    await finish(world, meeting)
+    following = await world.ask(lambda tx, _: tx.meetings(world.body, after=HELD)[0].id, Query, SECRETARY)
+    await paste(world, following, "Planning applications")
+    (again,) = await matters(world, following)
+    assert len(await world.look(lambda tx: tx.item_conflicts(following, again.id))) == kept
+    assert len(await world.parcels("matter-question")) == questions
