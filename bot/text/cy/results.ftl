@@ -685,6 +685,7 @@ count-denied-nothing = Mae { $who } bellach yn dweud bod y cofnod yn gywir.
 button-were-you-there = Cadarnhau presenoldeb
 not-so-absent = Roeddwn yn absennol
 not-so-absent-proxied = Roeddwn yn absennol, felly mae fy mhrocsi’n cyfrif
+not-so-agreed = Roeddwn yn bresennol ac yn cytuno
 not-so-agreeing = Roeddwn yn bresennol, ac nid oeddwn yn cytuno
 not-so-nothing-proxied = Roeddwn yn bresennol, a dewisais beidio â phleidleisio
 not-so-whole-meeting = Mae hyn yn berthnasol i’r cyfarfod cyfan.

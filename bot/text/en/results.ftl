@@ -713,6 +713,7 @@ count-denied-nothing = { $who } now says the record is correct.
 button-were-you-there = Confirm attendance
 not-so-absent = I was absent
 not-so-absent-proxied = I was absent, so my proxy counts
+not-so-agreed = I was present and agreed
 not-so-agreeing = I was present and did not agree
 not-so-nothing-proxied = I was present and chose not to vote
 not-so-whole-meeting = This applies to the whole meeting.

@@ -124,6 +124,8 @@ def _offer_on_count(counted: Counted, denial: Denial | None, words: Words) -> li
         Denies.AGREEING.value: "not-so-agreeing",
         Claim.OTHER.value: "object-claim-voted" if counted.choice in ("", Claim.NONE) else "object-claim-other",
     }
+    if Denies.AGREEING in counted.other_answers:  # No vote was taken.
+        keys[Claim.FOR.value] = "not-so-agreed"
     notes = {Denies.ABSENT.value: words.say("not-so-whole-meeting")}
     return [
         (answer, words.say(keys.get(answer, f"object-claim-{answer}")), notes.get(answer, note))

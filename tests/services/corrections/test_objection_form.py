@@ -205,7 +205,8 @@ async def test_a_member_recorded_as_gone_who_agreed_does_not_dispute_a_consensus
     meeting = await gathered(world, SEATS[1:])
     await world.do(note_others, NoteOthers, SECRETARY, meeting=meeting, seats={"gp": "left"})
     motion = await put_motion(world, meeting, consensus="agreed")
-    assert (await open_form(world, motion, GP))[1] == ["I voted for", "I was present and did not agree", "I abstained"]
+    _, labels = await open_form(world, motion, GP)
+    assert labels == ["I was present and agreed", "I was present and did not agree", "I abstained"]
     assert not (await says(world, motion, "gp", claim="for")).disputed
     assert (await says(world, motion, "gp", claim="abstain")).disputed
 
