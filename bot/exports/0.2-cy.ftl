@@ -421,5 +421,5 @@ waits-confirmation = cadarnhad bod y cofnod yn gywir
 # Statuses that 0.3.0 gave as "Final", or as awaiting only ratification.
 waits-approval = cymeradwyaeth sefydliad aelod
 waits-receipts = derbynebau’r aelodau
-status-stopped = { $status }. Peidiwch â gwario na gweithredu arno
-status-unauthorised = Terfynol, ond nid oes gwariant wedi’i awdurdodi
+status-stopped = Peidiwch â gwario na gweithredu arno. { $status }
+status-unauthorised = Derbyniwyd, ond nid oes gwariant wedi’i awdurdodi

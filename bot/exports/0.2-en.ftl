@@ -424,5 +424,5 @@ waits-confirmation = confirmation of the record
 # Statuses that 0.3.0 gave as "Final", or as awaiting only ratification.
 waits-approval = approval by a member’s organisation
 waits-receipts = members’ receipts
-status-stopped = { $status }. Do not spend or act on it
-status-unauthorised = Final, but no spending is authorised
+status-stopped = Do not spend or act on it. { $status }
+status-unauthorised = Carried, but no spending is authorised

@@ -91,7 +91,7 @@ async def test_the_financial_log_lists_it_as_not_to_be_paid(world):
     log = await world.ask(document, DocumentQuery, SECRETARY, document=Document.LOG, body=world.body)
     (entry,) = log.about.lines
     assert (entry.pence, classify_permission(entry.line)) == (0, "no")
-    assert books.status(entry.line, words()) == "Final, but no spending is authorised"
+    assert books.status(entry.line, words()) == "Carried, but no spending is authorised"
 
 
 async def test_a_confirmed_correction_gives_the_cost_and_then_it_is_signed(world, tmp_path):
