@@ -26,7 +26,7 @@ from bot.handlers.core.stored_minutes import (
     tick_actions_and_store,
 )
 from bot.rules.facts.findings import Refusal
-from bot.services.minutes.action_log import ActionsQuery, find_kept_action, read_action_log
+from bot.services.minutes.action_log import ActionsQuery, find_kept_action, is_draft_left_alone, read_action_log
 from bot.services.minutes.actions import (
     ActionAdded,
     ActionsChanged,
@@ -124,7 +124,8 @@ async def ask_about_action(desk: HandlerContext, tap: Interaction) -> Answer:
         await _refresh_log(desk, tap, None, "action-unavailable")
         return None
     render = action_forms.render_remove if tap.name == "action.remove" else action_forms.render_change
-    await desk.open_modal(tap, render(brief, action, words, _describe_way_back(tap)))
+    has_moved_on = await desk.read(is_draft_left_alone, ItemQuery(act=tap.act, about=action.id))
+    await desk.open_modal(tap, render(brief, action, words, _describe_way_back(tap), has_moved_on=has_moved_on))
     return None
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from bot.services.minutes.action_history import has_moved_on
 from bot.services.minutes.action_numbers import number_actions
 from bot.services.minutes.arising import is_reported
 from bot.services.minutes.corrections import list_as_accepted
@@ -30,12 +31,18 @@ class Redrafter:
 
 
 def correct_drafts(
-    tx: Transaction, kind: str, changes: Sequence[tuple[ActionPoint | None, ActionPoint]], redrafter: Redrafter | None
+    tx: Transaction,
+    kind: str,
+    changes: Sequence[tuple[ActionPoint | None, ActionPoint]],
+    redrafter: Redrafter | None,
+    *,
+    ticked_at: str = "",
 ) -> bool:
     """List one correction under each sent draft that these changes alter, and return whether there was any.
 
-    Each change is an action as it was, or None if it is new, and as it is now. Approved minutes are left alone. The
-    correction never quotes an action, because its item may be confidential, now or later.
+    Each change is an action as it was, or None if it is new, and as it is now. Approved minutes are left alone. So
+    is a draft once a later meeting has started, unless the actions were ticked off at its own meeting, `ticked_at`.
+    The correction never quotes an action, because its item may be confidential, now or later.
     """
     if redrafter is None or not changes:
         return False
@@ -44,7 +51,9 @@ def correct_drafts(
     for sitting in sorted(sent, key=lambda sitting: (sitting.closed_at or tx.now(), sitting.meeting)):
         held, closed_at = tx.meeting(sitting.meeting), sitting.closed_at or tx.now()
         if held is None or all(
-            _as_minuted(tx, old, held, closed_at) == _as_minuted(tx, new, held, closed_at) for old, new in changes
+            _as_minuted(tx, old, held, closed_at) == _as_minuted(tx, new, held, closed_at)
+            or (held.id != ticked_at and has_moved_on(tx, new, held))
+            for old, new in changes
         ):
             continue
         meeting = load_meeting(tx, held.id)

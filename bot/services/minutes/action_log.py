@@ -8,6 +8,7 @@ from zoneinfo import ZoneInfo
 
 from bot.services.common.looking import can_see_in_body
 from bot.services.common.visibility import Shown
+from bot.services.minutes.action_history import has_moved_on
 from bot.services.minutes.action_numbers import number_actions
 from bot.services.minutes.actions import can_keep
 from bot.services.minutes.arising import can_arise, list_arising
@@ -95,6 +96,13 @@ def find_kept_action(tx: Transaction, query: ItemQuery) -> ActionPoint | None:
     action = tx.action(query.about)
     meeting = load_meeting(tx, action.meeting, lock=False) if action and action.removed_at is None else None
     return action if action and meeting and can_keep(tx, meeting, action, query.act.person) else None
+
+
+def is_draft_left_alone(tx: Transaction, query: ItemQuery) -> bool:
+    """Return whether changing an action leaves its meeting's draft alone, because a later meeting has started."""
+    action = tx.action(query.about)
+    meeting = tx.meeting(action.meeting) if action else None
+    return action is not None and meeting is not None and has_moved_on(tx, action, meeting)
 
 
 def _list_bodies(tx: Transaction, query: ActionsQuery) -> tuple[Body, ...]:

@@ -12,6 +12,7 @@ from bot.services.common.fields import FieldErrors, check_words, clean_text, wro
 from bot.services.common.permissions import PERMISSIONS, not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.minutes.action_drafts import correct_drafts
+from bot.services.minutes.action_history import CHANGED, DONE, ENTERED, REOPENED
 from bot.services.minutes.action_numbers import REMOVED, is_number_fixed
 from bot.services.minutes.arising import can_arise
 from bot.services.people.absent_partners import absent_partners, partner_of
@@ -138,7 +139,7 @@ def add_action(
         return action
 
     tx.add_action(action)
-    _log_entry(tx, "slack:action:entered", action)
+    _log_entry(tx, ENTERED, action)
     return ActionAdded(
         action=action.id,
         meeting=meeting.meeting.id,
@@ -164,7 +165,7 @@ def change_action(
 
     fields = {name: getattr(action, name) for name in ("words", "owner", "due", "position")}
     tx.update_action(action.id, changed_at=tx.now(), **fields)
-    _log_entry(tx, "slack:action:changed", action)
+    _log_entry(tx, CHANGED, action)
     is_reassigned = action.owner != before.owner
     if is_reassigned:
         _update_message(tx, meeting, before, ended="reassigned")
@@ -235,9 +236,11 @@ def tick_actions(tx: Transaction, command: TickActions, redrafter: Redrafter | N
     for action in tx.actions(meeting.body.id):
         is_wanted = action.id in (command.reopened if action.done_meeting else command.closed)
         if is_wanted and can_arise(tx, action, meeting.meeting) and not is_item_hidden(tx, action.item, tx.act.person):
-            after = _reopen(tx, action) if action.done_meeting else _close(tx, action, meeting.meeting.id)
-            changes.append((action, after))
-    return ActionsChanged(is_draft_corrected=correct_drafts(tx, "ticked", changes, redrafter))
+            toggle = _reopen if action.done_meeting else _close
+            changes.append((action, toggle(tx, action, meeting.meeting.id)))
+    return ActionsChanged(
+        is_draft_corrected=correct_drafts(tx, "ticked", changes, redrafter, ticked_at=command.meeting)
+    )
 
 
 def can_keep(tx: Transaction, meeting: MeetingFacts, action: ActionPoint, person: str) -> bool:
@@ -337,13 +340,13 @@ def _log_entry(tx: Transaction, event: str, action: ActionPoint) -> None:
 def _close(tx: Transaction, action: ActionPoint, meeting: str | None = None) -> ActionPoint:
     closed = replace(action, done_at=action.done_at or tx.now(), done_meeting=meeting)
     tx.finish_action(action.id, closed.done_at, meeting)
-    tx.log(action.body, "slack:action:done", {"action": action.id, **({"meeting": meeting} if meeting else {})})
+    tx.log(action.body, DONE, {"action": action.id, **({"meeting": meeting} if meeting else {})})
     return closed
 
 
-def _reopen(tx: Transaction, action: ActionPoint) -> ActionPoint:
+def _reopen(tx: Transaction, action: ActionPoint, meeting: str | None = None) -> ActionPoint:
     tx.finish_action(action.id, None)
-    tx.log(action.body, "slack:action:reopened", {"action": action.id})
+    tx.log(action.body, REOPENED, {"action": action.id, **({"meeting": meeting} if meeting else {})})
     return replace(action, done_at=None, done_meeting=None)
 
 

@@ -10,7 +10,7 @@ from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.people.confidence import is_item_hidden
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Iterable, Mapping
     from datetime import datetime
 
     from bot.services.people.meeting_facts import MeetingQuery
@@ -63,6 +63,14 @@ def is_reported(tx: Transaction, action: ActionPoint, meeting: Meeting, closed_a
     if action.done_meeting and (closing := tx.meeting(action.done_meeting)) is not None:
         return closing.held_at > meeting.held_at
     return action.done_at is None or action.done_at > closed_at
+
+
+def list_reported(
+    tx: Transaction, actions: Iterable[ActionPoint], meeting: Meeting, closed_at: datetime
+) -> tuple[ActionPoint, ...]:
+    """Return those of `actions` that a meeting's minutes report, by due date."""
+    reported = (action for action in actions if is_reported(tx, action, meeting, closed_at))
+    return tuple(sorted(reported, key=lambda action: (action.due or "9999", action.entered_at)))
 
 
 def load_arising(tx: Transaction, meeting: Meeting, reader: str) -> Arising:

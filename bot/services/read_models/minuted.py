@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.meetings.quorum import quorum_at
 from bot.services.minutes.action_numbers import find_confidential, number_actions, numbered
-from bot.services.minutes.arising import is_reported
+from bot.services.minutes.arising import list_reported
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.proxy_instructions import Lodging, list_lodgings, load_instructions
 from bot.services.people.stays import ARRIVED, Attendance, Stay, load_attendance
@@ -87,7 +87,6 @@ def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
         return Minuted()
     came, left = _find_arrivals(tx, house)
     known = tx.actions(house.body.id)
-    earlier = [action for action in known if is_reported(tx, action, house.meeting, closed)]
     attended = record_attendance(tx, house)
     stays = attended.attendance.stays if attended.attendance else ()
     moved = {*came, *(stay.seat for stay in stays if stay.until is not None)}
@@ -104,7 +103,7 @@ def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
         came=came,
         left=left,
         numbers=numbered(known, house.terms.time_zone),
-        earlier=tuple(sorted(earlier, key=lambda action: (action.due or "9999", action.entered_at))),
+        earlier=list_reported(tx, known, house.meeting, closed),
         next=following,
         next_venue=sitting.place if following and (sitting := tx.sitting(following.id)) else "",
         replaces_draft=house.sitting.reopened_at is not None and _was_sent_before_reopening(tx, house.meeting),

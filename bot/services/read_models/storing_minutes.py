@@ -9,6 +9,9 @@ from typing import TYPE_CHECKING, Protocol, TypeVar
 from bot.papers.kept import packed
 from bot.services.common.visibility import Readers
 from bot.services.matters.interests import get_interest_id
+from bot.services.minutes.action_history import find_cutoff, list_as_minuted
+from bot.services.minutes.action_numbers import find_confidential
+from bot.services.minutes.arising import list_reported
 from bot.services.minutes.stored import (
     Copy,
     Edition,
@@ -124,7 +127,26 @@ def store_earlier_minutes(tx: Transaction, command: StoreEarlierMinutes, *, rend
 def _load_brief(tx: Transaction, meeting: str) -> MeetingBrief | None:
     """Load a meeting's unredacted brief, or return None if its minutes were not written in Quorate."""
     facts = load_meeting(tx, meeting, lock=False)
-    return None if facts is None or facts.meeting.earlier else unredacted_brief(tx, facts)
+    if facts is None or facts.meeting.earlier:
+        return None
+    return _restore_actions(tx, unredacted_brief(tx, facts))
+
+
+def _restore_actions(tx: Transaction, brief: MeetingBrief) -> MeetingBrief:
+    """Undo the changes to actions that were the log moving on, and not corrections of these minutes."""
+    meeting, closed_at = brief.meeting, brief.sitting.closed_at
+    if closed_at is None or find_cutoff(tx, meeting) is None:
+        return brief
+    known = list_as_minuted(tx, meeting)
+    actions = tuple(action for action in known if action.meeting == meeting.id)
+    earlier = list_reported(tx, known, meeting, closed_at)
+    owners = tx.people({action.owner for action in (*actions, *earlier) if action.owner})
+    return replace(
+        brief,
+        actions=actions,
+        minuted=replace(brief.minuted, earlier=earlier, confidential_actions=find_confidential(tx, known)),
+        names={**{ident: owner.name for ident, owner in owners.items()}, **brief.names},
+    )
 
 
 def _is_approved(brief: MeetingBrief) -> bool:

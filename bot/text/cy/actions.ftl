@@ -31,6 +31,7 @@ action-item = Eitem ar yr agenda
     .hint = Mae cam gweithredu o dan eitem gyfrinachol yn gyfrinachol hefyd.
 action-remove-warning = Ni ellir dadwneud hyn. Os yw’r gwaith wedi’i orffen, defnyddiwch Nodi fel wedi’i wneud yn lle hynny.
 action-minutes-sent = Mae hyn yn cywiro’r cofnodion drafft, a chaiff yr aelodau wybod.
+action-minutes-moved-on = Ni fydd y cofnodion drafft yn newid, gan fod cyfarfod diweddarach wedi dechrau.
 action-minutes-approved = Ni fydd y cofnodion a gymeradwywyd yn newid.
 finding-due-before-meeting = Dewiswch ddiwrnod y cyfarfod neu ddiwrnod diweddarach. Gwiriwch y flwyddyn
 finding-action-removed = Mae’r cam gweithredu hwn wedi’i ddileu

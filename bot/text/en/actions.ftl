@@ -31,6 +31,7 @@ action-item = Agenda item
     .hint = An action under a confidential item is confidential too.
 action-remove-warning = This can’t be undone. If the work is finished, use Mark as done instead.
 action-minutes-sent = This corrects the draft minutes, and members are told.
+action-minutes-moved-on = The draft minutes won’t change, because a later meeting has started.
 action-minutes-approved = The approved minutes won’t change.
 finding-due-before-meeting = Choose the day of the meeting or later. Check the year
 finding-action-removed = This action has been removed

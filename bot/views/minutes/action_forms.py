@@ -39,26 +39,31 @@ def render_add(brief: MeetingBrief, words: Words, item: str = "", *, back: str =
     return form.sheet("meeting.action", "action", blocks, words, about=f"{brief.meeting.id} {back}".strip())
 
 
-def render_change(brief: MeetingBrief, action: ActionPoint, words: Words, back: str = "") -> Block:
+def render_change(
+    brief: MeetingBrief, action: ActionPoint, words: Words, back: str = "", *, has_moved_on: bool = False
+) -> Block:
     blocks = [which(brief, words), *_ask_about_action(brief, action.item, action, words)]
     blocks += _ask_about_position(brief, action.item, words, is_kept=bool(action.position))
-    blocks += describe_effect(brief, words)
+    blocks += describe_effect(brief, words, has_moved_on=has_moved_on)
     return form.sheet("action.change", "change-action", blocks, words, about=f"{action.id} {back}".strip())
 
 
-def render_remove(brief: MeetingBrief, action: ActionPoint, words: Words, back: str = "") -> Block:
+def render_remove(
+    brief: MeetingBrief, action: ActionPoint, words: Words, back: str = "", *, has_moved_on: bool = False
+) -> Block:
     blocks = [section(point(action, words)), section(words.say("action-remove-warning"))]
-    blocks += describe_effect(brief, words)
+    blocks += describe_effect(brief, words, has_moved_on=has_moved_on)
     return form.sheet("action.remove", "remove-action", blocks, words, about=f"{action.id} {back}".strip())
 
 
-def describe_effect(brief: MeetingBrief, words: Words) -> list[Block]:
+def describe_effect(brief: MeetingBrief, words: Words, *, has_moved_on: bool = False) -> list[Block]:
     """Say what saving does to the meeting's minutes, once they have been sent."""
     if brief.meeting.earlier:
         return []
     if brief.sitting.has_approved_minutes:
         return [context(words.say("action-minutes-approved"))]
-    return [context(words.say("action-minutes-sent"))] if brief.sitting.minutes is MinutesState.DRAFT else []
+    key = "action-minutes-moved-on" if has_moved_on else "action-minutes-sent"
+    return [context(words.say(key))] if brief.sitting.minutes is MinutesState.DRAFT else []
 
 
 def _ask_about_action(brief: MeetingBrief, item: str, action: ActionPoint | None, words: Words) -> list[Block]:

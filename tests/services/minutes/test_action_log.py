@@ -20,7 +20,7 @@ from bot.papers.kept import said_in
 from bot.services.bodies.erasure import Erase, erase
 from bot.services.common.visibility import Readers
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.minutes.action_log import ActionsQuery, read_action_log
+from bot.services.minutes.action_log import ActionsQuery, is_draft_left_alone, read_action_log
 from bot.services.minutes.actions import (
     AddAction,
     ChangeAction,
@@ -31,7 +31,7 @@ from bot.services.minutes.actions import (
     finish_action,
 )
 from bot.services.minutes.arising import read_arising
-from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
 from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.services.read_models.meeting import meeting_brief, told_to
 from bot.text import words
@@ -170,6 +170,30 @@ async def test_a_sent_draft_follows_a_correction_and_lists_it(world):
     assert all(part in minutes for part in ("Book the library", "Order the cake", "was changed.", "26/3 was added."))
     assert "Book the hall" not in minutes
     assert DENTIST in {parcel["to"] for parcel in await world.parcels("minutes-redrafted")}
+
+
+async def test_a_draft_stops_following_the_log_when_a_later_meeting_starts(world):
+    held = await hold_meeting(world)
+    await send(world, held)
+    assert (await change(world, held.action, "Book the big hall", owner=NURSE)).is_draft_corrected
+    asking = (is_draft_left_alone, ItemQuery, SECRETARY)
+    assert not await world.ask(*asking, about=held.action)
+    before = await read_every_edition(world, held)
+    await begin_next_meeting(world)
+    assert await world.ask(*asking, about=held.action)
+    assert not (await change(world, held.action, "Book the library", owner=GP, due="2027-03-31")).is_draft_corrected
+    assert not (await remove(world, (await find_confidential(world)).id)).is_draft_corrected
+    assert await read_every_edition(world, held) == before
+    assert [line.action.words for line in (await read_log(world, LEAD)).lines] == ["Book the library"]
+
+    lines = [line for line in (await text(world, held, LEAD)).splitlines() if "ACTION" in line]
+    added = await add(world, held.meeting, "Order the ckae", item=held.open_item)
+    assert added.is_draft_corrected
+    assert (await change(world, added.action, "Order the cake")).is_draft_corrected
+    redrafted = await text(world, held, LEAD)
+    assert ["Book the big hall" in line and line in redrafted for line in lines] == [True]
+    assert ("Order the cake" in redrafted, "library" in redrafted, "solicitor" in redrafted) == (True, False, False)
+    assert "Ring the solicitor" in await text(world, held, LEAD, part_two=True)
 
 
 async def test_approved_minutes_never_change(world):
