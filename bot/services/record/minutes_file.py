@@ -10,7 +10,7 @@ import json
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from bot.services.people.at_meeting import tell_at
+from bot.services.people.at_meeting import retell_at, tell_at
 from bot.services.people.on_decision import SECRETARIAT
 
 if TYPE_CHECKING:
@@ -54,9 +54,15 @@ def find_stored_data(tx: Transaction, body: str, meeting: str) -> Mapping[str, A
 
 
 def ask_about_file(tx: Transaction, meeting: MeetingFacts, file: MinutesFile) -> None:
-    """Ask the secretariat, or else the person who uploaded the file, to replace it or keep it."""
-    question = tx.new_id()
-    for person in tx.officers(meeting.body.id, SECRETARIAT) or (file.by,):
+    """Ask the secretariat, or else the person who uploaded the file, to replace it or keep it.
+
+    Earlier questions are marked as replaced, or else each of them would ask again.
+    """
+    question, people = tx.new_id(), tx.officers(meeting.body.id, SECRETARIAT) or (file.by,)
+    for earlier in tx.summarise_messages(meeting.body.id, people, (FILE_QUESTION,)):
+        if earlier.data.get("meeting") == meeting.meeting.id and not earlier.data.get("is_replaced"):
+            retell_at(tx, FILE_QUESTION, meeting, earlier.to, earlier.key.split(":")[1], is_replaced=True)
+    for person in people:
         tell_at(tx, FILE_QUESTION, meeting, person, question)
 
 

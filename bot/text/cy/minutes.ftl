@@ -4,7 +4,7 @@
 
 minute-status-part-one = { $status } · Rhan I
 minute-status-both-parts = { $status } · Rhannau I a II (cyfrinachol)
-minute-status-corrected = Drafft { $number } ({ $day }). Cywiriadau i ddrafft 1: { $count }. Gweler Rhan II
+minute-status-corrected = Drafft { $number } ({ $day }). Cywiriadau i ddrafft 1: { $count } (mae Rhan II yn rhestru’r cywiriadau i’r ddwy ran)
 minute-marking = CYFRINACHOL · RHAN II · AELODAU YN UNIG
 minute-marking-front = RHAN I · MAE’R COPI HWN HEFYD YN CYNNWYS RHAN II GYFRINACHOL
 minute-part-two = Rhan II (cyfrinachol)

@@ -48,6 +48,7 @@ minutes-notes-in-file = Ffeil yw’r cofnodion, felly dim ond nodiadau ar Ran II
 headline-check-minutes-file = Gwiriwch ffeil eich cofnodion
 minutes-note-changed = Mae nodyn Quorate o’r presenoldeb a’r penderfyniadau wedi newid. Disodlwch y ffeil, neu cadwch hi os yw’n dal yn gywir.
 minutes-file-suspended = Mae’r ffeil wedi’i hatal, am y gall ddisgrifio eitem sydd bellach yn gyfrinachol. Dim ond y rhai sy’n cael darllen yr eitem honno all ei lawrlwytho.
+minutes-file-asked-again = Mae neges ddiweddarach am y ffeil yn disodli hon.
 minutes-file-settled = Nid oes dim mwy i’w benderfynu am y ffeil.
 button-keep-minutes = Cadw’r ffeil
 title-keep-minutes = Cadw’r ffeil
@@ -68,7 +69,10 @@ public-copy-field = PDF o’r cofnodion
     .reuse = Hyd at { $most } MB. Gadewch hwn yn wag i ddefnyddio’r ffeil a gymeradwywyd.
 public-copy-reused = Y ffeil a gymeradwywyd fydd y copi cyhoeddus.
 leave-out-interests = manylion y buddiannau a ddatganwyd gan { $who }
-leave-out-names = enwau { $who }, nad ydynt yn aelodau
+leave-out-names = { $count ->
+    [one] enw { $who }, nad yw’n aelod
+   *[other] enwau { $who }, nad ydynt yn aelodau
+ }
 leave-out-votes = sut y pleidleisiodd pob person, ac eithrio mewn pleidlais wedi’i chofnodi, a’r farn a anfonodd aelodau absennol
 public-copy-check = Cadarnhad
     .hint = Nid yw Quorate yn darllen y PDF. Mae’n mynd gyda chopïau o’r cofnodion, ac ar unrhyw wefan gyhoeddus ar ôl eu rhyddhau.

@@ -7,7 +7,7 @@ minute-status-both-parts = { $status } · Parts I and II (confidential)
 minute-status-corrected = Draft { $number } of { $day }, with { $count ->
         [one] 1 correction
        *[other] { $count } corrections
-    } to draft 1, listed in Part II
+    } to draft 1 (Part II lists the corrections to both parts)
 minute-marking = CONFIDENTIAL · PART II · MEMBERS ONLY
 minute-marking-front = PART I · THIS COPY ALSO CONTAINS CONFIDENTIAL PART II
 minute-part-two = Part II (confidential)

@@ -48,6 +48,7 @@ minutes-notes-in-file = The minutes are a file, so only notes on Part II are edi
 headline-check-minutes-file = Check your minutes file
 minutes-note-changed = Quorate’s note of attendance and decisions has changed. Replace the file, or keep it if it’s still right.
 minutes-file-suspended = The file is suspended, because it may describe an item that is now confidential. Only those who may read that item can download it.
+minutes-file-asked-again = A later message about the file replaces this one.
 minutes-file-settled = There is nothing more to decide about the file.
 button-keep-minutes = Keep the file
 title-keep-minutes = Keep the file
@@ -68,7 +69,10 @@ public-copy-field = PDF of the minutes
     .reuse = Up to { $most } MB. Leave this empty to use the approved file.
 public-copy-reused = The approved file will be the public copy.
 leave-out-interests = the details of the interests declared by { $who }
-leave-out-names = the names of { $who }, who are not members
+leave-out-names = { $count ->
+    [one] the name of { $who }, who is not a member
+   *[other] the names of { $who }, who are not members
+ }
 leave-out-votes = how each person voted, except in a recorded vote, and the views that absent members sent
 public-copy-check = Confirmation
     .hint = Quorate doesn’t read the PDF. It goes with copies of the minutes, and on any public site once they are released.

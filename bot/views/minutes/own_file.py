@@ -83,9 +83,11 @@ def _list_answers(brief: MeetingBrief, file: FileBrief, words: Words) -> list[Bl
     return buttons
 
 
-def render_question(brief: MeetingBrief, _data: Mapping[str, object], words: Words) -> Message:
+def render_question(brief: MeetingBrief, data: Mapping[str, object], words: Words) -> Message:
     """Ask the secretary to replace her file or keep it. Once that is settled, say so."""
     file, show = brief.file, button("minutes.show", words.say("title-minutes"), brief.meeting.id)
+    if data.get("is_replaced"):
+        return render_message(brief, words, words.say("title-minutes"), [words.say("minutes-file-asked-again")], [show])
     may_run = brief.reader is None or brief.reader.may_run
     lines = _list_doubts(file, words, may_run=True) if file is not None and may_run else []
     if file is None or not lines:
@@ -133,7 +135,7 @@ def _ask_about_part_two(brief: MeetingBrief, contents: Contents, words: Words) -
 
 def _list_confidential(brief: MeetingBrief, words: Words) -> list[str]:
     """Give numbers only, because the reader may be ruled out of an item."""
-    numbers = [str(number) for number, _ in brief.part_two]
+    numbers = [brief.label(position).cited for position, _ in brief.part_two]
     items = [words.say("leave-out-items", numbers=words.listing(numbers), count=len(numbers))] if numbers else []
     return [*items, words.say("leave-out-earlier")]
 
@@ -152,7 +154,8 @@ def render_public_copy_form(brief: MeetingBrief, contents: Contents, words: Word
     lines = _list_confidential(brief, words) if contents.confidential else []
     declarers = list(dict.fromkeys(declarer for _, declarer in contents.withheld))
     lines += [words.say("leave-out-interests", who=_name_people(declarers, words))] if declarers else []
-    lines += [words.say("leave-out-names", who=_name_people(list(contents.unnamed), words))] if contents.unnamed else []
+    if unnamed := list(contents.unnamed):
+        lines.append(words.say("leave-out-names", who=_name_people(unnamed, words), count=len(unnamed)))
     lines.append(words.say("leave-out-votes"))
     choice = (contents.name_confirmation(is_public=True), words.say("public-copy-confirm"), "")
     listed = rich(paragraph(words.say("minutes-file-leave-out"), bold=True), bullets(lines))

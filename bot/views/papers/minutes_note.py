@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from bot.text import Words
 
 _CLOSING_SECTIONS = frozenset({"money", "corrections", "next", "approval"})
-_RECORD_SECTIONS = frozenset({"present", "items"})
+_RECORD_SECTIONS = frozenset({"present", "items", "actions"})
 
 
 def build_note(brief: MeetingBrief, sha256: str, words: Words) -> Paper:
@@ -46,7 +46,7 @@ def build_note(brief: MeetingBrief, sha256: str, words: Words) -> Paper:
 
 
 def quote_record(note: Paper) -> list[str]:
-    """Return what a note says about attendance and decisions, for comparing it with another."""
+    """Return what a note says about attendance, decisions and actions, for comparing it with another."""
     section, lines = "", []
     for part in note.parts:
         if isinstance(part, Heading) and part.level == 1:

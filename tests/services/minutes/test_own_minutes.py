@@ -76,6 +76,7 @@ from tests.services.minutes.stored_world import (
     send,
     text,
 )
+from tests.services.minutes.test_action_log import change as change_action
 from tests.services.minutes.test_copying import closed, copies, copying
 from tests.services.minutes.test_letters import carried
 from tests.services.secrecy.months import accepted
@@ -226,6 +227,16 @@ async def test_she_is_asked_about_the_file_only_when_the_note_changes(world):
     refused(await world.do(keep_own_minutes, KeepOwnMinutes, NURSE, **keep), "not-running-it")
     accepted(await world.do(keep_own_minutes, KeepOwnMinutes, SECRETARY, **keep))
     assert "nothing more to decide" in await describe_question(world, held)
+
+
+async def test_changing_an_action_asks_about_the_file_and_only_the_latest_question_stays_open(world):
+    held = await hold_and_upload(world)
+    for task in ("Book the library", "Book the school"):
+        await change_action(world, held.action, task)
+        brief = await look(world, held.meeting, SECRETARY)
+        texts = [render(QUESTION, brief, sent["data"], (words(),)).text for sent in await world.parcels(QUESTION)]
+        accepted(await world.do(keep_own_minutes, KeepOwnMinutes, SECRETARY, meeting=held.meeting))
+    assert ["Replace the file, or keep it" in said for said in texts] == [False, True]
 
 
 @pytest.mark.parametrize("is_approved", [False, True])

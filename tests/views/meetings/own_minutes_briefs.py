@@ -41,5 +41,6 @@ def views(own, words):
 def messages(own, words):
     for doubt in ("is_note_changed", "is_suspended"):
         yield f"minutes-file-question ({doubt})", own_file.render_question(with_file(own, **{doubt: True}), {}, words)
+    yield "minutes-file-question (replaced)", own_file.render_question(with_file(own), {"is_replaced": True}, words)
     yield "minutes-draft (file)", drafted.draft(with_file(own), {}, words)
     yield "minutes-ready (file)", drafted.ready(with_file(own), {}, words)
