@@ -13,6 +13,7 @@ from bot.services.decisions.action_during_vote import report_lost_vote
 from bot.services.decisions.committed import ask_committed
 from bot.services.decisions.rescinding import tell_signatories
 from bot.services.matters.interests import list_interests, list_ruled_out
+from bot.services.matters.resemblance import is_bare_verdict
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.consensus_sought import seeks_consensus
 from bot.services.record.lost_before import LOOKED_THROUGH, bare
@@ -55,11 +56,13 @@ def _find_repeated(tx: Transaction, body: str, text: str, under: str) -> Decisio
     """Return a closed decision that has the same text and is implicitly being put again, or None.
 
     It must be `under`, the previous decision on the same agenda item, or still be undecided. Carried decisions do not
-    match, because the same thing may be decided every month.
+    match, because the same thing may be decided every month. A wording such as "No objections" matches only `under`.
     """
     for closed in tx.decisions(body=body, state=DecisionState.CLOSED, limit=LOOKED_THROUGH):
         is_undecided = closed.outcome is not None and not closed.outcome.waiting_for.isdisjoint(_UNDECIDED)
-        if bare(closed.text) == bare(text) and (closed.id == under or is_undecided or is_unconfirmed(tx, closed)):
+        if bare(closed.text) != bare(text):
+            continue
+        if closed.id == under or (not is_bare_verdict(text) and (is_undecided or is_unconfirmed(tx, closed))):
             return closed
     return None
 

@@ -40,7 +40,20 @@ _COMMITTEE = """
     ionawr chwefror mawrth ebrill mai mehefin gorffennaf awst medi hydref tachwedd rhagfyr
 """
 """Words that unrelated committee business has in common."""
+_VERDICTS = """
+    above accepted accurate action adopted adverse authorised carried circulated comment comments concern concerns
+    condition conditions confirm confirmed consent correct decline declined defer deferred endorsed favour fully given
+    granted made make none noted object objected objection objections observation observations offer offered oppose
+    opposed permission presented raise raised ratified received recommend recommended refusal refuse refused reject
+    rejected resolved strongly subject submitted supported unanimous unanimously without council councillors
+    accept agree agreed application approval approve approved committee note planning proposal receive support
+    cais cefnogi cymeradwyo cytuno derbyn
+    amodau amodol caniatad cefnogwyd cymeradwywyd cyngor cytunwyd ddim derbyniwyd dim gohirio gwrthod gwrthodwyd
+    gwrthwynebiad gwrthwynebiadau gwrthwynebu nid nodi nodwyd oedd oes penderfynwyd sylw sylwadau unfrydol wrthwynebiad
+"""
+"""Words that give an answer without saying what it is about, as in "No objections"."""
 _GRAMMAR_WORDS, _COMMITTEE_WORDS = frozenset(_GRAMMAR.split()), frozenset(_COMMITTEE.split())
+_VERDICT_WORDS = frozenset(_VERDICTS.split())
 
 _ENDINGS = (
     *(("s", ""), ("es", ""), ("ies", "y"), ("ing", ""), ("ing", "e")),
@@ -100,6 +113,15 @@ class _Phrase:
     def subject(self) -> list[_Word]:
         return [word for word in self.words if not word.spelling.isdigit() and not _is_committee_word(word.spelling)]
 
+    @property
+    def is_verdict(self) -> bool:
+        return all(spelling in _VERDICT_WORDS or spelling in _GRAMMAR_WORDS for spelling in self.spellings)
+
+
+def is_bare_verdict(text: str) -> bool:
+    """Return whether a wording such as "No objections" could be said of any matter."""
+    return _Phrase(text).is_verdict
+
 
 _read_title = lru_cache(maxsize=4096)(_Phrase)
 """Each line of a pasted agenda is compared with every title of the last year."""
@@ -111,7 +133,11 @@ class Wording:
     def __init__(self, title: str, text: str = "") -> None:
         self.title, self.text = title, text
         self._titles = [_read_title(name) for name in names_of(title)]
-        self._texts = [_Phrase(name) for name in names_of(text)]
+
+    @cached_property
+    def _texts(self) -> list[_Phrase]:
+        """Leave out a text that is only a verdict. Its title alone says what it is about."""
+        return [text for text in map(_Phrase, names_of(self.text)) if not text.is_verdict]
 
     def has_title_of(self, other: Wording) -> bool:
         """Return whether the titles differ only in case and punctuation. A standing heading is no title."""

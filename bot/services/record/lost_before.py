@@ -8,6 +8,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.conduct.putting import Lost, out_of_turn
 from bot.rules.days.local_times import day_of
 from bot.rules.facts.findings import Result
+from bot.services.matters.resemblance import is_bare_verdict
 from bot.services.people.meeting_dates import date_decision
 from bot.services.record.outcomes import ended
 
@@ -52,8 +53,8 @@ def not_its_turn(
 
 def _list_earlier(tx: Transaction, body: Body, text: str, after: str, matter: str) -> Iterator[Decision]:
     """Yield the decisions of the matter, and any with the same words, whatever their proposer says of them."""
-    words = bare(text)
-    yield from (row for row in tx.decisions(body=body.id, limit=LOOKED_THROUGH) if bare(row.text) == words)
+    words, recent = bare(text), () if is_bare_verdict(text) else tx.decisions(body=body.id, limit=LOOKED_THROUGH)
+    yield from (row for row in recent if bare(row.text) == words)
     if not matter and after and (earlier := tx.decision(after)) is not None:
         matter = earlier.matter
     yield from (decision for decision in (tx.matter_decisions(matter) if matter else ()) if decision.body == body.id)

@@ -101,3 +101,17 @@ def test_a_formula_without_a_subject_is_not_a_resemblance():
 )
 def test_identical_ignores_only_case_and_punctuation(other, expected):
     assert Wording(*VAN).is_identical(Wording(*other)) is expected
+
+
+@pytest.mark.parametrize(
+    "verdict", ["No objections", "No observations.", "Noted", "Supported, subject to conditions", "Dim gwrthwynebiad"]
+)
+def test_a_bare_verdict_is_compared_by_its_item_alone(verdict):
+    farm = ("E/40554 Storey extension, Cwmifor Farm", verdict)
+    assert not compare(farm, ("E/40544 Tree works at Nantyrhibo", verdict))
+    assert compare(farm, ("Cwmifor Farm", verdict))
+
+
+@pytest.mark.parametrize("text", ["No objections to the kennels", "That we buy a van."])
+def test_a_short_text_that_names_its_subject_is_found_under_any_item(text):
+    assert compare(("Cwmifor Farm", text), ("Correspondence", text))
