@@ -32,6 +32,7 @@ from bot.services.console.commands import (
 from bot.services.console.reading import read_console
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.console.steps import Stage
+from bot.services.decisions.amounts import SOME
 from bot.services.decisions.casting_vote import (
     Confirmed,
     DeclineCastingVote,
@@ -423,6 +424,10 @@ def _plan_put(
     amount = values.get("amount", entry.item.motion_cost or "")
     implied = infer_type(terms, Channel.MEETING, amount, values.get(MONEY, "")) or next(iter(terms.classes))
     decision_class = values.get("class", implied)
+    is_found_to_spend = values.get(MONEY) == SOME and not entry.item.motion_cost
+    if is_found_to_spend and decision_class == motions.suggest_class(terms, has_cost=False):
+        # The type was filled in before the motion had a cost.
+        decision_class = motions.suggest_class(terms, has_cost=True) or decision_class
     if how not in (motions.AGREED, motions.HANDS, motions.SLACK) or decision_class not in terms.classes:
         return None
     replaces, rescinds = read_replaces(values.get("replaces", ""))

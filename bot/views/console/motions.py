@@ -117,7 +117,7 @@ def render_motion(console: Console, _entered: Entered, words: Words) -> Middle:
     blocks.append(form.picked(how, choices, entered=choices[0][0] if len(choices) == 1 else values.get("how", "")))
     if len(terms.classes) > 1 and not is_type_settled(terms):
         field = Field(name="class", label=words.say("open-class"))
-        chosen = values.get("class") or _suggest_class(terms, has_cost=bool(cost))
+        chosen = values.get("class") or suggest_class(terms, has_cost=bool(cost))
         blocks.append(form.chosen(field, list_classes(terms, words), entered=chosen))
     has_sum = bool(cost) and not is_not_stated(cost)
     has_supporters = needs_supporters(brief) or "proposed_by" in values or _names_proposers(console)
@@ -166,7 +166,7 @@ def find_default_answers(console: Console, how: str, words: Words) -> dict[str, 
     """Return the answers that put the waiting motion in this way, or None if its step has more to ask or to say."""
     brief, item = console.meeting, get_item(console)
     terms, has_cost = brief.terms, bool(item.item.motion_cost)
-    decision_class = _suggest_class(terms, has_cost=has_cost) if len(terms.classes) > 1 else next(iter(terms.classes))
+    decision_class = suggest_class(terms, has_cost=has_cost) if len(terms.classes) > 1 else next(iter(terms.classes))
     fields = (block for block in render_motion(console, Entered(), words).blocks if block["type"] == "input")
     others = {field["block_id"] for field in fields} - {"how", "class", "proposed_by", "seconded_by"}
     if others or not decision_class or _render_warnings(console, words):
@@ -174,7 +174,7 @@ def find_default_answers(console: Console, how: str, words: Words) -> dict[str, 
     return {"how": how, "class": decision_class}
 
 
-def _suggest_class(terms: Terms, *, has_cost: bool) -> str:
+def suggest_class(terms: Terms, *, has_cost: bool) -> str:
     """Return the only type of decision that is voted on and fits the cost, or "" if there is a real choice."""
     voted = (kind for kind in terms.classes.values() if not kind.ratification_only and kind.cost is None)
     fitting = [kind.id for kind in voted if kind.financial == has_cost]

@@ -316,6 +316,13 @@ async def test_a_vote_in_slack_names_those_who_have_not_voted_and_has_your_own_b
     assert "Waiting for" in await chair.press("console.slack")
 
 
+@pytest.mark.parametrize(("cost", "result"), [("not stated", "no spending is authorised"), ("13", "not yet final")])
+async def test_a_cost_that_is_given_when_asked_chooses_the_type(workspace, chair, cost, result):
+    await chair.submit(text="That we hire a tutor at £13.00 per hour.")
+    assert "Does this involve spending?" in await chair.submit(how="agreed", **{"class": "ordinary"})
+    assert result in await chair.submit(money="some", amount=cost)
+
+
 async def test_a_cost_in_the_motion_is_asked_about_on_the_same_screen(workspace, chair):
     assert "Enter an amount" in await chair.try_submit(text="That we buy a fridge for £2,400.", amount="lots")
     await chair.submit(amount="")
