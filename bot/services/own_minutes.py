@@ -99,11 +99,12 @@ def use_own_minutes(
 
     file = None if command.file is None else _store_file(tx, meeting, command.file, contents)
     store_copies = partial(store_new_draft, file=file, renderer=renderer)
+    upload = file.upload if file else ""
     if is_answer:
         answer = AnswerCorrection(act=command.act, meeting=command.meeting, correction=command.correction, taken=True)
-        answer_correction(tx, answer, store_copies)
+        answer_correction(tx, answer, store_copies, upload=upload)
     elif is_sent:
-        list_as_accepted(tx, meeting, [(command.act.person, summary)], store_copies)
+        list_as_accepted(tx, meeting, [(command.act.person, summary)], store_copies, upload=upload)
     if not is_sent:
         send_minutes(tx, SendMinutes(act=command.act, meeting=command.meeting), store_copies)
     return MinutesFileSaved(meeting=command.meeting)

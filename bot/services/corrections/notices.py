@@ -19,7 +19,7 @@ from bot.services.decisions.reopening import redraw_earlier
 from bot.services.decisions.signatory_notices import find_chair_to_tell
 from bot.services.decisions.signature import REQUEST as SIGNATURE_REQUEST
 from bot.services.decisions.signature import ask_signatories, signatories
-from bot.services.minutes.corrections import list_as_accepted
+from bot.services.minutes.corrections import REDRAFTED, list_as_accepted
 from bot.services.people.at_meeting import load_meeting, tell_at
 from bot.services.people.presiding import presider
 from bot.services.people.seats import signing_under
@@ -49,7 +49,7 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 REQUEST, ANSWER, PERSONAL, RESULT = "correction-request", "correction-settled", "record-corrected", "result-corrected"
-ABOUT_CORRECTIONS = frozenset({REQUEST, ANSWER, PERSONAL})
+ABOUT_CORRECTIONS = frozenset({REQUEST, ANSWER, PERSONAL, REDRAFTED})
 """The kinds of message that list corrections."""
 
 
@@ -161,7 +161,8 @@ def announce_applied(
     tell_authors(tx, meeting, corrections, "confirmed")
     update_agendas(tx, meeting.body.id)
     if (current := load_meeting(tx, meeting.meeting.id)) is not None:
-        list_as_accepted(tx, current, [(row.author, row.reason) for row in corrections], store_copies)
+        reasons = [(row.author, row.reason) for row in corrections]
+        list_as_accepted(tx, current, reasons, store_copies, applied=[row.id for row in corrections])
 
 
 def _follow_effect(tx: Transaction, effect: Effect, *, was_held: bool) -> None:

@@ -35,6 +35,7 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 WORDS_LIMIT = 1500
+REDRAFTED = "minutes-redrafted"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -216,7 +217,7 @@ def correct(tx: Transaction, command: Correct) -> Corrected | Refusal | FieldErr
 
 
 def answer_correction(
-    tx: Transaction, command: AnswerCorrection, store_copies: StoreCopies | None = None
+    tx: Transaction, command: AnswerCorrection, store_copies: StoreCopies | None = None, *, upload: str | None = None
 ) -> CorrectionAnswered | Refusal | FieldErrors:
     """Accept or reject a requested correction, update the notes, and notify the requester. It is answered once."""
     meeting = load_meeting(tx, command.meeting)
@@ -250,7 +251,7 @@ def answer_correction(
     if store_copies is not None and meeting.sitting.minutes is MinutesState.DRAFT:
         store_copies(tx, meeting.meeting.id)
     if command.taken:
-        send_redraft(tx, meeting, request, answer_id, changed)
+        send_redraft(tx, meeting, request, answer_id, changed, upload=upload)
     for person in _list_responders(tx, meeting):
         retell_at(tx, "minutes-correction", meeting, person, request.id, correction=request.id)
     return CorrectionAnswered(
@@ -266,9 +267,18 @@ def _is_changed_since(tx: Transaction, meeting: MeetingFacts, request: Correctio
 
 
 def list_as_accepted(
-    tx: Transaction, meeting: MeetingFacts, reasons: Iterable[tuple[str, str]], store_copies: StoreCopies | None
+    tx: Transaction,
+    meeting: MeetingFacts,
+    reasons: Iterable[tuple[str, str]],
+    store_copies: StoreCopies | None,
+    *,
+    applied: Iterable[str] = (),
+    upload: str | None = None,
 ) -> None:
-    """If the draft has been sent, list each (author, reason) below it as a correction, and send out the new draft."""
+    """If the draft has been sent, list each (author, reason) below it as a correction, and send out the new draft.
+
+    `applied` has the IDs of the corrections to the record that the reasons are for.
+    """
     if meeting.sitting.minutes_sent_at is None:
         return
     for author, reason in dict.fromkeys(reasons):
@@ -276,7 +286,13 @@ def list_as_accepted(
         answer = _record_answer(tx, meeting, request, "", taken=True)
     if store_copies is not None and meeting.sitting.minutes is MinutesState.DRAFT:
         store_copies(tx, meeting.meeting.id)
-    send_redraft(tx, meeting, next(row for row in tx.corrections(meeting.meeting.id) if row.id == request), answer, ())
+    asked = next(row for row in tx.corrections(meeting.meeting.id) if row.id == request)
+    send_redraft(tx, meeting, asked, answer, (), applied=applied, upload=upload)
+
+
+def _find_upload(tx: Transaction, meeting: MeetingFacts) -> str:
+    stored = find_stored(tx, meeting.body.id, meeting.meeting.id)
+    return stored.file.upload if stored is not None and stored.file is not None else ""
 
 
 def _record_request(tx: Transaction, meeting: MeetingFacts, words: str, author: str = "") -> str:
@@ -324,19 +340,36 @@ def _list_responders(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:
     return tx.officers(meeting.body.id, SECRETARIAT) or tuple(members(meeting)[:1])
 
 
-def send_redraft(tx: Transaction, house: MeetingFacts, asked: Correction, answer: str, items: Iterable[str]) -> None:
+def send_redraft(
+    tx: Transaction,
+    house: MeetingFacts,
+    asked: Correction,
+    answer: str,
+    items: Iterable[str],
+    *,
+    applied: Iterable[str] = (),
+    upload: str | None = None,
+) -> None:
     """Send the corrected draft after a correction is accepted. `items` lists the items whose notes changed.
 
     People who have the minutes as a file get a new file. Other members get a message, except the requester, who is
-    notified separately.
+    notified separately. If the secretary's own file has not changed, it is not sent again, and all get the message.
+
+    `upload` is the ID of the file that replaces the draft, "" if Quorate's own text does, or None if neither does.
     """
     if house.sitting.minutes is not MinutesState.DRAFT:
         return
     changed = {"correction": asked.id, "items": " ".join(items)}
     files = _list_issued_files(tx, house)
-    stored = find_stored(tx, house.body.id, house.meeting.id)
-    original = (ORIGINAL,) if stored is not None and stored.file is not None else ()
+    uploaded = _find_upload(tx, house) if upload is None else upload
+    is_same_file = upload is None and bool(uploaded) and tx.upload(uploaded) is not None
+    told = changed | ({"corrections": names} if (names := " ".join(applied)) else {})
+    told |= {"file": "same"} if is_same_file else {}
+    original = (ORIGINAL,) if uploaded else ()
     for person, issued in files.items():
+        if is_same_file:
+            tell_at(tx, REDRAFTED, house, person, answer, **told)
+            continue
         forms = (*original, *(dict.fromkeys(file.form for file in issued if file.form != ORIGINAL) or ("pdf",)))
         tongue = _choose_languages(tx, person, {file.language for file in issued})
         wanted = Wanted(document="minutes", about=house.meeting.id, forms=forms, tongue=tongue, changed=changed)
@@ -344,7 +377,7 @@ def send_redraft(tx: Transaction, house: MeetingFacts, asked: Correction, answer
     for person in members(house):
         sent = tx.parcel(f"minutes-draft:{name_draft(house)}:{person}") is not None
         if sent and person not in files and person != asked.person:
-            tell_at(tx, "minutes-redrafted", house, person, answer, **changed)
+            tell_at(tx, REDRAFTED, house, person, answer, **told)
 
 
 def _list_issued_files(tx: Transaction, meeting: MeetingFacts) -> dict[str, list[Issued]]:

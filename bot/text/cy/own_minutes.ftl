@@ -34,7 +34,7 @@ finding-minutes-file-not-for-you = Nid yw ffeil y cofnodion hyn ar gael i chi
 ## The file and its note
 
 document-minutes-note = Cofnodion: presenoldeb a phenderfyniadau
-minutes-note-explained = Mae’r cofnodion mewn ffeil ar wahân. Y nodyn hwn yw cofnod Quorate o’r presenoldeb a’r penderfyniadau. Os yw’r ddau’n anghytuno ar ganlyniad, y nodyn hwn sy’n sefyll.
+minutes-note-explained = Mae’r cofnodion mewn ffeil ar wahân. Y nodyn hwn yw cofnod Quorate o’r presenoldeb, y buddiannau a’r penderfyniadau. Os yw’r ddau’n anghytuno ar ganlyniad, y nodyn hwn sy’n sefyll.
 minutes-note-hash = Mae’r ffeil o dan Cofnodion yn Quorate. Ei hôl bys digidol (SHA-256) yw { $hash }.
 minutes-file-is = Ffeil yw’r cofnodion: { $title } ({ $facts }).
 minutes-file-erased = Mae ffeil y cofnodion hyn wedi’i dileu.
@@ -45,6 +45,10 @@ minutes-notes-in-file = Ffeil yw’r cofnodion, felly dim ond nodiadau ar Ran II
 
 ## Replacing or keeping it
 
+headline-note-corrected = Cywirwyd nodyn Quorate yn nrafft { $number }
+minutes-file-unchanged = Nid yw ffeil y cofnodion wedi newid. Os yw’n anghytuno â’r nodyn ar ganlyniad, y nodyn sy’n sefyll.
+redraft-votes-corrected = Cywirwyd y pleidleisiau neu’r canlyniad.
+redraft-interest-corrected = Cywirwyd y buddiannau.
 headline-check-minutes-file = Gwiriwch ffeil eich cofnodion
 minutes-note-changed = Mae nodyn Quorate o’r presenoldeb a’r penderfyniadau wedi newid. Disodlwch y ffeil, neu cadwch hi os yw’n dal yn gywir.
 minutes-file-suspended = Mae’r ffeil wedi’i hatal, am y gall ddisgrifio eitem sydd bellach yn gyfrinachol. Dim ond y rhai sy’n cael darllen yr eitem honno all ei lawrlwytho.

@@ -34,7 +34,7 @@ finding-minutes-file-not-for-you = The file of these minutes is not available to
 ## The file and its note
 
 document-minutes-note = Minutes: attendance and decisions
-minutes-note-explained = The minutes are in a separate file. This note is Quorate’s record of attendance and decisions. If the two differ on a result, this note applies.
+minutes-note-explained = The minutes are in a separate file. This note is Quorate’s record of attendance, interests and decisions. If the two differ on a result, this note applies.
 minutes-note-hash = The file is under Minutes in Quorate. Its digital fingerprint (SHA-256) is { $hash }.
 minutes-file-is = The minutes are a file: { $title } ({ $facts }).
 minutes-file-erased = The file of these minutes has been erased.
@@ -45,6 +45,10 @@ minutes-notes-in-file = The minutes are a file, so only notes on Part II are edi
 
 ## Replacing or keeping it
 
+headline-note-corrected = Quorate’s note was corrected in draft { $number }
+minutes-file-unchanged = The file of the minutes has not changed. If it differs from the note on a result, the note applies.
+redraft-votes-corrected = The votes or the result were corrected.
+redraft-interest-corrected = The interests were corrected.
 headline-check-minutes-file = Check your minutes file
 minutes-note-changed = Quorate’s note of attendance and decisions has changed. Replace the file, or keep it if it’s still right.
 minutes-file-suspended = The file is suspended, because it may describe an item that is now confidential. Only those who may read that item can download it.

@@ -106,6 +106,17 @@ def describe_change(brief: MeetingBrief, change: Change | None, words: Words) ->
     return [words.say("correct-hidden")]
 
 
+def announce_change(brief: MeetingBrief, change: Change | None, words: Words) -> list[str]:
+    """Describe a correction to everyone who has the minutes. It may be emailed, so it has no one's vote or interest."""
+    if isinstance(change, InterestChange):
+        return [strong(name_item(brief, change.item, words)), words.say("redraft-interest-corrected")]
+    if isinstance(change, ResultChange | VotesChange):
+        decisions = [change.decision] if isinstance(change, ResultChange) else [vote.decision for vote in change.votes]
+        names = [strong(name_decision(brief, decision, words)) for decision in dict.fromkeys(decisions)]
+        return [*names, words.say("redraft-votes-corrected")]
+    return describe_change(brief, change, words)
+
+
 def map_pending_attendance(brief: MeetingBrief) -> dict[tuple[str, str], bool]:
     """Return whether each (seat, person) was present, according to the corrections that have yet to take effect."""
     correcting = get_correcting(brief)

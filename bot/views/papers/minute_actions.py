@@ -46,7 +46,11 @@ def build_action_table(brief: MeetingBrief, words: Words, *, part_two: bool = Fa
         return []
     heads = tuple(words.say(f"column-{name}") for name in ("number", "action", "owner", "due-by", "status"))
     rows = tuple(_make_row(action, brief, words) for action in actions)
-    return [Table(about=words.say("paper-actions-about"), columns=heads, widths=(10, 40, 20, 17, 13), rows=rows)]
+    widths: tuple[int, ...] = (10, 40, 20, 17, 13)
+    if not any(action.due for action in actions):
+        heads, widths = (*heads[:3], heads[4]), (10, 52, 25, 13)
+        rows = tuple((*row[:3], row[4]) for row in rows)
+    return [Table(about=words.say("paper-actions-about"), columns=heads, widths=widths, rows=rows)]
 
 
 def _sort(actions: Iterable[ActionPoint]) -> list[ActionPoint]:

@@ -88,6 +88,28 @@ def note(brief: MeetingBrief, words: Words) -> Paper:
     return add_part_two(paper, private or [_make_sentence("paper-short-none", words)], brief, words)
 
 
+def list_record(brief: MeetingBrief, words: Words) -> list[Part]:
+    """Return Part I's interests, decisions, actions and attendance, to go with minutes that are written elsewhere."""
+    words = by_name(brief, words)
+    business: list[Part] = []
+    for number, item in sort_as_taken(brief.agenda, brief):
+        if item.confidential is not None:
+            business.append(_refer_to_part_two(item, brief, words))
+        elif _is_on_record(item):
+            business += [*_open_item(number, item, brief, words), *list_results(item, brief, words, in_full=False)]
+    return [
+        *list_time_and_venue(brief, words),
+        *_build_section("discussed", business, words),
+        *_build_section("actions", _list_actions(brief, words), words),
+        *_build_section("there", list_attendance(brief, words), words),
+    ]
+
+
+def _is_on_record(item: ItemBrief) -> bool:
+    has_result = bool(item.put or item.about) or item.item.state in (ItemState.DEFERRED, ItemState.REFERRED)
+    return has_result or bool(item.interests or item.recused) or item.item.kind is ItemKind.DECLARATIONS
+
+
 def status(brief: MeetingBrief, words: Words) -> str:
     """Return the status line of the minutes: not yet sent, draft, corrected draft or approved."""
     sitting, zone = brief.sitting, brief.meeting.zone
@@ -159,15 +181,19 @@ def _list_business(brief: MeetingBrief, words: Words) -> list[Part]:
     for number, item in _put_other_business_first(items):
         if item.confidential is None:
             parts += _minute_item(number, item, brief, words)
-            continue
-        was_reached = item.item.state is not ItemState.ACCEPTED or bool(item.put)
-        key = "minute-taken-in-part-two" if was_reached else "minute-listed-for-part-two"
-        title = words.say(key, reason=_format_reason(item.confidential))
-        parts.append(_make_heading(add_number(title, item, brief), words))
+        else:
+            parts.append(_refer_to_part_two(item, brief, words))
     for item in brief.left_off:
         facts = {"title": item_title(item, words), "who": name_person(item.item.left_off_by or "", brief, words)}
         parts += _make_paragraphs([words.say("minute-left-off", **facts)], words)
     return parts or [_make_sentence("paper-no-items", words)]
+
+
+def _refer_to_part_two(item: ItemBrief, brief: MeetingBrief, words: Words) -> Heading:
+    was_reached = item.item.state is not ItemState.ACCEPTED or bool(item.put)
+    key = "minute-taken-in-part-two" if was_reached else "minute-listed-for-part-two"
+    title = words.say(key, reason=_format_reason(item.confidential or ""))
+    return _make_heading(add_number(title, item, brief), words)
 
 
 def _put_other_business_first(items: list[tuple[int, ItemBrief]]) -> list[tuple[int, ItemBrief]]:
@@ -183,7 +209,8 @@ def _format_reason(reason: str) -> str:
     return own(reason, REASON).removesuffix(".")
 
 
-def _minute_item(number: int, item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
+def _open_item(number: int, item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
+    """Return an item's heading, its interests and who took part in it."""
     parts: list[Part] = [_make_heading(numbered_title(item, brief, words), words)]
     # Interests in Part I are set out under the declarations, if the agenda has that item. Part II has its own.
     declarations = (number for number, entry in brief.part_one if entry.item.kind is ItemKind.DECLARATIONS)
@@ -194,6 +221,11 @@ def _minute_item(number: int, item: ItemBrief, brief: MeetingBrief, words: Words
         parts += describe_interests(number, item, brief, words) if declared_at is None else []
         sentences = [*recall_interests(item, declared_at, brief, words), *_describe_people(item, brief, words)]
         parts += _make_paragraphs([" ".join(sentences)] if sentences else [], words)
+    return parts
+
+
+def _minute_item(number: int, item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
+    parts = _open_item(number, item, brief, words)
     parts += _make_paragraphs(describe_changes(item, brief, words, in_full=True), words)
     parts += lay_out_notes(item.item.note, words)
     parts += [*_list_views(item.item.id, brief, words), *list_results(item, brief, words)]

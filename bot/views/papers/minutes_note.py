@@ -23,13 +23,12 @@ _RECORD_SECTIONS = frozenset({"present", "items"})
 
 
 def build_note(brief: MeetingBrief, sha256: str, words: Words) -> Paper:
-    """Return the note of decisions, followed by the end of Quorate's minutes: their approval and any Part II.
+    """Return the record of the meeting, followed by the end of Quorate's minutes: their approval and any Part II.
 
     The members' edition gives the file's hash, so signing the note identifies the file.
     """
     whole = minutes.minutes(brief, words)
     opening = takewhile(lambda part: _has_look(part, "lead"), whole.parts)
-    decisions = takewhile(lambda part: not _has_look(part, "quiet"), minutes.note(brief, words).parts)
     closing: list[Part] = []
     for part in dropwhile(lambda part: _get_section(part) not in _CLOSING_SECTIONS, whole.parts):
         closing.append(part)
@@ -38,7 +37,7 @@ def build_note(brief: MeetingBrief, sha256: str, words: Words) -> Paper:
     parts = (
         *opening,
         Para(runs=runs(words.say("minutes-note-explained"), words)),
-        *(part for part in decisions if not _has_look(part, "lead")),
+        *minutes.list_record(brief, words),
         *closing,
     )
     named = paper_of(brief, "minutes-note", "", [], words)

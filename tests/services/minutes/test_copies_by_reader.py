@@ -103,7 +103,7 @@ async def test_approval_keeps_both_parts_and_their_status(world, meeting):
 
 async def test_a_members_note_has_the_actions_before_the_draft_is_sent(world, meeting):
     brief = await world.ask(document, DocumentQuery, PEOPLE["gp"], document=Document.NOTE, about=meeting)
-    assert f"26/1 | Book the hall | Person {COLLEAGUE} |  | Open" in lines(drawn(brief, EN))
+    assert f"26/1 | Book the hall | Person {COLLEAGUE} | Open" in lines(drawn(brief, EN))
 
 
 async def test_the_text_to_send_outside_is_the_note_until_the_minutes_are_approved(world, meeting):

@@ -14,6 +14,7 @@ from pypdf import PdfReader
 
 from bot.cli.publish import _write_site
 from bot.cli.site_folder import SiteFolder
+from bot.delivery.facts import load_message_data
 from bot.delivery.files import AlteredFileError, can_make, issue, make_file
 from bot.evidence.bundle import Export, export
 from bot.evidence.verifier.main import verify
@@ -32,6 +33,7 @@ from bot.services.common.files import ORIGINAL
 from bot.services.common.visibility import Readers
 from bot.services.corrections.drafts import SaveCorrections
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
+from bot.services.corrections.wording import DraftWording, draft_wording
 from bot.services.interests.publication import find_publication
 from bot.services.interests.publication_notices import WithholdInterest, withhold_interest
 from bot.services.meetings.beginning import Begin, begin
@@ -81,6 +83,8 @@ from tests.services.minutes.test_letters import carried
 from tests.services.secrecy.months import accepted
 from tests.services.world import GUEST, SECRETARY, refused
 from tests.services.write_up_world import enter_motion
+from tests.views.papers.reading import lines
+from tests.views.reading import read
 from tests.writers.uploaded import make_pdf, make_word
 
 WORD = CheckedFile(title="November minutes", ending="docx", data=make_word("As the clerk wrote them"))
@@ -157,6 +161,61 @@ async def test_the_file_is_sent_with_a_note_that_has_the_decisions_but_no_discus
     assert DISPUTE_NOTE not in await text(either, held, GP, part_two=True), "the GP is ruled out of it"
 
 
+async def test_the_note_gives_each_reader_the_interests_that_quorates_minutes_would(world):
+    async def list_interests():
+        editions = await read_every_edition(world, held)
+        return {
+            name: [line for line in lines(paper) if "interest" in line.casefold() and "attendance, " not in line]
+            for (name, language), paper in editions.items()
+            if language == "en" and not isinstance(paper, Refusal)
+        }
+
+    held = await hold_meeting(world)
+    await send(world, held)
+    minuted = await list_interests()
+    accepted(await upload(world, held))
+    assert await list_interests() == minuted
+    await approve(world, held)
+    note = await text(world, held, NURSE)
+    assert (NATURE in note, "could speak but not vote" in note, "Summary" in note) == (True, True, False)
+    assert "director of the supplier" not in note
+    for readers in (Readers.OUTSIDE, Readers.PUBLIC):
+        note = await text(world, held, readers=readers)
+        assert ("details withheld" in note, NATURE in note) == (True, False)
+
+
+async def describe_redraft(world, meeting, person):
+    """Return the latest message about a new draft, as its reader gets it."""
+    *_, sent = (message for message in await world.parcels("minutes-redrafted") if message["to"] == person)
+    parcel = await world.look(lambda tx: tx.parcel(sent["key"]))
+    about, _ = await load_message_data(world.store, parcel)
+    return "\n".join(read(render(parcel.kind, about, parcel.data, (words(),)).blocks))
+
+
+@pytest.mark.parametrize("is_confidential", [False, True])
+async def test_members_are_told_what_changed_in_the_note_and_that_the_file_did_not(world, is_confidential):
+    meeting, motion = await correcting.hold_meeting(world, is_signed=False)
+    held = Held(meeting, "", "", "", "")
+    if is_confidential:
+        item = (await world.look(lambda tx: tx.tabled(motion))).item
+        accepted(await world.do(keep_confidential, KeepConfidential, LEAD, item=item, reason="Staffing"))
+    accepted(await upload(world, held))
+    await download(world, held)
+    reworded = {**correcting.SPENDING, "title": "Scales", "text": "That scales be bought.", "amount": "6,500"}
+    accepted(await world.do(draft_wording, DraftWording, SECRETARY, decision=motion, **reworded))
+    accepted(await correcting.save(world, meeting))
+    accepted(await correcting.confirm(world, meeting))
+    assert await world.parcels("file") == [], "the old file is not sent again to someone who has it"
+    for person in (NURSE, DENTIST):
+        said = await describe_redraft(world, meeting, person)
+        assert said.startswith("Quorate’s note was corrected in draft 2")
+        assert "The file of the minutes has not changed." in said
+        assert ("Cost: £6,500" in said) is not is_confidential
+    accepted(await upload(world, held, PDF))
+    said = await describe_redraft(world, meeting, DENTIST)
+    assert (said.startswith("Draft 3 replaces the earlier minutes"), "not changed" in said) == (True, False)
+
+
 async def test_only_the_committee_gets_the_file_and_never_by_email(world):
     held = await hold_and_upload(world, PDF)
     await approve(world, held)
@@ -201,6 +260,17 @@ async def test_each_upload_is_the_next_draft_and_the_last_one_is_approved(world)
     assert await download(world, held) == PDF.data
     assert await read_every_edition(world, held) == before
     assert hashlib.sha256(PDF.data).hexdigest() in await text(world, held, NURSE)
+
+
+async def test_someone_who_has_the_last_draft_is_sent_the_file_only_while_the_minutes_are_one(world):
+    held = await hold_meeting(world, confidential=False)
+    await send(world, held)
+    brief = await world.ask(document, DocumentQuery, NURSE, document=Document.MINUTES, about=held.meeting)
+    act = world.act(NURSE)
+    await issue(world.store, act, brief, await make_file(world.store, act, brief, "en", "word"), NURSE)
+    for file in (WORD, None):
+        accepted(await upload(world, held, file))
+    assert [sent["data"]["forms"] for sent in await world.parcels("file")] == ["original word", "word"]
 
 
 async def test_quorates_draft_can_replace_a_file_that_was_sent_by_mistake(world):
