@@ -147,7 +147,7 @@ AT_MEETINGS: Mapping[str, Render] = {
     "minutes-correction": _require_meeting(corrections.correction),
     "minutes-corrected": _require_meeting(corrections.answered),
     "minutes-file-question": _require_meeting(render_file_question),
-    "minutes-redrafted": _require_meeting(corrections.redrafted),
+    "minutes-redrafted": _require_meeting(correction_messages.render_redraft),
     "correction-request": _require_meeting(correction_messages.render_request),
     "correction-settled": _require_meeting(correction_messages.render_answer),
     "record-corrected": _require_meeting(correction_messages.render_personal),

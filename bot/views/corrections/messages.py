@@ -9,12 +9,20 @@ from bot.text.marks import own, person, strong
 from bot.views.components.blocks import Message, actions, button, primary, section
 from bot.views.components.message_data import text_of
 from bot.views.corrections.overview import render_waiting
-from bot.views.corrections.wording import MAX_NAME, MAX_QUOTED, describe_change, get_correcting, name_person
+from bot.views.corrections.wording import (
+    MAX_NAME,
+    MAX_QUOTED,
+    announce_change,
+    describe_change,
+    get_correcting,
+    name_person,
+)
 from bot.views.decisions import buttons
 from bot.views.decisions.layout import Heading, compose, compose_about, get_cost
 from bot.views.decisions.next_steps import NextSteps
 from bot.views.decisions.status import involves_spending, name_status
 from bot.views.meetings.meeting import heading, render_message
+from bot.views.minutes.corrections import redrafted
 
 if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
@@ -69,6 +77,15 @@ def render_personal(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     can_ask = not brief.sitting.has_approved_minutes and brief.reader is not None and brief.reader.belongs
     ask = [actions("ask", button("minutes.correct", words.say("title-correct"), brief.meeting.id))] if can_ask else []
     return Message(top.text, [*top.blocks, section(*_list_changes(brief, words)), *ask])
+
+
+def render_redraft(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
+    """Announce a new draft of the minutes, with any corrections to the record that led to it."""
+    top = redrafted(brief, data, words)
+    if top is None or not text_of(data, "corrections"):
+        return top
+    details = [line for row in get_correcting(brief).named for line in announce_change(brief, row.change, words)]
+    return Message(top.text, [*top.blocks[:-1], section(*details), top.blocks[-1]])
 
 
 def render_reopened(brief: MeetingBrief, data: Data, words: Words) -> Message:

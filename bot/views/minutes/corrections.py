@@ -12,7 +12,6 @@ from bot.views.components.blocks import Block, Message, button, paragraph, prima
 from bot.views.components.files import file_button
 from bot.views.components.form import Field, question
 from bot.views.components.message_data import text_of
-from bot.views.corrections.wording import announce_change
 from bot.views.meetings.meeting import render_message, which
 from bot.views.meetings.times import render_times, render_venue
 from bot.views.minutes.notes import note_fields
@@ -84,10 +83,7 @@ def redrafted(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
     is_same_file = text_of(data, "file") == "same"
     headline = words.say("headline-note-corrected" if is_same_file else "draft-again", number=number)
     lines = [words.say("minutes-file-unchanged") if is_same_file else "", changed]
-    top = render_message(brief, words, headline, lines, buttons)
-    applied = brief.correcting.named if brief.correcting else ()
-    details = [line for row in applied for line in announce_change(brief, row.change, words)]
-    return Message(top.text, [*top.blocks[:-1], section(*details), top.blocks[-1]]) if details else top
+    return render_message(brief, words, headline, lines, buttons)
 
 
 def answering(brief: MeetingBrief, words: Words, *, asked: str) -> Block:
