@@ -70,8 +70,8 @@ async def test_an_empty_word_or_too_long_a_one_says_nothing(world, said):
 
 async def test_a_form_with_another_mistake_settles_nothing(world):
     meeting = await gathered(world)
-    answer = await put(world, meeting, title="", declared="Asked.")
-    assert "title" in answer.errors
+    answer = await put(world, meeting, text="", declared="Asked.")
+    assert "text" in answer.errors
     assert (await declarations(world, meeting)).state is ItemState.ACCEPTED
     assert len(await matters(world, meeting)) == 2
 
