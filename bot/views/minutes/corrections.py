@@ -80,7 +80,10 @@ def redrafted(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
     number, changed = change
     show = button("minutes.show", words.say("title-minutes"), brief.meeting.id)
     buttons = [show, *(list_download_buttons(brief, words) or [file_button("minutes", brief.meeting.id, words)])]
-    return render_message(brief, words, words.say("draft-again", number=number), [changed], buttons)
+    is_same_file = text_of(data, "file") == "same"
+    headline = words.say("headline-note-corrected" if is_same_file else "draft-again", number=number)
+    lines = [words.say("minutes-file-unchanged") if is_same_file else "", changed]
+    return render_message(brief, words, headline, lines, buttons)
 
 
 def answering(brief: MeetingBrief, words: Words, *, asked: str) -> Block:
