@@ -228,7 +228,7 @@ INTEREST_READERS = {
     "corrections/interests",
     # They show or prefetch the record.
     *("interests/register", "interests/publication_notices", "duties/reading_ahead", "people/missed"),
-    *("read_models/items", "read_models/minutes_editions", "read_models/outside"),
+    *("read_models/items", "read_models/minutes_editions", "read_models/outside", "read_models/minuted"),
     *("common/batch_reads", "registers/doubtful_results"),
     *("record/status_facts", "registers/interests", "registers/overlooked_rulings", "registers/taking_part"),
 }

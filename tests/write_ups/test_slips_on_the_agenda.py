@@ -44,7 +44,6 @@ async def test_what_happened_is_minuted_and_only_the_chairs_own_ruling_is_a_ruli
     async with open_write_up(tmp_path, AGENDA) as (council, screen):
         await start(screen)
         await screen.tap_row("Budget", "Record interest")
-        assert not screen.field("ruling")["optional"]
         await screen.submit(member=CAT, kind="Personal", nature="Is the auditor", ruling="Left the room")
         store, interest = council.workspace.demo.bot.store, {"person": identify(CAT), "kind": "personal"}
         for title in ("Roads", "Parks"):

@@ -16,6 +16,7 @@ from bot.services.agenda.outside_minutes import (
 from bot.services.common.fields import FieldErrors
 from bot.services.common.refusals import refuse_unknown
 from bot.services.console.opening_items import OpenItem, open_item
+from bot.services.matters.interests import list_interests
 from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
 from bot.services.record.outcomes import list_motions
 from storage.facts import Act, ItemKind, ItemState, StandingItem
@@ -54,7 +55,7 @@ def date_minutes(tx: Transaction, command: DateMinutes) -> ItemTaken | Refusal |
         return refuse_unknown("no-such-meeting-here")
     if (finding := unfit_at(tx, "item", meeting, command.act.person)) is not None:
         return refuse_at(tx, "item", finding, meeting)
-    has_business = bool(list_motions(tx, item) or tx.item_conflicts(item.meeting, item.id))
+    has_business = bool(list_motions(tx, item) or list_interests(tx, item.matter))
     if not can_date_minutes(item, tx.meeting(item.decision), has_business=has_business):
         return refuse_unknown("step-changed")
     if (error := check_minutes_date(tx, meeting, command.day)) is not None:

@@ -57,6 +57,7 @@ console-declarer = Aelod
 console-nature = Beth yw’r buddiant?
 console-happened = Beth ddigwyddodd?
     .hint = Gadewch hwn yn wag os nad yw { Y(CAP($chair)) } wedi dyfarnu eto.
+    .write-up = Mae angen hwn os gwnaed penderfyniad ar yr eitem.
 console-happened-take-part = Cymerodd ran
 console-happened-speak = Siaradodd ond ni phleidleisiodd
 console-happened-withdraw = Gadawodd yr ystafell

@@ -57,6 +57,7 @@ console-declarer = Member
 console-nature = What is the interest?
 console-happened = What happened?
     .hint = Leave this empty if the { CAP($chair) } has not ruled yet.
+    .write-up = This is needed if the item had a decision.
 console-happened-take-part = Took part
 console-happened-speak = Spoke but did not vote
 console-happened-withdraw = Left the room

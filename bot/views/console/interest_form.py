@@ -63,9 +63,10 @@ def _list_members_present(brief: MeetingBrief, words: Words) -> list[tuple[str, 
 
 
 def _ask_what_happened(brief: MeetingBrief, words: Words) -> Block:
-    """In a live meeting the answer is optional if someone else rules, because they may not have done so yet."""
-    is_ruled = not (brief.terms.conflicts.members_decide or brief.is_write_up)
-    hint = words.say("console-happened.hint", **body_words(brief.terms)) if is_ruled else ""
+    """The answer is optional if someone else rules, because they may not have done so yet."""
+    is_ruled = not brief.terms.conflicts.members_decide
+    key = "console-happened.write-up" if brief.is_write_up else "console-happened.hint"
+    hint = words.say(key, **body_words(brief.terms)) if is_ruled else ""
     field = Field(name="ruling", label=words.say("console-happened"), hint=hint, optional=is_ruled)
     return form.picked(field, list_choices("console-happened", (ruling.value for ruling in _RULINGS), words))
 

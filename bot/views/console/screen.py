@@ -170,17 +170,18 @@ def _render_middle(console: Console, entered: Entered, words: Words) -> Middle:
         wait = motions.describe_wait(console, words) if console.is_waiting else words.say("console-handed-over")
         middle = Middle(blocks=[section(strong(wait))], submit="console-save-notes")
     if stage in (Stage.CHAIR, Stage.RULING) and not is_voting:
-        return replace(middle, buttons=[_offer_way_on(console, words)])
+        return _offer_way_on(console, middle, words)
     return middle
 
 
-def _offer_way_on(console: Console, words: Words) -> Block:
+def _offer_way_on(console: Console, middle: Middle, words: Words) -> Middle:
     """A write-up need not wait for a ruling on an item, because what the member did is already known."""
-    conflict = console.step.conflict
+    conflict, finish = console.step.conflict, motions.finish_button(get_item(console), words)
     is_unruled = isinstance(conflict, ItemConflict) and conflict.ruling is None and conflict.in_error is None
     if conflict is not None and is_unruled and console.meeting.is_write_up and console.is_waiting:
-        return button("console.interest", words.say("write-up-happened"), f"{console.step.item} {conflict.id}")
-    return motions.finish_button(get_item(console), words)
+        record = button("console.interest", words.say("write-up-happened"), f"{console.step.item} {conflict.id}")
+        return replace(middle, buttons=[record], menu=[finish])
+    return replace(middle, buttons=[finish])
 
 
 def _render_top(console: Console, words: Words) -> Iterator[Block]:

@@ -16,7 +16,7 @@ from bot.views.meetings import pages as meeting_pages
 from bot.views.messages import AT_MEETINGS
 from bot.views.minutes import copy_forms as copying
 from bot.views.minutes import drafted as minutes
-from storage.facts import MinutesState, PresenceState
+from storage.facts import ItemState, MinutesState, PresenceState
 from storage.facts.around_meetings import Sending
 from tests.views.meetings import own_minutes_briefs
 from tests.views.meetings.around_briefs import around, copies, items_with_recusal, move, with_around
@@ -218,7 +218,11 @@ def test_where_nobody_is_named_for_the_chair_the_chair_and_the_others_read_it():
 
 
 def test_the_minutes_say_that_nothing_was_declared_and_who_has_a_copy():
-    said = read(minutes.minutes(with_around(closed()), SAY)["blocks"])
+    meeting = with_around(closed())
+    assert "No interests were declared." not in read(minutes.minutes(meeting, SAY)["blocks"])
+    declarations, *others = meeting.items
+    taken = dataclasses.replace(declarations, item=dataclasses.replace(declarations.item, state=ItemState.DONE))
+    said = read(minutes.minutes(dataclasses.replace(meeting, items=(taken, *others)), SAY)["blocks"])
     assert "No interests were declared." in said
     assert "- Copies due to the authorised officers by Thu 10 Dec 2026" in said
     assert "- @U0AHP: sent 3 Dec 2026, by hand" in said
