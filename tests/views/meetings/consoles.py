@@ -13,7 +13,7 @@ from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.votes.show_of_hands import Hand, HandsEntered, ShowOfHands, Voter
 from bot.views.console import forms
 from bot.views.console.interest_form import render_declarer
-from bot.views.console.missing_item_form import render_missing_item, render_sub_item
+from bot.views.console.missing_item_form import render_minutes_date, render_missing_item, render_sub_item
 from bot.views.console.parts import Entered
 from bot.views.console.position import Mode, Position
 from bot.views.console.screen import render_console
@@ -109,3 +109,4 @@ def write_up_views(meeting):
     yield "closing a write-up", render_closing(console, Unfinished(untouched=("I2",), formal=("I4",)), SAY)
     yield "a missing item", render_missing_item(meeting, SAY)
     yield "a sub-item", render_sub_item(meeting, SAY)
+    yield "the date of earlier minutes", render_minutes_date(meeting, SAY)
