@@ -65,21 +65,21 @@ def read_agenda(text: str) -> list[AgendaLine]:
     rows = [" ".join(_WORD_SUB_BULLET.sub("• ", row).split()) for row in text.split("\n") if row.strip()]
     texts = [_BULLET.sub("", row) for row in rows]
     lines: list[AgendaLine] = []
-    waiting, has_heading = "", False
+    waiting, waiting_row, has_heading = "", "", False
     for typed, row, match in zip(rows, texts, _list_numbers(texts), strict=True):
         label = match["label"] if match else ""
         if typed == row:
             has_heading = bool(label or waiting) or rows[0] == texts[0]
         if waiting and label:
-            lines.append(AgendaLine("", waiting))
+            lines.append(AgendaLine("", waiting_row))
         if match and label:
             title = match["title"] or match["joined"]
             lines += [AgendaLine(label, title)] if title else []
-            waiting = "" if title else label
+            waiting, waiting_row = "" if title else label, row
         else:
             lines.append(AgendaLine(waiting or (SUB_ITEM if has_heading and typed != row else ""), row))
             waiting = ""
-    return [*lines, AgendaLine("", waiting)] if waiting else lines
+    return [*lines, AgendaLine("", waiting_row)] if waiting else lines
 
 
 def is_label(text: str) -> bool:

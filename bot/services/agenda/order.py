@@ -31,7 +31,7 @@ def place_item(tx: Transaction, item: AgendaItem) -> None:
 
     Once the meeting has begun, the business before "Any other business" keeps its numbers.
     """
-    sitting, items = tx.sitting(item.meeting), tx.items(item.meeting)
+    sitting, items = tx.sitting(item.meeting), list(tx.items(item.meeting))
     item = next(other for other in items if other.id == item.id)
     is_open = sitting is None or sitting.state in (SittingState.CALLED, SittingState.SITTING)
     if not is_listed(item) or (item.confidential is not None and not (sitting and sitting.began_at)):

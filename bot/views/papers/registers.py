@@ -140,6 +140,7 @@ def _build_wordings(lines: Iterable[DecisionLine], data: Registers, words: Words
         )
         for line in lines
     )
+    columns: tuple[tuple[str, int, Kind], ...]
     columns = (("reference", 17, "plain"), ("decision", 40, "text"), ("wording", 70, "text"), ("status", 24, "text"))
     return replace(
         sheet("wordings", columns, rows, data.asked, words, said=words.say("wordings-said")), is_in_csv=False

@@ -76,3 +76,7 @@ def test_a_number_that_belongs_to_a_title_stays_in_it(title):
 )
 def test_a_title_names_a_standing_item_only_if_it_names_nothing_else(title, standing):
     assert find_standing(title) is standing
+
+
+def test_a_number_with_no_title_keeps_all_its_words():
+    assert [(line.label, line.title) for line in read_agenda("Item 4\nItem 5")] == [("", "Item 4"), ("", "Item 5")]
