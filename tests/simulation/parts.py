@@ -44,6 +44,7 @@ class Cover:
     ends: datetime = NEVER
     only: str = ""
     is_accepted: bool = False
+    is_answered: bool = False
 
 
 @dataclass
@@ -311,7 +312,9 @@ class Parts:
     def _record_cover_answer(self, name: str, command: Any, reply: Any) -> None:
         match name:
             case "AnswerMandate" | "AnswerNomination" if cover := self._find_cover(command, reply):
-                cover.is_accepted, cover.begins = command.accept, max(cover.begins, self._now())
+                for answered in (cover, *self._list_asked_with(cover)):
+                    answered.is_accepted, answered.is_answered = command.accept, True
+                    answered.begins = max(answered.begins, self._now())
             case "AnswerStanding" if command.only_when_away and (cover := self._find_cover(command, reply)):
                 cover.only = NAMED
             case "ComeBack" if hasattr(reply, "asked"):
@@ -319,6 +322,17 @@ class Parts:
             case "EndMandate" | "CancelNomination" | "EndCoverAsOfficer" | "ComeBack":
                 if cover := self._find_cover(command, reply):
                     cover.ends = self._now()
+
+    def _list_asked_with(self, naming: Cover) -> list[Cover]:
+        """Return the unanswered requests for single votes, which the answer to being named a deputy settles too."""
+        return [
+            cover
+            for cover in self._cover.values()
+            if naming.only == NAMED
+            and (cover.body, cover.member, cover.person) == (naming.body, naming.member, naming.person)
+            and cover.only in self.business
+            and not (cover.is_answered or cover.is_accepted)
+        ]
 
     def _find_cover(self, command: Any, reply: Any) -> Cover | None:
         """Return the cover that a button is about. If its form's reply gave no ID, match its people and its vote."""
