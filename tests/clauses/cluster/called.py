@@ -66,7 +66,7 @@ async def papers_are_added_and_go_out_with_the_agenda(room):
     await room.leaves("SECRETARY")
     await room.types("SECRETARY", "/quorate agenda")
     await room.taps("SECRETARY", "agenda.papers-out")
-    assert "Agenda and papers" in await room.said("https://files.example/rota")
+    assert "https://files.example/rota" in await room.said("Agenda and papers")
 
 
 @clause("3.2.7")

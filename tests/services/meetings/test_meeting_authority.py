@@ -175,6 +175,8 @@ async def test_each_act_is_for_those_whom_the_table_names_at_its_time_and_for_no
             may = PERMISSIONS[act].when in TIMES[state] and person in WHO[act]
             if state == "sitting" and act in ("item", "tabling"):
                 may = False  # a vote is open
+            if state == "sitting" and act == "minutes-noting":
+                may = person in WHO["item"]  # Until the meeting closes, notes are part of taking its items.
             answer = await probe(world, service, command(act=world.act(person), **facts))
             let = not isinstance(answer, Refusal) or answer.finding.code == IN_THE_WAY.get(act)
             if let is not may:

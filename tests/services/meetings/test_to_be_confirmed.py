@@ -105,7 +105,7 @@ async def test_one_tap_confirms_all_the_unsigned_spending_of_a_write_up(world, t
     request = await show(world, first, LEAD, confirmation_request)
     shown = "\n".join(read(request.blocks))
     assert "£6,000 · 11 for, 1 against · If confirmed: Carried" in shown
-    assert "That we fund flu clinics." in shown
+    assert shown.count("That we fund flu clinics") == 1
     (confirm,) = [button for button in buttons(request.blocks) if button["action_id"] == "entry.confirm"]
     accepted(await answer(world, "lead", *confirm["value"].split()))
     assert [await get_result(world, motion) for motion in (first, second)] == [CARRIED, CARRIED]
