@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
@@ -143,13 +144,15 @@ def class_and_amount(terms: Terms, form: OpenDecision, before: Before, errors: d
 
 
 def find_cost_doubt(form: OpenDecision, before: Before, amount: int | None) -> CostDoubt | None:
-    """Return why to ask about a cost: it may not be the largest sum in the text, or is missing and one is named."""
+    """Return why to ask about a cost: it is neither the largest sum named nor their total, or is missing."""
     if lacks_cost(form):
         return None
     own_words = clean_text(f"{form.title}\n{form.text}", lines=True)
     if amount:
         if unreadable := garbled(own_words):
             return CostDoubt(named=unreadable)
+        if _adds_up(form, amount):
+            return None
         sums = pounds_named(own_words) or pounds_named(clean_text(form.reason))
         largest = max(sums, key=lambda written: sums[written], default="")
         return CostDoubt(named=largest, pence=sums[largest]) if largest and sums[largest] != amount else None
@@ -158,6 +161,17 @@ def find_cost_doubt(form: OpenDecision, before: Before, amount: int | None) -> C
     known = [value for value in values if isinstance(value, int)]
     pence = max(known, default=None) if len(known) == len(values) and not before.said_of else None
     return CostDoubt(named=named, ref="" if named else before.said_of, pence=pence) if named or before.said_of else None
+
+
+def _adds_up(form: OpenDecision, amount: int) -> bool:
+    """Return whether the sums named total the cost. A sum that the title repeats from the text counts once."""
+    title, text, reason = (
+        Counter(value for _, value in _find_sums(clean_text(words, lines=True)))
+        for words in (form.title, form.text, form.reason)
+    )
+    values = list((title | text or reason).elements())
+    pence = [value for value in values if isinstance(value, int)]
+    return len(pence) == len(values) and sum(pence) == amount
 
 
 def _check_cost(

@@ -159,18 +159,31 @@ async def test_what_was_about_money_is_not_opened_again_as_if_there_were_none(wo
         ("That we buy 12 chairs at £250 each, £3,000 in all.", "3,000", None),
         ("That we grant £50,000, of which £500 now.", "500", "cost-unconfirmed"),
         ("That we grant £50,000, of which £500 now.", "50,000", None),
+        ("Pay: Clerk £109.58, hall £15, NRCC £15, mowing £456.84.", "596.41", "cost-unconfirmed"),
+        ("Pay: Clerk £109.58, hall £15, NRCC £15, mowing £456.84.", "596.42", None),
+        ("Pay: Clerk £109.58, hall £15, NRCC £15, mowing £456.84.", "596.43", "cost-unconfirmed"),
+        ("Pay: Clerk £109.58, mowing £456.84. Total £566.42.", "566.41", "cost-unconfirmed"),
+        ("Pay: Clerk £109.58, mowing £456.84. Total £566.42.", "566.42", None),
+        ("Pay: Clerk £109.58, mowing £456.84. Total £566.42.", "566.43", "cost-unconfirmed"),
+        ("Pay: Clerk £100, hall £50, mowing £50.", "200", None),
+        ("Pay: Clerk £100, mowing £400, software $50.", "500", "cost-unconfirmed"),
         ("That we buy a trolley.", "900", None),
         ("That we buy 200m of fencing for £900.", "900", None),
         ("That we pay £0.245 per kWh, about £900 a year.", "900", None),
         ("That we buy a trolley.", "0", "amount-zero"),
     ],
 )
-async def test_a_cost_is_questioned_unless_it_is_the_largest_sum_in_the_words(world, text, amount, code):
+async def test_a_cost_is_questioned_unless_it_is_the_largest_sum_in_the_words_or_their_total(world, text, amount, code):
     answer = await world.open(text=text, amount=amount)
     if code is None:
         assert (await world.brief(answer.decision)).amount_pence > 0
     else:
         assert wrong(answer) == {"money" if code == "cost-unconfirmed" else "amount": code}
+
+
+async def test_a_sum_that_the_title_repeats_is_not_added_twice(world):
+    answer = await world.open(title="£500 to Jones", text="That we pay Jones £500.", amount="1,000")
+    assert wrong(answer) == {"money": "cost-unconfirmed"}
 
 
 async def test_nobody_agrees_at_once_to_a_sum_as_if_there_were_no_money(world):
