@@ -7,7 +7,7 @@ needs notice is still refused. No other item's number changes.
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.parsing.agendas import AgendaLine, read_agenda
@@ -32,7 +32,7 @@ from bot.services.people.meeting_hours import was_observed
 from storage.facts import Act
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Mapping, Sequence
 
     from bot.rules.facts.findings import Refusal
     from storage.facts import AgendaItem
@@ -45,7 +45,7 @@ _LAST_PART = re.compile(r"(\d+|(?<![a-zA-Z])[a-yA-Y])(?=\W*$)")
 class AddMissingItem:
     """It follows the item `after` and that item's sub-items, and keeps any number that starts its `title`.
 
-    A sub-item is as confidential as the item above it.
+    A sub-item keeps only a number that belongs under `after`, and is as confidential as that item.
     """
 
     act: Act
@@ -82,6 +82,8 @@ def add_missing_item(tx: Transaction, command: AddMissingItem) -> ItemAdded | Re
         return refuse_unknown("step-changed")
     title, reason = clean_text(command.title), clean_text(command.confidential, lines=True)
     line = next(iter(read_agenda(title)), AgendaLine("", ""))
+    if command.is_sub_item and line.label and not _is_number_under(line.label, after, [after.id, *parts][-1], items):
+        line = AgendaLine("", title)
     errors = {
         "title": check_words(line.title, name="title", limit=ITEM_TITLE_LIMIT) or check_lines([line], items),
         "confidential": check_words(reason, name="reason", limit=REASON_LIMIT, required=False),
@@ -98,6 +100,13 @@ def add_missing_item(tx: Transaction, command: AddMissingItem) -> ItemAdded | Re
     tx.log(meeting.body.id, "slack:agenda:item-added", {"item": item.id, "late": False, "title": tx.text(item.title)})
     update_agendas(tx, meeting.body.id, revived=item.meeting)
     return ItemAdded(item=item.id, meeting=item.meeting, title=line.title, late=False)
+
+
+def _is_number_under(number: str, heading: AgendaItem, last: str, items: Sequence[AgendaItem]) -> bool:
+    """Return whether a number that follows the item `last` is a part of `heading`. A planning reference is not."""
+    position = [item.id for item in items].index(last) + 1
+    labels = label_items([*items[:position], replace(heading, id="", label=number), *items[position:]])
+    return is_part_of(labels[""].cited, labels[heading.id].cited)
 
 
 def _number_sub_item(heading: Label, parts: list[Label]) -> str:
