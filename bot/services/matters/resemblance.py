@@ -52,6 +52,16 @@ _VERDICTS = """
     gwrthwynebiad gwrthwynebiadau gwrthwynebu nid nodi nodwyd oedd oes penderfynwyd sylw sylwadau unfrydol wrthwynebiad
 """
 """Words that give an answer without saying what it is about, as in "No objections"."""
+_HEADINGS = """
+    account accounts administration authorisation balance bank bill chair chairman cheque clerk consultation
+    correspondence council councillor county current development discussed district expenditure expense finance general
+    governance highway income information invoice list officer only outstanding parish planning receipt reconciliation
+    schedule secretary statement town treasurer applications financial grants payments report
+    adroddiad anfoneb ariannol cadeirydd ceisiadau clerc cyffredinol cyfrif cyllid cynllunio gohebiaeth priffyrdd
+    taliadau trysorydd
+"""
+"""Words of headings such as "Accounts", which name a kind of business and no particular matter."""
+_HEADING_WORDS = frozenset(_HEADINGS.split())
 _GRAMMAR_WORDS, _COMMITTEE_WORDS = frozenset(_GRAMMAR.split()), frozenset(_COMMITTEE.split())
 _VERDICT_WORDS = frozenset(_VERDICTS.split())
 
@@ -70,6 +80,7 @@ _MUTATIONS = (
 """The initial letters of mutated Welsh words, each with those of the base form."""
 _CLITIC = re.compile(r"['’](?:s|r|n|i|u|w|ch)\b")
 _WORD = re.compile(r"[^\W_]+")
+_YEAR = re.compile(r"20\d\d")
 
 MIN_STEM = 3
 MIN_TYPO_LENGTH = 5
@@ -113,6 +124,18 @@ class _Phrase:
     def subject(self) -> list[_Word]:
         return [word for word in self.words if not word.spelling.isdigit() and not _is_committee_word(word.spelling)]
 
+    @cached_property
+    def particulars(self) -> list[_Word]:
+        """The words and numbers, such as a name or a planning reference, that tell one matter from another."""
+        return [
+            word
+            for word in self.words
+            if len(word.spelling) >= MIN_STEM
+            and not (word.spelling in _VERDICT_WORDS or _YEAR.fullmatch(word.spelling))
+            and not _is_committee_word(word.spelling)
+            and _list_forms(word.spelling).isdisjoint(_HEADING_WORDS)
+        ]
+
     @property
     def is_verdict(self) -> bool:
         return all(spelling in _VERDICT_WORDS or spelling in _GRAMMAR_WORDS for spelling in self.spellings)
@@ -138,6 +161,18 @@ class Wording:
     def _texts(self) -> list[_Phrase]:
         """Leave out a text that is only a verdict. Its title alone says what it is about."""
         return [text for text in map(_Phrase, names_of(self.text)) if not text.is_verdict]
+
+    @property
+    def has_general_title(self) -> bool:
+        """Whether the title is a heading such as "Planning", under which any meeting may take new business."""
+        words = [word for title in self._titles for word in title.words]
+        is_particular = any(title.particulars for title in self._titles) or any(w.spelling.isdigit() for w in words)
+        return not is_particular and any(word.forms & _HEADING_WORDS for word in words)
+
+    def shares_particulars(self, other: Wording) -> bool:
+        """Return whether the text has even one distinctive word or number in common with the other wording."""
+        pairs = product(self._texts, (*other._titles, *other._texts))
+        return any(_share_particular(mine.particulars, theirs.particulars) for mine, theirs in pairs)
 
     def has_title_of(self, other: Wording) -> bool:
         """Return whether the titles differ only in case and punctuation. A standing heading is no title."""
@@ -193,6 +228,12 @@ def _count_shared(words: list[_Word], others: list[_Word]) -> int:
         not word.forms.isdisjoint(forms) or any(_is_typo(word.spelling, other.spelling) for other in checked)
         for word in set(words)
     )
+
+
+def _share_particular(words: list[_Word], others: list[_Word]) -> bool:
+    """Numbers must match exactly, because one digit is all that separates two references."""
+    named = [word for word in words if not word.spelling.isdigit()]
+    return bool(_count_shared(named, others) or {word.spelling for word in words} & {word.spelling for word in others})
 
 
 def _compare(first: list[_Word], second: list[_Word]) -> tuple[int, int, int]:

@@ -272,7 +272,8 @@ def _record_doubts(
 
 
 def _find_links(tx: Transaction, item: AgendaItem, draft: Draft, command: PutDecision) -> Links:
-    return find_links(tx, _describe_motion(item, Wording(draft.title, draft.text), command))
+    motion = _describe_motion(item, Wording(draft.title, draft.text), command)
+    return find_links(tx, replace(motion, may_recur=True, pence=None if draft.lacks_cost else draft.amount_pence or 0))
 
 
 def _describe_motion(item: AgendaItem, wording: Wording, command: PutDecision) -> NewBusiness:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass, field, replace
+from functools import partial
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
@@ -17,6 +18,7 @@ from bot.services.record.similar_matters import (
     find_earlier_matters,
     find_occasion,
     get_wording,
+    list_matter_wordings,
     read_matter,
     show_occasion,
     was_dealt_with,
@@ -58,7 +60,9 @@ class NewBusiness:
     """Whether it is a decision that could take the place of an earlier one."""
     is_chairs_action: bool = False
     may_recur: bool = False
-    """Whether it is only a title, such as "Payments", under which each meeting may take new business."""
+    """Whether its title is a line of an agenda, such as "Payments", under which each meeting may take new business."""
+    pence: int | None = 0
+    """The cost of a motion, or None if it has one that was not stated."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -128,10 +132,8 @@ def ask_what_is_rescinded(tx: Transaction, new: NewBusiness) -> FieldErrors | No
 def _match_matters(tx: Transaction, new: NewBusiness) -> Links:
     same, doubts, questions, replaces, rescinds = [], [], {}, "", False
     decider = new.person if new.is_chairs_action else ""
-    matters = find_earlier_matters(tx, new.body, new.wording, decider=decider, named=new.answers)
-    # Of the earlier meetings' business under a recurring title, only the latest is asked about.
-    routine = [each.id for each in matters if new.may_recur and _is_obvious(each, new) and was_dealt_with(tx, each)]
-    for earlier in (each for each in matters if each.id not in routine[1:]):
+    ignore = partial(_shares_only_heading, tx, new)
+    for earlier in find_earlier_matters(tx, new.body, new.wording, decider=decider, named=new.answers, ignore=ignore):
         conflicted = earlier.conflicts(decider)
         # Someone with an interest in a confidential matter already knows of it, so they are asked by its reference.
         may_answer = conflicted or can_read(tx, earlier.occasion, new.person)
@@ -154,12 +156,28 @@ def _match_matters(tx: Transaction, new: NewBusiness) -> Links:
             doubts.append(Doubt(earlier=earlier, denied=True, conflicted=conflicted))
         elif new.can_ask and may_answer:
             questions[FIELD_PREFIX + earlier.id] = _build_question(tx, earlier.occasion, new, carried, vote)
-        elif not new.can_ask and _is_obvious(earlier, new) and earlier.id not in routine:
+        elif not new.can_ask and _is_obvious(earlier, new):
             same.append(earlier)
         elif earlier.resembles:
             doubts.append(Doubt(earlier=earlier, denied=False, conflicted=conflicted))
     unanswered = FieldErrors(errors=questions) if questions else None
     return Links(same=tuple(same), replaces=replaces, rescinds=rescinds, doubts=tuple(doubts), questions=unanswered)
+
+
+def _shares_only_heading(tx: Transaction, new: NewBusiness, earlier: EarlierMatter) -> bool:
+    """Return whether all that connects new business with a matter that was dealt with is a recurring heading.
+
+    A line of an agenda decides nothing, so the question is left for any motion under it.
+    """
+    if not new.may_recur or not was_dealt_with(tx, earlier):
+        return False
+    wording, known = new.wording, list_matter_wordings(tx, earlier)
+    if not wording.text:
+        return wording.has_general_title or any(map(wording.has_title_of, known))
+    costs = {decision.amount_pence for decision in earlier.decisions if decision.amount_pence}
+    may_spend_again = bool(costs) if new.pence is None else new.pence in costs
+    is_alike = any(wording.shares_particulars(other) or Wording("", wording.text).resembles(other) for other in known)
+    return wording.has_general_title and not (may_spend_again or is_alike)
 
 
 def _find_open_vote(tx: Transaction, earlier: EarlierMatter) -> Decision | None:

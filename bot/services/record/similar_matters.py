@@ -17,7 +17,7 @@ from bot.services.record.rules_input import load_facts
 from storage.facts import AgendaItem, Decision, DecisionState, ItemKind, ItemState
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable
+    from collections.abc import Callable, Collection, Iterable
     from datetime import datetime
 
     from bot.services.matters.interests import MatterInterest
@@ -57,11 +57,18 @@ def has_conflict(interests: Iterable[MatterInterest], person: str) -> bool:
 
 
 def find_earlier_matters(
-    tx: Transaction, body: str, wording: Wording, *, decider: str = "", named: Collection[str] = ()
+    tx: Transaction,
+    body: str,
+    wording: Wording,
+    *,
+    decider: str = "",
+    named: Collection[str] = (),
+    ignore: Callable[[EarlierMatter], bool] = lambda _: False,
 ) -> list[EarlierMatter]:
     """Return the matters of the last twelve months to ask about, closest first.
 
     `decider` is the person who takes a chair's action. The matters in `named` are returned whatever their wording.
+    Those that `ignore` accepts are left out before the closest are chosen.
     """
     matters = []
     for matter_id, occasions in _list_recent_occasions(tx, body).items():
@@ -79,7 +86,7 @@ def find_earlier_matters(
             interests=interests,
             decisions=tx.matter_decisions(matter_id),
         )
-        if matter_id in named or _is_worth_asking(tx, matter, decider):
+        if matter_id in named or (_is_worth_asking(tx, matter, decider) and not ignore(matter)):
             matters.append(matter)
     matters.sort(key=lambda matter: (matter.identical, get_start(matter.occasion), matter.id), reverse=True)
     surplus = [matter.id for matter in matters if not matter.interests][MAX_WITHOUT_INTERESTS:]
@@ -159,6 +166,11 @@ def get_wording(occasion: Occasion) -> Wording:
     return Wording(
         get_stored_title(occasion.title), occasion.text if isinstance(occasion, Decision) else occasion.words
     )
+
+
+def list_matter_wordings(tx: Transaction, matter: EarlierMatter) -> list[Wording]:
+    occasions: tuple[Occasion, ...] = (*tx.matter_items(matter.id), *matter.decisions)
+    return [wording for occasion in occasions for wording in _list_wordings(occasion)]
 
 
 def _list_wordings(occasion: Occasion) -> list[Wording]:

@@ -248,6 +248,17 @@ async def write_up(world, text):
     return meeting
 
 
+async def test_a_sub_item_keeps_its_place_and_its_words_whatever_it_starts_with(world):
+    meeting = await write_up(world, "8. Planning\n9. Finance\na) Payments")
+    for title in ("09/222 Barn", "09/333 Porch", "1.5 Acre Field", "9. Mill Lane", "8.7 Forge"):
+        await add_in_write_up(world, meeting, "8", title, is_sub_item=True)
+    await add_in_write_up(world, meeting, "9", "c) Audit", is_sub_item=True)
+    assert (await titles(world, meeting))[2:-1] == [
+        *("8. Planning", "8.1 09/222 Barn", "8.2 09/333 Porch", "8.3 1.5 Acre Field", "8.4 9. Mill Lane", "8.7 Forge"),
+        *("9. Finance", "a) Payments", "c) Audit"),
+    ]
+
+
 async def test_roman_numerals_and_capitals_keep_their_series(world):
     typed = ["I. Consent", "A. Previous minutes", "B. Accounts", "II. Reports", "A. Finance"]
     rest = ["- Contracts", "Governance", "C. Staff", "III. New business", "    A. Training"]
@@ -304,8 +315,8 @@ async def test_a_bullet_does_not_fall_under_another_item_after_a_move_to_part_tw
     assert (await titles(world, meeting))[3:] == expected
 
 
-@pytest.mark.parametrize(("outcome", "kept", "questions"), [(ItemState.DONE, 0, 1), (ItemState.DEFERRED, 1, 0)])
-async def test_a_recurring_title_keeps_a_ruling_only_if_the_business_is_unfinished(world, outcome, kept, questions):
+@pytest.mark.parametrize(("outcome", "kept"), [(ItemState.DONE, 0), (ItemState.DEFERRED, 1)])
+async def test_a_recurring_title_keeps_a_ruling_only_if_the_business_is_unfinished(world, outcome, kept):
     meeting = await gathered(world, matters="Planning applications")
     item = (await ids(world, meeting))["3"]
     await rule(world, await declare(world, item), Ruling.WITHDRAW)
@@ -315,4 +326,4 @@ async def test_a_recurring_title_keeps_a_ruling_only_if_the_business_is_unfinish
     await paste(world, following, "Planning applications")
     (again,) = await matters(world, following)
     assert len(await world.look(lambda tx: tx.item_conflicts(following, again.id))) == kept
-    assert len(await world.parcels("matter-question")) == questions
+    assert not await world.parcels("matter-question")
