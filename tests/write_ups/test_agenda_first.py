@@ -85,7 +85,8 @@ async def test_formal_and_referred_business_is_never_presumed(tmp_path):
         await screen.press("console.rows")  # Looking at an item is not entering anything.
         await screen.submit()
         formal, _, untouched = screen.text.partition("Nothing entered:")
-        assert ["Declarations" in formal, "Minutes of" in formal, "Roads" in formal] == [True, True, False]
+        assert ["Declarations" in formal, "Minutes of" in formal, "Roads" in formal] == [False, True, False]
+        assert "The minutes will say that no declarations were recorded" in screen.text
         assert ["Declarations" in untouched, "Minutes of" in untouched, "Roads" in untouched] == [False, False, True]
         assert "initial_option" not in screen.field("untouched")["element"]
         assert screen.field("order") is None

@@ -32,9 +32,12 @@ async def test_nothing_is_presumed_about_declarations_and_a_deferral_can_be_undo
         await screen.add_decision("Roads", "That the verge be cut.")
         await screen.submit()
         assert "the 3 items with nothing entered" in screen.text  # With Parks and other business.
+        assert "The minutes will say that no declarations were recorded" in screen.text
+        assert "minuted as not reached" not in screen.text
         await screen.submit(untouched="Dealt with")
         record = await read_record(council)
-        assert "Not reached at this meeting." in record.find("Declarations")
+        assert "No declarations were recorded." in record.find("Declarations")
+        assert "Not reached" not in record.part_one
         assert "interests were declared" not in record.part_one
         assert [(await read_states(council))[title] for title in AGENDA] == ["done"] * 3
         assert not any(title in agenda for title in AGENDA for agenda in record.agendas)
@@ -55,7 +58,7 @@ async def test_what_happened_is_minuted_and_only_the_chairs_own_ruling_is_a_ruli
         await screen.submit(ruling="Took part")
         await screen.submit(next="agreed", text="That the verge be cut.")
         await screen.submit()
-        assert "Declarations" not in screen.text
+        assert "declarations" not in screen.text.lower()
         await screen.submit(untouched="Dealt with")
         record = await read_record(council)
         declarations = record.find("Declarations")

@@ -162,6 +162,7 @@ _OPENING = """
 """
 _EARLIER = """
     minutes last previous held dated council parish town community full ordinary annual board governing body
+    general extraordinary special agm egm g m year cyffredinol blynyddol
     sign signing signed adopt resolve that true correct accurate accuracy draft matters arising action actions log
     points not elsewhere covered otherwise review update updates those
     monday tuesday wednesday thursday friday saturday sunday st nd rd th

@@ -12,6 +12,8 @@ from bot.rules.parsing.mutations import named_in
 
 KINDS = ("financial", "professional", "personal", "indirect")
 NOTHING = "nothing"
+NOT_DESCRIBED = "\u2014"
+"""The nature of an interest that a member declared aloud without describing it. An empty nature means withheld."""
 _LEGAL_FORMS = frozenset({"ltd", "limited", "plc", "llp", "cic", "inc", "cyf", "cyfyngedig", "ccc"})
 _MIN_NAME_LENGTH = 3
 """The shortest name that is searched for. A shorter one would match almost anything."""

@@ -7,7 +7,8 @@ from dataclasses import dataclass, replace
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Ruling
-from bot.services.common.fields import FieldErrors
+from bot.rules.terms.interests import NOT_DESCRIBED
+from bot.services.common.fields import FieldErrors, clean_text
 from bot.services.common.messages import notify_about_body
 from bot.services.common.refusals import refuse_unknown
 from bot.services.conflicts.declaring import read_entry, store_for_ruling
@@ -28,7 +29,10 @@ from storage.transaction import Transaction
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecordInterest:
-    """`person` declared the interest. `ruling` is None if it has still to be ruled on."""
+    """`person` declared the interest. `ruling` is None if it has still to be ruled on.
+
+    `nature` may be empty if the interest is someone else's.
+    """
 
     act: Act
     item: str
@@ -65,7 +69,8 @@ def record_interest(tx: Transaction, command: RecordInterest) -> InterestRecorde
         return subject.refuse("conflict", finding)
     if errors := _check_fields(subject, command):
         return FieldErrors(errors=errors)
-    new = read_entry(subject, command.person, command.kind, command.nature)
+    is_described = bool(clean_text(command.nature)) or command.person == tx.act.person
+    new = read_entry(subject, command.person, command.kind, command.nature if is_described else NOT_DESCRIBED)
     if not isinstance(new, ItemConflict):
         return new
     earlier, ruling = _find_earlier(subject, command.person), command.ruling

@@ -6,6 +6,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any, TypeVar
 
+from bot.rules.terms.interests import NOT_DESCRIBED
 from bot.services.agenda.items import is_withdrawn, not_in_notice
 from bot.services.common.visibility import WITHHELD
 from bot.services.conflicts.items_ahead import DECIDED
@@ -256,7 +257,12 @@ class ItemBrief:
         """Return a copy without the nature of each interest, unless `may_show` accepts the interest's ID."""
 
         def withhold(entries: tuple[_Entry, ...]) -> tuple[_Entry, ...]:
-            return tuple(entry if may_show(get_interest_id(entry)) else replace(entry, nature="") for entry in entries)
+            return tuple(
+                entry
+                if entry.nature == NOT_DESCRIBED or may_show(get_interest_id(entry))
+                else replace(entry, nature="")
+                for entry in entries
+            )
 
         motions = tuple(replace(put, conflicts=withhold(put.conflicts)) for put in self.put)
         return replace(self, declared=withhold(self.declared), put=motions)

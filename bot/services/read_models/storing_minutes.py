@@ -7,6 +7,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Protocol, TypeVar
 
 from bot.papers.kept import packed
+from bot.rules.terms.interests import NOT_DESCRIBED
 from bot.services.common.visibility import Readers
 from bot.services.matters.interests import get_interest_id
 from bot.services.minutes.action_history import find_cutoff, list_as_minuted
@@ -277,7 +278,7 @@ def _describe(tx: Transaction, brief: MeetingBrief, editions: list[Edition]) -> 
 
 
 def _collect_natures(brief: MeetingBrief) -> list[Nature]:
-    declarations = (entry for entry in list_declarations(brief) if entry.nature)
+    declarations = (entry for entry in list_declarations(brief) if entry.nature not in ("", NOT_DESCRIBED))
     natures = {
         get_interest_id(entry): Nature(interest=get_interest_id(entry), person=entry.declared_by, words=entry.nature)
         for entry in declarations

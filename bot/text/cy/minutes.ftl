@@ -96,7 +96,11 @@ minute-interest = Datganodd { $who } { $kind ->
     [personal] fuddiant personol
     [indirect] fuddiant anuniongyrchol
    *[other] fuddiant
-} yn eitem { $number } ({ $nature }).
+} yn eitem { $details ->
+    [none] { $number }.
+   *[given] { $number } ({ $nature }).
+}
+minute-details-not-recorded = dim manylion wedi’u cofnodi
 minute-details-withheld = manylion wedi’u cadw’n ôl
 minute-asked-to-abstain = Gofynnodd { $by } am ymataliad ar eitem { $number } ({ $nature }). Aelod: { $who }.
 minute-the-chair = { Y(CAP($chair)) }
@@ -148,6 +152,10 @@ minute-no-interests = { $scope ->
 minute-no-other-interests = { $scope ->
     [part-one] Ni ddatganwyd unrhyw fuddiannau eraill yn Rhan I.
    *[all] Ni ddatganwyd unrhyw fuddiannau eraill.
+}
+minute-no-declarations-recorded = { $scope ->
+    [part-one] Ni chofnodwyd unrhyw ddatganiadau yn Rhan I.
+   *[all] Ni chofnodwyd unrhyw ddatganiadau.
 }
 minute-no-declaration = Ni chafwyd datganiad gan y rhain: { $names }.
 

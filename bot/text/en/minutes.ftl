@@ -101,7 +101,11 @@ minute-interest = { CAP($who) } declared { $kind ->
     [personal] a personal interest
     [indirect] an indirect interest
    *[other] an interest
-} in item { $number } ({ $nature }).
+} in item { $details ->
+    [none] { $number }.
+   *[given] { $number } ({ $nature }).
+}
+minute-details-not-recorded = no details recorded
 minute-details-withheld = details withheld
 minute-asked-to-abstain = { CAP($by) } asked { $who } to abstain on item { $number } ({ $nature }).
 minute-the-chair = the { CAP($chair) }
@@ -153,6 +157,10 @@ minute-no-interests = { $scope ->
 minute-no-other-interests = { $scope ->
     [part-one] No other interests were declared in Part I.
    *[all] No other interests were declared.
+}
+minute-no-declarations-recorded = { $scope ->
+    [part-one] No declarations were recorded in Part I.
+   *[all] No declarations were recorded.
 }
 minute-no-declaration = No declaration was received from { $names }.
 

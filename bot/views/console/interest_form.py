@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.rules.facts.record import Ruling
-from bot.rules.terms.interests import KINDS
+from bot.rules.terms.interests import KINDS, NOT_DESCRIBED
 from bot.services.read_models.items import ItemBrief
 from bot.services.read_models.meeting import MeetingBrief
 from bot.text import Words, body_words, title_of
@@ -33,14 +33,18 @@ def render_declarer(brief: MeetingBrief, words: Words, conflict: str = "") -> Bl
     current = brief.current if brief.current in items else items[0] if len(items) == 1 else None
     choices = [(item.item.id, number_item(item, brief, words)) for item in items]
     kinds = [(kind, words.say(f"conflict-kind-{kind}"), "") for kind in KINDS]
-    nature = Field(name="nature", label=words.say("console-nature"), hint=words.say("interest-nature.minutes"))
+    nature = Field(
+        name="nature", label=words.say("console-nature"), hint=words.say("console-nature.hint"), optional=True
+    )
     blocks = [
         form.one_of(question("member", "console-declarer", words), _list_members_present(brief, words), entered=member),
         form.chosen(
             Field(name="item", label=words.say("item-which")), choices, entered=current.item.id if current else ""
         ),
         form.picked(Field(name="kind", label=words.say("interest-kind")), kinds, entered=kind_given),
-        form.typed(nature, entered=nature_given, lines=True, most=MAX_NATURE_LENGTH),
+        form.typed(
+            nature, entered="" if nature_given == NOT_DESCRIBED else nature_given, lines=True, most=MAX_NATURE_LENGTH
+        ),
         _ask_what_happened(brief, words),
         *_offer_abstention(brief, words),
     ]

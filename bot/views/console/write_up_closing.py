@@ -35,7 +35,7 @@ def render_closing(console: Console, unfinished: Unfinished, words: Words, notic
         *render_ties(brief, words),
         *render_unput_motions(brief, console.unput_motions, words),
         *_ask_about_untouched(unfinished.untouched, words),
-        *_list_items("write-up-formal", _list_not_reached(unfinished, brief), brief, words),
+        *_describe_formal(unfinished, brief, words),
         *_ask_about_order(brief, words),
         *render_times(brief, words),
         *(render_log(brief, words) if brief.terms.meetings.closing.financial_log else ()),
@@ -44,11 +44,14 @@ def render_closing(console: Console, unfinished: Unfinished, words: Words, notic
     return form.sheet("console.close", "closing", blocks, words, about=brief.meeting.id)
 
 
-def _list_not_reached(unfinished: Unfinished, brief: MeetingBrief) -> set[str]:
-    """Leave out the declarations if the minutes will set out interests there."""
-    has_interests = any(entry.interests for _, entry in brief.part_one)
-    minuted = (entry.item.id for entry in brief.items if has_interests and entry.item.kind is ItemKind.DECLARATIONS)
-    return set(unfinished.formal).difference(minuted)
+def _describe_formal(unfinished: Unfinished, brief: MeetingBrief, words: Words) -> list[Block]:
+    """Say how the formal items that have nothing entered will be minuted."""
+    formal = set(unfinished.formal)
+    declarations = formal & {entry.item.id for entry in brief.items if entry.item.kind is ItemKind.DECLARATIONS}
+    blocks = _list_items("write-up-formal", formal - declarations, brief, words)
+    if declarations and not any(entry.interests for _, entry in brief.part_one):
+        blocks.append(section(words.say("write-up-no-declarations")))
+    return blocks
 
 
 def _list_items(key: str, items: Collection[str], brief: MeetingBrief, words: Words) -> list[Block]:

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from itertools import dropwhile
 from typing import TYPE_CHECKING, TypeAlias
 
 from bot.papers import Para
+from bot.rules.terms.interests import NOT_DESCRIBED
 from bot.services.matters.interests import get_interest_id
 from bot.text import body_words, own
 from bot.views.decisions.conflicts import NATURE, after_close
@@ -34,11 +36,19 @@ def list_declarations(part_one: Sequence[tuple[int, ItemBrief]], brief: MeetingB
     if any(item.item.kind is ItemKind.DECLARATIONS and item.item.state is ItemState.DONE for _, item in part_one):
         sentences.append(words.say("minute-no-other-interests" if parts else "minute-no-interests", scope=scope))
     elif not parts and brief.sitting.state is SittingState.CLOSED:
-        sentences.append(words.say("item-became-not-taken"))
+        sentences += [words.say("item-became-not-taken")] if _ended_before_declarations(brief) else []
+        sentences.append(words.say("minute-no-declarations-recorded", scope=scope))
     silent = filter(None, (find_occupant(seat, brief) for seat in brief.around.unanswered))
     if names := [name_person(who, brief, words) for who in silent]:
         sentences.append(words.say("minute-no-declaration", names=words.listing(names)))
     return [*parts, Para(runs=runs(" ".join(sentences), words))] if sentences else parts
+
+
+def _ended_before_declarations(brief: MeetingBrief) -> bool:
+    """Return whether items follow the declarations on the agenda, and none of them was reached."""
+    items = (item for _, item in brief.agenda)
+    later = list(dropwhile(lambda item: item.item.kind is not ItemKind.DECLARATIONS, items))[1:]
+    return bool(later) and all(item.item.state is ItemState.ACCEPTED and not item.put for item in later)
 
 
 def describe_interests(number: int, item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
@@ -120,6 +130,8 @@ def describe_nature(nature: str, words: Words) -> str:
 
     It is empty in the brief if the readers may not see it.
     """
+    if nature == NOT_DESCRIBED:
+        return words.say("minute-details-not-recorded")
     return own(nature, NATURE).removesuffix(".") or words.say("minute-details-withheld")
 
 
@@ -130,7 +142,9 @@ def _describe(number: int, entries: Sequence[Entry], item: ItemBrief, brief: Mee
         by = _name_ruler(first.raised_by, brief, words)
         opening = words.say("minute-asked-to-abstain", by=by, number=brief.label(number).cited, **facts)
     else:
-        opening = words.say("minute-interest", kind=first.kind, number=brief.label(number).cited, **facts)
+        details = "none" if first.nature == NOT_DESCRIBED else "given"
+        number_cited = brief.label(number).cited
+        opening = words.say("minute-interest", kind=first.kind, number=number_cited, details=details, **facts)
     return " ".join([opening, *(_describe_ruling(entry, item, brief, words) for entry in entries)])
 
 

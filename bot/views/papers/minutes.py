@@ -96,7 +96,10 @@ def list_record(brief: MeetingBrief, words: Words) -> list[Part]:
         if item.confidential is not None:
             business.append(_refer_to_part_two(item, brief, words))
         elif _is_on_record(item):
-            business += [*_open_item(number, item, brief, words), *list_results(item, brief, words, in_full=False)]
+            business += _open_item(number, item, brief, words)
+            # The notes on an approval say how the minutes were amended, so they are part of its result.
+            business += lay_out_notes(item.item.note, words) if item.minutes_of is not None else []
+            business += list_results(item, brief, words, in_full=False)
     return [
         *list_time_and_venue(brief, words),
         *_build_section("discussed", business, words),
@@ -106,7 +109,9 @@ def list_record(brief: MeetingBrief, words: Words) -> list[Part]:
 
 
 def _is_on_record(item: ItemBrief) -> bool:
-    has_result = bool(item.put or item.about) or item.item.state in (ItemState.DEFERRED, ItemState.REFERRED)
+    is_approval = item.minutes_of is not None and (item.minutes_approved or item.unconfirmed_entry is not None)
+    is_passed_on = item.item.state in (ItemState.DEFERRED, ItemState.REFERRED)
+    has_result = bool(item.put or item.about) or is_approval or is_passed_on
     return has_result or bool(item.interests or item.recused) or item.item.kind is ItemKind.DECLARATIONS
 
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
@@ -190,3 +192,17 @@ async def test_a_chair_who_left_the_room_is_not_minuted_as_ruled_out_by_the_secr
     await record(world, item, person=LEAD)
     brief = await look(world, meeting, LEAD)
     assert f"{brief.held['lead']} chose to withdraw." in said_in(minutes(brief, words()))
+
+
+async def test_only_someone_elses_interest_can_be_recorded_without_a_description(world, tmp_path):
+    meeting, item = await start(world)
+    facts = {"item": item, "kind": "financial", "nature": " ", "ruling": Ruling.WITHDRAW}
+    refused = await world.do(record_interest, RecordInterest, LEAD, person=LEAD, **facts)
+    assert refused.errors["nature"].code == "nature-empty"
+    accepted(await world.do(record_interest, RecordInterest, SECRETARY, person=DENTIST, **facts))
+    brief = await look(world, meeting, SECRETARY)
+    withheld = replace(brief, items=tuple(entry.withhold_natures(lambda _: False) for entry in brief.items))
+    for shown in (brief, withheld):
+        assert re.search(r"declared a financial interest in item \d+\. ", said_in(minutes(shown, words())))
+        assert re.search(r"fuddiant ariannol yn eitem \d+\. ", said_in(minutes(shown, words("cy"))))
+    await assert_verifies(world, tmp_path)

@@ -477,3 +477,18 @@ async def test_erasure_says_that_the_file_is_not_searched_and_deletes_it_whole(w
     assert (await world.look(lambda tx: tx.compare_with_log())).problems == ()
     path = await world.ask(export, Export, body=world.body, folder=tmp_path / "out")
     assert verify(str(path), [], None, [], io.StringIO()) == 0
+
+
+async def test_the_note_has_the_approval_of_the_last_minutes_with_the_notes_on_that_item(world):
+    held = await hold_meeting(world, confidential=False)
+    await send(world, held)
+    following = replace(held, meeting=await approve(world, held))
+    (item,) = [item for item in await world.look(lambda tx: tx.items(following.meeting)) if item.kind == "minutes"]
+    accepted(await world.do(close_meeting, CloseMeeting, LEAD, meeting=following.meeting, confirmed=True))
+    notes = {item.id: "Amended to say Tuesday."}
+    accepted(await world.do(amend_and_store, AmendNotes, SECRETARY, meeting=following.meeting, notes=notes))
+    accepted(await upload(world, following))
+    note = await text(world, following, NURSE)
+    assert "The minutes are in a separate file" in note
+    assert "Amended to say Tuesday." in note
+    assert "RESOLVED: to approve the minutes" in note

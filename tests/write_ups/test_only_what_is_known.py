@@ -1,0 +1,46 @@
+"""The minutes, and the note that goes with a secretary's own file, give every result and invent nothing."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.write_ups.meetings.committees import CAT
+from tests.write_ups.models import close, open_write_up, read_record, send_own_minutes, start
+
+pytestmark = pytest.mark.e2e
+MINUTES = "Minutes of the last AGM"
+
+
+async def test_the_note_has_the_approval_of_outside_minutes_and_presumes_nothing_about_declarations(tmp_path):
+    async with open_write_up(tmp_path, (f"1. {MINUTES}", "2. Roads")) as (council, screen):
+        await start(screen)
+        await screen.tap_row(MINUTES, "Record approval")
+        await screen.submit(day="2027-01-06")
+        await screen.submit(minutes="approved")
+        await close(screen, untouched="Dealt with")
+        await send_own_minutes(screen)
+        note = " ".join((await read_record(council)).part_one.split())
+        assert "The minutes are in a separate file" in note
+        assert "approve the minutes of the meeting on 6 January 2027" in note
+        assert "No declarations were recorded." in note
+        assert "Not reached" not in note
+
+
+async def test_declarations_are_not_reached_if_nothing_after_them_was(tmp_path):
+    async with open_write_up(tmp_path, ("Roads",)) as (council, screen):
+        await start(screen)
+        await close(screen, untouched="Not reached")
+        declarations = (await read_record(council)).find("Declarations")
+        assert "Not reached at this meeting. No declarations were recorded." in declarations
+
+
+async def test_another_members_interest_needs_no_description(tmp_path):
+    async with open_write_up(tmp_path, ("Roads",)) as (council, screen):
+        await start(screen)
+        await screen.tap_row("Roads", "Record interest")
+        await screen.submit(member=CAT, kind="Personal", ruling="Left the room")
+        await close(screen, untouched="Dealt with")
+        expected = f"{CAT} declared a personal interest in item 3. {CAT} left the room."
+        assert expected in (await read_record(council)).find("Declarations")
+        await send_own_minutes(screen)
+        assert expected in (await read_record(council)).part_one
