@@ -5,11 +5,13 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from bot.compatibility import Compatibility
 from bot.exports import for_export
 from bot.papers import Book, Column, Sheet
 from bot.rules.facts.findings import Waiting
+from bot.rules.parsing.motion_titles import MotionTitle
 from bot.services.record.decision_status import MayAct, State, has_casting_vote
-from bot.text import body_words, own
+from bot.text import body_words, own, own_lines
 from bot.views.decisions.status import label_status, name_steps
 from bot.views.papers.codes import Method, Status, classify_method, classify_status, has_released_waits
 from bot.views.papers.released_results import in_few_words
@@ -40,6 +42,9 @@ _STATUS_KEYS = {
     Status.NO_DECISION: "status-undecided",
     Status.FINAL: "status-final",
 }
+_WORDING_COLUMNS: tuple[tuple[str, int, Kind], ...] = (
+    ("reference", 17, "plain"), ("decision", 40, "text"), ("wording", 70, "text"), ("status", 24, "text"),
+)  # fmt: skip
 
 
 def book(asked: Asked, title: str, sheets: Iterable[Sheet], words: Words, *, is_confidential: bool = False) -> Book:
@@ -104,6 +109,27 @@ def title_of_line(line: DecisionLine, words: Words) -> str:
 def title_for_export(line: DecisionLine, words: Words) -> str:
     """Do as `title_of_line` does, but name a motion after its item, because programs read this value."""
     return _add_reason(line.decision.stored_title, line, words)
+
+
+def list_wordings(lines: Iterable[DecisionLine], asked: Asked, words: Words) -> list[Sheet]:
+    """Return a sheet of the motions that the other sheets name after their items, if there are any.
+
+    CSV leaves it out, so that a single file does not become a zip.
+    """
+    rows = [
+        (
+            line.decision.ref,
+            title_for_export(line, words),
+            own_lines(words.called(line.decision.text)),
+            status(line, words),
+        )
+        for line in lines
+        if isinstance(line.decision.title, MotionTitle)
+    ]
+    if not rows or for_export(words).release is Compatibility.V0_1:
+        return []
+    table = sheet("wordings", _WORDING_COLUMNS, rows, asked, words, said=words.say("wordings-said"))
+    return [replace(table, is_in_csv=False)]
 
 
 def _add_reason(name: str, line: DecisionLine, words: Words) -> str:

@@ -20,6 +20,7 @@ from bot.views.papers.books import (
     book,
     days,
     how,
+    list_wordings,
     sheet,
     status,
     title_for_export,
@@ -49,6 +50,7 @@ def financial_log(log: FinancialLog, words: Words) -> Book:
         _build_meetings_sheet(log, words),
         *_list_earlier(log, words),
         *_list_moves(log, words),
+        *list_wordings((entry.line for entry in log.lines), log.asked, words),
     )
     return book(log.asked, title, sheets, words, is_confidential=log.is_confidential)
 

@@ -10,12 +10,12 @@ from bot.compatibility import Compatibility
 from bot.exports import for_export
 from bot.papers import Column
 from bot.rules.facts.record import Channel
-from bot.rules.parsing.motion_titles import MotionTitle, get_stored_title
+from bot.rules.parsing.motion_titles import get_stored_title
 from bot.rules.terms.bands import get_class_title
 from bot.services.common.visibility import Readers
 from bot.services.people.came import Came
 from bot.services.registers.taking_part import PartLine
-from bot.text import body_words, own, own_lines, title_of
+from bot.text import body_words, own, title_of
 from bot.views.components.earlier import marked
 from bot.views.papers import codes
 from bot.views.papers.books import (
@@ -29,6 +29,7 @@ from bot.views.papers.books import (
     days,
     describe_result,
     how,
+    list_wordings,
     sheet,
     status,
     title_for_export,
@@ -94,9 +95,7 @@ def registers(found: Registers, words: Words) -> Book:
     if found.attendance and found.attendance[0].by_meeting and words.release is not Compatibility.V0_1:
         after = next(place for place, table in enumerate(sheets, 1) if table.key == "attendance")
         sheets.insert(after, _render_attendance_grid(found.attendance, found, words))
-    untitled = [line for line in found.decisions or () if isinstance(line.decision.title, MotionTitle)]
-    if untitled and words.release is not Compatibility.V0_1:
-        sheets.append(_build_wordings(untitled, found, words))
+    sheets += list_wordings(found.decisions or (), found.asked, words)
     return book(found.asked, name, sheets, words, is_confidential=found.is_confidential)
 
 
@@ -127,24 +126,6 @@ def _build_decisions(data: Registers, words: Words) -> Sheet:
             "set_aside_codes": (*map(codes.list_set_aside, lines), *[()] * imported),
         },
     )  # fmt: skip
-
-
-def _build_wordings(lines: Iterable[DecisionLine], data: Registers, words: Words) -> Sheet:
-    """List the motions that the register names after their items. CSV leaves this out, so that one file stays one."""
-    rows = (
-        (
-            line.decision.ref,
-            title_for_export(line, words),
-            own_lines(words.called(line.decision.text)),
-            status(line, words),
-        )
-        for line in lines
-    )
-    columns: tuple[tuple[str, int, Kind], ...]
-    columns = (("reference", 17, "plain"), ("decision", 40, "text"), ("wording", 70, "text"), ("status", 24, "text"))
-    return replace(
-        sheet("wordings", columns, rows, data.asked, words, said=words.say("wordings-said")), is_in_csv=False
-    )
 
 
 def _make_decision_row(line: DecisionLine, data: Registers, words: Words) -> tuple[Value, ...]:

@@ -33,7 +33,7 @@ SET_ASIDE = re.compile(
 )
 """A ruling voided one vote in the sample. A table's description, which programs may not parse, now says so."""
 NEW_LAST_SHEET = {"sheet wordings", "sheet Wording of motions", "sheet Geiriad cynigion"}
-"""The registers have gained a sheet, which a release may do. It comes last, so the others keep their places."""
+"""The registers and the financial log have gained a sheet, which a release may do. It comes last, so the others keep their places."""
 
 
 def correct_released(row):

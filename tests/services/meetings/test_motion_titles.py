@@ -20,7 +20,7 @@ from tests.services.corrections.correcting import TEN, confirm, save
 from tests.services.meeting_world import gathered, look, matters, put
 from tests.services.secrecy.months import accepted
 from tests.services.world import ATTENDING, SECRETARY, Query
-from tests.services.write_up_world import audit, enter_motion, finish_meeting
+from tests.services.write_up_world import SPENDING, answer, audit, enter_motion, finish_meeting, start_write_up
 from tests.views.reading import read
 
 ITEM, WORDING = "Application for six houses", "That the council objects to the application"
@@ -124,3 +124,11 @@ async def test_the_name_follows_a_corrected_wording(world, tmp_path, before, typ
         accepted(await confirm(world, meeting))
     assert await get_titles(world, motion) == after
     assert await audit(world, tmp_path) == ""
+
+
+async def test_the_financial_log_gives_the_wording_of_spending(world):
+    meeting = await start_write_up(world)
+    motion = await enter_motion(world, meeting, text="That we buy a swing.", **SPENDING)
+    await finish_meeting(world, meeting)
+    accepted(await answer(world, "lead", motion))
+    assert [row[2] for row in (await load(world, Document.LOG)).sheets[-1].rows] == ["That we buy a swing."]

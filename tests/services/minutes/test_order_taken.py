@@ -97,7 +97,7 @@ async def test_items_keep_their_numbers_and_are_listed_as_they_were_taken(world)
     assert list_business(text) == ["5. Parks", "3. Budget", "4. Roads"]
     assert find_line(text, EXPLANATION)
     text = await meeting.close(note)
-    assert "Parks (item 5); Budget (item 3)." in find_line(text, "Carried:")
+    assert "That Parks be approved (item 5); That Budget be approved (item 3)." in find_line(text, "Carried:")
     assert list_business(text) == ["5. Parks", "3. Budget"]
 
 
