@@ -37,7 +37,7 @@ LISTS |= {"restore-notice", "restore-votes", "balances-changed"}  # These have a
 LISTS |= {"correct.save", "correct.settle"}  # These have a row for each correction.
 LISTS |= {"setup.differences"}  # This has a row for each example that differs.
 TITLES = re.compile(
-    rf"“[^”]*”|^Clause .*|(?<=Verification code: ).*|^[\w ]+ meeting, (?:\w+ )?\d+ .*|Wound-care clinic[\w …]*|{TITLE}|Holder of [\w-]+"
+    rf"“[^”]*”|^Clause .*|(?<=erification code: ).*|(?<=code on paper: )[^.]*|^[\w ]+ meeting, (?:\w+ )?\d+ .*|Wound-care clinic[\w …]*|{TITLE}|Holder of [\w-]+"
     r"|Rhydfelin (?:Pan Cluster Planning Group|Cluster)|Partnership Management Group|School governing body"
 )
 """Quotations, a verification code's random words, and the names of proposals, meetings, committees and the sample members."""
