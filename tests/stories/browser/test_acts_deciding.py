@@ -274,7 +274,7 @@ def among_partners(day: str) -> tuple[Step, ...]:
     chair, partner = "Linda Marsh", "Frances Oakley"
     where = {"at": "pmg"}
     here = {"present": (chair, "Imran Sheikh", "Frances Oakley")}
-    card = ("The fund", "in favour to carry")  # its year is that of the meeting
+    card = ("That we pool it", "in favour to carry")  # its year is that of the meeting
     return (
         Step(who=chair, **where, types="/quorate run", keeps=True, shows=("Who is present?",)),
         Step(who=chair, at=OPEN, fills=here, keeps=True, shows=("Any interests to declare?",)),
