@@ -21,6 +21,7 @@ from sqlalchemy import (
     extract,
     false,
     func,
+    literal_column,
     or_,
     select,
     type_coerce,
@@ -43,7 +44,8 @@ BATCHES = (100, 1_000, 2**30)
 """How many candidates to read at a time. A batch is read only if the earlier ones did not fill the page."""
 MAX_TERMS = 8
 """How many terms the database checks. Each one costs a pass over the text of every decision."""
-_SHORTEST_MONTH = 28
+_ADJACENT_DAYS = (0, 1, 27, 28, 29, 30)
+"""How far apart the numbers of two days can be if they are the same or neighbours, even in different months."""
 _PLAIN_RUN = re.compile(r"[ -\[\]-~]+")
 _decisions, _tabled, _meetings = map(t.table_of, (t.Decisions, t.TabledDecisions, t.Meetings))
 _row = _decisions.c
@@ -160,11 +162,14 @@ def _may_mean(number: int, shape: _Shape) -> ColumnElement[bool]:
 
 
 def _may_be_dated(number: int, shape: _Shape) -> list[ColumnElement[bool]]:
-    """The time zone can move a decision into the day, month or year before or after."""
+    """The time zone can move a decision into the day, month or year before or after.
+
+    Each mention of the date looks up a motion's meeting, so a condition mentions it once, which BETWEEN would not.
+    """
     conditions: list[ColumnElement[bool]] = []
     if shape.has_day:
         apart = func.abs(extract("day", _dated_at) - bindparam(f"day_{number}", type_=Integer))
-        conditions.append(~apart.between(2, _SHORTEST_MONTH - 2))
+        conditions.append(apart.in_([literal_column(str(days)) for days in _ADJACENT_DAYS]))
     if shape.has_month:
         months = (bindparam(f"month{index}_{number}", type_=Integer) for index in range(3))
         conditions.append(extract("month", _dated_at).in_(list(months)))
