@@ -139,10 +139,11 @@ def _list_unlisted(tx: Transaction, facts: DecisionFacts, *, is_ratification: bo
 
 
 def list_unexplained_absences(tx: Transaction, facts: DecisionFacts) -> list[Counted]:
-    """List the members who have neither attendance nor apologies recorded for a motion, which may be a slip."""
+    """List the members who have no attendance, apologies or proxy vote on a motion, which may be a slip."""
     unlisted = _list_unlisted(tx, facts, is_ratification=False)
     apologies = load_attendance_list(tx, unlisted[0].meeting).apologies if unlisted else {}
-    return [member for member in unlisted if member.seat not in apologies]
+    explained = {*apologies, *(vote.seat for vote in facts.proxy_votes)}
+    return [member for member in unlisted if member.seat not in explained]
 
 
 def _list_possible_votes(tx: Transaction, facts: DecisionFacts, counted: Counted) -> tuple[str, ...]:
