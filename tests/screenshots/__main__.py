@@ -15,7 +15,7 @@ from bot.delivery import outbox
 from tests.browsers import FLAGS, chromium
 from tests.databases import sqlite_url
 from tests.screenshots.camera import PAGE_SETTINGS, Camera
-from tests.screenshots.story import Story, photograph_the_page
+from tests.screenshots.story import Story, photograph_a_write_up, photograph_the_page
 from tests.stories.workspace import open_workspace
 
 
@@ -26,6 +26,7 @@ async def take_pictures(browser_path: str, folder: Path) -> None:
             page = await browser.new_page(**PAGE_SETTINGS)
             await Story(workspace, Camera(workspace, page, folder)).run()
             await photograph_the_page(browser, folder)
+            await photograph_a_write_up(page, folder)
             await browser.close()
 
 

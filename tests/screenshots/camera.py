@@ -42,8 +42,9 @@ fields => fields.forEach(field => {
 
 
 class Camera:
-    def __init__(self, workspace: Workspace, page: Page, folder: Path) -> None:
+    def __init__(self, workspace: Workspace, page: Page, folder: Path, *, has_delivery: bool = True) -> None:
         self.workspace, self.window, self.folder = workspace, Window(page), folder
+        self.has_delivery = has_delivery
 
     async def message(self, name: str, user: str, words: str, channel: str | None = None) -> None:
         """Photograph the newest message with these words, in a channel or else in the user's direct messages."""
@@ -59,7 +60,7 @@ class Camera:
         await self._save(name, self.window.dialog)
 
     async def _visit(self, user: str, channel: str) -> None:
-        await self.workspace.move(seconds=1, settle=True)
+        await self.workspace.move(seconds=1, settle=self.has_delivery)
         page = self.window.page
         await page.goto("about:blank")  # A change of fragment alone would not load the page again.
         await page.goto(f"{self.workspace.slack.url}/?as={user}#{channel}")

@@ -6,22 +6,24 @@ from typing import TYPE_CHECKING
 
 from tests.databases import sqlite_url
 from tests.outside.phone import Phone
+from tests.screenshots.camera import Camera
 from tests.stories.console import Console
 from tests.stories.workspace import CHANNEL, open_workspace
 from tests.views.reading import read
+from tests.write_ups.models import open_write_up, start
 
 if TYPE_CHECKING:
     from pathlib import Path
 
-    from playwright.async_api import Browser
+    from playwright.async_api import Browser, Page
 
-    from tests.screenshots.camera import Camera
     from tests.stories.workspace import Workspace
 
 CARYS, MAIR, ANITA, HUW, SIAN = "U0LEAD", "U0SECRETARY", "U0PHARMACY", "U0DENTAL", "U0OPTOMETRY"
 FFION, BETHAN, ALUN = "U0ALTERNATE1", "U0DEVELOPMENTMANAGER", "U0SIGNATORY"
 INTEREST = "My practice would rent the room out."
 NEXT_MEETING = "To the next meeting (cluster)"
+COUNCIL_AGENDA = ("Application for six houses", "Play area repairs", "Correspondence")
 BOARD_TERMS = "4. Meetings\n4.1 The Board meets every two months.\n4.2 The quorum is four members, including the Chair."
 
 
@@ -33,6 +35,17 @@ async def photograph_the_page(browser: Browser, folder: Path) -> None:
         await phone.sign_in(f"decision/{workspace.demo.opened}")
         await page.set_content((await phone.press("English")).html)
         await page.screenshot(path=folder / "web-vote.png")
+
+
+async def photograph_a_write_up(page: Page, folder: Path) -> None:
+    """Photograph a parish council's meeting, part of the way through its write-up."""
+    (folder / "council").mkdir()
+    async with open_write_up(folder / "council", COUNCIL_AGENDA) as (council, screen):
+        await start(screen)
+        await screen.tap_row("Declarations", "None declared")
+        await screen.add_decision("Application", "That the council objects to the application.")
+        await screen.add_deferral("Play area", until="2027-05-07")
+        await Camera(council.workspace, page, folder, has_delivery=False).form("write-up.png", screen.user)
 
 
 class Story:
