@@ -97,14 +97,18 @@ def _drop_observed_times(line: str) -> str:
 
 
 def read_messages(entry: Entry, gap: Gap) -> dict[str, Any]:
-    """Return who was asked to confirm, and what each receipt lists. A member who has since left can't confirm."""
+    """Return who was asked to confirm, and what each receipt lists.
+
+    A member who has since left can't confirm, and nor can their deputy.
+    """
     receipts, others = {}, Counter()
     for kind, to, data in entry.database.list_messages():
         if kind == "write-up-receipt":
             receipts.setdefault(to, []).append(_read_receipt(entry, to, data))
         elif kind in ("card", "counted", "recorded-receipt", "deputy-voted", "signature-request"):
             others[kind, to] += 1
-    asked = {title: sorted(set(people) - {gap.replaced}) for title, people in entry.confirmers.items()}
+    gone = {gap.replaced, f"deputy-{gap.replaced}"}
+    asked = {title: sorted(set(people) - gone) for title, people in entry.confirmers.items()}
     return {"confirmations": asked, "receipts": receipts, "other messages": others}
 
 
@@ -121,6 +125,10 @@ def compare_late_with_live(meeting: Meeting, gap: Gap) -> dict[str, tuple[Any, A
     """Return the live and late versions of each part of the record in which they differ."""
     entry = enter_meeting(meeting)
     live = read_messages(entry, gap) | read_record(entry)
+    left_to_others = [title for title, people in entry.confirmers.items() if people == (gap.replaced,)]
     entry = enter_meeting(meeting, gap)
     late = read_messages(entry, gap) | read_record(entry) | {"minutes": read_attendance_lines(entry)}
+    for title in left_to_others:  # The officer who would have confirmed it has left, so the next in line are asked.
+        assert late["confirmations"].pop(title), f"no one can confirm {title}"
+        del live["confirmations"][title]
     return {part: (live[part], late[part]) for part in live if live[part] != late[part]}
