@@ -119,12 +119,13 @@ def _render_approvals(brief: MeetingBrief, words: Words) -> list[Block]:
 
 
 def _render_row(brief: MeetingBrief, row: _Row, words: Words, wording: int, *, is_short: bool = False) -> Block:
-    """`wording` is the room for the decision's text, if the row has it."""
+    """`wording` is the room for the decision's text, if the row has it. Its item tells "No objections" from another."""
     decision, entries, label = row.decision, row.entries, words.say("title-object")
     title = words.called(own(decision.title, SHORT_TITLE if is_short else MAX_TITLE))
     cost = words.money(decision.amount_pence) if decision.amount_pence else ""
     result = name_status(row.status, words) if row.status else ""
-    facts = cost if is_short else join_facts(cost, result, decision.ref)
+    item = words.called(own(decision.stored_title, SHORT_TITLE)) if decision.stored_title != decision.title else ""
+    facts = cost if is_short else join_facts(item, cost, result, decision.ref)
     lines = [_describe(brief, entry, words) for entry in entries if entry.choice or entry.how != "voted"]
     if row.has_cost_answer:
         lines.insert(0, describe_cost_answer(decision, _name(brief, decision.cost_confirmed_by or ""), words))

@@ -233,3 +233,11 @@ async def test_someone_without_slack_is_emailed_both_and_objects_on_their_page(t
         reader = Reader(world.store, Act(team=TEAM, person=DENTIST, request="", via="web"), words())
         page = await reader.load(f"message/{message.id}")
         assert list_objections(page.view["blocks"]) == [decision]
+
+
+async def test_a_receipt_names_the_item_of_a_motion_that_is_shown_by_its_wording(world):
+    meeting = await start_write_up(world)
+    await enter_motion(world, meeting, 1, text="No objections.")
+    await finish_meeting(world, meeting)
+    posts, _ = await deliver(world)
+    assert "No objections Flu clinics · Carried" in text(find(posts, RECEIPT, GP))
