@@ -61,7 +61,7 @@ def test_a_disputed_decision_is_disputed_everywhere():
         assert "disputed the vote recorded for them." in text
         assert [wrong for wrong in ("Carried:", "not yet final:", "did not affect") if wrong in text] == []
     assert "Disputed (announced as “Carried”)" in said_in(drawn(load(motion.life, Document.DECISIONS), EN))
-    meetings = drawn(load(motion.life, Document.LOG), EN).sheets[-1]
+    (meetings,) = (sheet for sheet in drawn(load(motion.life, Document.LOG), EN).sheets if sheet.key == "meetings")
     assert "Includes £4,000 that is disputed." in said_in(meetings)
     motion.life.run(name_parent, NameParent, "lead", body=motion.life.body, parent="outside", name="The Board")
     assert "Includes £4,000 that is disputed." in read(motion.life, Document.REPORT, "")
