@@ -120,7 +120,7 @@ class WordingChange:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SupportChange:
-    """Who proposed a motion ("" if that was not taken down), and then who seconded it."""
+    """Who proposed a motion ("" if that was not recorded), and then who seconded it."""
 
     kind: Literal["support"] = "support"
     decision: str

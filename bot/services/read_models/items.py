@@ -91,7 +91,7 @@ class PutBrief:
     looked_at: str = ""
     """The information that was before the meeting."""
     supported_by: tuple[str, ...] = ()
-    """Who proposed it ("" if that was not taken down), then who seconded it."""
+    """Who proposed it ("" if that was not recorded), then who seconded it."""
     too_few: TooFew | None = None
     """Why those who are there cannot carry the open vote."""
     funding: FundingBrief | None = None
