@@ -43,7 +43,7 @@ _STATUS_KEYS = {
     Status.FINAL: "status-final",
 }
 _WORDING_COLUMNS: tuple[tuple[str, int, Kind], ...] = (
-    ("reference", 17, "plain"), ("decision", 40, "text"), ("wording", 70, "text"), ("status", 24, "text"),
+    ("reference", 17, "plain"), ("decision", 40, "text"), ("wording", 90, "text"),
 )  # fmt: skip
 
 
@@ -117,12 +117,7 @@ def list_wordings(lines: Iterable[DecisionLine], asked: Asked, words: Words) -> 
     CSV leaves it out, so that a single file does not become a zip.
     """
     rows = [
-        (
-            line.decision.ref,
-            title_for_export(line, words),
-            own_lines(words.called(line.decision.text)),
-            status(line, words),
-        )
+        (line.decision.ref, title_for_export(line, words), own_lines(words.called(line.decision.text)))
         for line in lines
         if isinstance(line.decision.title, MotionTitle)
     ]

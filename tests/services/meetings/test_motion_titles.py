@@ -60,7 +60,7 @@ async def test_it_is_shown_by_its_wording_and_exported_under_its_items_name(eith
     book = await load(either, Document.DECISIONS)
     register, wordings = book.sheets
     assert (register.rows[0][2], book.csv_sheets) == (ITEM, (register,))
-    assert wordings.rows == (("cluster-2026-1", ITEM, f"{WORDING}.", "Final"),)
+    assert wordings.rows == (("cluster-2026-1", ITEM, f"{WORDING}."),)
     assert said_in(first_minutes.minutes(brief, words().as_released())).count(WORDING) == 1
     assert await audit(either, tmp_path) == ""
 
