@@ -173,7 +173,7 @@ def review_waiting(
 
 
 def ask_again(tx: Transaction, meeting: MeetingFacts, store_copies: StoreCopies | None) -> None:
-    """Ask whoever can now confirm the waiting set. The others are asked again only if its effect has changed."""
+    """Ask those who can now confirm the waiting set. The others are asked again only if its effect has changed."""
     waiting = list_waiting(tx, meeting.meeting.id)
     stored, current = get_preview(waiting), preview_corrections(tx, meeting.meeting, waiting)
     if fingerprint(waiting, current) != fingerprint(waiting, stored):

@@ -425,7 +425,7 @@ def out_of_order(
     """Return form errors if the motion is at the wrong type of meeting, or lacks notice or supporters.
 
     `people` lists the proposer ("" if not given), then the seconders. `needs_names` is for a vote that Quorate is about
-    to open. A motion that is only being recorded was seconded in the room, whether or not the names were taken down.
+    to open. A motion that is only being recorded was seconded in the room, whether or not the names were minuted.
     """
     terms, held_at = house.terms, house.meeting.held_at
     kind = terms.decision_class(decision_class)

@@ -61,7 +61,7 @@ def _list_approval(tx: Transaction, brief: MeetingBrief, minutes: str, person: s
 
 
 def _list_entries(tx: Transaction, facts: DecisionFacts, meeting: str, person: str) -> Iterator[OwnEntry]:
-    """Add to the first entry what became of an objection that was settled."""
+    """Add to the first entry the outcome of an objection that was settled."""
     entries, endings = list(_list_recorded(tx, facts, meeting, person)), read_endings(tx, facts)
     ending = "upheld" if person in endings.upheld else "overruled" if person in endings.overruled else ""
     if entries and not any(entry.objection for entry in entries):

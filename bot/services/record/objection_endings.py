@@ -1,4 +1,4 @@
-"""Find what became of the objections to a meeting's record of a decision, and whether more can be made."""
+"""Find the outcome of each objection to a meeting's record of a decision, and whether more can be made."""
 
 from __future__ import annotations
 

@@ -201,6 +201,6 @@ def _describe_vote(brief: DecisionBrief, reader: ReaderBrief, vote: RecordedVote
 
 
 def _render_objected(brief: DecisionBrief, reader: ReaderBrief, vote: RecordedVote, words: Words) -> Block:
-    """Say what became of an objection to a recorded vote."""
+    """Give the outcome of an objection to a recorded vote."""
     void = words.say("recorded-objected-void") if vote.disowned and vote.ballot not in brief.taken_down else ""
     return section(_describe_vote(brief, reader, vote, words), describe_objection(brief, vote, words), void)

@@ -116,7 +116,7 @@ def _render_objected(brief: DecisionBrief, vote: RecordedVote, words: Words) -> 
 
 
 def describe_objection(brief: DecisionBrief, vote: RecordedVote, words: Words) -> str:
-    """Tell a member what became of their objection to a vote. Return "" if they have made none."""
+    """Tell a member the outcome of their objection to a vote. Return "" if they have made none."""
     if vote.ballot in brief.endings.corrected_votes:
         return words.say("objection-upheld-own")
     if vote.disowned:

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 def add_correcting(
     render: Callable[..., Message], brief: DecisionBrief, who: str, claim: str | None, words: Words
 ) -> Message:
-    """Render a message about an objection. Whoever can correct the minutes also gets the claim, and a button.
+    """Render a message about an objection. Those who can correct the minutes also get the claim and a button.
 
     `render` takes further blocks. The notification never says how anyone claims to have voted.
     """
@@ -36,6 +36,6 @@ def add_correcting(
 
 
 def describe_ending(brief: DecisionBrief, who: str, words: Words) -> str:
-    """Say what became of someone's objection to how they were counted. Return "" unless it was settled."""
+    """Give the outcome of someone's objection to how they were counted. Return "" unless it was settled."""
     ending = "upheld" if who in brief.endings.upheld else "overruled" if who in brief.endings.overruled else ""
     return words.say(f"objection-{ending}", who=by_name(brief, who)) if ending else ""
