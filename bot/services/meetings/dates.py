@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.calendar.rhythm import Diary, latest_next, proposals, usual_day, usual_words
 from bot.rules.days.local_times import day_of
-from bot.services.meetings.calling import choose_refusal, may_call
+from bot.services.meetings.calling import choose_refusal, list_draft_recipients, may_call
 from bot.services.people.at_meeting import days_off
 from bot.services.people.in_body import bodies_for, body_asked
 from bot.services.people.on_decision import SECRETARIAT
@@ -95,7 +95,9 @@ def _brief(tx: Transaction, body: Body) -> DatesBrief:
     findings = {kind: may_call(tx, body, terms, kind, ANY_MATTERS) for kind in terms.meetings.kinds}
     meetings = tx.meetings(body.id)
     usual = [*([rhythm.kind] if rhythm else []), *(meeting.kind for meeting in reversed(meetings)), *findings]
-    kinds = [kind for kind in usual if kind in findings and findings[kind].met]
+    kinds = [
+        kind for kind in usual if kind in findings and (findings[kind].met or list_draft_recipients(tx, body, kind))
+    ]
     kind = next(iter(kinds), "")
     regular = [meeting for meeting in meetings if meeting.kind == kind] or list(meetings)
     last = day_of(regular[-1].held_at, zone) if regular else None

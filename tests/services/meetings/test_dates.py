@@ -54,6 +54,11 @@ async def test_the_notice_that_the_terms_ask_for_is_counted_from_now(either):
     assert [one.on for one in brief.proposals] == [date(2027, 1, 14), date(2027, 2, 11), date(2027, 3, 11)]
 
 
+async def test_a_secretary_who_can_only_draft_a_meeting_gets_the_same_dates_as_the_chair(either):
+    brief = await proposed(either, SECRETARY, channel=CHANNEL)
+    assert [one.on for one in brief.proposals] == [date(2027, 1, 14), date(2027, 2, 11), date(2027, 3, 11)]
+
+
 async def test_only_whoever_may_call_a_meeting_is_proposed_dates_and_others_are_told_the_clause(either):
     answer = await proposed(either, MEMBER, channel=CHANNEL)
     assert (answer.refusal.code, answer.refusal.clause, answer.proposals) == ("may-not-call", "5.1", ())
