@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 
+from bot.views.components.help import GROUPS, UNLISTED
 from tests.stories.acts import Step, play
 from tests.stories.workspace import CHANNEL, shown
 
@@ -18,6 +21,59 @@ async def type_command(demo, user, command):
 async def test_help_depends_on_the_role(demo):
     for user, count in (("U0ALTERNATE2", 1), ("U0FINANCE", 6), (MEMBER, 6), (CHAIR, 9), ("U0SECRETARY", 9)):
         assert (await type_command(demo, user, ""))["text"].count("/quorate") == count, user
+
+
+async def list_commands(demo, user, channel=CHANNEL, command="help all"):
+    await demo.slack.command(user, channel, f"/quorate {command}")
+    return set(re.findall(r"`/quorate (\S+)`", str(demo.slack.messages(channel, user)[-1]["blocks"])))
+
+
+@pytest.mark.parametrize(
+    ("user", "listed", "left_out"),
+    [
+        ("U0ALTERNATE2", "setup decisions members", "away declare budgets minutes web new"),
+        ("U0SIGNATORY", "budgets declare minutes", "away new attendance votes practice"),
+        (MEMBER, "vote new away attendance web", "erase move letterhead admin run urgent open record ratify dates"),
+        ("U0SECRETARY", "erase move record ratify dates extraordinary invite", "urgent extend withdraw votes"),
+        (CHAIR, "erase open urgent extend withdraw ratify reschedule", "record"),
+    ],
+)
+async def test_the_full_list_has_only_what_its_reader_can_use(demo, user, listed, left_out):
+    commands = await list_commands(demo, user)
+    assert set(listed.split()) <= commands
+    assert set(left_out.split()) & commands == set()
+    for command in sorted(commands - {"move"}):  # The committee is already in this channel.
+        before = len(demo.slack.messages(CHANNEL, user))
+        await demo.slack.command(user, CHANNEL, f"/quorate {command}")
+        view = demo.slack.view(user)
+        answer = str(view or demo.slack.messages(CHANNEL, user)[before:])
+        assert not re.search("page.refusal|page.not-found|Nothing was recorded|Only a committee’s", answer), command
+        if view:
+            await demo.slack.close(user)
+
+
+async def test_every_listed_command_is_shown_to_someone(demo):
+    shown_to_officers = await list_commands(demo, CHAIR) | await list_commands(demo, "U0SECRETARY")
+    assert shown_to_officers == {verb for verbs in GROUPS.values() for verb in verbs} - UNLISTED
+
+
+async def test_help_follows_the_readers_role_in_the_channels_committee(demo):
+    """The cluster's Chair is an ordinary member of the planning group."""
+    assert "run" not in await list_commands(demo, CHAIR, "C0PCPG", "help")
+    await demo.slack.press(CHAIR, "C0PCPG", demo.slack.messages("C0PCPG", CHAIR)[-1]["ts"], "home.help")
+    assert "erase" not in str(demo.slack.view(CHAIR)["blocks"])
+    assert "erase" in await list_commands(demo, CHAIR, demo.slack.dm_channel(CHAIR))
+
+
+async def test_help_leaves_out_what_the_rules_do_not_allow(demo):
+    """The partners decide only at meetings."""
+    commands = await list_commands(demo, "U0SECRETARY", "C0PMG")
+    assert commands & {"run", "open", "urgent", "extend", "ratify"} == {"run"}
+
+
+async def test_a_member_is_told_that_they_can_propose_but_not_move_the_committee(demo):
+    assert "/quorate new: Propose a decision" in (await type_command(demo, MEMBER, "help all"))["text"]
+    assert "Only a committee’s Chair" in (await type_command(demo, MEMBER, "move"))["text"]
 
 
 async def test_the_buttons_of_help_work(demo):

@@ -86,7 +86,9 @@ async def move(desk: HandlerContext, tap: Interaction) -> Answer:
     key = body_typed(tap.text)
     if not key:
         bodies = await desk.read(bodies_in_charge_of, DraftsQuery(act=tap.act))
-        if len(bodies) != 1:
+        if not bodies:
+            return words.say("appoint-nobody")
+        if len(bodies) > 1:
             return words.say("move-which", keys=words.listing((body.key for body in bodies), of_choices=True))
         key = bodies[0].key
     channel = await look_at(desk, tap.channel)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import html
 import re
-import secrets
 from contextlib import suppress
 
 import aiohttp
@@ -15,8 +14,10 @@ from bot.handlers.core.answers import make_modal_handler
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import build_ephemeral, make_decision_command
+from bot.page_links import can_serve_pages
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.people.in_body import TermsQuery, find_standing
+from bot.services.usable_commands import list_usable_commands
 from bot.services.votes.typed_votes import is_like_a_vote
 from bot.views.components.blocks import Message, note
 from bot.views.components.help import first as first_help
@@ -40,7 +41,7 @@ async def open_home(desk: HandlerContext, tap: Interaction) -> Answer:
 async def publish_home(desk: HandlerContext, tap: Interaction) -> None:
     """Render the user's Home tab from the current facts, and publish it."""
     brief = await desk.read(home_of, HomeQuery(act=tap.act, tab_only=True))
-    view = home(brief, await desk.words(tap), visit=secrets.token_hex(4))
+    view = home(brief, await desk.words(tap))
     await desk.client.views_publish(user_id=tap.act.person, view=view)
 
 
@@ -55,7 +56,7 @@ async def redraw_home(desk: HandlerContext, tap: Interaction) -> None:
 async def help_(desk: HandlerContext, tap: Interaction) -> Answer:
     """Answer `/quorate help`, All commands, or a command that does not exist."""
     if tap.name == "home.help" or tap.text == "all":
-        message = help_page(await desk.words(tap))
+        message = help_page(await desk.words(tap), await _list_commands(desk, tap))
     else:
         message = await _render_help(desk, tap, "" if tap.name == "help" else tap.name)
     return build_ephemeral(message.text, message.blocks)
@@ -79,14 +80,20 @@ async def answer_direct_message(desk: HandlerContext, tap: Interaction) -> None:
         warning, commands = note([words.say("help-typed-vote")]), await _render_help(desk, tap)
         message = Message(f"{warning.text}\n{commands.text}", [*warning.blocks, *commands.blocks])
     else:
-        message = offer_command(text, words) or await _render_help(desk, tap)
+        message = offer_command(text, words, await _list_commands(desk, tap)) or await _render_help(desk, tap)
     await desk.send_ephemeral(tap, message.text, message.blocks)
 
 
 async def _render_help(desk: HandlerContext, tap: Interaction, unknown: str = "") -> Message:
     standing = await desk.read(find_standing, TermsQuery(act=tap.act))
     home_url = f"slack://app?team={tap.act.team}&id={tap.app}&tab=home" if tap.app else ""
-    return first_help(await desk.words(tap), unknown, tap.text, standing=standing, home_url=home_url)
+    usable = await _list_commands(desk, tap)
+    return first_help(await desk.words(tap), unknown, tap.text, standing=standing, home_url=home_url, usable=usable)
+
+
+async def _list_commands(desk: HandlerContext, tap: Interaction) -> frozenset[str]:
+    usable = await desk.read(list_usable_commands, TermsQuery(act=tap.act, channel=tap.channel))
+    return usable if can_serve_pages(desk.site) else usable - {"web", "link"}
 
 
 needed = make_modal_handler(explanation.needed)

@@ -88,13 +88,13 @@ async def page(desk: HandlerContext, tap: Interaction) -> Answer:
         command = replace(tap, name=name, channel=find_origin(tap), text="", value="")
     else:
         name, handler = tap.name.removeprefix("home."), _HANDLER_BY_ACTION[tap.name]
-        command = replace(tap, channel="", text="", value="")
+        command = replace(tap, channel=tap.channel if name == "help" else "", text="", value="")
     answer: Any = await handler(desk, command) if handler else None
     if answer is not None:
         blocks = answer["blocks"] if isinstance(answer, dict) else home_pages.sentence(answer)
         await desk.open_modal(tap, home_pages.page(name, blocks, await desk.words(tap)))
     if tap.view.get("type") == "home":
-        # Go to… keeps its choice until Home is published again, and Slack does not report the same choice twice.
+        # An earlier release's Home has a menu, which keeps its choice until Home is published again.
         desk.run_in_background(looking_up.redraw_home(desk, tap))
     return None
 

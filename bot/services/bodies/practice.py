@@ -61,23 +61,26 @@ class Practised:
     practice: str
 
 
-def begin_practice(tx: Transaction, command: BeginPractice) -> Practised | Refusal:
-    """Start a practice vote and queue its card. A body can have only one at a time.
-
-    Anyone who may start a vote there, at or between meetings, may start it.
-    """
-    channel_body = tx.body_in_channel(command.channel) if command.channel else tx.body(command.body)
-    body = tx.lock_body(channel_body.id) if channel_body else None
-    if body is None:
-        return refuse_unknown("practice-elsewhere")
-    terms, person = tx.terms(body.terms), command.act.person
+def check_may_practise(tx: Transaction, body: Body, person: str) -> Finding | None:
+    """Return why a person can't start a practice vote, or None if they may start a vote at or between meetings."""
+    terms = tx.terms(body.terms)
     allowed = [
         may_open_some(terms, actor, way)
         for way in (Channel.MEETING, Channel.REMOTE)
         for actor in actors(tx, body.id, terms, person)
     ]
-    if not any(finding.met for finding in allowed):
-        return Refusal(finding=allowed[0])
+    return None if any(finding.met for finding in allowed) else allowed[0]
+
+
+def begin_practice(tx: Transaction, command: BeginPractice) -> Practised | Refusal:
+    """Start a practice vote and queue its card. A body can have only one at a time."""
+    channel_body = tx.body_in_channel(command.channel) if command.channel else tx.body(command.body)
+    body = tx.lock_body(channel_body.id) if channel_body else None
+    if body is None:
+        return refuse_unknown("practice-elsewhere")
+    person = command.act.person
+    if (finding := check_may_practise(tx, body, person)) is not None:
+        return Refusal(finding=finding)
     if tx.practice_in(body.id) is not None:
         return refuse_unknown("practice-held")
     practice = Practice(team=tx.team, id=tx.new_id(), body=body.id, begun_by=person, ends_at=tx.now() + LASTS)

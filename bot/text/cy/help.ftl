@@ -1,6 +1,6 @@
 ### Help and commands.
 
-help = I enwi penderfyniad, ychwanegwch ei gyfeirnod: /quorate withdraw cluster-2026-1. Nid yw teipio byth yn bwrw pleidlais.
+help = I enwi penderfyniad, ychwanegwch ei gyfeirnod: /quorate egluro cluster-2026-1. Nid yw teipio byth yn bwrw pleidlais.
 help-first = Beth hoffech chi ei wneud?
 help-officers = I gadeiryddion ac ysgrifenyddion
 typed-too-long = Nid oedd lle i’r rhan hon o’ch testun:
@@ -53,6 +53,7 @@ help-meeting = { help-meetings }
 help-decisions = Chwilio hen benderfyniadau
 help-todo = Gweld eich tasgau
 help-new = Dechrau pleidlais neu alw cyfarfod
+help-propose = Cynnig penderfyniad
 help-run = Cynnal cyfarfod
 help-admin = Aelodau, rheolau a chyllidebau
 help-setup = Sefydlu pwyllgor

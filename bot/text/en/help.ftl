@@ -1,6 +1,6 @@
 ### Help and commands.
 
-help = To name a decision, add its reference: /quorate withdraw cluster-2026-1. Typing never casts a vote.
+help = To name a decision, add its reference: /quorate explain cluster-2026-1. Typing never casts a vote.
 help-first = What do you want to do?
 help-officers = For chairs and secretaries
 typed-too-long = This part of your text did not fit:
@@ -46,6 +46,7 @@ help-meeting = { help-meetings }
 help-decisions = Search past decisions
 help-todo = See your tasks
 help-new = Start a vote or call a meeting
+help-propose = Propose a decision
 help-run = Run a meeting
 help-admin = Members, rules and budgets
 help-setup = Set up a committee

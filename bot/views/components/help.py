@@ -14,7 +14,7 @@ from bot.views.components.blocks import Block, Message, actions, button, markup,
 from bot.views.components.typed_words import MAX_VALUE
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping, Sequence
+    from collections.abc import Collection, Iterable, Mapping, Sequence
 
     from bot.text import Words
 
@@ -37,6 +37,8 @@ GROUPS = {
         "file",
         "budgets",
         "calendar",
+        "risks",
+        "groups",
     ),
     "vote": (
         "vote",
@@ -93,8 +95,6 @@ GROUPS = {
         "earlier",
         "parent",
         "report",
-        "risks",
-        "groups",
         "record",
         "publish",
         "erase",
@@ -191,12 +191,18 @@ def called_otherwise(typed: str, rest: str, verbs: Iterable[str], words: Words) 
 
 
 def first(
-    words: Words, unknown: str = "", rest: str = "", *, standing: Standing = Standing.MEMBER, home_url: str = ""
+    words: Words,
+    unknown: str = "",
+    rest: str = "",
+    *,
+    standing: Standing = Standing.MEMBER,
+    home_url: str = "",
+    usable: Collection[str] = _COMMANDS,
 ) -> Message:
     """Render the commands for a role. If `unknown` was typed, followed by `rest`, offer the nearest command first."""
     lists: dict[str, Sequence[str]] = {"help-first": ("setup",) if standing is Standing.NONE else FOR_MEMBERS}
     lists |= {"help-officers": FOR_OFFICERS} if standing is Standing.OFFICER else {}
-    lines, blocks = _list_commands(lists, words)
+    lines, blocks = _list_commands(lists, usable, words)
     home = {**button(OPEN_HOME, words.say("button-open-home"), "home"), "url": home_url} if home_url else None
     buttons = [home, button("home.help", words.say("button-help-all"), "all")]
     if unknown:
@@ -206,7 +212,7 @@ def first(
     return message(lines, [*blocks, actions("help", *buttons)])
 
 
-def offer_command(text: str, words: Words) -> Message | None:
+def offer_command(text: str, words: Words, usable: Collection[str] = _COMMANDS) -> Message | None:
     """Offer the command with which a message starts. Return None if there is none, or it asks for the short help."""
     name, rest = command_typed(text)
     if cancelling := find_cancelling_command(name, rest):
@@ -214,7 +220,7 @@ def offer_command(text: str, words: Words) -> Message | None:
     elif name not in _COMMANDS:
         name, rest = called_otherwise(name, rest, _COMMANDS, words) or ("help", "")
     if IN_WELSH.get(name, name) == "help":
-        return page(words) if rest == "all" else None
+        return page(words, usable) if rest == "all" else None
     row = actions("help", _render_command(name, rest), button("home.help", words.say("button-help-all"), "all"))
     return note([words.say("help-typed-command")], row)
 
@@ -235,12 +241,20 @@ def render_words_refused(verb: str, reference: str, words: Words) -> Message:
     return note([words.say("typed-not-recorded")], actions("help", _render_command(verb, reference)))
 
 
-def _list_commands(lists: Mapping[str, Sequence[str]], words: Words) -> tuple[list[str], list[Block]]:
-    """Return the plain lines and the sections for these lists of commands, each under the heading with its key."""
+def _list_commands(
+    lists: Mapping[str, Sequence[str]], usable: Collection[str], words: Words
+) -> tuple[list[str], list[Block]]:
+    """Return the plain lines and the sections for the usable commands. A list's key is that of its heading."""
     lines, blocks = [], []
-    for key, verbs in lists.items():
+    keys = {} if "open" in usable or "admin" in usable else {"new": "help-propose"}
+    for key, listed in lists.items():
+        if not (verbs := [verb for verb in listed if verb in usable]):
+            continue
         names = (_WELSH_NAMES.get(verb, verb) if words.language == WELSH else verb for verb in verbs)
-        rows = [(f"/quorate {name}", words.say(f"help-{verb}")) for name, verb in zip(names, verbs, strict=True)]
+        rows = [
+            (f"/quorate {name}", words.say(keys.get(verb, f"help-{verb}")))
+            for name, verb in zip(names, verbs, strict=True)
+        ]
         lines += [words.say(key), *(f"{command}: {purpose}" for command, purpose in rows)]
         blocks.append(
             markup("\n".join([f"*{words.say(key)}*", *(f"`{command}` {purpose}" for command, purpose in rows)]))
@@ -248,10 +262,10 @@ def _list_commands(lists: Mapping[str, Sequence[str]], words: Words) -> tuple[li
     return lines, blocks
 
 
-def page(words: Words) -> Message:
-    """Render the full list of commands."""
+def page(words: Words, usable: Collection[str] = _COMMANDS) -> Message:
+    """Render the full list of the commands that the reader can use."""
     lists: dict[str, list[str]] = {}
     for group, verbs in GROUPS.items():
         lists.setdefault(_HEADINGS.get(group, f"help-group-{group}"), []).extend(v for v in verbs if v not in UNLISTED)
-    lines, blocks = _list_commands(lists, words)
+    lines, blocks = _list_commands(lists, usable, words)
     return message([words.say("help"), *lines], [section(words.say("help")), *blocks])
