@@ -37,7 +37,7 @@ async def test_each_way_to_the_bot_is_answered_in_time(workspace):
     acts = {
         "a vote": slack.press("U0DENTAL", CHANNEL, workspace.card("U0DENTAL")["ts"], "vote.for"),
         "a vote on one's own page": slack.press_view("U0DENTAL", "vote.against", home=True),
-        "a page from Home": slack.press_view("U0DENTAL", "home.meetings", home=True),
+        "a page from Home": slack.press_view("U0DENTAL", "home.go", home=True),
         "a command": slack.command("U0DENTAL", CHANNEL, "/quorate help"),
         "a command that opens a form": slack.command("U0LEAD", CHANNEL, "/quorate open"),
         "one's own page, opened for the first time": slack.home("U0GP"),

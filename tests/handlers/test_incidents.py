@@ -51,7 +51,7 @@ def _numbers(capfd):
 
 async def test_each_way_in_leads_to_the_number_that_the_log_has(workspace, monkeypatch, capfd):
     told = {}
-    for name, action in (("button", "vote.for"), ("home", "home.meetings")):
+    for name, action in (("button", "vote.for"), ("home", "home.go")):
         monkeypatch.setitem(handlers.ACTIONS, action, stumble)
         if name == "home":
             await workspace.slack.home(DENTAL)

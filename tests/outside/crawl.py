@@ -13,12 +13,12 @@ from bot.portal.screen import WebContext
 from tests.outside.phone import Item, Phone, Shown
 
 SIGNPOSTS = {
-    *((False, name) for name in ("decision.needed", "agenda.show", "home.go settings")),
-    *((False, f"home.{page}") for page in ("decisions", "meetings", "interests", "duties")),
+    *((False, name) for name in ("decision.needed", "agenda.show", "home.go settings", "committee.open")),
+    *((True, f"committee.{page}") for page in ("decisions", "meetings", "interests", "duties")),
     *((True, name) for name in ("decision.needed", "home.acting")),
 }
 """The buttons that are pressed again on each run, because what lies behind them changes."""
-READ_ONLY = {"home.decisions", "home.meetings", "committee.members", "committee.rules", "home.go settings"}
+READ_ONLY = {"committee.decisions", "committee.meetings", "committee.members", "committee.rules", "home.go settings"}
 """Some pages that are only read, and that are always on offer."""
 
 

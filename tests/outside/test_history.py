@@ -45,7 +45,8 @@ def list_labels(page, field):
 async def test_a_page_that_is_only_read_has_an_address_that_works_in_another_browser_and_is_current(demo, phone):
     vote, details = phone.page, await phone.press("Details")
     await phone.open()
-    log = await phone.press("Decision log")
+    await phone.press("Open")
+    log = await phone.press("Decisions")
     explained = await phone.press("Details")
     assert len({phone.home, vote.url, details.url, log.url, explained.url}) == 5
     assert (await phone.press("Close")).url == log.url
@@ -245,7 +246,8 @@ async def test_a_bookmark_leads_to_its_vote_or_meeting_once_the_button_has_gone(
     votes = [await phone.press("Details")]
     home = await phone.open()
     votes.append(await phone.press("Details"))
-    await phone.press("Decision log", page=home)
+    await phone.press("Open", page=home)
+    await phone.press("Decisions")
     votes.append(await phone.press("Details"))
     agenda = await phone.press("Agenda", page=home)
     await demo.move(seconds=30 * 86_400)
@@ -430,8 +432,8 @@ async def test_back_and_reload_in_a_browser_and_its_error_pages(demo, phone, bro
         await sees(text)
 
     await page.goto(phone.origin + phone.home.rstrip("/"))
-    await page.get_by_text("Go to…").click()
-    await press("Decision log", "Decision log")
+    await press("Open", "Terms of reference")
+    await press("Decisions", "Decision log")
     await press("Details", "Vote details")
     await page.go_back()
     await expect(page.locator("h1")).to_have_text("Decision log")

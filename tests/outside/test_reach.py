@@ -105,9 +105,9 @@ ENDING = frozenset(
 )
 BEYOND_MEETINGS = frozenset(
     {
-        *("decision.new", "away.open", "file.ask", "committee.members", "home.interests", "home.duties"),
+        *("decision.new", "away.open", "file.ask", "committee.members", "home.go settings", "home.duties"),
         *("form:interest.submit", "form:agenda.add", "vote.for", "vote.against", "vote.abstain"),
-        *(f"home.go {page}" for page in ("settings", "clauses", "file", "papers", "risks", "groups", "attendance")),
+        *(f"committee.{page}" for page in ("interests", "documents", "risks", "groups", "attendance")),
     }
 )
 """What the crawl between meetings has covered, or would change the motion's count."""
@@ -263,7 +263,7 @@ async def test_a_chair_without_slack_starts_a_vote_rules_on_an_interest_and_runs
     await press("Correct minutes")
     await press("Edit notes")
     await press("Save", {"Winter pressures": "Staffing is the limit."})
-    await walk("Meetings and minutes", "Minutes")
+    await walk("Open", "Meetings", "Minutes")
     assert "Staffing is the limit." in chair.page.text
     await press("Send draft to members")
     await press("Send draft")

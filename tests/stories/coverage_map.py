@@ -14,7 +14,7 @@ _STORIES = {
         agenda.paper agenda.paper+ agenda.papers-out abstain.ask abstain.ask+ /acting /actions /agenda /here /invite /meeting /minutes /run
         console.agenda console.agenda+ console.declare console.declare+ console.defer console.everyone
         console.hands console.others console.supporters meeting.run+ notes console.motion
-        action.done agenda.add agenda.add+ agenda.agree agenda.confidential agenda.confidential+ agenda.leave-out agenda.show call.date home.meetings
+        action.done agenda.add agenda.add+ agenda.agree agenda.confidential agenda.confidential+ agenda.leave-out agenda.show call.date
         alternate.not-sent item.conflict item.rule.speak mandate.accept meeting.acting meeting.acting+
         meeting.action meeting.action+ meeting.agree-stand-down meeting.apologies meeting.apologies+
         meeting.attendance meeting.come
@@ -30,7 +30,8 @@ _STORIES = {
     """,
     "test_a_committees_page_leads_to_each_of_its_screens_and_back": """
         committee.open committee.decisions committee.meetings committee.members committee.duties committee.rules
-        committee.budgets committee.documents
+        committee.budgets committee.documents committee.actions committee.interests committee.attendance
+        committee.risks committee.groups
     """,
     "test_the_decision_log_is_searched_and_paged": "decisions.search decisions.search+ decisions.older decisions.newest",
     "test_a_chairs_action_is_checked_and_corrected": "decision.correct-action decision.take-action+",

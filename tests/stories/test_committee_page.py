@@ -2,9 +2,14 @@
 
 from __future__ import annotations
 
+import re
+
+import pytest
 from playwright.async_api import expect
 
+from bot.services.imports.taking_in import TakeEarlier, take_earlier
 from bot.services.read_models import decision_log
+from storage.facts import Act
 from tests.stories.acts import HOME, OPEN, Step, play
 from tests.stories.deciding.talks import MATTER, opens
 from tests.stories.workspace import CHANNEL
@@ -20,14 +25,22 @@ SCREENS = {
     "rules": "Clause 3.2.4",
     "budgets": "budget",
     "documents": "Financial log",
+    "actions": "There are no open actions",
+    "interests": "Huw Bevan",
 }
+IN_MENU = {"attendance": "no meetings since", "risks": "no open risks", "groups": "no sub-groups"}
+
+
+async def open_committee(slack, user, name):
+    rows = (block for block in (await slack.home(user))["blocks"] if "committee.open" in str(block))
+    row = next(block for block in rows if name in read([block])[0])
+    await slack.press_view(user, "committee.open", block_id=row["block_id"], home=True)
 
 
 async def test_each_screen_is_limited_to_the_committee(demo):
     slack = demo.slack
-    row = next(block for block in (await slack.home(SECRETARY))["blocks"] if read([block])[:1] == ["Rhydfelin Cluster"])
-    await slack.press_view(SECRETARY, "committee.open", block_id=row["block_id"], home=True)
-    for place in SCREENS:
+    await open_committee(slack, SECRETARY, "Rhydfelin Cluster")
+    for place in SCREENS | IN_MENU:
         await slack.press_view(SECRETARY, f"committee.{place}")
         view = slack.view(SECRETARY)
         assert "Back" in str(view["close"]), place
@@ -36,10 +49,40 @@ async def test_each_screen_is_limited_to_the_committee(demo):
         assert slack.view(SECRETARY)["title"] == "Committee"
 
 
+@pytest.mark.parametrize("place", ["interests", *IN_MENU])
+async def test_a_screen_is_that_of_the_committee_that_was_opened_and_not_the_first(demo, place):
+    await open_committee(demo.slack, SECRETARY, OTHERS[0])
+    await demo.slack.press_view(SECRETARY, f"committee.{place}")
+    assert OTHERS[0] in read(demo.slack.view(SECRETARY)["blocks"])[0]
+
+
+async def test_the_action_log_keeps_to_its_committee_as_it_is_used(demo):
+    slack = demo.slack
+    for body in await demo.demo.bot.store.bodies():
+        act = Act(team=body.team, person=SECRETARY, request=body.id, via="test")
+        sheets = {"Actions": [["Action", "Who"], [f"Book a hall for {body.key}", SECRETARY]]}
+        await demo.demo.bot.store.run(take_earlier, TakeEarlier(act=act, body=body.id, sheets=sheets))
+    await open_committee(slack, SECRETARY, OTHERS[0])
+    for action, shown in (
+        ("committee.actions", ["pmg"]),
+        ("action.done", []),
+        ("action.log", ["pmg"]),
+        ("action.log", []),
+    ):
+        await slack.press_view(SECRETARY, action)
+        assert re.findall(r"hall for (\w+)", " ".join(read(slack.view(SECRETARY)["blocks"]))) == shown, action
+
+
+async def test_someone_with_no_attendance_record_is_not_offered_one(demo):
+    for user, is_offered in (("U0SIGNATORY", False), ("U0DENTAL", True)):
+        await open_committee(demo.slack, user, "Rhydfelin Cluster")
+        assert ("committee.attendance" in str(demo.slack.view(user))) is is_offered
+
+
 async def test_a_committees_page_leads_to_each_of_its_screens_and_back(visit):
     window = await visit(SECRETARY)
     await play(window, [Step(who=MAIR, at=HOME, row="Rhydfelin Cluster", taps="committee.open", keeps=True)])
-    for place, text in SCREENS.items():
+    for place, text in (SCREENS | IN_MENU).items():
         await play(window, [Step(who=MAIR, at=OPEN, taps=f"committee.{place}", shows=(text,), keeps=True)])
         await window.dialog.get_by_role("button", name="Back").last.click()
         await expect(window.dialog).to_contain_text("1 open vote")

@@ -1,4 +1,4 @@
-"""Home through Slack's API: each button opens its task, and the pages behind Go to… and Admin."""
+"""Home through Slack's API: each button opens its task, and the pages behind Admin."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from datetime import datetime, timedelta
 import pytest
 
 from bot.services.duties.home import JUST_VOTED
+from bot.views.components.blocks import actions, button, select_menu
 from tests.clauses.cluster.held import NINE
 from tests.stories.deciding.talks import opens
 from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
@@ -51,18 +52,36 @@ async def choose(workspace, user, block, command, *, home):
     return view["title"]
 
 
-async def test_go_to_opens_each_page_and_is_cleared_so_that_it_works_twice_running(workspace):
-    def find_menu():
-        return next(block for block in home_blocks(workspace, MEMBER) if block["block_id"].startswith("go-to"))
-
+async def test_the_menu_on_an_earlier_releases_home_opens_each_page_and_is_then_replaced(workspace):
+    pages = [button(f"home.{page}", page, page) for page in ("decisions", "meetings", "interests")]
+    pages += [button("home.go", page, page) for page in ("papers", "file", "settings")]
+    menu, titles = actions("go-to.0a1b2c3d", select_menu("Go to…", *pages)), set()
     await workspace.slack.home(MEMBER)
-    commands, titles = buttons([find_menu()]), []
-    for command in (commands[0], *commands):
-        menu = find_menu()
-        titles.append(await choose(workspace, MEMBER, menu, command, home=True))
-        await workspace.until(lambda used=menu: find_menu()["block_id"] != used["block_id"], "a new menu")
-    assert titles[:2] == ["Decision log"] * 2
-    assert len(set(titles)) == len(commands) == 6
+    for command in buttons([menu]):
+        home_blocks(workspace, MEMBER).append(menu)
+        titles.add(await choose(workspace, MEMBER, menu, command, home=True))
+        await workspace.until(lambda: menu not in home_blocks(workspace, MEMBER), "today's Home")
+    assert len(titles) == 6
+
+
+@pytest.mark.parametrize(
+    ("task", "action"),
+    [("First declaration", "interest.nothing"), ("Declare any interests for", "meeting.nothing-to-declare")],
+)
+async def test_nothing_to_declare_takes_one_tap_on_home(workspace, task, action):
+    if action != "interest.nothing":
+        await workspace.move(to="2026-12-14T09:00:00+00:00")
+    assert task in str(await workspace.slack.home(MEMBER))
+    await workspace.slack.press_view(MEMBER, action, home=True)
+    await workspace.until(lambda: task not in str(home_blocks(workspace, MEMBER)), "Home without the task")
+    assert workspace.slack.view(MEMBER) is None
+
+
+async def test_a_member_proposes_a_vote_from_home(workspace):
+    await workspace.slack.home(MEMBER)
+    await workspace.slack.press_view(MEMBER, "decision.new", home=True)
+    await workspace.slack.press_view(MEMBER, "decision.open")
+    assert workspace.slack.view(MEMBER)["callback_id"] == "decision.propose"
 
 
 async def test_admin_leads_to_each_of_its_pages_and_is_only_for_officers(workspace):

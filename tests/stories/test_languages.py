@@ -52,7 +52,7 @@ async def test_a_language_is_named_by_typing_it_and_one_that_is_not_there_is_sai
 async def test_ones_own_page_changes_its_language_from_settings(workspace):
     home = str((await workspace.slack.home(GP))["blocks"])
     assert "To do" in home
-    await workspace.slack.press_view(GP, "menu", "home.go|settings", home=True)
+    await workspace.slack.press_view(GP, "home.go", home=True)
     await workspace.slack.press_view(GP, "language.cy")
     home = str((await workspace.slack.home(GP))["blocks"])
     assert "I’w wneud" in home

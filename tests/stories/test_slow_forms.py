@@ -46,6 +46,6 @@ async def test_a_slow_form_that_slack_then_refuses_is_reported(demo, release):
 @pytest.mark.provokes("incident", only="expired_trigger_id")
 async def test_a_page_from_home_that_never_opens_is_reported_by_direct_message(demo, release):
     demo.slack.weather.add(method="views.open", kind="error", code="expired_trigger_id")
-    await demo.slack.press_view(MEMBER, "home.meetings", home=True)
+    await demo.slack.press_view(MEMBER, "home.go", home=True)
     release.set()
     await demo.told(MEMBER, "Try again")

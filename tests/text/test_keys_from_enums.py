@@ -25,6 +25,7 @@ NEVER_RENDERED = {
     "balance-{}": {"complete"},  # A complete total needs no note.
     "balances-{}": {"complete"},
     "button-casting-{}": {"abstain"},
+    "button-committee-{}": {"minutes"},  # They are under Meetings.
     "consensus-receipt-{}": {"lacks-authority", "position", "view"},  # These use statement-receipt.
     "correct-declared-{}": {"send-alternate"},  # A correction can't give this ruling.
     "correct-objects-{}": {"other"},  # It uses correct-objects-unsaid.

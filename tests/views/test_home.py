@@ -18,6 +18,8 @@ from tests.views.reading import buttons, controls, read
 
 SAY = words("en").at(datetime(2026, 11, 24, tzinfo=UTC))
 CLUSTER = "Rhydfelin Cluster"
+SETTINGS = "Settings / Gosodiadau"
+SEARCH = "Search all decisions"
 MEMBER, CHAIR, SECRETARY = d.role(CLUSTER, "dental"), d.role(CLUSTER, "lead"), d.role(offices=("secretariat",))
 
 
@@ -46,24 +48,33 @@ def test_a_member_sees_the_first_vote_in_full_and_the_next_as_a_row():
         *("Flu posters", "Voting closes Wed 16 Dec, 5pm", "Coming up", "Mon 18 Jan, 2pm"),
         *(f"{CLUSTER} meeting", f"{CLUSTER}: Dental Collaborative Lead"),
     ]
-    assert labels(blocks) == ["For", "Against", "Abstain", "Declare an interest", "Details", "Vote", "Agenda"]
+    assert labels(blocks) == [
+        *("For", "Against", "Abstain", "Declare an interest", "Details", "Vote", "Agenda"),
+        *("New decision", "I’m away", SETTINGS),
+    ]
     assert highlighted(blocks) == []
 
 
 @pytest.mark.parametrize(
     ("roles", "expected"),
     [
-        ((MEMBER,), ["Declare an interest", "I’m away"]),
+        ((MEMBER,), ["New decision", "Declare an interest", "I’m away"]),
         ((CHAIR,), ["New decision", "Admin", "Declare an interest", "I’m away"]),
-        ((SECRETARY,), ["Call a meeting", "Download", "Admin"]),
-        ((SECRETARY, MEMBER), ["Call a meeting", "Admin", "Declare an interest", "I’m away"]),
+        ((SECRETARY,), ["New decision", "Call a meeting", "Admin"]),
+        ((SECRETARY, MEMBER), ["New decision", "Call a meeting", "Admin", "Declare an interest", "I’m away"]),
         ((d.role(attends_as="finance"),), []),
     ],
 )
 def test_the_footer_has_only_the_buttons_for_the_readers_roles(roles, expected):
     blocks = render(roles=roles)
     assert read(blocks)[:2] == ["To do", "You’re up to date."]
-    assert labels(blocks) == expected
+    assert labels(blocks) == [*expected, SETTINGS]
+
+
+@pytest.mark.parametrize(("count", "expected"), [(1, []), (2, [SEARCH]), (5, [SEARCH]), (6, ["Show all 6", SEARCH])])
+def test_several_committees_can_be_searched_together(count, expected):
+    blocks = render(roles=(d.role(),), committees=tuple(d.committee(f"Group {number}") for number in range(count)))
+    assert [label for label in labels(blocks) if label != "Open"] == [*expected, SETTINGS]
 
 
 def test_the_chair_sees_a_ruling_then_an_agenda_and_the_open_vote():
@@ -105,7 +116,7 @@ def test_someone_on_no_committee_can_set_one_up_and_still_sees_a_request():
 
 @pytest.mark.parametrize(("count", "last"), [(5, "Mark as done"), (6, "Show all 6")])
 def test_five_tasks_are_shown_and_the_rest_are_behind_a_button(count, last):
-    assert labels(render(*map(overdue, range(count)), roles=(d.role(),)))[4:][-1] == last
+    assert labels(render(*map(overdue, range(count)), roles=(d.role(),)))[4:][-2:] == [last, SETTINGS]
     assert labels(render(*map(overdue, range(count)))).count("Mark as done") == 5
 
 

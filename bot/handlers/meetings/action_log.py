@@ -58,7 +58,7 @@ _ON_TOP = "^"
 
 async def show_log(desk: HandlerContext, tap: Interaction) -> Answer:
     """Open the log (`/quorate actions`), or turn to another page of it."""
-    view = await _render_log(desk, tap, Position.parse(tap.value))
+    view = await render_action_log(desk, tap, Position.parse(tap.value))
     await (desk.update_modal if _is_on_log(tap) else desk.open_modal)(tap, view)
     return None
 
@@ -218,9 +218,14 @@ def _describe_way_back(tap: Interaction) -> str:
     return f"{_ON_TOP if can_push(tap) else ''}{_get_metadata(tap)}" if _is_on_log(tap) else ""
 
 
-async def _render_log(desk: HandlerContext, tap: Interaction, position: Position, notice: str = "") -> Block:
+async def render_action_log(desk: HandlerContext, tap: Interaction, position: Position, notice: str = "") -> Block:
     query = ActionsQuery(
-        act=tap.act, channel=find_origin(tap), meeting=position.meeting, is_done=position.is_done, page=position.page
+        act=tap.act,
+        channel=find_origin(tap),
+        meeting=position.meeting,
+        is_done=position.is_done,
+        page=position.page,
+        body=position.body,
     )
     return render_log(await desk.read(read_action_log, query), position, await desk.words(tap), notice)
 
@@ -229,7 +234,7 @@ async def _refresh_log(desk: HandlerContext, tap: Interaction, result: object, k
     """Show the outcome of a button in the log above its rows."""
     if _is_on_log(tap):
         notice = _describe_outcome(result, key, await desk.words(tap))
-        await desk.update_modal(tap, await _render_log(desk, tap, Position.parse(_get_metadata(tap)), notice))
+        await desk.update_modal(tap, await render_action_log(desk, tap, Position.parse(_get_metadata(tap)), notice))
 
 
 def _describe_outcome(result: object, key: str, words: Words) -> str:
@@ -251,7 +256,7 @@ async def _respond(desk: HandlerContext, tap: Interaction, result: object, key: 
     notice = _describe_outcome(result, key, await desk.words(tap))
     if not back:
         return await respond_to_meeting_form(desk, tap, result, "action-outcome", meeting, outcome=notice)
-    view = await _render_log(desk, tap, Position.parse(back.removeprefix(_ON_TOP)), notice)
+    view = await render_action_log(desk, tap, Position.parse(back.removeprefix(_ON_TOP)), notice)
     if back.startswith(_ON_TOP) and (log := tap.view.get("previous_view_id")):
         with suppress(SlackApiError, TimeoutError):
             await desk.call_with_deadline(desk.client.views_update(view_id=str(log), view=mark_origin(tap, view)))

@@ -2,23 +2,33 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.handlers.decisions.decision_log import render_log
+from bot.handlers.meetings.action_log import render_action_log
 from bot.handlers.meetings.calling import render_meetings
+from bot.handlers.personal.interests import render_register
+from bot.services.bodies.matters import MattersQuery, matters
 from bot.services.bodies.members import MembersQuery, members
+from bot.services.bodies.sub_groups import SubGroupsQuery, sub_groups
 from bot.services.decisions.budgets import BudgetsQuery, budgets_shown
 from bot.services.duties.committee_page import CommitteeQuery, find_own_committee, load_committee_page
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.lists import DutiesQuery, duties_of
+from bot.services.interests.register import InterestsQuery, interests_of
 from bot.services.read_models.asking import OfferQuery, offered
+from bot.services.read_models.attendance import AttendanceQuery, attendance
 from bot.services.read_models.decision_log import Search
+from bot.views.bodies import matters as matter_views
 from bot.views.bodies.budgets import budgets
 from bot.views.bodies.written_terms import written_terms
 from bot.views.components import home_pages, pages
 from bot.views.duties import committees
 from bot.views.duties.pages import duties
+from bot.views.minutes.action_log import Position
 from bot.views.papers.file_form import asking
+from bot.views.people.attendance import attendance as attendance_page
 from bot.views.people.members import members as members_message
 
 if TYPE_CHECKING:
@@ -98,6 +108,32 @@ async def _render_documents(desk: HandlerContext, tap: Interaction, body: Body) 
     return asking(offers, words, about=query.about) if offers else pages.page(words, "file", [words.say("file-none")])
 
 
+async def _render_actions(desk: HandlerContext, tap: Interaction, body: Body) -> Block:
+    return await render_action_log(desk, tap, Position(body=body.id))
+
+
+async def _render_interests(desk: HandlerContext, tap: Interaction, body: Body) -> Block:
+    register = await desk.read(interests_of, InterestsQuery(act=tap.act, body=body.id))
+    if register is None:
+        return committees.render_not_yours(await desk.words(tap))
+    return await render_register(desk, tap, replace(register, others=()))
+
+
+async def _render_attendance(desk: HandlerContext, tap: Interaction, body: Body) -> Block:
+    brief, words = await desk.read(attendance, AttendanceQuery(act=tap.act, body=body.id)), await desk.words(tap)
+    return attendance_page(brief, words) if brief else pages.page(words, "came", [words.say("came-none")])
+
+
+async def _render_risks(desk: HandlerContext, tap: Interaction, body: Body) -> Block:
+    brief, words = await desk.read(matters, MattersQuery(act=tap.act, body=body.id)), await desk.words(tap)
+    return matter_views.matters(brief, words) if brief else pages.not_found(words)
+
+
+async def _render_groups(desk: HandlerContext, tap: Interaction, body: Body) -> Block:
+    brief, words = await desk.read(sub_groups, SubGroupsQuery(act=tap.act, body=body.id)), await desk.words(tap)
+    return matter_views.groups(brief, words) if brief else pages.not_found(words)
+
+
 ACTIONS = {
     "committee.open": open_committee,
     "committee.decisions": _make_handler(_render_decisions),
@@ -107,4 +143,9 @@ ACTIONS = {
     "committee.rules": _make_handler(_render_rules),
     "committee.budgets": _make_handler(_render_budgets),
     "committee.documents": _make_handler(_render_documents),
+    "committee.actions": _make_handler(_render_actions),
+    "committee.interests": _make_handler(_render_interests),
+    "committee.attendance": _make_handler(_render_attendance),
+    "committee.risks": _make_handler(_render_risks),
+    "committee.groups": _make_handler(_render_groups),
 }

@@ -139,7 +139,7 @@ async def show(desk: HandlerContext, tap: Interaction) -> Answer:
     query = InterestsQuery(act=tap.act, body=tap.value, channel=tap.channel)
     register = await desk.read(interests_of, query)
     words = await desk.words(tap)
-    await desk.open_modal(tap, views.nobody(words) if register is None else await _render_register(desk, tap, register))
+    await desk.open_modal(tap, views.nobody(words) if register is None else await render_register(desk, tap, register))
     return None
 
 
@@ -164,10 +164,10 @@ async def withhold(desk: HandlerContext, tap: Interaction) -> Answer:
 async def _refresh_register(desk: HandlerContext, tap: Interaction) -> None:
     register = await desk.read(interests_of, InterestsQuery(act=tap.act, body=tap.value))
     if register is not None:
-        await desk.update_modal(tap, await _render_register(desk, tap, register))
+        await desk.update_modal(tap, await render_register(desk, tap, register))
 
 
-async def _render_register(desk: HandlerContext, tap: Interaction, register: InterestsBrief) -> Block:
+async def render_register(desk: HandlerContext, tap: Interaction, register: InterestsBrief) -> Block:
     own = tuple(declared.made.id for declared in register.mine.on_matters) if register.mine else ()
     withdrawable = await desk.read(list_withdrawable, WithdrawableQuery(act=tap.act, conflicts=own))
     return views.register(register, await desk.words(tap), withdrawable)

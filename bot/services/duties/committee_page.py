@@ -18,6 +18,7 @@ from bot.services.duties.task_cache import load_tasks
 from bot.services.people.in_body import bodies_of
 from bot.services.record.budgets import budgets_now
 from bot.services.record.confirmation_requests import map_other_entries
+from bot.services.usable_commands import list_commands_in
 from storage.facts import Act, DecisionState
 
 if TYPE_CHECKING:
@@ -42,6 +43,8 @@ class CommitteePage:
     overspent: tuple[tuple[str, int], ...] = ()
     """The name of each current budget that is overspent as far as the reader knows, and by how many pence."""
     currency: str = STERLING
+    commands: frozenset[str] = frozenset()
+    """The commands that the reader can use in this committee."""
 
 
 def find_own_committee(tx: Transaction, query: CommitteeQuery) -> Body | None:
@@ -69,6 +72,7 @@ def load_committee_page(tx: Transaction, query: CommitteeQuery) -> CommitteePage
         unconfirmed_entries=_count_unconfirmed_entries(tx, body),
         overspent=_list_overspent(tx, body, person),
         currency=tx.terms(body.terms).currency,
+        commands=list_commands_in(tx, body),
     )
 
 

@@ -14,6 +14,7 @@ from bot.services.minutes.actions import can_keep
 from bot.services.minutes.arising import can_arise, list_arising
 from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.people.confidence import is_item_hidden
+from bot.services.people.in_body import body_asked
 from storage.facts import Act, ActionPoint, SittingState
 
 if TYPE_CHECKING:
@@ -26,13 +27,14 @@ PAGE_SIZE = 20
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ActionsQuery:
-    """Ask for the actions of the body that holds `meeting` or meets in `channel`, or else of all the user's bodies."""
+    """Ask for the actions of the body named by `meeting`, `body` or `channel`, or else of all the user's bodies."""
 
     act: Act
     channel: str = ""
     meeting: str = ""
     is_done: bool = False
     page: int = 0
+    body: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -110,7 +112,7 @@ def _list_bodies(tx: Transaction, query: ActionsQuery) -> tuple[Body, ...]:
         meeting = tx.meeting(query.meeting)
         body = tx.body(meeting.body) if meeting else None
         return (body,) if body else ()
-    body = tx.body_in_channel(query.channel) if query.channel else None
+    body = body_asked(tx, query.body, query.channel)
     return (body,) if body else tuple(tx.bodies())
 
 

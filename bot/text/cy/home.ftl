@@ -58,6 +58,11 @@ button-committee-duties = Tasgau
 button-committee-rules = Cylch gorchwyl
 button-committee-budgets = Cyllidebau
 button-committee-documents = Lawrlwytho
+button-committee-actions = { go-actions }
+button-committee-interests = { title-page-interests }
+button-committee-attendance = { go-attendance }
+button-committee-risks = { go-risks }
+button-committee-groups = { go-groups }
 button-committee-back = Yn ôl
 
 ## Roles
@@ -79,12 +84,12 @@ home-deputy-on = { CAP($alternate) } ar ran { $who } yng nghyfarfod { $day }
 
 button-home-show-all = Dangos pob un ({ $count })
 button-home-edit-agenda = Golygu’r agenda
+button-home-search = Chwilio pob pwyllgor
 button-home-admin = Gweinyddu
 button-home-open = Agor
 
 ## Places to go. Each key ends with the command that opens the same page.
 
-go-to = Mynd i…
 go-decisions = Log penderfyniadau
 go-meetings = Cyfarfodydd a chofnodion
 go-interests = Cofrestr buddiannau

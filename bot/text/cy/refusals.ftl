@@ -24,13 +24,13 @@ finding-in-order = Mae hyn yn unol â’r rheolau
 
 finding-no-such-decision = Nid yw’r penderfyniad hwnnw yn y man gwaith Slack hwn
     .next = Teipiwch /quorate decisions i weld y log penderfyniadau.
-    .next-away = Ar yr Hafan, agorwch Mynd i… a dewiswch Log penderfyniadau.
+    .next-away = Ar yr Hafan, agorwch eich pwyllgor a dewiswch Penderfyniadau.
 finding-no-such-reference = Nid oes penderfyniad yma â’r cyfeirnod “{ $typed }”
     .next = { $near ->
         [none] Mae cyfeirnod yn edrych fel cluster-2026-1. Teipiwch /quorate decisions i’w gweld i gyd.
        *[other] Ai { $near } oedd gennych mewn golwg? Teipiwch /quorate decisions i’w gweld i gyd.
      }
-    .next-away = Ar yr Hafan, agorwch Mynd i… a dewiswch Log penderfyniadau.
+    .next-away = Ar yr Hafan, agorwch eich pwyllgor a dewiswch Penderfyniadau.
 finding-no-such-body = Nid yw’r pwyllgor hwnnw yn y man gwaith Slack hwn
 finding-no-such-offer = Nid yw’r cais hwnnw’n bodoli bellach
 finding-which-decision = Mae mwy nag un penderfyniad yn cyfateb: { $refs }
@@ -412,10 +412,10 @@ finding-no-seat-to-declare-for = Dim ond aelodau a’u dirprwyon sy’n datgan b
 finding-not-your-interest = Dim ond y person a ddatganodd fuddiant all ei newid neu ddod ag ef i ben
 finding-no-such-interest = Nid yw’r buddiant hwnnw yn y gofrestr bellach
     .next = Teipiwch /quorate interests i weld y gofrestr.
-    .next-away = Ar yr Hafan, agorwch Mynd i… a dewiswch Cofrestr buddiannau.
+    .next-away = Ar yr Hafan, agorwch eich pwyllgor a dewiswch Buddiannau.
 finding-interest-ended = Mae’r buddiant hwnnw eisoes wedi dod i ben neu wedi newid
     .next = Teipiwch /quorate interests i weld y gofrestr.
-    .next-away = Ar yr Hafan, agorwch Mynd i… a dewiswch Cofrestr buddiannau.
+    .next-away = Ar yr Hafan, agorwch eich pwyllgor a dewiswch Buddiannau.
 finding-interests-stand = Mae gennych { $count ->
     [two] { $count } fuddiant
    *[other] { $count } buddiant
@@ -678,7 +678,7 @@ finding-meeting-has-answered = Cafodd y cyfarfod ei gynnal { MEDDAL($held_at) },
     .next = Os na chafodd ei gynnal, gall unrhyw un a nodwyd yn bresennol ddweud bod hyn yn anghywir.
 finding-no-such-meeting-here = Nid yw’r cyfarfod hwnnw yn y man gwaith Slack hwn
     .next = Teipiwch /quorate meetings i weld eich rhai chi.
-    .next-away = Ar yr Hafan, agorwch Mynd i… a dewiswch Cyfarfodydd a chofnodion.
+    .next-away = Ar yr Hafan, agorwch eich pwyllgor a dewiswch Cyfarfodydd.
 
 ## Agendas, papers and guests
 
@@ -718,7 +718,7 @@ finding-meeting-over = { $state ->
    *[closed] Mae’r cyfarfod hwn wedi dod i ben: { $held_at }
  }
     .next = Teipiwch /quorate meetings i weld yr un nesaf.
-    .next-away = Ar yr Hafan, agorwch Mynd i… a dewiswch Cyfarfodydd a chofnodion.
+    .next-away = Ar yr Hafan, agorwch eich pwyllgor a dewiswch Cyfarfodydd.
 finding-meeting-long-past = Mae’r cyfarfod yn rhy bell yn ôl i wneud penderfyniadau: { $held_at }
     .next = Symudwch ef i ddyddiad newydd, gyda hysbysiad newydd. Fel arall, canslwch ef, neu caewch ef os dechreuodd.
 finding-meeting-dispersed = Mae’r cyfarfod hwn drosodd: { $held_at }
@@ -837,13 +837,13 @@ finding-not-your-action = Dim ond perchennog y cam gweithredu, neu rywun sy’n 
 finding-not-your-duty = Dim ond perchennog y dasg, { Y($chair) } neu’r ysgrifennydd all ei diweddaru
 finding-duty-not-owed = Mae’r dasg hon eisoes wedi’i gwneud, yn ddiangen bellach, neu dros flwyddyn i ffwrdd
     .next = Teipiwch /quorate todo i weld eich tasgau.
-    .next-away = Ar yr Hafan, agorwch Mynd i… a dewiswch Tasgau.
+    .next-away = Ar yr Hafan, agorwch eich pwyllgor a dewiswch Tasgau.
 finding-duty-is-needed = Ni allwch hepgor y dasg hon, am fod y cam nesaf yn dibynnu arni
     .next = Nodwch hynny pan fydd wedi’i gwneud.
 finding-duty-taken-back = Mae hyn eisoes wedi’i ddadwneud
 finding-no-such-duty = Nid oes dim i’w ddadwneud ar gyfer y dasg honno
     .next = Teipiwch /quorate todo i weld eich tasgau.
-    .next-away = Ar yr Hafan, agorwch Mynd i… a dewiswch Tasgau.
+    .next-away = Ar yr Hafan, agorwch eich pwyllgor a dewiswch Tasgau.
 
 ## Running a committee
 
@@ -892,11 +892,11 @@ finding-asks-missing = Dewiswch beth rydych yn gofyn i’r rhiant-bwyllgor ei wn
 finding-calls-missing = Dewiswch ai risg ynteu mater i’w nodi yw hwn
 finding-no-such-matter = Ni chafwyd hyd i’r risg neu’r mater hwnnw
     .next = Teipiwch /quorate risks i weld beth sydd ar agor.
-    .next-away = Ar yr Hafan, agorwch Mynd i… a dewiswch Risgiau.
+    .next-away = Ar yr Hafan, agorwch eich pwyllgor a dewiswch Risgiau o’r ddewislen.
 finding-matter-closed = Mae hyn eisoes wedi’i gau
 finding-no-such-sub-group = Ni chafwyd hyd i’r is-grŵp hwnnw
     .next = Teipiwch /quorate groups i weld y rhestr.
-    .next-away = Ar yr Hafan, agorwch Mynd i… a dewiswch Is-grwpiau.
+    .next-away = Ar yr Hafan, agorwch eich pwyllgor a dewiswch Is-grwpiau o’r ddewislen.
 finding-sub-group-ended = Mae’r is-grŵp hwn eisoes wedi dod i ben
 finding-no-letterhead = Nid oes gan y pwyllgor hwn bennawd llythyr i’w dynnu
 finding-erase-nothing = Copïwch y testun yn union fel y mae. Nid yw yng nghofnod y pwyllgor hwn

@@ -51,7 +51,7 @@ web-out-of-date = Ni chofnodwyd dim, oherwydd bod y dudalen honno’n hen. Ewch 
     .title = Rhowch gynnig arall arni
 
 web-help-email = Cewch e-bost pan fydd angen i chi wneud rhywbeth. Mae’r ddolen ynddo’n agor y dudalen hon. Nid yw ateb e-bost yn bleidlais.
-web-help-home = Mae’r Hafan yn rhestru eich tasgau, pleidleisiau agored a chyfarfodydd. Mae Mynd i… yn arwain at benderfyniadau, cofnodion, buddiannau a gosodiadau.
+web-help-home = Mae’r Hafan yn rhestru eich tasgau, pleidleisiau agored a chyfarfodydd. Agorwch bwyllgor i weld ei benderfyniadau, ei gofnodion a’i fuddiannau.
 web-help-forms = Nid yw tudalennau’n diweddaru eu hunain. Yn ystod cyfarfod, agorwch yr Hafan eto i weld y bleidlais nesaf.
 web-help-safety = Gall unrhyw un sy’n gallu darllen eich e-bost fewngofnodi yn eich enw. Allgofnodwch ar ddyfais a rennir.
 web-help-secretary = { $body }: am gymorth, holwch { $who }. Gall gofnodi eich pleidlais hefyd.

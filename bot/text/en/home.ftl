@@ -106,6 +106,11 @@ button-committee-duties = Tasks
 button-committee-rules = Terms of reference
 button-committee-budgets = Budgets
 button-committee-documents = Download
+button-committee-actions = { go-actions }
+button-committee-interests = { title-page-interests }
+button-committee-attendance = { go-attendance }
+button-committee-risks = { go-risks }
+button-committee-groups = { go-groups }
 button-committee-back = Back
 
 ## Roles
@@ -127,12 +132,12 @@ home-deputy-on = { CAP($alternate) } for { $who } at the meeting on { $day }
 
 button-home-show-all = Show all { $count }
 button-home-edit-agenda = Edit agenda
+button-home-search = Search all decisions
 button-home-admin = Admin
 button-home-open = Open
 
 ## Places to go. Each key ends with the command that opens the same page.
 
-go-to = Go to…
 go-decisions = Decision log
 go-meetings = Meetings and minutes
 go-interests = Register of interests

@@ -24,13 +24,13 @@ finding-in-order = This is in order
 
 finding-no-such-decision = That decision isn’t in this workspace
     .next = Type /quorate decisions to see the decision log.
-    .next-away = On Home, open Go to… and choose Decision log.
+    .next-away = On Home, open your committee and choose Decisions.
 finding-no-such-reference = No decision here has the reference “{ $typed }”
     .next = { $near ->
         [none] A reference looks like cluster-2026-1. Type /quorate decisions to see them all.
        *[other] Did you mean { $near }? Type /quorate decisions to see them all.
      }
-    .next-away = On Home, open Go to… and choose Decision log.
+    .next-away = On Home, open your committee and choose Decisions.
 finding-no-such-body = That committee isn’t in this workspace
 finding-no-such-offer = That request no longer exists
 finding-which-decision = More than one decision matches: { $refs }
@@ -413,10 +413,10 @@ finding-no-seat-to-declare-for = Only members and those deputising for them decl
 finding-not-your-interest = Only the person who declared an interest can change or end it
 finding-no-such-interest = That interest is no longer in the register
     .next = Type /quorate interests to see the register.
-    .next-away = On Home, open Go to… and choose Register of interests.
+    .next-away = On Home, open your committee and choose Interests.
 finding-interest-ended = That interest has already been ended or changed
     .next = Type /quorate interests to see the register.
-    .next-away = On Home, open Go to… and choose Register of interests.
+    .next-away = On Home, open your committee and choose Interests.
 finding-interests-stand = You still have { $count ->
     [one] 1 interest
    *[other] { $count } interests
@@ -751,7 +751,7 @@ finding-meeting-has-answered = The meeting on { $held_at } went ahead, because a
     .next = If it didn’t, anyone recorded as present can choose “This is incorrect”.
 finding-no-such-meeting-here = That meeting isn’t in this workspace
     .next = Type /quorate meetings to see yours.
-    .next-away = On Home, open Go to… and choose Meetings and minutes.
+    .next-away = On Home, open your committee and choose Meetings.
 
 ## Agendas, papers and guests
 
@@ -791,7 +791,7 @@ finding-meeting-over = The meeting on { $held_at } { $state ->
    *[closed] has ended
  }
     .next = Type /quorate meetings to see the next one.
-    .next-away = On Home, open Go to… and choose Meetings and minutes.
+    .next-away = On Home, open your committee and choose Meetings.
 finding-meeting-long-past = The meeting on { $held_at } is too long ago to make decisions
     .next = Move it to a new date, which sends a new notice. Otherwise cancel it, or close it if it started.
 finding-meeting-dispersed = The meeting on { $held_at } is over
@@ -910,13 +910,13 @@ finding-not-your-action = Only the action’s owner, or someone who runs the mee
 finding-not-your-duty = Only the task’s owner, the { $chair } or the secretary can update it
 finding-duty-not-owed = This task is already done, no longer needed, or more than a year away
     .next = Type /quorate todo to see your tasks.
-    .next-away = On Home, open Go to… and choose Tasks.
+    .next-away = On Home, open your committee and choose Tasks.
 finding-duty-is-needed = This task can’t be skipped, because the next step depends on it
     .next = Mark it as done when it’s finished.
 finding-duty-taken-back = This has already been undone
 finding-no-such-duty = There’s nothing to undo for that task
     .next = Type /quorate todo to see your tasks.
-    .next-away = On Home, open Go to… and choose Tasks.
+    .next-away = On Home, open your committee and choose Tasks.
 
 ## Running a committee
 
@@ -965,11 +965,11 @@ finding-asks-missing = Choose what you’re asking the parent committee to do
 finding-calls-missing = Choose whether this is a risk or an issue
 finding-no-such-matter = That risk or issue wasn’t found
     .next = Type /quorate risks to see what’s open.
-    .next-away = On Home, open Go to… and choose Risks.
+    .next-away = On Home, open your committee and choose Risks from its menu.
 finding-matter-closed = This has already been closed
 finding-no-such-sub-group = That sub-group wasn’t found
     .next = Type /quorate groups to see the list.
-    .next-away = On Home, open Go to… and choose Sub-groups.
+    .next-away = On Home, open your committee and choose Sub-groups from its menu.
 finding-sub-group-ended = This sub-group has already ended
 finding-no-letterhead = This committee has no letterhead to remove
 finding-erase-nothing = Copy the text exactly as it’s shown. It wasn’t found in this committee’s record

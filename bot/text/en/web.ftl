@@ -51,7 +51,7 @@ web-out-of-date = Nothing was recorded, because that page was out of date. Go to
     .title = Try again
 
 web-help-email = You get an email when something needs you. Its link opens this page. Replying to an email is not a vote.
-web-help-home = Home lists your tasks, open votes and meetings. Go to… leads to decisions, minutes, interests and settings.
+web-help-home = Home lists your tasks, open votes and meetings. Open a committee for its decisions, minutes and interests.
 web-help-forms = Pages don’t update by themselves. During a meeting, open Home again to see the next vote.
 web-help-safety = Anyone who can read your email can sign in as you. Sign out on a shared device.
 web-help-secretary = For help with { $body }, ask { $who }. They can also record your vote.

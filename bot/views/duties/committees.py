@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.text import Words, own, strong
 from bot.views.components import pages
-from bot.views.components.blocks import Block, actions, button, context, header, row_button, section
+from bot.views.components.blocks import Block, actions, button, context, header, menu, row_button, section
 from bot.views.components.form import modal
 from bot.views.decisions.layout import join_facts
 from bot.views.duties.rows import MAX_COMMITTEE_LENGTH, render_row
@@ -22,18 +22,23 @@ MAX_ON_HOME = 5
 ALL = "all"
 """In place of a committee's ID, opens the list of all the reader's committees."""
 _PLACES = {
-    "business": ("decisions", "meetings", "members", "duties"),
-    "records": ("rules", "budgets", "documents"),
+    "business": ("decisions", "meetings", "actions", "duties"),
+    "people": ("members", "interests", "rules"),
+    "records": ("budgets", "documents"),
 }
+_IN_MENU = ("attendance", "risks", "groups")
+_RESTRICTED = frozenset({"interests", *_IN_MENU})
+"""The screens that not everyone on a committee can open. Each has a command of the same name."""
 
 
 def render_committees(summaries: Sequence[CommitteeSummary], words: Words) -> list[Block]:
-    """Render Home's rows, with a button for the full list if there are too many."""
+    """Render Home's rows. Several committees can be searched together, and too many have a list of their own."""
     rows = _render_rows(summaries, words)
-    if len(rows) <= MAX_ON_HOME:
+    if len(rows) <= 1:
         return rows
     show_all = button("committee.open", words.say("button-home-show-all", count=len(rows)), ALL)
-    return [*rows[:MAX_ON_HOME], actions("committees", show_all)]
+    search = button("home.decisions", words.say("button-home-search"), ALL)
+    return [*rows[:MAX_ON_HOME], actions("committees", show_all if len(rows) > MAX_ON_HOME else None, search)]
 
 
 def render_list(summaries: Sequence[CommitteeSummary], words: Words) -> Block:
@@ -117,10 +122,23 @@ def render_page(page: CommitteePage, words: Words) -> Block:
     standing = [join_facts(*counts), _describe_problems(summary, words, *overspent)]
     blocks = [header(own(body.name, MAX_COMMITTEE_LENGTH)), *_render_meetings(page, words)]
     blocks += [section(*standing)] if any(standing) else []
-    for block_id, places in _PLACES.items():
-        row = (button(f"committee.{place}", words.say(f"button-committee-{place}"), body.id) for place in places)
-        blocks.append(actions(block_id, *row))
+    blocks += _render_places(page, words)
     return modal("page.committee", words.say("title-committee"), blocks, close=words.say("close-page"), about=body.id)
+
+
+def _render_places(page: CommitteePage, words: Words) -> list[Block]:
+    body, hidden = page.summary.body.id, _RESTRICTED - page.commands
+
+    def render_buttons(places: Sequence[str]) -> list[Block | None]:
+        shown = (place for place in places if place not in hidden)
+        return [button(f"committee.{place}", words.say(f"button-committee-{place}"), body) for place in shown]
+
+    rows = {block_id: render_buttons(places) for block_id, places in _PLACES.items()}
+    others = render_buttons(_IN_MENU)
+    if words.is_away and "practice" in page.commands:  # The web page has no commands.
+        others.append(button("practice.begin", words.say("button-practice"), body))
+    rows["records"].append(menu(*others))
+    return [actions(block_id, *row) for block_id, row in rows.items()]
 
 
 def _render_meetings(page: CommitteePage, words: Words) -> list[Block]:

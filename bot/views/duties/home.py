@@ -18,7 +18,6 @@ from bot.views.components.blocks import (
     primary,
     row_button,
     section,
-    select_menu,
 )
 from bot.views.components.cover import describe_cover, describe_planned_absence, identify_absence, render_cover_rows
 from bot.views.decisions.layout import join_facts
@@ -26,7 +25,7 @@ from bot.views.decisions.presence import count_turnout
 from bot.views.decisions.titles import by_names, sitting
 from bot.views.decisions.translation import read_in
 from bot.views.decisions.vote_blocks import MAX_TITLE_LENGTH, format_title, render_vote
-from bot.views.duties.buttons import render_remind_button, render_row_button
+from bot.views.duties.buttons import duty_buttons, render_remind_button, render_row_button
 from bot.views.duties.committees import render_committees
 from bot.views.duties.naming import MAX_NAME_LENGTH, VOTES, capital
 from bot.views.duties.rows import MAX_COMMITTEE_LENGTH, MAX_ROWS, describe_task, render_row
@@ -45,16 +44,12 @@ if TYPE_CHECKING:
 ANY = "any"
 GO = "home.go"
 """The action that opens a page which has no action of its own. Its value is the page's name."""
-_DESTINATIONS = (
-    *(("home.decisions", "decisions"), ("home.meetings", "meetings"), (GO, "papers")),
-    *(("home.interests", "interests"), (GO, "file"), (GO, "settings")),
-)
-_COMMAND_PAGES = (("home.duties", "duties"), *((GO, page) for page in ("actions", "risks", "groups", "attendance")))
-"""The pages that a member opens by a command in Slack. The web page has no commands, so it adds them to Go to…."""
+_DECLARATIONS = frozenset({"declare-first", "meeting-declare"})
+"""The acts of the tasks whose answers are on Home itself, because there is nothing to read first."""
 
 
 def home(brief: HomeBrief, words: Words, visit: str = "") -> Block:
-    """Render the Home tab. Give each `visit` a new name: Slack clears Go to… only when its block ID changes."""
+    """Render the Home tab. `visit` has no effect, and is accepted for programs that pass it."""
     if not (brief.roles or brief.bodies):
         return {"type": "home", "blocks": _render_without_committee(brief, words)}
     task_bodies = {line.body.id for line in (*brief.duties, *brief.overdue)}  # These can include a sub-committee.
@@ -134,6 +129,9 @@ def _render_to_do(brief: HomeBrief, words: Words, *, several: bool) -> list[Bloc
             seats = brief.vote.reader.acting_for if brief.vote.reader else ()
             on_behalf = [words.say("request-as-deputy", seat=sitting(brief.vote, seat, words)) for seat in seats]
             blocks += render_vote(read_in(brief.vote, words), words, committee, *on_behalf, live=True)
+        elif line.owed.act in _DECLARATIONS:
+            blocks.append(render_row(describe_task(line, words, several=several), None))
+            blocks.append(actions(f"declare.{line.body.id}.{line.owed.key}", *duty_buttons(line.owed, words)))
         else:
             blocks.append(_render_task(line, words, several=several))
     if "accessory" in blocks[0]:
@@ -258,31 +256,24 @@ def _format_start(entry: HomeMeeting, words: Words) -> str:
     return capital(words.deadline(entry.meeting.held_at, entry.role.terms.time_zone))
 
 
-def render_footer(brief: HomeBrief, words: Words, visit: str = "") -> list[Block]:
-    """Render at most four buttons for the reader's roles, and the menu of other pages."""
-    members = [role for role in brief.roles if role.takes_part]
+def render_footer(brief: HomeBrief, words: Words, visit: str = "") -> list[Block]:  # noqa: ARG001  see `home`
+    """Render the buttons for the reader's roles. Whatever belongs to one committee is on that committee's page."""
+    is_member = any(role.seats for role in brief.roles)
     is_secretary = any(role.is_secretary for role in brief.roles)
     tools = []
-    can_propose = words.is_away and (brief.opens_in or any(role.seats for role in members))
-    if can_propose or any(role.is_officer or (brief.opens_in and role.seats) for role in members):
+    if is_member or is_secretary or brief.opens_in:
         tools.append(button("decision.new", words.say("button-new-decision"), ANY))
-    elif is_secretary:
+    if is_secretary:
         tools.append(button("meeting.call", words.say("title-call"), ANY))
-    if is_secretary and not members:
-        tools.append(button(GO, words.say("button-file"), "file"))
     if any(role.is_officer for role in brief.roles):
         tools.append(button("home.admin", words.say("button-home-admin"), ANY))
     personal = []
-    if members and (brief.vote is None or words.is_away):
+    if any(role.takes_part for role in brief.roles) and (brief.vote is None or words.is_away):
         personal.append(button("interest.declare", words.say("button-declare-interest"), ANY))
-        if any(role.seats for role in members):
-            personal.append(button("away.open", words.say("button-away"), ANY))
-    pages = (*_DESTINATIONS[:-1], *(_COMMAND_PAGES if words.is_away else ()), _DESTINATIONS[-1])
-    destinations = [button(action, words.say(f"go-{page}"), page) for action, page in pages]
-    if words.is_away and brief.opens_in:
-        destinations.append(button("practice.begin", words.say("button-practice"), brief.opens_in))
-    rows = {"tools": tools, "personal": personal, f"go-to.{visit}": [select_menu(words.say("go-to"), *destinations)]}
-    return [actions(block_id, *row) for block_id, row in rows.items() if row]
+    if is_member:
+        personal.append(button("away.open", words.say("button-away"), ANY))
+    personal.append(button(GO, words.say("go-settings"), "settings"))
+    return [actions(block_id, *row) for block_id, row in {"tools": tools, "personal": personal}.items() if row]
 
 
 def render_roles(roles: Sequence[HomeRole], names: Mapping[str, str], words: Words) -> list[Block]:

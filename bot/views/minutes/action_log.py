@@ -23,20 +23,21 @@ CALLBACK = "page.actions"
 
 @dataclass(frozen=True, slots=True)
 class Position:
-    """Where the reader is in the log. `meeting` is the one from which they opened it, if any."""
+    """Where the reader is in the log. `meeting` or `body` is the one from which they opened it, if any."""
 
     meeting: str = ""
     is_done: bool = False
     page: int = 0
+    body: str = ""
 
     def __str__(self) -> str:
-        return f"{self.meeting}/{'done' if self.is_done else 'open'}/{self.page}"
+        return f"{self.meeting}/{'done' if self.is_done else 'open'}/{self.page}/{self.body}".removesuffix("/")
 
     @classmethod
     def parse(cls, value: str) -> Position:
         """Read a position, or a meeting's ID alone."""
-        meeting, state, page, *_ = (*value.split("/"), "", "")
-        return cls(meeting, state == "done", int(page) if page.isdecimal() else 0)
+        meeting, state, page, body, *_ = (*value.split("/"), "", "", "")
+        return cls(meeting, state == "done", int(page) if page.isdecimal() else 0, body)
 
 
 def render_log(log: ActionLog, position: Position, words: Words, notice: str = "") -> Block:
@@ -73,7 +74,7 @@ def _list_controls(log: ActionLog, position: Position, words: Words) -> Iterator
         yield button("action.arising", words.say("title-earlier-actions"), log.meetings[0][1])
     if log.has_others or position.is_done:
         label = words.say("button-actions-open" if position.is_done else "button-actions-done")
-        yield button("action.log", label, str(Position(position.meeting, not position.is_done)))
+        yield button("action.log", label, str(replace(position, is_done=not position.is_done, page=0)))
 
 
 def _render_row(line: ActionLine, log: ActionLog, words: Words) -> Block:

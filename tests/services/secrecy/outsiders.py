@@ -45,7 +45,6 @@ ID_PREFIX = "ZZZ"
 """The test gives out IDs in order, so that lists which are sorted by ID come out alike."""
 CHANCE = re.compile(
     rf"{ID_PREFIX}[\d-]+"  # IDs and receipts
-    r"|(?<=go-to\.)[0-9a-f]{8}"  # the block ID of Home's menu, which is new on each visit
     r"|\b[0-9a-f]{16,64}\b"  # hashes
     r"|\b[a-z]+(?:-[a-z]+){3}\b|(?<=entry )[\d,]+"  # verification codes, with their place in the log
     r"|(?<=:\d\d)\.\d{6}"  # microseconds: the clock gains one with each act

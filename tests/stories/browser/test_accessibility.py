@@ -121,8 +121,7 @@ async def test_home_leads_to_a_new_vote_and_the_decision_log_by_keyboard(demo, v
     await expect(window.dialog).to_contain_text("Vote between meetings")
     await keys.press("Escape")
     await expect(window.dialog).to_have_count(0)
-    await tab_to(window, home.get_by_role("combobox", name="Go to…"))
-    await keys.press("d")
+    await press_button(window, home, "Search all decisions")
     await expect(window.dialog).to_contain_text("Decision log")
 
 
@@ -152,7 +151,7 @@ async def test_axe_finds_no_fault_in_the_card_home_or_the_forms(demo, visit, set
     await window.close()
     await page.keyboard.press("Alt+h")
     home = page.locator("#home-blocks")
-    await check("home", home.get_by_role("combobox", name="Go to…"))
+    await check("home", home.get_by_role("button", name="Settings"))
     await window.tap(home, "decision.new")
     await check("decision.new", window.dialog.get_by_text("Vote between meetings"))
     await window.tap(window.dialog, "decision.open")

@@ -235,7 +235,7 @@ AFTER_THE_TIE = (
     ),
     Step(who=GP, at="general", sees=("declined to sign", "It is not in the budget.")),
     Step(who=LEAD, at="general", types="/quorate decisions", sees=("Decision log", TALK)),
-    Step(who=GP, at=HOME, taps="menu", picks="Settings", keeps=True),
+    Step(who=GP, at=HOME, taps="home.go", keeps=True),
     Step(who=GP, at=OPEN, taps="home.votes", shows=("Your votes",)),
 )
 

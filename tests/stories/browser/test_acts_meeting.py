@@ -251,7 +251,8 @@ ONCE_THE_NOTE_IS_EDITED = (
     Step(who=GP, types="/quorate actions", shows=("Book the hall",), keeps=True),
     Step(who=GP, at=OPEN, taps="action.done", shows=("There are no open actions.",)),
     Step(who=SECRETARY, types="/quorate minutes", shows=("RESOLVED",)),
-    Step(who=GP, at=HOME, taps="menu", picks="Meetings and minutes", shows=("Additional meeting",)),
+    Step(who=GP, at=HOME, taps="committee.open", keeps=True),
+    Step(who=GP, at=OPEN, taps="committee.meetings", shows=("Additional meeting",)),
     Step(who="Dr Kwame Boateng", at="pcpg", types="/quorate agenda", keeps=True, shows=("agenda",)),
     Step(
         who="Dr Kwame Boateng",

@@ -119,7 +119,7 @@ INTERESTS = (
 LANGUAGES = (
     Step(who="Carys Llewellyn", at=HOME, taps="home.admin", keeps=True, shows=("Members and officers",)),
     Step(who="Carys Llewellyn", at=OPEN, taps="home.go", shows=("Members",)),
-    Step(who=PHARMACIST, at=HOME, taps="menu", picks="Settings", keeps=True),
+    Step(who=PHARMACIST, at=HOME, taps="home.go", keeps=True),
     Step(who=PHARMACIST, at=OPEN, taps="language.cy", keeps=True, shows=("Gymraeg",)),
     Step(who=PHARMACIST, at=OPEN, taps="language.en", shows=("English",)),
     Step(who=PHARMACIST, types="/quorate notify", keeps=True, shows=("This is your current setting",)),

@@ -66,7 +66,7 @@ async def test_a_member_looks_ahead_and_subscribes_and_the_address_can_be_made_a
     assert kept(workspace, first.rpartition("/")[2].removesuffix(".ics")) == []
     await workspace.slack.close(GP)
     await workspace.slack.home(GP)
-    await workspace.slack.press_view(GP, "menu", "home.go|settings", home=True)
+    await workspace.slack.press_view(GP, "home.go", home=True)
     await workspace.slack.press_view(GP, "home.calendar")
     assert "Replace link" in page(workspace, GP)
     await workspace.slack.press_view(GP, "feed.make", block_id="feed.all")

@@ -51,15 +51,12 @@ async def test_the_form_states_its_limits_and_a_member_gets_the_paper_from_home(
     await wait_for(workspace, "Paper added")
 
     await slack.home(MEMBER)
-    await slack.press_view(MEMBER, "menu", "home.go|papers", block_id=go_to(await slack.home(MEMBER)), home=True)
+    await slack.press_view(MEMBER, "agenda.show", home=True)
+    await slack.press_view(MEMBER, "papers.show")
     await slack.press_view(MEMBER, "papers.get")
     message = await workspace.until(lambda: next((m for m in slack.dms(MEMBER) if m.get("files")), None), "the paper")
     (file,) = message["files"]
     assert (file["name"].endswith(f"-winter-rota.{ending}"), slack.stage.files[file["id"]].data) == (True, data)
-
-
-def go_to(home):
-    return next(block["block_id"] for block in home["blocks"] if block["block_id"].startswith("go-to"))
 
 
 async def test_a_slow_check_shows_a_notice_and_then_its_refusal(workspace, monkeypatch):
