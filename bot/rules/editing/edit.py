@@ -126,7 +126,7 @@ def separate_limits(written: Written) -> tuple[Terms, Limits]:
     put(data, "unchecked", [other for other in data.get("unchecked", ()) if other is not rule])
     drop_titles(data)
     is_same = limits.urgent is None and count == len(data["classes"])
-    return read_terms(written.data if is_same else data, written.fill), limits
+    return written.terms if is_same else read_terms(data, written.fill), limits
 
 
 def list_unset(data: Mapping[str, Any]) -> tuple[str, ...]:

@@ -90,7 +90,7 @@ def said_in(part: object, path: Path = ()) -> Iterator[tuple[Path, Said]]:
     if isinstance(part, BaseModel):
         fields = type(part).model_fields
         for name, child in part.__dict__.items():
-            if isinstance(child, _PARTS):
+            if child and isinstance(child, _PARTS):  # Most fields are empty, and that is much quicker to test.
                 yield from said_in(child, (*path, fields[name].alias or name))
     elif isinstance(part, tuple):
         for index, child in enumerate(part):

@@ -18,7 +18,6 @@ from bot.text import words
 from bot.views.bodies.rule_topics import describe_topics
 from bot.views.bodies.rules import group_rules
 from tests.rules.editing.answers import STARTS, choose_pairs, complete, list_changes, show, start
-from tests.rules.editing.editing import read
 
 pytestmark = pytest.mark.e2e
 
@@ -47,10 +46,10 @@ def read_needed(line, voters):
     return max(numbers)
 
 
-def list_majorities(written):
+def list_majorities(written, described):
     """Yield each type of decision with a cost that falls in it, a way to decide it, and the page's line for that."""
-    terms, (unlimited, _) = read(written), separate_limits(written)
-    page = "\n".join(line for lines in describe_topics(terms, words(), gives_shares=True).values() for line in lines)
+    terms, (unlimited, _) = written.terms, separate_limits(written)
+    page = "\n".join(line for lines in described.values() for line in lines)
     topics = group_rules(unlimited, words(), cites=True, gives_shares=True)
     entries = [entry for topic in topics.values() for entry in topic]
     labels = {"Ordinary": "Ordinary decisions", "Financial": "Spending"}
@@ -92,10 +91,10 @@ def is_carried(outcome):
     return outcome.result is Result.CARRIED or Waiting.SIGNATURE in outcome.waiting_for
 
 
-def check_majorities(written, random):
-    terms = read(written)
+def check_majorities(written, majorities, random):
+    terms = written.terms
     voters = group_voters(terms)
-    for kind, cost, channel, line in list_majorities(written):
+    for kind, cost, channel, line in majorities:
         needed = read_needed(line, len(voters))
         random.shuffle(voters)
         for in_favour in (needed, needed - 1):
@@ -105,9 +104,9 @@ def check_majorities(written, random):
             assert is_carried(outcome) is (in_favour == needed), (line, channel, in_favour, outcome.result)
 
 
-def check_quorum(written, random):
-    terms = read(written)
-    line = drop_notes(describe_topics(terms, words(), gives_shares=True)["quorum"][0])
+def check_quorum(written, described, random):
+    terms = written.terms
+    line = drop_notes(described["quorum"][0])
     if (match := NUMBER.match(line)) is None:
         return
     needed, unit, rest = int(match[1] or match[2] or 2), match[4], line[match.end() :]
@@ -128,12 +127,12 @@ def check_quorum(written, random):
                 assert bool(outcome.quorate) is (size == needed), (line, channel, present)
 
 
-def check_unanimous_meetings(written, random):
+def check_unanimous_meetings(written, majorities, random):
     """A share of those taking part is tried with absences, deputies, proxies and interests. Any other needs everyone."""
-    terms = read(written)
+    terms = written.terms
     voters = {seat for group in group_voters(terms) for seat in group}
     others = sorted(terms.seat_ids - {terms.chair})
-    for kind, cost, channel, line in list_majorities(written):
+    for kind, cost, channel, line in majorities:
         is_of_turnout = not NUMBER.search(drop_notes(line))
         parts = ["here"] * 4 + ["vacant"] * (is_of_turnout or "vacancies count" not in line)
         parts += ["absent", "barred"][: 1 if terms.conflicts.stays_in_base else 2] * is_of_turnout
@@ -173,12 +172,15 @@ def change_all(name, changes, random):
 def check(name, changes):
     random = Random(f"{name} {changes}")
     written = change_all(name, changes, random)
-    for check_one in (check_majorities, check_quorum, check_unanimous_meetings):
-        try:
-            check_one(written, random)
-        except AssertionError as error:
-            error.add_note(f"{name}, after {changes}")
-            raise
+    described = describe_topics(written.terms, words(), gives_shares=True)
+    try:
+        majorities = list(list_majorities(written, described))
+        check_majorities(written, majorities, random)
+        check_quorum(written, described, random)
+        check_unanimous_meetings(written, majorities, random)
+    except AssertionError as error:
+        error.add_note(f"{name}, after {changes}")
+        raise
 
 
 def list_counted_pairs(name, seed=0):
