@@ -47,6 +47,19 @@ def check_replaces(tx: Transaction, item: AgendaItem, replaces: str, *, rescinds
     return FieldErrors(errors={"replaces": Finding(code="replaced-not-in-force", met=False, reading="entry")})
 
 
+def ask_if_replacing(tx: Transaction, item: AgendaItem, draft: Draft) -> FieldErrors | None:
+    """Return a form error if a motion has the words of spending in force, but another cost.
+
+    It would replace that spending unasked, although it may be a second grant with the first one's wording.
+    """
+    repeated = find_repeated(tx, item, draft.text) if draft.amount_pence else ""
+    for earlier in list_replaceable(tx, item) if repeated else ():
+        if earlier.id == repeated and earlier.amount_pence and earlier.amount_pence != draft.amount_pence:
+            finding = Finding(code="same-words-other-cost", met=False, facts={"ref": earlier.ref}, reading="entry")
+            return FieldErrors(errors={"replaces": finding})
+    return None
+
+
 def check_motion_keeps_spending(
     tx: Transaction, terms: Terms, item: AgendaItem, draft: Draft, replaces: str
 ) -> FieldErrors | None:

@@ -41,7 +41,12 @@ from bot.services.meetings.closing_checks import check_consensus
 from bot.services.meetings.ending_votes import close_now
 from bot.services.meetings.hand_over import check_chair_is_free
 from bot.services.meetings.quorum import inquorate
-from bot.services.meetings.replacing import check_motion_keeps_spending, check_replaces, choose_replaced
+from bot.services.meetings.replacing import (
+    ask_if_replacing,
+    check_motion_keeps_spending,
+    check_replaces,
+    choose_replaced,
+)
 from bot.services.meetings.seat_returns import return_seats
 from bot.services.people.at_meeting import (
     actors_at,
@@ -203,6 +208,8 @@ def _check_and_put(
     error = out_of_order(tx, meeting, item, draft.decision_class, command.supported_by, needs_names=is_online)
     error = error or (_check_cost_is_stated(draft) if is_online else None)
     error = error or check_replaces(tx, item, command.replaces, rescinds=command.rescinds)
+    if command.can_ask and not command.replaces:
+        error = error or ask_if_replacing(tx, item, draft)
     error = error or check_motion_keeps_spending(tx, meeting.terms, item, draft, command.replaces)
     if (error := error or _check_all_heard(tx, roll, command, draft, agreed=agreed)) is not None:
         return error

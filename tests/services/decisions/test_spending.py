@@ -341,6 +341,19 @@ async def test_two_motions_are_two_sums_unless_one_replaces_the_other(world):
     assert stale.errors["replaces"].code == "replaced-not-in-force"
 
 
+@pytest.mark.parametrize("amount", [1499, 1501])
+async def test_the_same_wording_with_another_cost_never_replaces_spending_unasked(world, amount):
+    await enters(world)
+    meeting, text = await gathered(world, SEATS[1:]), "That we approve the bid."
+    await carry_motion(world, meeting, 1500, text)
+    repeated = await carry_motion(world, meeting, 1500, text, can_ask=True)
+    asked = await put(world, meeting, decision_class="financial", amount=str(amount), text=text, can_ask=True)
+    assert asked.errors["replaces"].code == "same-words-other-cost"
+    await carry_motion(world, meeting, 700, "That we buy leaflets.", can_ask=True)
+    await carry_motion(world, meeting, amount, text, can_ask=True, replaces=repeated)
+    assert await get_spent(world) == amount + 700
+
+
 async def test_refused_spending_stays_until_the_chair_says_how_much_was_committed(either):
     await enters(either)
     decision = await carry(either, 6000)
