@@ -67,6 +67,8 @@ class AdoptBody:
     outside: Mapping[str, tuple[tuple[str, str], ...]] = field(default_factory=dict)
     agreed: str = ""
     since: Mapping[str, str] = field(default_factory=dict)
+    entered_by: str = ""
+    """Who entered the terms, if that was not the person who adopts them."""
 
 
 @service_result
@@ -118,7 +120,7 @@ def adopt_body(tx: Transaction, command: AdoptBody) -> Adopted | FieldErrors:
     )
     tx.add_body(body)
     tx.log(body.id, "setup:body:adopted", {"key": body.key, "terms": body.terms, "channel": body.channel})
-    first_version(tx, body, command.agreed)
+    first_version(tx, body, command.agreed, command.entered_by)
     _populate_body(tx, body, _store_invitees(tx, command), terms)
     notify_left_rules(tx, body, terms, 1)
     by_email = list_invitees(person for _, person in _list_chosen(command))

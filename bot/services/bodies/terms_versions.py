@@ -49,9 +49,9 @@ class NewVersion:
     entered_by: str
 
 
-def first_version(tx: Transaction, body: Body, agreed: str) -> None:
+def first_version(tx: Transaction, body: Body, agreed: str, entered_by: str = "") -> None:
     """Record a new body's terms as version 1, in force from now."""
-    _store_version(tx, body, 1, sha=body.terms, begins=tx.now(), agreed=agreed, entered_by=tx.act.person)
+    _store_version(tx, body, 1, sha=body.terms, begins=tx.now(), agreed=agreed, entered_by=entered_by or tx.act.person)
 
 
 def add_version(tx: Transaction, body: Body, new: NewVersion) -> Version:

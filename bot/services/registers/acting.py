@@ -5,7 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import timedelta
 from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
 
+from bot.rules.days.local_times import ends
 from bot.rules.facts.record import Channel
 from bot.services.people.meeting_dates import date_decision
 from storage.facts import DecisionState, MandateKind, OfferState
@@ -86,7 +88,7 @@ def _build_mandate_line(tx: Transaction, asked: Asked, mandate: Mandate) -> Acti
         member=mandate.given_by,
         kind=mandate.kind,
         person=mandate.person,
-        given_at=mandate.given_at,
+        given_at=_date_mandate(tx, asked, mandate),
         state=mandate.state,
         meeting=asked.day(meeting.held_at) if meeting is not None else None,
         first=asked.day(mandate.begins_at) if mandate.begins_at is not None else None,
@@ -94,6 +96,13 @@ def _build_mandate_line(tx: Transaction, asked: Asked, mandate: Mandate) -> Acti
         told=mandate.kind is MandateKind.PROXY and asked.within and asked.reader == mandate.given_by,
         choice=mandate.instruction,
     )
+
+
+def _date_mandate(tx: Transaction, asked: Asked, mandate: Mandate) -> datetime:
+    """A proxy that an officer lodged was given on the day that it reached them, even if they entered it later."""
+    rows = tx.proxy_instructions(mandate.meeting) if mandate.meeting and mandate.kind is MandateKind.PROXY else ()
+    days = (row.received_on for row in rows if row.mandate == mandate.id and row.received_on)
+    return min([mandate.given_at, *(ends(day, ZoneInfo(asked.terms.time_zone)) - INSTANT for day in days)])
 
 
 def _build_proxy_line(tx: Transaction, asked: Asked, proxy: LodgedProxy) -> ActingLine:

@@ -270,6 +270,7 @@ def _activate(tx: Transaction, draft: Draft, terms: Terms) -> str | Finding:
         outside={o: tuple((n, e) for n, e in them) for o, them in draft.outside.items()},  # type: ignore[attr-defined]
         language=draft.language or ENGLISH,
         since=first_days(draft, terms, today(tx.now(), terms)),
+        entered_by=draft.submitted_by or draft.started_by,
     )
     adopted = adopt_body(tx, command)
     if not isinstance(adopted, Adopted):

@@ -36,6 +36,7 @@ async def test_a_body_goes_live_when_the_second_person_activates_it(either):
     assert (contact.name, contact.email) == ("Ann Lee", "ann@example.org")
     (version,) = await either.look(lambda tx: tx.versions(body.id))
     assert (version.version, version.terms, version.confirmed_by) == (1, body.terms, PEOPLE["lead"])
+    assert version.entered_by == SECRETARY
     assert [p["to"] for p in await either.parcels("body-live")] == ["C0NORTH"]
     refused(await either.do(answer_draft, AnswerDraft, PEOPLE["lead"], draft=draft, activate=True), "draft-ended")
 

@@ -26,6 +26,8 @@ from bot.services.meetings.show_of_hands import record_count
 from bot.services.minutes.write_up_answers import answer_write_up
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.proxy_votes import ProxyVotesQuery, read_proxy_votes_form
+from bot.services.registers.acting import acting_lines
+from bot.services.registers.asked import Asked
 from bot.services.votes.counts import RecordCount, find_count_form
 from bot.services.votes.recorded_votes import RecordVote, record_vote
 from bot.services.votes.show_of_hands import HandsQuery, find_show_of_hands
@@ -245,6 +247,18 @@ async def test_the_secretary_gives_the_holder_a_free_vote_only_if_she_says_so(wo
     await start(world, meeting, 8)
     decision = accepted(await put(world, meeting, SECRETARY, second)).decision
     assert len(await world.look(lambda tx: tx.proxies(decision))) == is_rest_free
+
+
+async def test_the_register_dates_a_lodged_proxy_by_the_day_that_it_arrived(world):
+    def list_days(tx):
+        body = tx.body(world.body)
+        asked = Asked(body=body, terms=tx.terms(body.terms), now=tx.now())
+        return [str(asked.day(line.given_at)) for line in acting_lines(tx, asked)]
+
+    meeting, first, _ = await plan(world)
+    await start(world, meeting, 8, late=timedelta(days=2))
+    accepted(await lodge(world, meeting, {first: "for"}, received_on="2026-11-25"))
+    assert await world.look(list_days) == ["2026-11-25"]
 
 
 async def test_an_emailed_vote_is_never_cast_in_person(world):
