@@ -23,7 +23,7 @@ from bot.services.read_models.report import may_read
 from bot.services.read_models.stored_minutes import ALTERED
 from bot.services.registers.asked import Asked
 from bot.services.registers.financial_years import list_log_years
-from storage.facts import Act, Body, MinutesState
+from storage.facts import Act, Body, MinutesState, SittingState
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -126,15 +126,18 @@ def offered(tx: Transaction, query: OfferQuery) -> tuple[Offer, ...]:
         over = [meeting.id for meeting in tx.meetings(body.id) if meeting.held_at < tx.now()][-1:]
         offers += [offer for meeting in (*over, *ahead) for offer in _list_meeting_offers(tx, meeting, query)]
         offers += _list_body_offers(tx, body, query)
-        earlier += _list_circulated_minutes(tx, body, query, skip={*over, *ahead})
+        earlier += _list_past_minutes(tx, body, query, skip={*over, *ahead})
     return (*offers, *sorted(earlier, key=lambda offer: offer.held_at or tx.now(), reverse=True))
 
 
-def _list_circulated_minutes(tx: Transaction, body: Body, query: OfferQuery, skip: set[str]) -> list[Offer]:
-    """Offer all minutes that have been sent to members or approved, however many meetings have followed."""
-    if not can_see(Shown.MINUTES, roles_in_body(tx, body, query.act.person)):
+def _list_past_minutes(tx: Transaction, body: Body, query: OfferQuery, skip: set[str]) -> list[Offer]:
+    """Offer all the minutes that the reader can have, however many meetings have followed."""
+    roles, sittings = roles_in_body(tx, body, query.act.person), tx.sittings(body.id)
+    if not can_see(Shown.MINUTES, roles):
         return []
-    circulated = {sitting.meeting for sitting in tx.sittings(body.id) if sitting.minutes is not MinutesState.NONE}
+    readable = {sitting.meeting for sitting in sittings if sitting.minutes is not MinutesState.NONE}
+    if can_see(Shown.NOTES, roles):
+        readable |= {sitting.meeting for sitting in sittings if sitting.state is SittingState.CLOSED}
     return [
         Offer(
             document=Document.MINUTES,
@@ -145,7 +148,7 @@ def _list_circulated_minutes(tx: Transaction, body: Body, query: OfferQuery, ski
             has_part_two=meeting.id == query.chosen and _has_part_two(tx, meeting.id, query),
         )
         for meeting in tx.meetings(body.id)
-        if meeting.id in circulated - skip and not meeting.earlier
+        if meeting.id in readable - skip and not meeting.earlier
     ]
 
 

@@ -43,6 +43,7 @@ from tests.services.minutes.stored_world import (
     Held,
     approve,
     approved_meeting,
+    begin_next_meeting,
     change,
     hold_meeting,
     read,
@@ -246,6 +247,15 @@ async def test_a_person_is_erased_under_the_name_that_the_minutes_give_them(worl
     stored = await list_all_stored_text(world)
     assert ("Dewi" in stored, "trustee" in stored) == (False, False)
     assert OPEN_NOTE in await text(world, held, GP)
+
+
+async def test_an_unsent_draft_is_still_offered_to_the_secretary_after_the_next_meeting(world):
+    held = await hold_meeting(world)
+    await begin_next_meeting(world)
+    world.now += timedelta(hours=1)
+    for person, expected in ((SECRETARY, [held.meeting]), (GP, [])):
+        offers = await world.ask(offered, OfferQuery, person, channel=CHANNEL)
+        assert [offer.about for offer in offers if offer.document == "minutes"] == expected
 
 
 async def test_approved_minutes_are_offered_during_and_after_the_meeting_that_approved_them(world):
