@@ -44,6 +44,8 @@ class PastNotice:
     finding: Finding | None = None
     can_consent: tuple[tuple[str, str], ...] = ()
     """The ID and name of each member at that time, if their consent could make up for short notice."""
+    terms: Terms | None = None
+    """The terms on which `finding` rests, which may not be today's."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -79,6 +81,7 @@ def preview_notice(tx: Transaction, meeting: PastMeeting) -> PastNotice:
     return PastNotice(
         needs_time=_needs_time(terms, meeting.kind),
         finding=finding,
+        terms=terms,
         can_consent=tuple((person, people[person].name if person in people else "") for person in members),
     )
 

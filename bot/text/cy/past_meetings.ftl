@@ -12,7 +12,7 @@ minute-agreed-by-all = cytunodd y rhai a oedd yn bresennol
 ## Entering a past meeting
 
 title-enter-meeting = Cyfarfod a fu
-submit-enter-meeting = Parhau
+submit-enter-meeting = Cadw’r cyfarfod
 call-only-past = Gallwch nodi un sydd wedi’i gynnal eisoes.
 call-past = Mae’r dyddiad hwn wedi mynd heibio, felly ni anfonir rhybudd na gwahoddiadau.
 call-notice-date = Pryd y rhoddwyd rhybudd?

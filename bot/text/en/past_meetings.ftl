@@ -12,7 +12,7 @@ minute-agreed-by-all = agreed by those present
 ## Entering a past meeting
 
 title-enter-meeting = Enter past meeting
-submit-enter-meeting = Continue
+submit-enter-meeting = Save meeting
 call-only-past = You can enter one that has already been held.
 call-past = This date has passed, so no notice or invitations go out.
 call-notice-date = When was notice given?

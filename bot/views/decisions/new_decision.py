@@ -118,7 +118,7 @@ def _render_extra_meeting(routes: DecisionRoutes, words: Words) -> list[Block]:
     if not kind:
         return []
     heading = kind_of_meeting(terms, kind, words)
-    lines, action = [_describe_notice(terms, kind, words)], None
+    lines, action = [describe_notice(terms, kind, words)], None
     if routes.calling is not None:
         label = "button-draft-meeting" if routes.calling.asks else "button-set-date"
         action = row_button("meeting.call-extra", label, body, heading, words)
@@ -139,7 +139,7 @@ def _render_extra_meeting(routes: DecisionRoutes, words: Words) -> list[Block]:
     return [_render_route(heading, lines, action)]
 
 
-def _describe_notice(terms: Terms, kind: str, words: Words) -> str:
+def describe_notice(terms: Terms, kind: str, words: Words) -> str:
     rule = terms.meetings.kinds[kind]
     periods = {
         "clear-working" if terms.meetings.clear_days == "working" else "clear": rule.clear_days,

@@ -18,6 +18,7 @@ from bot.views.components.boxes import render_boxes
 from bot.views.components.callers import name_callers
 from bot.views.components.clock_fields import bank_holiday, clock_change, how_long
 from bot.views.components.form import Field, question
+from bot.views.decisions.new_decision import describe_notice
 from bot.views.decisions.rule import label_class
 from bot.views.meetings.agenda_lines import render_lines_field
 from bot.views.meetings.consent import ask_consent
@@ -66,7 +67,11 @@ def calling(brief: CallingBrief, words: Words, entered: Mapping[str, str] | None
         *_render_notice_check(brief, words),
         form.clock_time(time, entered=typed.get("time", "")),
         *clock_change(brief.clock, brief.terms, words, typed),
-        *(_ask_about_notice(brief.past, typed, words) if brief.past else [how_long(typed.get("lasts", ""), words)]),
+        *(
+            _ask_about_notice(brief, brief.past, typed, words)
+            if brief.past
+            else [how_long(typed.get("lasts", ""), words)]
+        ),
         form.typed(
             question("place", "call-place", words, optional=True), entered=typed.get("place", ""), most=PLACE_LIMIT
         ),
@@ -81,7 +86,7 @@ def calling(brief: CallingBrief, words: Words, entered: Mapping[str, str] | None
     return form.sheet("meeting.call", name, blocks, words, about=f"{brief.body.id} {request}".strip())
 
 
-def _ask_about_notice(past: PastNotice, typed: Mapping[str, str], words: Words) -> list[Block]:
+def _ask_about_notice(brief: CallingBrief, past: PastNotice, typed: Mapping[str, str], words: Words) -> list[Block]:
     """Ask when a past meeting's notice was given, and warn if that was not enough."""
     day = question("notice_date", "call-notice-date", words, action="call.date")
     blocks = [form.day(day, entered=typed.get("notice_date", ""), at_once=True)]
@@ -91,6 +96,7 @@ def _ask_about_notice(past: PastNotice, typed: Mapping[str, str], words: Words) 
     if past.finding is not None and not past.finding.met:
         key = "call-notice-needs-consent" if past.can_consent else "call-notice-short"
         blocks.append(context(words.say(key, cited=words.cited(past.finding.clause))))
+        blocks.append(context(describe_notice(past.terms or brief.terms, brief.kind, words)))
     if past.can_consent:
         people = [(person, own(name, 75) or words.say("somebody")) for person, name in past.can_consent]
         blocks.append(form.some_of(question("consent", "call-past-consent", words, optional=True), people))

@@ -19,6 +19,7 @@ async def test_a_past_meeting_goes_from_the_call_form_to_its_confirmation(worksp
     await secretary.choose("time", "14:00")
     await secretary.choose("notice_time", "09:00")
     assert "will not be decisions" in await secretary.choose("notice_date", day(workspace, 0))
+    assert "Needs 5 clear days’ notice." in secretary.text
     assert "will not be decisions" not in await secretary.choose("notice_date", day(workspace, -14))
     assert "Already held" in await secretary.submit(matters="Flu clinics")
     await secretary.fill_in("agenda.add-items", minutes_date=day(workspace, -40))
