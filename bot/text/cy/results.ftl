@@ -518,6 +518,7 @@ entry-newcomers = Yn cyfrif { $who }, y cofnodwyd y penodiad ar ôl i’r cyfarf
 entry-result = Os caiff ei gadarnhau: { $result }
 button-entry-confirm = { $count ->
     [one] Cadarnhau’r canlyniad
+    [2] Cadarnhau’r ddau
    *[other] Cadarnhau’r { $count }
 }
 button-entry-refuse = Mae hyn yn anghywir

@@ -546,6 +546,7 @@ entry-newcomers = Counts { $who }, whose appointment was entered after the meeti
 entry-result = If confirmed: { $result }
 button-entry-confirm = { $count ->
     [one] Confirm result
+    [2] Confirm both
    *[other] Confirm all { $count }
 }
 button-entry-refuse = This is incorrect
