@@ -2,25 +2,20 @@
 
 from __future__ import annotations
 
-from bot.services.record.decision_status import State
+from bot.services.record.decision_status import NO_DECISION, REJECTED, SUPERSEDED, State
 from bot.services.record.status_facts import read_status
 from storage.facts import SittingState
 from storage.facts.bodies import Handover
 from storage.transaction import Transaction
 
-_MAY_STILL_STAND = frozenset(
-    {
-        *(State.OPEN, State.NOT_FINAL, State.UNAUTHORISED, State.TIED, State.MEMBER),
-        *(State.RULING, State.SIGNATURE, State.CONFIRMATION, State.DISPUTED),
-    }
-)
+_FALLEN = REJECTED | NO_DECISION | SUPERSEDED | {State.WITHDRAWN, State.DECLINED, State.CHAIRS_ACTION_NOT_FINAL}
 
 
 def has_fallen(tx: Transaction, decision: str | None) -> bool:
     """Return whether the motion behind an appointment was not carried after all, or has been replaced."""
     motion = tx.decision(decision) if decision else None
     status = read_status(tx, motion) if motion else None
-    return status is not None and not status.is_final and status.state not in _MAY_STILL_STAND
+    return status is not None and status.state in _FALLEN
 
 
 def list_requests_beside(tx: Transaction, body: str, decision: str | None) -> list[Handover]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.services.record.decision_status import State
+from bot.services.record.decision_status import PENDING, State
 from bot.services.record.outcomes import opened_again
 from bot.services.record.spending import is_committed_amount_due
 from bot.services.record.status_facts import read_status
@@ -38,7 +38,7 @@ def is_settled(tx: Transaction, decision: Decision) -> bool:
     if opened_again(tx, decision):
         return True
     has_tasks = bool(status.steps) or status.conditions.needs_approval or status.conditions.has_casting_lapsed
-    return not has_tasks and status.state not in (State.DISPUTE_PROCEDURE, State.REPLACED)
+    return not has_tasks and status.state not in (*PENDING, State.DISPUTE_PROCEDURE, State.REPLACED)
 
 
 def settle_decision(tx: Transaction, command: SettleDecision) -> bool:

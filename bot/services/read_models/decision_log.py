@@ -19,7 +19,7 @@ from bot.services.people.confidence import decision_told
 from bot.services.people.in_body import bodies_of, body_asked
 from bot.services.read_models.register_lines import build_lines
 from bot.services.read_models.search_terms import Term, find_unread_date, fold, parse_search, read_imported_result
-from bot.services.record.decision_status import IN_FORCE, SUPERSEDED, State
+from bot.services.record.decision_status import IN_FORCE, NO_DECISION, PENDING, REJECTED, SUPERSEDED, State
 from bot.terms.date_order import find_date_order
 from storage.facts import Act
 from storage.facts.decision_search import LogOutcome
@@ -38,24 +38,16 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 PAGE = 10
 MAX_BATCH = 200
-_UNSETTLED = (
-    State.TIED,
-    State.MEMBER,
-    State.RULING,
-    State.SIGNATURE,
-    State.CONFIRMATION,
-    State.DECLINED,
-    State.DISPUTED,
-)
 _OUTCOMES: Mapping[State, tuple[LogOutcome, ...]] = {
     State.OPEN: (LogOutcome.OPEN,),
     State.WITHDRAWN: (LogOutcome.WITHDRAWN,),
     State.NOT_RATIFIED: (LogOutcome.NOT_RATIFIED,),
     **dict.fromkeys(IN_FORCE, (LogOutcome.CARRIED,)),
-    **dict.fromkeys(_UNSETTLED, (LogOutcome.NOT_FINAL,)),
+    **dict.fromkeys(PENDING, (LogOutcome.NOT_FINAL,)),
     **dict.fromkeys(SUPERSEDED, (LogOutcome.REPLACED,)),
+    **dict.fromkeys((REJECTED | NO_DECISION) - {State.NOT_RATIFIED}, (LogOutcome.NOT_CARRIED,)),
 }
-"""A decision in any other state is found as not carried."""
+"""A decision is found only if `_may_have`, in `storage.queries.decision_search`, also lets it through."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -294,7 +286,7 @@ def _skip_to(rows: Iterable[EarlierDecision], after: str) -> list[EarlierDecisio
 def list_outcomes(line: RegisterLine) -> set[LogOutcome]:
     """Return the outcomes under which a line is found."""
     status = line.status
-    outcomes = set(_OUTCOMES.get(status.state, (LogOutcome.NOT_CARRIED,)))
+    outcomes = set(_OUTCOMES[status.state])
     if status.steps:
         outcomes.add(LogOutcome.NOT_FINAL)
     if line.corrected_as:

@@ -2,6 +2,7 @@
 
 Every screen, message and file reads this. `derive_status` is pure, so a read model offers the status as a property of
 its outcome, dispute and `Conditions`. `bot.services.record.status_facts` reads those from the record.
+`docs/contributing/recipes.md` says how to add a state.
 """
 
 from __future__ import annotations
@@ -82,6 +83,15 @@ NOT_FINAL = frozenset({State.NOT_FINAL, State.CHAIRS_ACTION_NOT_FINAL})
 IN_FORCE = FINAL | NOT_FINAL | {State.UNAUTHORISED}
 SUPERSEDED = frozenset({State.REPLACED, State.RESCINDED})
 VOID = frozenset({State.NOT_CONFIRMED, State.COUNT_UNUSABLE, State.WITHOUT_NOTICE})
+PENDING = frozenset(
+    {State.TIED, State.MEMBER, State.RULING, State.SIGNATURE, State.CONFIRMATION, State.DECLINED, State.DISPUTED}
+)
+"""The decision is closed and is not in force, but someone can still bring it into force."""
+REJECTED = frozenset({State.NOT_CARRIED, State.TIE_FALLS, State.NOT_RATIFIED, State.VETOED})
+NO_DECISION = VOID | {
+    *(State.INQUORATE, State.INVALID, State.NO_CONSENSUS, State.REFERRED, State.DEFERRED, State.DISPUTE_PROCEDURE)
+}
+"""The vote is over, but did not settle the question."""
 _STOPPED = VOID | SUPERSEDED | {State.DISPUTED, State.DECLINED, State.VETOED, State.NOT_RATIFIED, State.UNAUTHORISED}
 _BY_RESULT = {
     Result.INQUORATE: State.INQUORATE,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.services.record.decision_status import State
+from bot.services.record.decision_status import FINAL, NO_DECISION, NOT_FINAL, State
 
 if TYPE_CHECKING:
     from bot.services.read_models.items import ItemBrief
@@ -13,12 +13,18 @@ if TYPE_CHECKING:
 
 _IN_DOUBT = {State.CONFIRMATION: "unconfirmed", State.NOT_CONFIRMED: "undecided"}
 """The states that a correction can leave, whichever way the meeting answered."""
-_AFTER_RATIFYING = {
+_AFTER_RATIFYING: dict[State, str | None] = {
     State.DISPUTED: "disputed",
     State.REPLACED: "replaced",
     State.RESCINDED: "rescinded",
     State.VETOED: "vetoed",
+    State.DECLINED: "ratified",
+    **dict.fromkeys((*FINAL, *NOT_FINAL, State.UNAUTHORISED, State.OPEN, State.WITHDRAWN), None),
+    **dict.fromkeys((State.TIED, State.MEMBER, State.RULING, State.SIGNATURE, *NO_DECISION), None),
+    **dict.fromkeys((State.NOT_CARRIED, State.TIE_FALLS, State.NOT_RATIFIED), None),
+    **_IN_DOUBT,
 }
+"""How a decision that the meeting ratified stands now. None means that its outstanding steps decide."""
 _NAMES = {
     "ratified": "paper-ratified",
     "unsigned": "minute-log-unsigned",
@@ -42,10 +48,10 @@ def classify_ratification(item: ItemBrief, answer: Ratification) -> str:
         return _IN_DOUBT[status.state]
     if not answer.ratified:
         return "refused"
-    if status is None or status.state is State.DECLINED:
+    if status is None:
         return "ratified"
-    if status.state in _AFTER_RATIFYING:
-        return _AFTER_RATIFYING[status.state]
+    if key := _AFTER_RATIFYING[status.state]:
+        return key
     return "unsigned" if status.needs_signature else "provisional" if status.steps else "ratified"
 
 

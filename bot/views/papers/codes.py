@@ -10,7 +10,16 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Channel
-from bot.services.record.decision_status import IN_FORCE, SUPERSEDED, VOID, MayAct, State
+from bot.services.record.decision_status import (
+    FINAL,
+    IN_FORCE,
+    NO_DECISION,
+    NOT_FINAL,
+    REJECTED,
+    SUPERSEDED,
+    MayAct,
+    State,
+)
 
 if TYPE_CHECKING:
     from bot.services.registers.acting import ActingLine
@@ -47,15 +56,16 @@ class Method(StrEnum):
     PLANNED = "planned"
 
 
-_UNDECIDED = (State.INQUORATE, State.NO_CONSENSUS, State.REFERRED, State.DEFERRED, State.DISPUTE_PROCEDURE)
-_CODES = {
+_CODES: dict[State, Status | None] = {
     State.OPEN: Status.OPEN,
     State.WITHDRAWN: Status.WITHDRAWN,
     State.DECLINED: Status.SIGNATURE_DECLINED,
     **dict.fromkeys((State.DISPUTED, *SUPERSEDED), Status.DISPUTED),
-    **dict.fromkeys((*_UNDECIDED, *VOID, State.INVALID), Status.NO_DECISION),
+    **dict.fromkeys(NO_DECISION, Status.NO_DECISION),
+    **dict.fromkeys((State.TIED, State.MEMBER, State.RULING, State.SIGNATURE, State.CONFIRMATION), None),
+    **dict.fromkeys((*FINAL, *NOT_FINAL, State.UNAUTHORISED, *REJECTED), None),
 }
-"""The code of a line that names no later decision. Any other state is awaiting a step, or else final."""
+"""The code of a line that names no later decision. None means awaiting if a step is left, and otherwise final."""
 
 
 def classify_status(line: DecisionLine) -> Status:
@@ -64,7 +74,7 @@ def classify_status(line: DecisionLine) -> Status:
         return Status.CORRECTED
     if line.again:
         return Status.RECONSIDERED
-    return _CODES.get(status.state, Status.AWAITING if status.steps else Status.FINAL)
+    return _CODES[status.state] or (Status.AWAITING if status.steps else Status.FINAL)
 
 
 def classify_permission(line: DecisionLine) -> str:

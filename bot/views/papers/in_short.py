@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.papers import Bullets, Para
 from bot.services.read_models.minutes_editions import without_later_disputes
-from bot.services.record.decision_status import FINAL, NOT_FINAL, State
+from bot.services.record.decision_status import FINAL, NOT_FINAL, VOID, State
 from bot.text import own
 from bot.views.meetings.items import item_title
 from bot.views.meetings.result_status import classify_ratification
@@ -49,6 +49,7 @@ _LABELS = {
     **dict.fromkeys((State.TIED, State.MEMBER, State.RULING, State.SIGNATURE), "awaited"),
     **dict.fromkeys((State.NOT_CARRIED, State.TIE_FALLS), "lost"),
     **dict.fromkeys((State.DEFERRED, State.NO_CONSENSUS), "deferred"),
+    **dict.fromkeys((State.OPEN, State.WITHDRAWN, State.INQUORATE, State.INVALID, *VOID), "undecided"),
     State.UNAUTHORISED: "unauthorised",
     State.CONFIRMATION: "unconfirmed",
     State.DISPUTED: "disputed",
@@ -60,7 +61,7 @@ _LABELS = {
     State.DISPUTE_PROCEDURE: "not-agreed",
     State.REFERRED: "referred",
 }
-"""The line under which a motion is listed. One in any other state is "undecided"."""
+"""The line under which a motion is listed. A line is shown only if it is in `ORDER`."""
 Entry = tuple[str, str]
 """The end of a line's message key, and a title to list on that line."""
 
@@ -123,7 +124,7 @@ def _abridge(titles: list[str], words: Words) -> list[str]:
 
 def _list_entries(item: ItemBrief, words: Words, unanswered: Container[str]) -> list[Entry]:
     closed = (put for put in item.put if put.outcome is not None)
-    entries = [(_LABELS.get(put.status.state, "undecided"), _format_title(put.decision, words)) for put in closed]
+    entries = [(_LABELS[put.status.state], _format_title(put.decision, words)) for put in closed]
     subject = _format_title(item.about, words, is_declined=item.is_declined) if item.about else item_title(item, words)
     if item.answer is not None and item.about is not None:
         entries.append((classify_ratification(item, item.answer), subject))
