@@ -12,14 +12,14 @@ from functools import partial
 from html import unescape
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Waiting
+from bot.rules.facts.findings import Result, Waiting
 from bot.rules.schema.duty_slots import OWN
 from bot.services.decisions.extending import MORE_TIME
 from bot.services.decisions.vote_reminders import OPENED
 from bot.services.duties.duty import OF_THE_TERMS
 from bot.services.read_models.decision import DecisionBrief
 from bot.services.read_models.meeting import MeetingBrief
-from bot.services.record.decision_status import IN_FORCE, MayAct
+from bot.services.record.decision_status import SUPERSEDED, MayAct, State
 from bot.services.reminders.calendar_invitations import INVITING
 from bot.services.reminders.digests import DigestBrief
 from bot.services.reminders.emails import OUTAGES, WELCOME, Trouble
@@ -151,7 +151,12 @@ def _summarise_result(brief: DecisionBrief, outcome: Outcome, undone: Collection
     waits, status = sorted({*outcome.waiting_for, *undone}), brief.status
     signed = None if Waiting.SIGNATURE in undone else brief.signature and brief.signature.signed
     summary = f"{outcome.result} {waits} {signed} {brief.dispute is None or brief.dispute.stands}"
-    is_held = status.state in IN_FORCE and status.may_act in (MayAct.NOT_YET, MayAct.STOP)
+    is_in_summary = outcome.result is not Result.CARRIED or status.state in (
+        State.DISPUTED,
+        State.DECLINED,
+        *SUPERSEDED,
+    )
+    is_held = not is_in_summary and status.may_act in (MayAct.NOT_YET, MayAct.STOP)
     return f"{summary} {status.may_act}" if is_held else summary
 
 

@@ -166,6 +166,7 @@ class Decision:
     agreed: bool | None = None
     """Whether the motion was agreed without a vote, if a correction has changed that."""
     hold: Hold | None = None
+    """Only a correction sets this. The decision's status says whether anyone may spend or act."""
     rescinds: bool | None = None
     """True if it rescinds the decision in `again_of` instead of replacing it. It then has no cost and no budget."""
     withdrawn_at: datetime | None = None

@@ -106,7 +106,10 @@ _BY_RESULT = {
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Conditions:
-    """What a status depends on, apart from the outcome and any dispute."""
+    """What a status depends on, apart from the outcome and any dispute.
+
+    `DecisionBrief.conditions` builds these for cards and messages, and `read_conditions` for everything else.
+    """
 
     is_chairs_action: bool = False
     is_delegated: bool = False

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
+from dataclasses import fields, replace
 from itertools import combinations, product
 from types import SimpleNamespace
 
@@ -20,7 +20,7 @@ from storage.facts import DecisionState
 from tests.views import briefs
 from tests.views.decisions.test_status import OBJECTED, outcome
 
-HOLDS = ("is_unauthorised", "is_declined", "needs_approval", "awaits_chair", "has_waiting_refusal", "is_unannounced")
+HOLDS = tuple(field.name for field in fields(Conditions) if field.name != "is_spending")
 DISPUTES = (None, OBJECTED, replace(OBJECTED, overtaken=True), Dispute(seats=(), stands=True, fallen="M1"))
 
 

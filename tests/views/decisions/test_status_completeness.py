@@ -2,14 +2,36 @@
 
 from __future__ import annotations
 
+import ast
+import inspect
+import textwrap
+from dataclasses import fields
+from types import SimpleNamespace
+
 import pytest
 
+from bot.rules.facts.findings import Outcome, Result
+from bot.services.common.redaction import redact
 from bot.services.read_models import decision_log
-from bot.services.record.decision_status import IN_FORCE, NO_DECISION, PENDING, REJECTED, SUPERSEDED, State
+from bot.services.read_models.decision import DecisionBrief
+from bot.services.record.decision_status import (
+    IN_FORCE,
+    NO_DECISION,
+    PENDING,
+    REJECTED,
+    SUPERSEDED,
+    Conditions,
+    DecisionStatus,
+    MayAct,
+    State,
+)
+from bot.services.record.status_facts import read_conditions
 from bot.text import words
+from bot.views import emails
 from bot.views.meetings import result_status
 from bot.views.papers import codes, in_short
 
+CONDITIONS = {field.name for field in fields(Conditions)}
 TABLES = {
     "decision_log._OUTCOMES": decision_log._OUTCOMES,
     "codes._CODES": codes._CODES,
@@ -32,3 +54,26 @@ def test_a_meetings_summary_has_a_line_for_every_label():
     assert set(filter(None, result_status._AFTER_RATIFYING.values())) <= set(result_status._NAMES)
     assert {*in_short._LABELS.values(), *result_status._NAMES} <= set(in_short.ORDER)
     assert [label for label in in_short.ORDER if not words().has(f"paper-short-{label}")] == []
+
+
+@pytest.mark.parametrize("reader", [read_conditions, DecisionBrief.conditions.fget], ids=["logs", "card"])
+def test_every_condition_is_read(reader):
+    """A condition has a default, so leaving it out is not a type error."""
+    nodes = ast.walk(ast.parse(textwrap.dedent(inspect.getsource(reader))))
+    (call,) = (node for node in nodes if isinstance(node, ast.Call) and ast.unparse(node.func) == "Conditions")
+    assert {keyword.arg for keyword in call.keywords} == CONDITIONS, f"set it in {reader.__qualname__}"
+
+
+def test_redaction_hides_only_the_conditions_that_reveal_spending():
+    """A hidden condition is False, so an outsider could be told that a stopped decision is final."""
+    shown = redact(Conditions(**dict.fromkeys(CONDITIONS, True)))
+    assert {name for name in CONDITIONS if not getattr(shown, name)} == {"is_spending", "is_unauthorised"}
+
+
+def test_any_state_that_stops_a_carried_decision_is_news_by_email():
+    def summarise(state, may_act):
+        brief = SimpleNamespace(status=DecisionStatus(state=state, may_act=may_act), signature=None, dispute=None)
+        return emails._summarise_result(brief, Outcome(result=Result.CARRIED))
+
+    unchanged = {state for state in State if summarise(state, MayAct.STOP) == summarise(State.FINAL, MayAct.YES)}
+    assert unchanged == {State.DISPUTED, State.DECLINED, *SUPERSEDED}  # Their dispute or signature is the news.
