@@ -111,11 +111,11 @@ def _list_later_motions(tx: Transaction, meeting: MeetingFacts, election: Decisi
     """A meeting that is written up can be entered in any order, so whatever is lower on its agenda is also later."""
     order = {item.id: item.place for item in tx.items(meeting.meeting.id)}
     places = {tabled.decision: order[tabled.item] for tabled in tx.tabled_at(meeting.meeting.id)}
-    is_written_up = dispersed(meeting.terms, meeting.meeting, at) is not None
+    has_dispersed = dispersed(meeting.terms, meeting.meeting, at) is not None
     return [
         motion
         for motion in list_closed_motions(tx, meeting.meeting.id)
-        if (motion.closed_at or at) > at or (is_written_up and places[motion.id] > places[election.id])
+        if (motion.closed_at or at) > at or (has_dispersed and places[motion.id] > places[election.id])
     ]
 
 

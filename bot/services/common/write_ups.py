@@ -56,8 +56,8 @@ def was_entered_late(meeting: Meeting, motion: Decision) -> bool:
     return motion.opened_at > meeting.held_at + LATE_AFTER
 
 
-def is_written_up(tx: Transaction, decision: Decision) -> bool:
-    """Return whether a decision is a motion that was entered after its meeting must have ended."""
+def is_too_late_for_card(tx: Transaction, decision: Decision) -> bool:
+    """Return whether a decision is a motion entered over `LATE_AFTER` after its meeting, when no one can vote."""
     tabled = tx.tabled(decision.id) if decision.channel is Channel.MEETING else None
     meeting = tx.meeting(tabled.meeting) if tabled else None
     return meeting is not None and was_entered_late(meeting, decision)

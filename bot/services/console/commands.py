@@ -14,7 +14,7 @@ from bot.services.common.fields import TEXT_LIMIT, FieldErrors, check_words, cle
 from bot.services.common.messages import post_card
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
-from bot.services.common.write_ups import is_written_up
+from bot.services.common.write_ups import is_too_late_for_card
 from bot.services.console.steps import Stage, find_step
 from bot.services.decisions.amounts import is_not_stated
 from bot.services.decisions.casting_vote import Confirmed, ConfirmResult, confirm_result
@@ -138,7 +138,7 @@ def set_progress(tx: Transaction, command: SetProgress) -> ProgressSet | Refusal
         forget_motions(tx, item.meeting, item.id)
     tx.update_item(item.id, progress="" if command.stage is Stage.VOTE else command.stage.value)
     for motion in open_at(tx, item.meeting) if command.stage is Stage.VOTE else ():
-        if not is_written_up(tx, motion):
+        if not is_too_late_for_card(tx, motion):
             post_card(tx, motion)
     return ProgressSet(item=item.id)
 

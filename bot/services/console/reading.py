@@ -171,7 +171,7 @@ def read_console(tx: Transaction, query: MeetingQuery) -> Console | None:
     if shown.reader is None or not shown.reader.may_run:
         return console
     console = replace(console, unput_motions=_find_unput_motions(tx, shown, reader))
-    has_arising = shown.is_write_up and bool(list_arising(tx, meeting.meeting, reader))
+    has_arising = shown.is_recorded_afterwards and bool(list_arising(tx, meeting.meeting, reader))
     has_actions = has_arising or bool(shown.actions or tx.actions_open(meeting.body.id))
     console = replace(console, has_actions=has_actions, has_arising=has_arising)
     if console.is_hidden:

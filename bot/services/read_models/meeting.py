@@ -187,8 +187,11 @@ class MeetingBrief:
         return dispersed(self.terms, self.meeting, self.now) is not None
 
     @property
-    def is_write_up(self) -> bool:
-        """Whether a meeting that has started is being recorded afterwards, rather than as it happens."""
+    def is_recorded_afterwards(self) -> bool:
+        """Whether a meeting that has started is being recorded afterwards, rather than as it happens.
+
+        This follows `PROMPT` and `LONGEST`, so it can be true while members can still vote. See `has_dispersed`.
+        """
         return not was_observed(self.meeting, self.sitting, self.now)
 
     @property

@@ -182,8 +182,8 @@ def _is_in_force(meeting: MeetingFacts, mandate: Mandate, at: datetime) -> bool:
     if meeting.holders.get(mandate.seat) != mandate.given_by or not applies:
         return False
     is_open = meeting.sitting.began_at is not None and meeting.sitting.closed_at is None
-    is_written_up = mandate.meeting is not None and mandate.recorded_by is not None
-    return is_open or is_written_up or (mandate.answered_at is not None and mandate.answered_at <= at)
+    is_recorded_for_meeting = mandate.meeting is not None and mandate.recorded_by is not None
+    return is_open or is_recorded_for_meeting or (mandate.answered_at is not None and mandate.answered_at <= at)
 
 
 def _draft_motion(meeting: MeetingFacts) -> Decision:

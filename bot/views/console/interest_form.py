@@ -69,7 +69,7 @@ def _list_members_present(brief: MeetingBrief, words: Words) -> list[tuple[str, 
 def _ask_what_happened(brief: MeetingBrief, words: Words) -> Block:
     """The answer is optional if someone else rules, because they may not have done so yet."""
     is_ruled = not brief.terms.conflicts.members_decide
-    key = "console-happened.write-up" if brief.is_write_up else "console-happened.hint"
+    key = "console-happened.write-up" if brief.is_recorded_afterwards else "console-happened.hint"
     hint = words.say(key, **body_words(brief.terms)) if is_ruled else ""
     if is_ruled and brief.terms.conflicts.directors_decide:
         everyone = "no" if brief.terms.conflicts.can_chair_rule else "yes"

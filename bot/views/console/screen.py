@@ -183,7 +183,9 @@ def _offer_way_on(console: Console, middle: Middle, words: Words) -> Middle:
     """
     conflict, finish = console.step.conflict, motions.finish_button(get_item(console), words)
     is_unruled = isinstance(conflict, ItemConflict) and conflict.ruling is None and conflict.in_error is None
-    is_known = console.meeting.is_write_up or (conflict and console.meeting.terms.is_left_to_directors(conflict.seat))
+    is_known = console.meeting.is_recorded_afterwards or (
+        conflict and console.meeting.terms.is_left_to_directors(conflict.seat)
+    )
     if conflict is not None and is_unruled and is_known and console.is_waiting:
         record = button("console.interest", words.say("write-up-happened"), f"{console.step.item} {conflict.id}")
         return replace(middle, buttons=[record], menu=[finish])
@@ -197,7 +199,7 @@ def _render_top(console: Console, words: Words) -> Iterator[Block]:
         return
     motion = next(iter(brief.open_votes), None)
     quorum = (motion and motion.quorum) or (item and item.quorum) or brief.quorum
-    facts = [heading(brief, words) if brief.is_write_up else own(brief.body.name, MAX_NAME)]
+    facts = [heading(brief, words) if brief.is_recorded_afterwards else own(brief.body.name, MAX_NAME)]
     facts += [] if stage is Stage.NOT_QUORATE else [strong(describe_item_quorum(quorum, brief.quorum, words))]
     facts += [words.say("console-part-two")] if item is not None and item.item.confidential is not None else []
     yield context(" · ".join(facts), marked=True)
@@ -286,7 +288,7 @@ def _render_controls(console: Console, middle: Middle, entered: Entered, words: 
         *middle.menu,
         summons.offer_correction(item, words) if is_free and not console.is_hidden else None,
         None if is_alone else button("console.agenda", words.say("take-item" if is_free else "title-agenda"), meeting),
-        back if brief.is_write_up and is_free and not is_alone else None,
+        back if brief.is_recorded_afterwards and is_free and not is_alone else None,
         button("console.defer", words.say("console-defer"), console.step.item)
         if can_defer and not console.is_hidden
         else None,

@@ -62,7 +62,7 @@ def resolve_position(console: Console, wanted: Position) -> Position:
     step, brief = console.step, console.meeting
     if wanted.mode is Mode.STEPS or step.stage is Stage.START:
         return wanted
-    if step.stage is Stage.OVER or not brief.is_write_up or brief.reader is None or not brief.reader.may_run:
+    if step.stage is Stage.OVER or not brief.is_recorded_afterwards or brief.reader is None or not brief.reader.may_run:
         return Position()
     if brief.open_votes:
         return Position(Mode.ITEM, step.item)
