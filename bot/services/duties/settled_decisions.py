@@ -38,7 +38,8 @@ def is_settled(tx: Transaction, decision: Decision) -> bool:
     if opened_again(tx, decision):
         return True
     has_tasks = bool(status.steps) or status.conditions.needs_approval or status.conditions.has_casting_lapsed
-    return not has_tasks and status.state not in (*PENDING, State.DISPUTE_PROCEDURE, State.REPLACED)
+    is_pending = status.state in PENDING and not status.successor
+    return not (has_tasks or is_pending) and status.state not in (State.DISPUTE_PROCEDURE, State.REPLACED)
 
 
 def settle_decision(tx: Transaction, command: SettleDecision) -> bool:

@@ -12,6 +12,7 @@ import pytest
 
 from bot.rules.facts.findings import Outcome, Result
 from bot.services.common.redaction import redact
+from bot.services.duties import settled_decisions
 from bot.services.read_models import decision_log
 from bot.services.read_models.decision import DecisionBrief
 from bot.services.record.decision_status import (
@@ -30,6 +31,7 @@ from bot.text import words
 from bot.views import emails
 from bot.views.meetings import result_status
 from bot.views.papers import codes, in_short
+from storage.facts import DecisionState
 
 CONDITIONS = {field.name for field in fields(Conditions)}
 TABLES = {
@@ -77,3 +79,12 @@ def test_any_state_that_stops_a_carried_decision_is_news_by_email():
 
     unchanged = {state for state in State if summarise(state, MayAct.STOP) == summarise(State.FINAL, MayAct.YES)}
     assert unchanged == {State.DISPUTED, State.DECLINED, *SUPERSEDED}  # Their dispute or signature is the news.
+
+
+@pytest.mark.parametrize("state", sorted(PENDING))
+def test_a_pending_decision_is_not_settled_even_if_it_awaits_no_step(state, monkeypatch):
+    """The search for decisions that are not final skips settled ones."""
+    monkeypatch.setattr(settled_decisions, "read_status", lambda *_: DecisionStatus(state=state))
+    monkeypatch.setattr(settled_decisions, "is_committed_amount_due", lambda *_: False)
+    monkeypatch.setattr(settled_decisions, "opened_again", lambda *_: ())
+    assert not settled_decisions.is_settled(None, SimpleNamespace(state=DecisionState.CLOSED))
