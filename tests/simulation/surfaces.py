@@ -247,8 +247,12 @@ class Surfaces:
 
 
 def read_email(surface: str, text: str) -> Statement:
-    """An email of a result starts with its headline and a colon, which a headline may also contain."""
-    headline = re.match(r"(Stop: |No decision: |Not agreed: )?[^:\n]*", text.lstrip())
+    """An email of a result starts with its headline and a colon, which a headline may also contain.
+
+    A bilingual headline has the Welsh first.
+    """
+    english = re.sub(r"^[^:\n]* / ", "", text.lstrip())
+    headline = re.match(r"(Stop: |No decision: |Not agreed: )?[^:\n]*", english)
     assert headline is not None
     return quote(surface, f"{headline[0]}. {_pick_instruction(text.splitlines())}")
 

@@ -7,6 +7,7 @@ may have to approve a decision (clause 4).
 
 from __future__ import annotations
 
+from tests.simulation.surfaces import read_email
 from tests.stories.console import Console
 from tests.stories.one_status import LEAD, SECRETARY, SIGNATORY, Story, download_log_row, with_story
 from tests.stories.workspace import CHANNEL, shown
@@ -294,3 +295,8 @@ async def test_a_second_failure_to_agree_has_one_name(story):
     minutes = (await story.type(SECRETARY, "/quorate minutes", PMG)).text
     assert "dispute procedure" in minutes
     assert ("NOT AGREED" in minutes, "No decision" in minutes, "NOT CARRIED" in minutes) == (True, False, False)
+
+
+def test_the_check_reads_the_english_of_a_bilingual_email():
+    statement = read_email("the last email", "Derbyniwyd yn derfynol / Carried and final: Flu / COVID clinics")
+    assert statement.reading == ("final", True)
