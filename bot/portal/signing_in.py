@@ -53,6 +53,8 @@ SIGNED_OUT = ("web-signed-out", "web-press-lost", "web-no-part.pressed")
 NEEDS_CODE = "web-fresh-code"
 _SENT, _WRONG, _WRONG_FROM_SLACK = "sent", "wrong-code", "wrong-slack-code"
 """What can have led to a sign-in page, for `after` in its address. The first four are the keys of its first line."""
+_OWN, _SHARED = "on", "no"
+"""The answers about the device. Pages from earlier releases have a tick box, which posts "on" or nothing."""
 DIGITS = 8
 MAX_EMAIL_LENGTH = 254
 MAX_REQUESTS = 2 * MAX_CODES_A_DAY
@@ -110,7 +112,7 @@ class SignInPages:
     async def handle(self, pressed: str, posted: MultiDict[str]) -> web.Response:
         if pressed == ASK:
             return self._send_code(posted.get("email", ""))
-        typed, is_own = posted.get("code", "").strip(), "own" in posted
+        typed, is_own = posted.get("code", "").strip(), posted.get("own", _SHARED) != _SHARED
         response = web.Response(status=303, headers={"Location": self.here})
         if typed and (cookie := await self._try_codes(pressed, typed, is_own=is_own)):
             self.set_cookie(response, "browser", cookie, OWN_DEVICE_LIFETIME.total_seconds() if is_own else None)
@@ -256,8 +258,16 @@ class SignInPages:
         ]
 
     def _render_device(self, is_own: bool = False) -> h.Node:  # noqa: FBT001, FBT002
-        label = h.span[self.words.say("web-own-device"), h.small[self.words.say("web-own-device.hint")]]
-        return h.label(".choice")[h.input(type="checkbox", name="own", checked=is_own), label]
+        """Ask whose device this is. Without an answer it is treated as shared."""
+        say = self.words.say
+        choices = [
+            h.label(".choice")[
+                h.input(type="radio", name="own", value=value, checked=is_own and value == _OWN),
+                h.span[say(key), h.small[say(f"{key}.hint")]],
+            ]
+            for value, key in ((_OWN, "web-own-device-yes"), (_SHARED, "web-own-device-no"))
+        ]
+        return h.fieldset(".field")[h.legend[say("web-own-device")], choices]
 
     def _link(self, words: Words, step: str = "") -> str:
         return f"{self.here}?sign-in={words.language}" + (f"&step={step}" if step else "")

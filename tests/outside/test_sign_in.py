@@ -187,6 +187,16 @@ async def test_rule_5_a_browser_is_signed_out_in_time(demo, frozen, own, steps):
     assert "Send code" in (await phone.open("help")).text
 
 
+@pytest.mark.parametrize(("answer", "stays"), [("Yes", True), ("No, ", False), (None, False)])
+async def test_only_someone_who_says_that_the_device_is_their_own_stays_signed_in(demo, frozen, answer, stays):
+    phone = Phone(demo)
+    await phone.open("help")
+    entries = {"Code": await phone.ask_code()} | ({"Is this your own device?": answer} if answer else {})
+    assert SIGNED_IN in (await phone.press("Sign in", entries)).text
+    frozen.now += timedelta(hours=12)
+    assert (SIGNED_IN in (await phone.open("help")).text) is stays
+
+
 async def test_signing_out_ends_the_browser_and_a_later_press_says_that_nothing_was_recorded(demo, phone):
     page, copy = phone.page, Phone(demo, cookies=dict(phone.cookies))
     assert "You’re signed out." in (await phone.press("Sign out")).text

@@ -109,7 +109,7 @@ async def sign_in(demo, nia):
     await page.get_by_label("Email address").fill(NIA_EMAIL)
     await english.press("web-send-code")
     await english.sees("Check your email")
-    await page.get_by_label("Keep me signed in").check()
+    await page.get_by_label("Yes, no one else uses it").check()
     await page.get_by_label("Code").fill((await demo.until(lambda: list_codes(demo, NIA_EMAIL), "a code"))[0])
     await page.keyboard.press("Enter")
     await english.sees("Welcome")
