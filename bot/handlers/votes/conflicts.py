@@ -117,7 +117,8 @@ async def ask_abstain(desk: HandlerContext, tap: Interaction) -> Answer:
             tap, abstaining.asking(tap.value, title, seats, context[0].terms, words.naming(context[0].held))
         )
         return None
-    decision = await desk.read(brief, BriefQuery(act=tap.act, decision=tap.value, reader=tap.act.person, outlook=False))
+    query = BriefQuery(act=tap.act, decision=tap.value, reader=tap.act.person, outlook=False, names=True)
+    decision = await desk.read(brief, query)
     if decision is None:
         await desk.open_modal(tap, pages.not_found(words))
         return None
