@@ -23,6 +23,7 @@ from bot.handlers.core.incidents import log_unhandled_error, reject_malformed, r
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.linked_accounts import replace_accounts
 from bot.handlers.core.lost_buttons import guard_lost_buttons
+from bot.handlers.core.menus import clear_used_selects, list_used_selects
 from bot.handlers.core.naming import make_fallback_handler
 from bot.handlers.core.to_slack import ACTING, prepare_for_slack
 from bot.handlers.core.workspaces import answer_not_installed, is_installed, resolve_workspace
@@ -183,8 +184,7 @@ async def run_handler(
         elif desk.recorded() and not interaction.event and desk.open_homes.is_open(interaction.act):
             publish = partial(_refresh, looking_up.redraw_home, desk, interaction)
             desk.run_in_background(desk.open_homes.refresh(interaction.act, publish))
-        if tasks.shows_tasks(interaction) and desk.modal_is_stale(interaction):
-            desk.run_in_background(_refresh(tasks.refresh_tasks, desk, interaction))
+        _refresh_modal(desk, interaction)
         if answer and not interaction.act.browser:
             answer = await _prepare_answer(desk, interaction, answer)
     except AbsentError:
@@ -199,6 +199,13 @@ async def run_handler(
         case _:
             desk.note_answer(interaction, answer)
             return await ack(**restore_slack_ids(interaction, answer))
+
+
+def _refresh_modal(desk: HandlerContext, interaction: Interaction) -> None:
+    if tasks.shows_tasks(interaction) and desk.modal_is_stale(interaction):
+        desk.run_in_background(_refresh(tasks.refresh_tasks, desk, interaction))
+    elif list_used_selects(interaction) and not desk.has_updated_modal(interaction):
+        desk.run_in_background(_refresh(clear_used_selects, desk, interaction))
 
 
 async def _ask_again(desk: HandlerContext, tap: Interaction) -> Answer:

@@ -233,6 +233,11 @@ def select_menu(label: str, *buttons: Block | None) -> Block:
     }
 
 
+def more_menu(label: str, *buttons: Block | None) -> Block | None:
+    """Return an overflow menu if the buttons fit in one, because it keeps no choice. Otherwise return a select."""
+    return menu(*buttons) if len(_as_options(buttons)) <= OVERFLOW_OPTIONS else select_menu(label, *buttons)
+
+
 def group_options(options: Sequence[Block]) -> Block:
     """Return a select's options. A list that is too long for Slack is split into groups, each named by its first."""
     if len(options) <= OPTIONS:

@@ -17,10 +17,9 @@ from bot.views.components.blocks import (
     button,
     context,
     header,
-    menu,
+    more_menu,
     rich,
     section,
-    select_menu,
 )
 from bot.views.components.boxes import is_box, render_boxes
 from bot.views.components.form import Field
@@ -308,7 +307,7 @@ def _render_controls(console: Console, middle: Middle, entered: Entered, words: 
         None if console.is_hidden else button("meeting.action", words.say("title-action"), meeting),
         None if is_crowded else attendance,
         back if is_alone and is_free else None,
-        select_menu(words.say("details-more"), *listed) if is_long else menu(*listed),
+        more_menu(words.say("details-more"), *listed),
     )
 
 

@@ -19,9 +19,9 @@ from bot.views.components.blocks import (
     button,
     context,
     menu,
+    more_menu,
     row_button,
     section,
-    select_menu,
 )
 from bot.views.console import business
 from bot.views.console.position import Mode, Position
@@ -100,7 +100,7 @@ def _render_controls(console: Console, entered: Entered, words: Words) -> Block:
         button("meeting.attendance", words.say("title-attendance"), meeting),
         button("console.notes", words.say("button-notes-minutes"), meeting),
         button("console.add-item", words.say("submit-item"), meeting),
-        select_menu(
+        more_menu(
             words.say("details-more"),
             button("console.steps", words.say("write-up-steps"), meeting),
             button("action.log", words.say("paper-actions"), meeting) if console.has_actions else None,

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Result
 from bot.rules.terms.supporting import STOP
 from bot.text import Words, own
-from bot.views.components.blocks import Block, Message, actions, button, menu, note, select_menu
+from bot.views.components.blocks import OVERFLOW_OPTIONS, Block, Message, actions, button, more_menu, note
 from bot.views.components.files import file_button
 from bot.views.decisions import buttons
 from bot.views.decisions.comments import offer_comment
@@ -29,7 +29,7 @@ if TYPE_CHECKING:
     from storage.facts import Decision, RecordedVote
 
 TITLE, MAX_DECISIONS = 50, 10
-MAX_TOOL_BUTTONS, MAX_OVERFLOW_OPTIONS = 2, 5
+MAX_TOOL_BUTTONS, MAX_OVERFLOW_OPTIONS = 2, OVERFLOW_OPTIONS
 
 
 def acts(brief: DecisionBrief, words: Words) -> list[Block]:
@@ -59,9 +59,7 @@ def acts(brief: DecisionBrief, words: Words) -> list[Block]:
     options += [_make_button(brief, action, key, words) for action, key in _list_statements(brief, reader)]
     if not options:
         return [actions("acts", *main)] if main else []
-    fits_overflow = main and len(options) <= MAX_OVERFLOW_OPTIONS
-    overflow = menu(*options) if fits_overflow else select_menu(words.say("details-more"), *options)
-    return [actions("acts", *main[:MAX_TOOL_BUTTONS], overflow)]
+    return [actions("acts", *main[:MAX_TOOL_BUTTONS], more_menu(words.say("details-more"), *options))]
 
 
 def acts_after(brief: DecisionBrief, words: Words) -> list[Block]:
