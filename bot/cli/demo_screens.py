@@ -24,6 +24,7 @@ CHANNEL, NEW_CHANNEL = "C0CLUSTER", "C0BOARD"
 CHAIR, MEMBER = "U0LEAD", "U0DENTAL"
 SETUP_PAGES = 5
 """The pages of set-up after the first, all of which can be submitted as they open."""
+WRITE_UP_DELAY_SECONDS = 24 * 3600
 ANSWER_SECONDS = 30.0
 """Longer than Slack allows, so that a slow machine collects the same screens."""
 
@@ -45,6 +46,7 @@ class ScreenCollector:
         await self._keep_messages()
         await self._hold_meeting()
         await self._keep_messages()
+        await self._write_up_meeting()
         await self._set_up_committee()
         return list(self.screens.values())
 
@@ -63,6 +65,18 @@ class ScreenCollector:
         await cast.close_meeting()
         await self._visit_homes()
         await self._type(SECRETARY, "minutes")
+
+    async def _write_up_meeting(self) -> None:
+        await self.cast.call_meeting(CHAIR, 20, time="14:00", place="Health centre")
+        await self.cast.add_item(SECRETARY, "Winter plan")
+        await self.cast.reach_meeting()
+        await self.slack.clock.move({"seconds": WRITE_UP_DELAY_SECONDS, "settle": True})
+        await self._act(SECRETARY, self.slack.command(SECRETARY, CHANNEL, "/quorate run"))
+        await self._act(SECRETARY, self.slack.press_view(SECRETARY, "console.everyone"))
+        await self._act(SECRETARY, self.slack.submit(SECRETARY))  # Start meeting leads to the agenda.
+        await self._act(SECRETARY, self.slack.submit(SECRETARY))  # Close meeting asks about the untouched items.
+        self.slack.stage.modals.clear(SECRETARY)
+        await self._type(SECRETARY, "run")
 
     async def _set_up_committee(self) -> None:
         world = self.slack.world

@@ -63,8 +63,9 @@ async def test_the_real_screens_are_sent_and_no_setting_reaches_the_demo(slack, 
     assert 130 <= len(sent) <= 180, "the manual says about 150"
     forms = {arguments["view"].get("callback_id") for arguments in sent if "view" in arguments}
     assert {"decision.open", "meeting.run", "agenda.paper", "correct.save", "setup.rule", "setup.people"} <= forms
+    assert {"console.close", "console.add-item", "console.sub-item"} <= forms
     everything = json.dumps(sent)
-    for expected in ('"home"', '"message"', '"file_input"', "Wound-care clinic"):
+    for expected in ('"home"', '"message"', '"file_input"', '"write-up"', "Wound-care clinic"):
         assert expected in everything
     assert "private.example" not in everything
     assert {entry.method for entry in slack.ledger.entries} == {"blocks.validate"}
