@@ -77,7 +77,9 @@ def render_rows(
         rows = groups[part if is_listed(entry.item) else "awaiting"]
         rows.append(section(*(line for line in lines if line not in links), accessory=menu(entry)))
         rows += [rich(*map(paragraph, spaced(links)))] if links else []
-    blocks = [block for name, rows in groups.items() if rows for block in (header(words.say(f"agenda-{name}")), *rows)]
+    has_part_two = any(entry.item.confidential is not None and is_listed(entry.item) for entry in entries)
+    blocks = [] if has_part_two else groups.pop("part-one")
+    blocks += [block for name, rows in groups.items() if rows for block in (header(words.say(f"agenda-{name}")), *rows)]
     turns = [
         button(action, words.say(f"button-{action.removeprefix('agenda.')}"), entries[first].item.id)
         for action, first in (

@@ -51,7 +51,9 @@ async def test_an_agenda_is_built_and_sent_from_one_screen(workspace):
     assert list(list_choices(workspace, "Declarations")) == ["Edit", "Move up", "Move down"]
     await workspace.slack.press_view(SECRETARY, "agenda.add-items")
     await workspace.slack.submit(SECRETARY, {"titles": "Contract dispute\nParking"})
+    assert '"Part I"' not in json.dumps(workspace.slack.view(SECRETARY))
     await choose(workspace, "Contract dispute", "Move to Part II", {"reason": "Commercially sensitive"})
+    assert '"Part I"' in json.dumps(workspace.slack.view(SECRETARY))
     await choose(workspace, "Parking", "Remove", {})
     await choose(workspace, "Flu clinics", "Move up")
     paper = "Rota: https://files.example/rota"
