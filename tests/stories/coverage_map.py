@@ -22,7 +22,7 @@ _STORIES = {
         meeting.invite meeting.invite+ meeting.preside meeting.preside+
         meeting.run meeting.settle+ meeting.stand-down meeting.stand-down+
         meeting.take-back correction.answer correction.answer+ minutes.approve minutes.correct minutes.correct+ minutes.notes
-        minutes.notes+ minutes.release minutes.send minutes.show minutes.witness return.agree return.ask vote.for
+        minutes.notes+ minutes.release minutes.send minutes.show minutes.code minutes.witness return.agree return.ask vote.for
     """,
     "test_rule_12_and_13_a_member_changes_address_joins_slack_and_leaves_it": """
         /web /link access.own access.people account.link address.agree address.change address.change+ address.own

@@ -73,7 +73,7 @@ class Window:
         if await button.count():
             await button.click()
         elif await menu.count():
-            commands = [value.partition("|")[0] for value in (await menu.get_attribute("data-options")).split()]
+            commands = re.findall(r" ([^ |]+)\|", await menu.get_attribute("data-options"))  # A value can have spaces.
             await menu.click()
             await self.page.get_by_role("menuitem").filter(visible=True).nth(commands.index(action)).click()
         else:

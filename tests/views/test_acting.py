@@ -115,7 +115,11 @@ def test_a_free_proxy_has_three_buttons_of_its_own_that_name_the_member():
 def test_what_was_chosen_is_said_to_the_holder_and_after_the_close_nothing_is_asked():
     chosen = free(chosen={"P2": (Choice.AGAINST, "7Q3F-2K")})
     shown = read(RENDER["proxy-ballot"](chosen, {"proxy": "P2"}, SAY).blocks)
-    assert {"You voted Against as @U0AHP’s proxy.", "Receipt 7Q3F-2K"} <= set(shown)
+    assert "You voted Against as @U0AHP’s proxy." in shown
+    assert "7Q3F-2K" not in str(shown)
+    assert "Receipt 7Q3F-2K" in read(
+        RENDER["proxy-receipt"](chosen, {"choice": "against", "vote": "7Q3F-2K"}, SAY).blocks
+    )
     assert "Against" not in RENDER["proxy-ballot"](chosen, {"proxy": "P2"}, SAY).text
     over = b.closed(proxies=chosen.proxies, free_proxies=chosen.free_proxies)
     assert buttons(RENDER["proxy-ballot"](over, {"proxy": "P2"}, SAY).blocks) == []
@@ -163,7 +167,7 @@ def test_slack_takes_every_form_and_message_whatever_people_are_called():
 
 def test_how_a_proxy_for_some_time_votes_is_told_to_whoever_gave_it():
     line = MandateLine(mandate=a.proxy(instruction=Choice.AGAINST), held_at=None, own=True)
-    assert "Your instruction: Against (receipt MA00000001)" in read(acting.acting(a.brief(given=(line,)), SAY).blocks)
+    assert "Your instruction: Against" in read(acting.acting(a.brief(given=(line,)), SAY).blocks)
     successor = dataclasses.replace(line, own=False)
     for brief in (a.brief(given=(successor,)), a.brief(given=(), held=(successor,))):
         assert "Against" not in str(acting.acting(brief, SAY))

@@ -27,7 +27,7 @@ from bot.services.minutes.corrections import (
     NotesAmended,
     correct,
 )
-from bot.services.minutes.witnessing import WitnessRecord, witness_record
+from bot.services.minutes.witnessing import RecordWitnessed, WitnessRecord, witness_record
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.documents import document
 from bot.services.read_models.letters import build_copy_query
@@ -37,7 +37,7 @@ from bot.views.components import pages
 from bot.views.meetings import forms
 from bot.views.meetings.meeting import heading
 from bot.views.meetings.times import read_changed_times, read_changed_venue
-from bot.views.minutes import copy_forms, corrections, notes
+from bot.views.minutes import copy_forms, corrections, drafted, notes
 from bot.views.minutes.copies import copying_lines
 from bot.views.papers.documents import drawn
 from bot.writers import plain
@@ -178,11 +178,18 @@ async def release(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def witness(desk: HandlerContext, tap: Interaction) -> Answer:
     """Record that the user has written down the meeting's verification code. The request message is then updated."""
-    await desk.run(witness_record, WitnessRecord(act=tap.act, meeting=tap.value))
+    result = await desk.run(witness_record, WitnessRecord(act=tap.act_on_page, meeting=tap.value))
+    if not isinstance(result, RecordWitnessed):
+        await show_result_page(desk, tap, result, "")
+    elif tap.act_on_page.on_page:
+        words = await desk.words(tap)
+        kept = words.say("check-noted", check=result.words)
+        await desk.update_modal(tap, pages.page(words, "verification-code", [kept]))
     return None
 
 
 ACTIONS = {
+    "minutes.code": make_meeting_handler(drafted.render_verification_code, "witnessing"),
     "minutes.witness": witness,
     "minutes.notes": make_meeting_handler(notes.notes, "minutes-noting"),
     "minutes.correct": make_meeting_handler(forms.correct, "correction"),

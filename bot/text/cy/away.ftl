@@ -243,7 +243,7 @@ acting-not-accepted = { $line } (heb dderbyn eto)
 acting-held-alternate = { CAP($alternate) } ar ran { $who }
 acting-held-proxy = Procsi ar ran { $who }
 acting-state-offered = Heb ei dderbyn eto
-acting-instructed = Eich cyfarwyddyd: { $choice } (derbynneb { $proxy })
+acting-instructed = Eich cyfarwyddyd: { $choice }
 acting-line = { $who }, { $alternate } ar ran { $member } · { $span }
 acting-no-vote = { $span } (dim pleidlais)
 

@@ -243,7 +243,7 @@ acting-not-accepted = { $line } (not accepted yet)
 acting-held-alternate = { CAP($alternate) } for { $who }
 acting-held-proxy = Proxy for { $who }
 acting-state-offered = Not accepted yet
-acting-instructed = Your instruction: { $choice } (receipt { $proxy })
+acting-instructed = Your instruction: { $choice }
 acting-line = { $who }, { $alternate } for { $member } · { $span }
 acting-no-vote = { $span } (no vote)
 

@@ -23,7 +23,7 @@ from bot.views.components.blocks import (
 from bot.views.components.files import file_button
 from bot.views.components.form import modal
 from bot.views.components.from_paper import block_of, blocks_of, lines_of
-from bot.views.components.pages import page
+from bot.views.components.pages import not_found, page
 from bot.views.components.shortened import fit_in_modal
 from bot.views.decisions.entries import describe_cost_answer
 from bot.views.meetings.buttons import minutes_button
@@ -117,11 +117,23 @@ def ready(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     if brief.around.copying is not None and brief.around.copying.missing:
         lines += copying_lines(brief, words)[:1]
         buttons.append(copy_button(brief, words))
-    if (check := brief.around.check) is not None:
-        lines.append(words.say("check-noted" if check.noted else "check-ask", check=check.words))
-        buttons += [] if check.noted else [button("minutes.witness", words.say("button-witness"), meeting)]
     buttons.append(file_button("minutes", meeting, words))
+    if (check := brief.around.check) is not None:
+        lines += [words.say("check-noted", check=check.words)] if check.noted else []
+        buttons.append(button("minutes.code", words.say("title-verification-code"), meeting))
     return render_message(brief, words, words.say(f"headline-minutes-{state}"), lines, buttons)
+
+
+def render_verification_code(brief: MeetingBrief, words: Words) -> Block:
+    """Render the page with a closed meeting's verification code, and the button that marks it as kept."""
+    check = brief.around.check
+    if check is None:
+        return not_found(words)
+    code = words.say("check-noted" if check.noted else "check-ask", check=check.words)
+    view = page(words, "verification-code", [heading(brief, words), code, words.say("check-purpose")])
+    if not check.noted:
+        view["blocks"].append(actions("code", button("minutes.witness", words.say("button-witness"), brief.meeting.id)))
+    return view
 
 
 def draft(brief: MeetingBrief, data: Data, words: Words) -> Message:

@@ -211,10 +211,9 @@ def proxy_ballot(brief: DecisionBrief, data: Data, words: Words) -> Message | No
     subject, chosen = describe_vote(brief, words), brief.chosen.get(proxy.id)
     lead = words.say("proxy-vote-for", member=member)
     status = [strong(_describe_choice(chosen[0], member, words))] if chosen else []
-    footer = words.say("proxy-vote-receipt", receipt=chosen[1]) if chosen else ""
     if why := _explain_no_proxy_vote(brief, proxy):
         blocks = [section(strong(lead)), subject.block, section(*status, words.say(why))]
-        return message([lead, *subject.lines, words.say(why)], blocks, footer=footer)
+        return message([lead, *subject.lines, words.say(why)], blocks)
     public = subject
     if brief.amount_pence:
         subject = replace(subject, details=[*subject.details, words.money(brief.amount_pence)])
@@ -227,7 +226,7 @@ def proxy_ballot(brief: DecisionBrief, data: Data, words: Words) -> Message | No
         actions("proxyvote", *proxy_choices(proxy.id, brief.ref, words, brief.names.get(proxy.lodged_by, ""))),
         actions("besides", button("decision.needed", words.say("button-details"), brief.id)),
     ]
-    return message([lead, *(subject if brief.confidential is None else public).lines], blocks, footer=footer)
+    return message([lead, *(subject if brief.confidential is None else public).lines], blocks)
 
 
 def _explain_no_proxy_vote(brief: DecisionBrief, proxy: LodgedProxy) -> str:

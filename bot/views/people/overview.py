@@ -114,7 +114,7 @@ def _describe_instruction(line: MandateLine, words: Words) -> str:
     instruction = line.mandate.instruction
     if not line.own or instruction is None:
         return ""
-    return words.say("acting-instructed", choice=words.say(f"choice-{instruction}"), proxy=line.mandate.id)
+    return words.say("acting-instructed", choice=words.say(f"choice-{instruction}"))
 
 
 def _describe_other(brief: ActingBrief, line: MandateLine, words: Words) -> str:

@@ -22,7 +22,6 @@ from bot.views.decisions.details import (
     list_extensions,
     render_withheld,
 )
-from bot.views.decisions.layout import join_facts
 from bot.views.decisions.presence import list_outstanding, silent
 from bot.views.decisions.prospects import lacking, no_way, prospects, rulings
 from bot.views.decisions.readers import by_proxy, can_change_vote, can_vote, proxy_quorum, what_you_can_do
@@ -62,7 +61,6 @@ def render_details(brief: DecisionBrief, words: Words, *, changing: bool = False
         "details-if-carried": _describe_next_steps(brief, words),
         "rule-voting": _list_unusual_rules(brief, words),
     }
-    ballot = brief.reader.my_ballot if brief.reader else None
     blocks = [
         header(format_title(brief, words)),
         *([section(strong(outcome))] if outcome else []),
@@ -74,7 +72,7 @@ def render_details(brief: DecisionBrief, words: Words, *, changing: bool = False
         *_render_proposal(brief, words),
         *buttons.offer_papers(brief, words),
         *render_comments(brief, words),
-        context(join_facts(words.say("proxy-vote-receipt", receipt=ballot[1]) if ballot else "", brief.ref)),
+        context(brief.ref),
     ]
     return modal(CALLBACK_ID, title, blocks, close=close, about=brief.id)
 

@@ -9,6 +9,7 @@ from bot.services.read_models.meeting import meeting_brief
 from bot.text import words
 from bot.views.decisions.result import result
 from bot.views.messages import AT_MEETINGS
+from bot.views.minutes.drafted import render_verification_code
 from bot.views.votes.explanation import explanation
 from tests.services.meeting_world import LEAD, gathered
 from tests.services.proof.test_checkpoints import latest, log
@@ -21,13 +22,21 @@ async def asked(world, meeting, person):
     return AT_MEETINGS["minutes-ready"](about, {"meeting": meeting}, words())
 
 
-async def test_after_a_meeting_the_chair_and_the_secretary_are_asked_to_write_down_its_words_and_it_is_logged(world):
+async def open_code(world, meeting, person):
+    about = await world.ask(meeting_brief, MeetingQuery, person, meeting=meeting, reader=person)
+    return render_verification_code(about, words())["blocks"]
+
+
+async def test_after_a_meeting_the_chair_and_the_secretary_can_write_down_its_words_and_it_is_logged(world):
     meeting = await gathered(world)
     await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True)
     taken = await latest(world)
-    before = await asked(world, meeting, SECRETARY)
-    assert f"on paper: {taken.words}. The minutes will carry a later one." in " ".join(read(before.blocks))
-    assert "minutes.witness" in [one["action_id"] for one in buttons(before.blocks)]
+    request = await asked(world, meeting, SECRETARY)
+    assert taken.words not in str(request)
+    assert "minutes.code" in [one["action_id"] for one in buttons(request.blocks)]
+    before = await open_code(world, meeting, SECRETARY)
+    assert f"on paper: {taken.words}. The minutes will carry a later one." in " ".join(read(before))
+    assert "minutes.witness" in [one["action_id"] for one in buttons(before)]
 
     told = [await world.do(witness_record, WitnessRecord, SECRETARY, meeting=meeting) for _ in range(2)]
     assert {one.words for one in told} == {taken.words}
@@ -37,8 +46,8 @@ async def test_after_a_meeting_the_chair_and_the_secretary_are_asked_to_write_do
     ]
     after = await asked(world, meeting, SECRETARY)
     assert f"You’ve kept the verification code: {taken.words}" in " ".join(read(after.blocks))
-    assert "minutes.witness" not in [one["action_id"] for one in buttons(after.blocks)]
-    assert "minutes.witness" in [one["action_id"] for one in buttons((await asked(world, meeting, LEAD)).blocks)]
+    assert "minutes.witness" not in [one["action_id"] for one in buttons(await open_code(world, meeting, SECRETARY))]
+    assert "minutes.witness" in [one["action_id"] for one in buttons(await open_code(world, meeting, LEAD))]
     refused(await world.do(witness_record, WitnessRecord, PEOPLE["gp"], meeting=meeting), "not-running-it")
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from bot.services.minutes.witnessing import CheckWords
 from bot.services.read_models.left_out import Contents
 from bot.services.read_models.minutes_file import FileBrief
 from bot.views.minutes import drafted, own_file
@@ -34,6 +35,8 @@ def views(own, words):
     yield "keep the file", own_file.render_keep_form(draft, PRIVATE, words)
     yield "public copy", own_file.render_public_copy_form(approved, CROWDED, words, reads_files=True)
     yield "public copy, no uploads", own_file.render_public_copy_form(approved, PRIVATE, words, reads_files=False)
+    around = replace(draft.around, check=CheckWords(words="amber-kite-nine-road", noted=False))
+    yield "verification code", drafted.render_verification_code(replace(draft, around=around), words)
     yield "minutes with a file", drafted.minutes(draft, words)
     yield "approved minutes with a file", drafted.minutes(approved, words)
 

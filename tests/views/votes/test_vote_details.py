@@ -51,7 +51,7 @@ def test_the_chairs_details():
         *("Interests", "Huw Bevan: financial, can speak only"),
         *("Deputies and proxies", "Dr Ffion Morris, deputy for Siân Maddocks"),
         *("If carried", "Needs a signature, then ratification (clauses 3.2.4, 3.2.6)"),
-        *("Proposal", f"> {b.TEXT}", "Receipt 7Q3F-2K · cluster-2026-3"),
+        *("Proposal", f"> {b.TEXT}", "cluster-2026-3"),
     ]
     assert list_actions(brief)[:3] == ["vote.change", "vote.remind", "decision.withdraw"]
 
