@@ -64,7 +64,7 @@ async def test_during_a_meeting_the_page_leads_with_attendance_and_the_open_vote
     assert "asked you" in asked.text
     await chair.open_business()
     await chair.go_to("Winter pressures")
-    await chair.put("That we open on Saturdays.", **{"class": "Ordinary"})
+    await chair.put("That we open on Saturdays.")
     assert [button.label for button in (await phone.open(find_links(notice)[0])).buttons[2:5]] == [
         "For",
         "Against",

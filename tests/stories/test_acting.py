@@ -20,7 +20,7 @@ async def workspace(tmp_path):
 async def opens_another(workspace):
     """The Lead opens a second decision; what is owed about it is on its way."""
     await workspace.slack.command("U0LEAD", CHANNEL, "/quorate open")
-    values = {"title": "A second clinic", "text": "Why", "class": "ordinary", "amount": "", "date": workspace.day}
+    values = {"title": "A second clinic", "text": "Why", "amount": "", "date": workspace.day}
     outcome = await workspace.fill_in("U0LEAD", **values, time="17:00")
     assert outcome.errors == {}, outcome
 

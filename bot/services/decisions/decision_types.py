@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
@@ -40,6 +41,33 @@ def is_type_settled(terms: Terms, channel: Channel = Channel.MEETING) -> bool:
     """Return whether the terms have bands, and no type of decision other than those that the cost implies."""
     defaults = find_default_types(terms, channel) if terms.bands else None
     return defaults is not None and len(list_types(terms, channel)) == len({kind.id for kind in defaults})
+
+
+def is_type_decided_by_cost(terms: Terms, channel: Channel) -> bool:
+    """Return whether someone who never sees the choice of type still gets a rule that is strict enough.
+
+    Besides the types that the cost implies, there can only be planned spending that asks no more than other spending.
+    """
+    kinds, defaults = list_types(terms, channel), find_default_types(terms, channel)
+    if defaults is None or any(kind.special for kind in kinds):
+        return False
+    return all(kind in defaults or _is_planned_form_of(kind, defaults[1]) for kind in kinds)
+
+
+def _is_planned_form_of(kind: DecisionClass, spending: DecisionClass) -> bool:
+    """Return whether a type differs from `spending` only in its wording, and in how it passes without a vote."""
+    unplanned = replace(
+        kind,
+        id=spending.id,
+        title=spending.title,
+        clause=spending.clause,
+        words=spending.words,
+        reading=spending.reading,
+        ratification_only=False,
+        needs_plan_line=False,
+        open_for=spending.open_for,
+    )
+    return kind.ratification_only and kind.financial and unplanned == spending
 
 
 def find_listed_type(terms: Terms, decision_class: str) -> str:

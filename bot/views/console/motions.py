@@ -12,7 +12,7 @@ from bot.services.common.fields import parse_amount
 from bot.services.console.steps import Stage
 from bot.services.console.ways import list_ways
 from bot.services.decisions.amounts import is_not_stated, money_named
-from bot.services.decisions.decision_types import fit_type_to_cost, is_type_settled
+from bot.services.decisions.decision_types import fit_type_to_cost, infer_type, is_type_decided_by_cost, is_type_settled
 from bot.services.meetings.running import is_split
 from bot.services.record.matter_links import FIELD_PREFIX
 from bot.text import holder_of, strong
@@ -115,13 +115,9 @@ def render_motion(console: Console, _entered: Entered, words: Words) -> Middle:
     elif is_not_stated(cost):
         blocks.append(section(words.say("cost-not-stated")))
     blocks.append(form.picked(how, choices, entered=choices[0][0] if len(choices) == 1 else values.get("how", "")))
-    if len(terms.classes) > 1 and not is_type_settled(terms):
-        hint = words.say("open-class.special") if terms.special else ""
-        field = Field(name="class", label=words.say("open-class"), hint=hint)
-        kinds = list_classes(terms, words)
-        fitted = {name: fit_type_to_cost(terms, Channel.MEETING, name, cost) for name, _ in kinds}
-        chosen = fitted.get(values.get("class", "")) or suggest_class(terms, has_cost=bool(cost))
-        blocks.append(form.chosen(field, [kind for kind in kinds if fitted[kind[0]] == kind[0]], entered=chosen))
+    type_field = _ask_type(terms, cost, values.get("class", ""), words)
+    is_type_implied = _is_type_implied(terms, cost, values.get("class", ""))
+    blocks += [] if is_type_implied else type_field
     has_sum = bool(cost) and not is_not_stated(cost)
     has_supporters = needs_supporters(brief) or "proposed_by" in values or _names_proposers(console)
     blocks += [*ask_replaces(item, words), *(ask_supporters(brief, words) if has_supporters else ())]
@@ -132,13 +128,31 @@ def render_motion(console: Console, _entered: Entered, words: Words) -> Middle:
     add = [] if has_supporters else [button("console.supporters", words.say("console-add-proposer"), brief.meeting.id)]
     reveal = button("console.details", words.say("console-add-details"), brief.meeting.id)
     if DETAILS in values:
-        blocks += form.more_options(reveal, ask_details(item, terms, words), is_open=True)
+        details = [*(type_field if is_type_implied else []), *ask_details(item, terms, words)]
+        blocks += form.more_options(reveal, details, is_open=True)
     else:
         add.append(reveal)
     last = item.put[-1].outcome if item.put else None
     if last is not None and Waiting.CASTING_VOTE in last.waiting_for:  # Its wording can't change while the tie waits.
         change = button("console.slack", words.say("console-back-to-tie"), console.step.key)
     return Middle(blocks=blocks, submit="console-continue", buttons=[change], menu=add)
+
+
+def _ask_type(terms: Terms, cost: str, entered: str, words: Words) -> list[Block]:
+    if len(terms.classes) == 1 or is_type_settled(terms):
+        return []
+    hint = words.say("open-class.special") if terms.special else ""
+    field = Field(name="class", label=words.say("open-class"), hint=hint)
+    kinds = list_classes(terms, words)
+    fitted = {name: fit_type_to_cost(terms, Channel.MEETING, name, cost) for name, _ in kinds}
+    chosen = fitted.get(entered) or suggest_class(terms, has_cost=bool(cost))
+    return [form.chosen(field, [kind for kind in kinds if fitted[kind[0]] == kind[0]], entered=chosen)]
+
+
+def _is_type_implied(terms: Terms, cost: str, entered: str) -> bool:
+    """Return whether the cost decides the type, and gives the one that its field would show."""
+    shown = entered or suggest_class(terms, has_cost=bool(cost))
+    return is_type_decided_by_cost(terms, Channel.MEETING) and shown == infer_type(terms, Channel.MEETING, cost)
 
 
 def ask_details(item: ItemBrief, terms: Terms, words: Words) -> list[Block]:
@@ -197,7 +211,7 @@ def ask_further(console: Console, errors: Mapping[str, Finding], words: Words) -
     words = words.in_currency(console.meeting.terms.currency)
     item, terms = get_item(console), console.meeting.terms
     budget = funding.asked(item.budgets, words, {}, optional=True, preset=item.preset_budget)
-    optional = [*ask_details(item, terms, words), *budget]
+    optional = [*ask_details(item, terms, words), *budget, *_ask_type(terms, item.item.motion_cost or "", "", words)]
     fields = {block["block_id"]: block for block in optional if block["type"] == "input"} | {
         "text": _ask_text(item.item.motion_text or "", words),
         "amount": _ask_cost(item.item.motion_cost or "", words),

@@ -65,7 +65,6 @@ async def opens_a_second(window, last):
     await window.become("Carys Llewellyn")
     await window.go("cluster")
     await window.type("/quorate open")
-    await window.fill(**{"class": "Ordinary"})
     await window.fill(title="Saturday clinics", text="That we hold clinics on Saturdays.", date=last, time="17:00")
     await window.send()
     await window.sees("Vote started.")

@@ -122,9 +122,7 @@ def around_the_open_one(day: str) -> tuple[Step, ...]:
             fills={"reason": "After all not."},
             sees=("Proposal withdrawn",),
         ),
-        Step(
-            who=LEAD, types="/quorate open", fills=CLINIC | {"class": "Ordinary", "date": day}, sees=("Vote started",)
-        ),
+        Step(who=LEAD, types="/quorate open", fills=CLINIC | {"date": day}, sees=("Vote started",)),
         Step(who=LEAD, on=(f"cluster-{YEAR}-4", "in favour to carry"), taps="decision.needed", keeps=True),
         Step(who=LEAD, at=OPEN, taps="decision.change", keeps=True, shows=("Votes are kept.",)),
         Step(

@@ -57,7 +57,6 @@ async def test_a_proposal_in_both_languages_is_read_by_each_member_in_their_own(
     await window.fill(title="A second clinic", text="That we open a second clinic.")
     await window.dialog.locator('[data-action-id="open.more"]').click()
     await window.fill(title_cy="Ail glinig", text_cy="Ein bod yn agor ail glinig.")
-    await window.fill(**{"class": "Ordinary"})
     await window.fill(date=day, time="17:00")
     await window.picture("languages-open-form")
     await window.send()

@@ -18,7 +18,7 @@ SEATS = {
     "nursing": "U0NURSING", "ahp": "U0AHP", "third-sector": "U0THIRDSECTOR", "mental-health": "U0MENTALHEALTH",
     "medicines": "U0MEDICINES", "senior-manager": "U0SENIORMANAGER", "development-manager": "U0DEVELOPMENTMANAGER",
 }  # fmt: skip
-MATTER = {"title": "A second clinic", "text": "That we open a second clinic.", "class": "ordinary"}
+MATTER = {"title": "A second clinic", "text": "That we open a second clinic."}
 
 
 @pytest.fixture

@@ -10,7 +10,7 @@ from tests.stories.workspace import CHANNEL
 
 __all__ = ["workspace"]
 QUESTION = "Is this the same matter?"
-VAN = {"title": "Dental van", "text": "That we borrow a dental van.", "class": "ordinary"}
+VAN = {"title": "Dental van", "text": "That we borrow a dental van."}
 REVISED = {**VAN, "title": "The dental van (revised)", "text": "That one be borrowed from Bevan Motors."}
 
 

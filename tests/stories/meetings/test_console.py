@@ -318,17 +318,38 @@ async def test_a_vote_in_slack_names_those_who_have_not_voted_and_has_your_own_b
 
 
 @pytest.mark.parametrize(("cost", "result"), [("not stated", "no spending is authorised"), ("13", "not yet final")])
-async def test_a_cost_that_is_given_when_asked_chooses_the_type(workspace, chair, cost, result):
+@pytest.mark.parametrize("is_type_shown", [False, True])
+async def test_a_cost_that_is_given_when_asked_chooses_the_type(workspace, chair, cost, result, is_type_shown):
     await chair.submit(text="That we hire a tutor at £13.00 per hour.")
-    assert "Does this involve spending?" in await chair.submit(how="agreed", **{"class": "ordinary"})
+    if is_type_shown:
+        await chair.press("console.details")
+        await chair.choose("class", "ordinary")
+    assert "Does this involve spending?" in await chair.submit(how="agreed")
     assert result in await chair.submit(money="some", amount=cost)
+
+
+@pytest.mark.parametrize(("cost", "kind"), [("", "ordinary"), ("900", "financial")])
+async def test_a_type_that_the_cost_decides_is_among_the_details(chair, cost, kind):
+    await chair.submit(text="That we hold a clinic.", amount=cost)
+    assert chair.field("class") is None
+    await chair.press("console.details")
+    assert chair.field("class")["element"]["initial_option"]["value"] == kind
+
+
+async def test_another_type_than_the_cost_gives_is_kept_in_view(chair):
+    await chair.submit(text="That we hold a clinic.", amount="900")
+    await chair.press("console.details")
+    await chair.choose("class", "planned")
+    await chair.press("console.supporters")
+    assert chair.field("class")["element"]["initial_option"]["value"] == "planned"
+    assert chair.text.index("Type of decision") < chair.text.index("Add motion details")
 
 
 async def test_a_cost_in_the_motion_is_asked_about_on_the_same_screen(workspace, chair):
     assert "Enter an amount" in await chair.try_submit(text="That we buy a fridge for £2,400.", amount="lots")
     await chair.submit(amount="")
     assert "Does this involve spending?" in await chair.submit(how="agreed")
-    assert "Enter the cost." in await chair.try_submit(money="some", **{"class": "financial"})
+    assert "Enter the cost." in await chair.try_submit(money="some")
     assert "Carried, not yet final" in await chair.submit(amount="2,400")
     await chair.next_item()
     await chair.fill_in("console.defer")

@@ -157,5 +157,5 @@ async def test_a_write_up_asks_how_a_motion_was_decided_and_opens_no_online_vote
     await secretary.go_to("Winter pressures")
     await secretary.submit(text=MOTION)
     assert secretary.options("how") == ["Agreed by consensus", "Show of hands"]
-    assert "Voting is open" not in await secretary.submit(how="hands", **{"class": "ordinary"})
+    assert "Voting is open" not in await secretary.submit(how="hands")
     assert secretary.field("count.for") or secretary.field("most")

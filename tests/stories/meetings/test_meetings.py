@@ -209,7 +209,7 @@ async def test_a_motion_keeps_its_items_papers_unless_its_details_are_changed(wo
     await workspace.slack.submit(LEAD, {"title": "Parking", "papers": link})
     await workspace.slack.command(LEAD, CHANNEL, "/quorate run")
     await console(workspace).go_to("Parking")
-    await console(workspace).put("That it is free.", **{"class": "ordinary"})
+    await console(workspace).put("That it is free.")
     decisions = await read_store(workspace, lambda tx: tx.decisions(limit=20))
     assert [decision.papers for decision in decisions if decision.title == "That it is free"] == [link]
 
