@@ -237,6 +237,8 @@ class Parts:
 
     def _change_post(self, command: Any, *, is_leaving: bool) -> None:
         since = self._read_first_day(command.since)
+        if is_leaving and command.until:
+            since = max(since, _read_last_day(command.until))
         if command.place.startswith("seat:") and self._is_meeting_under_way(command.body):
             since = max(since, _read_last_day(self._now().astimezone(_ZONE).date().isoformat()))
         if not is_leaving and command.place.startswith("role:"):

@@ -109,3 +109,10 @@ async def test_the_web_page_has_the_same_check_and_back_keeps_what_was_typed(tmp
         assert await read_state(workspace) == before
         assert "Anita Desai has left the role" in (await phone.press("Remove from role")).text
         assert (await read_state(workspace))[0] is None
+
+
+async def test_the_form_keeps_a_leaver_until_their_last_day(demo):
+    await fill_in_appointment(demo, what="leaves", until="2026-12-30")
+    assert f"@{ANITA} leaves this role from 31 Dec." in read_page(demo, SECRETARY)
+    await submit(demo, SECRETARY)
+    assert (await read_state(demo))[0] == ANITA

@@ -78,13 +78,14 @@ async def ask_in_a_body(
 
 
 def _read_change(tap: Interaction) -> Appoint | EndAppointment:
-    fields = {name: tap.entered(name) for name in ("place", "person", "agreed", "since")}
+    fields = {name: tap.entered(name) for name in ("place", "person", "agreed", "since", "until")}
+    takes_part = bool(tap.entered("is_present"))
     body, _, motion = tap.value.partition(":")
     if tap.entered("what") == "leaves":
-        return EndAppointment(act=tap.act, body=body, **fields)
-    fields |= {"until": tap.entered("until"), "decision": motion}
+        return EndAppointment(act=tap.act, body=body, takes_part=takes_part, **fields)
+    fields["decision"] = motion
     fields["outgoing"] = tap.entered("outgoing") or (UNANSWERED if "outgoing" in tap.all_entered else "")
-    return Appoint(act=tap.act, body=body, takes_part=bool(tap.entered("is_present")), **fields)
+    return Appoint(act=tap.act, body=body, takes_part=takes_part, **fields)
 
 
 async def _describe_check(desk: HandlerContext, tap: Interaction) -> Check | None:

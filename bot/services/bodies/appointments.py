@@ -99,7 +99,7 @@ class Appoint:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EndAppointment:
-    """Command to end an appointment from the day `since` (ISO).
+    """Command to end an appointment from the day `since`, or after the last day `until` (both ISO).
 
     `person` says whose, because an office may have several holders.
     """
@@ -111,6 +111,14 @@ class EndAppointment:
     person: str = ""
     since: str = ""
     asked_by: str = ""
+    until: str = ""
+    takes_part: bool = False
+    """The form says that they join a meeting, which is refused."""
+
+    @property
+    def leaves_on(self) -> str:
+        """The first day without the role, or "" for now. The dates must be valid."""
+        return _add_days(self.until, 1) if self.until else self.since
 
 
 @service_result
@@ -270,13 +278,13 @@ def choose_place(tx: Transaction, body: Body, command: Entry) -> Entry:
     terms, is_any = tx.terms(body.terms), command.place.startswith(ANY_OF)
     seat = command.place.removeprefix(ANY_OF if is_any else "seat:")
     group = find_role_group(terms, seat) if seat in list_ordinary_seats(terms) else None
-    if group is None or (command.since and not _is_day(command.since)):
+    if group is None:
         return command
     held = tx.holders(body.id)
     if isinstance(command, EndAppointment):
         own = (other for other in group.seats if is_any and held.get(other) == command.person)
         return next((replace(command, place=f"seat:{other}") for other in own), command)
-    if held.get(seat) and not is_any:
+    if (held.get(seat) and not is_any) or (command.since and not _is_day(command.since)):
         return command
     day = max(command.since, today(tx.now(), terms))
     holders, elections = forecast_holders(tx, body.id, terms, day, tx.handovers(body.id))
@@ -343,12 +351,12 @@ def end_appointment(tx: Transaction, command: EndAppointment) -> AppointmentEnde
 
     day = today(tx.now(), terms)
     (appointment,) = held
-    since = first_day(tx, body, terms, appointment.kind, command.since)
+    since = first_day(tx, body, terms, appointment.kind, command.leaves_on)
     agreed = clean_text(command.agreed, lines=True)
     if since <= day:
         leave(tx, appointment, agreed)
     else:
-        until = (date.fromisoformat(since) - timedelta(days=1)).isoformat()
+        until = _add_days(since, -1)
         tx.limit_appointment(appointment.id, until, agreed, command.act.person)
         data = {"appointment": appointment.id, "until": until, "agreed": tx.text(agreed)}
         tx.log(body.id, "slack:appointment:limited", data)
@@ -439,6 +447,10 @@ def _check_end(
 ) -> tuple[dict[str, Finding], tuple[Appointment, ...]]:
     """Validate the ending of an appointment, and return the errors by field and the matching appointments."""
     errors, place = _check_fields(body, terms, command)
+    if errors.keys().isdisjoint(("since", "until")) and command.since not in ("", command.leaves_on):
+        errors["since"] = Finding(code="leaving-days-differ", met=False, reading="entry")
+    if command.takes_part:
+        errors["is_present"] = Finding(code="leaver-cannot-join", met=False, reading="entry")
     held = current(tx, place) if place else ()
     held = tuple(holder for holder in held if command.person in ("", holder.person))
     if _is_unplaced(terms, command):
@@ -496,7 +508,7 @@ def _check_fields(
     if not is_known:
         errors["place"] = Finding(code="place-unknown", met=False, facts={"name": command.place[:60]}, reading="entry")
     for field in ("since", "until"):
-        value = getattr(command, field, "")
+        value = getattr(command, field)
         if value and not _is_day(value):
             errors[field] = Finding(code="day-unreadable", met=False, reading="entry")
     agreed = clean_text(command.agreed, lines=True)
@@ -505,9 +517,13 @@ def _check_fields(
     return errors, Place(body=body.id, kind=PlaceKind(kind), name=name) if is_known else None
 
 
+def _add_days(day: str, days: int) -> str:
+    return (date.fromisoformat(day) + timedelta(days=days)).isoformat()
+
+
 def _is_day(text: str) -> bool:
     try:
-        return bool(_DAY.fullmatch(text)) and date.fromisoformat(text) is not None
+        return bool(_DAY.fullmatch(text)) and date.min < date.fromisoformat(text) < date.max
     except ValueError:
         return False
 

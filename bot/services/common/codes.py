@@ -271,6 +271,8 @@ FOUNDING: Mapping[str, str] = {
     "channel-same": "The committee already uses the channel.",
     "day-missing": "A date is required.",
     "day-past": "The day has passed. Facts: day.",
+    "leaving-days-differ": "A leaver's first day out of the role is not the day after their last day.",
+    "leaver-cannot-join": "Someone who is leaving was also said to join the meeting.",
     "day-order": "The last day comes before the first.",
     "agreed-empty": "The form must say who agreed the change.",
     "agreed-too-long": "The note of who agreed the change is too long. Facts: length, limit, over.",

@@ -1,6 +1,7 @@
 ## Changes of office
 
 appoint-outgoing = Os caiff swyddog ei ddisodli, beth sy’n digwydd iddo?
+    .hint = Dim ond pan benodir rhywun. Ni chaiff rhywun sy’n gadael rôl arall.
 appoint-outgoing-stays = Mae’n aros yn aelod
 appoint-outgoing-leaves = Mae’n gadael y pwyllgor
 appoint-outgoing-swaps = Mae’n cymryd hen rôl y swyddog newydd

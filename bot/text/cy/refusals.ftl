@@ -538,6 +538,8 @@ finding-day-unreadable = Dewiswch y dyddiad eto
 finding-due-unreadable = Dewiswch y dyddiad eto
 finding-day-past = Dewiswch ddyddiad diweddarach. Mae { $day } wedi mynd heibio
 finding-day-order = Dewiswch ddiwrnod olaf nad yw cyn y cyntaf
+finding-leaving-days-differ = Dewiswch y diwrnod ar ôl y diwrnod olaf, neu gadewch hwn yn wag
+finding-leaver-cannot-join = Tynnwch y tic hwn. Ni all rhywun sy’n gadael ymuno â’r cyfarfod
 
 ## Text that is too long
 

@@ -1,6 +1,7 @@
 ## Changes of office
 
 appoint-outgoing = If an officer is replaced, what happens to them?
+    .hint = Only applies when someone is appointed. Someone who is leaving gets no other role.
 appoint-outgoing-stays = They stay as a member
 appoint-outgoing-leaves = They leave the committee
 appoint-outgoing-swaps = They take the new officer’s old role

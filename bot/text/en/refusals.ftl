@@ -545,6 +545,8 @@ finding-day-unreadable = Choose the date again
 finding-due-unreadable = Choose the date again
 finding-day-past = Choose a later date. { $day } has passed
 finding-day-order = Choose a last day that isn’t before the first
+finding-leaving-days-differ = Choose the day after their last day, or leave this blank
+finding-leaver-cannot-join = Remove this tick. Someone who is leaving can’t join the meeting
 
 ## Text that is too long
 

@@ -69,10 +69,10 @@ def _list_changes(data: Data, words: Words) -> list[str]:
         return [takes, *rest, *describe_chair(succession, person(text_of(data, "person")), words)]
     left = data.get("leaving")
     lines = [words.say("handover-ends", who=person(str(holder)), place=place) for holder in left or ()]  # type: ignore[attr-defined]
-    if data.get("leaves"):
-        return lines
     since = text_of(data, "since")
     day = {"day": words.due(date.fromisoformat(since))} if since else {}
+    if data.get("leaves"):
+        return [*lines, words.say("office-from", **day)] if since else lines
     key = "handover-takes-from" if since else "handover-takes"
     return [*lines, words.say(key, who=person(text_of(data, "person")), place=place, **day)]
 
