@@ -174,7 +174,10 @@ class Appointment:
     member_since: str | None = None
     """The first day of their membership, if they came to this seat from another."""
     member_until: str | None = None
-    """The last day of that membership, or empty if no end is set. An office can end sooner."""
+    """The last day of that membership, or empty if no end is set. An office can end sooner.
+
+    A backdated departure also sets it, to the last day that was given.
+    """
     began_at: datetime | None = None
     """When it took effect, if that was through a change of office. It never applies to anything earlier."""
 

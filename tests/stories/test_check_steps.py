@@ -116,3 +116,8 @@ async def test_the_form_keeps_a_leaver_until_their_last_day(demo):
     assert f"@{ANITA} leaves this role from 31 Dec." in read_page(demo, SECRETARY)
     await submit(demo, SECRETARY)
     assert (await read_state(demo))[0] == ANITA
+
+
+async def test_a_backdated_departure_says_what_it_does_not_change(demo):
+    await fill_in_appointment(demo, what="leaves", until="2026-11-01")
+    assert "already started in Quorate still count the person leaving" in read_page(demo, SECRETARY)

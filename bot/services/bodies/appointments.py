@@ -52,6 +52,7 @@ from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.decisions.signature import ask_anew
 from bot.services.meetings.calling import tell_newcomer
 from bot.services.people.address_checks import request_address_checks
+from bot.services.people.held_meetings import list_held
 from bot.services.people.in_body import may_sit
 from bot.services.people.parents import parent_here
 from bot.services.people.places import in_charge, places_of
@@ -135,6 +136,8 @@ class Appointed:
     succession: Succession | None = None
     title: str = ""
     """These two are given if it is a change of office."""
+    is_backdated: bool = False
+    """Its first day has passed. Not set for a change of office."""
 
 
 @service_result
@@ -146,6 +149,7 @@ class AppointmentEnded:
     person: str
     since: str
     now: bool
+    is_backdated: bool = False
 
 
 def appoint(tx: Transaction, command: Appoint) -> Appointed | FieldErrors | Refusal:
@@ -292,7 +296,20 @@ def choose_place(tx: Transaction, body: Body, command: Entry) -> Entry:
         terms, holders, group.seats, command.person
     )
     free = None if is_member else find_next_place(terms, holders, elections, seat)
+    if free and command.since and command.since < day:
+        free = find_next_place(terms, holders | _map_leavers(tx, body, command.since), elections, seat) or free
     return replace(command, place=f"seat:{free}" if free else f"{ANY_OF}{seat}")
+
+
+def _map_leavers(tx: Transaction, body: Body, day: str) -> dict[str, str]:
+    """Return, by seat, those who have left but whose last day in it was `day` or later."""
+    terms = tx.terms(body.terms)
+    return {
+        post.place: post.person
+        for post in tx.appointments(body.id)
+        if post.kind is PlaceKind.SEAT and post.ended_at is not None
+        if day <= min(filter(None, (post.until, post.member_until, today(post.ended_at, terms))))
+    }
 
 
 def _is_changing_role(terms: Terms, holders: Mapping[str, str | None], seats: Collection[str], person: str) -> bool:
@@ -316,8 +333,8 @@ def start_appointment(tx: Transaction, body: Body, command: Appoint) -> Appointe
     coming = since > day
     if not coming and place.kind is not PlaceKind.OFFICE:
         for before in current(tx, place):
-            leave(tx, before, "succeeded")
-            tell_ended(tx, body, terms, before, day)
+            _leave_from(tx, terms, before, since, "succeeded")
+            tell_ended(tx, body, terms, before, since)
     agreed = clean_text(command.agreed, lines=True)
     term = Term(since=since, until=command.until, agreed=agreed)
     appointment = enrol(tx, place, command.person, term, coming=coming)
@@ -335,6 +352,7 @@ def start_appointment(tx: Transaction, body: Body, command: Appoint) -> Appointe
         person=appointment.person,
         since=since,
         now=not coming,
+        is_backdated=since < day,
     )
 
 
@@ -354,7 +372,7 @@ def end_appointment(tx: Transaction, command: EndAppointment) -> AppointmentEnde
     since = first_day(tx, body, terms, appointment.kind, command.leaves_on)
     agreed = clean_text(command.agreed, lines=True)
     if since <= day:
-        leave(tx, appointment, agreed)
+        _leave_from(tx, terms, appointment, since, agreed)
     else:
         until = _add_days(since, -1)
         tx.limit_appointment(appointment.id, until, agreed, command.act.person)
@@ -364,7 +382,18 @@ def end_appointment(tx: Transaction, command: EndAppointment) -> AppointmentEnde
     if since <= day and is_signatory(terms, command.place):
         ask_anew(tx, body)
     about = {"appointment": appointment.id, "body": body.id, "place": command.place, "person": appointment.person}
-    return AppointmentEnded(**about, since=since, now=since <= day)
+    return AppointmentEnded(**about, since=since, now=since <= day, is_backdated=since < day)
+
+
+def _leave_from(tx: Transaction, terms: Terms, post: Appointment, since: str, why: str) -> None:
+    """End an appointment now. If a member left on an earlier day, keep that for the meetings still to be entered."""
+    if post.kind is PlaceKind.SEAT and since < today(tx.now(), terms):
+        last_day = _add_days(since, -1)
+        # The appointment must still cover every meeting that has already been recorded with them as a member.
+        until = max([last_day, *(today(meeting.held_at, terms) for meeting in list_held(tx, post.body))])
+        tx.update_appointment(post.id, member_until=last_day, until=min(until, post.until or until))
+        tx.log(post.body, "slack:appointment:limited", {"appointment": post.id, "until": last_day})
+    leave(tx, post, why)
 
 
 def wrong_in(tx: Transaction, command: Appoint | EndAppointment) -> FieldErrors | Refusal | None:

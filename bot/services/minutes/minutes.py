@@ -36,7 +36,7 @@ from bot.services.people.meeting_notices import list_members_and_deputies
 from bot.services.record.approved_drafts import refresh_approval_requests
 from bot.services.record.entries import hold_entry
 from bot.services.record.meeting_entries import find_entry
-from bot.services.record.second_person import find_meeting_doubt, list_newcomer_seats
+from bot.services.record.second_person import find_meeting_doubt, list_newcomer_seats, map_leavers
 from storage.facts import Act, ItemKind, MinutesState
 from storage.facts.meeting_entries import EntryKind
 from storage.facts.record_corrections import CorrectionState
@@ -202,9 +202,10 @@ def is_approval_unchecked(tx: Transaction, meeting: MeetingFacts, author: str) -
     if author != meeting.presider or find_meeting_doubt(meeting):
         return True
     seats = list_newcomer_seats(tx, meeting)
+    leavers = map_leavers(tx, meeting)
     there = {seat: person for seat, person in meeting.there.items() if seat not in seats}
-    without = replace(meeting, there=there, holders={**meeting.holders, **dict.fromkeys(seats)})
-    return bool(seats) and inquorate_there(without) is not None
+    without = replace(meeting, there=there, holders={**meeting.holders, **dict.fromkeys(seats), **leavers})
+    return bool(seats or leavers) and inquorate_there(without) is not None
 
 
 def _check_can_approve(tx: Transaction, approving: MeetingFacts, meeting: MeetingFacts) -> Finding | None:

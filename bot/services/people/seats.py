@@ -10,7 +10,7 @@ from bot.rules.days.local_times import begins
 from bot.rules.facts.record import Channel
 from bot.services.people.meeting_dates import date_at_meeting
 from bot.services.people.meeting_hours import TOGETHER
-from bot.services.people.moves import Holders, find_first_seats, find_movers, list_moves, undo_moves
+from bot.services.people.moves import Holders, find_first_seats, find_movers, find_seat, list_moves, undo_moves
 from storage.facts import AppointmentState, PlaceKind
 
 if TYPE_CHECKING:
@@ -98,12 +98,35 @@ def list_backdated(tx: Transaction, meeting: Meeting, terms: Terms, until: datet
     ]
 
 
+def map_departures(tx: Transaction, meeting: Meeting, terms: Terms, until: datetime) -> dict[str, Appointment]:
+    """Return, by seat, the appointments that someone ended after a meeting, with a last day before it.
+
+    Only those entered by `until`, and before its write-up began, count. So nothing that is already recorded changes.
+    """
+    day = meeting.held_at.astimezone(ZoneInfo(terms.time_zone)).date().isoformat()
+    ended = [
+        (post.ended_at, post)
+        for post in tx.appointments(meeting.body)
+        if post.kind is PlaceKind.SEAT and post.member_until and post.member_until < day
+        if post.ended_by and not post.moved_to and post.ended_at and meeting.held_at < post.ended_at <= until
+    ]
+    if not ended:
+        return {}
+    sitting, holders = tx.sitting(meeting.id), held_at_meeting(tx, meeting, terms, meeting.held_at)
+    began_at = sitting.began_at if sitting else None
+    posts = (post for ended_at, post in ended if began_at is None or ended_at < began_at)
+    seats = ((find_seat(tx, meeting.body, holders, post.place, post.person), post) for post in posts)
+    return {seat: post for seat, post in seats if holders.get(seat) == post.person}
+
+
 def seated_at(tx: Transaction, meeting: Meeting, terms: Terms, until: datetime) -> dict[str, str | None]:
     """Map each seat to its member at a meeting, as the record stood at `until`.
 
     Someone who was elected or co-opted to a vacancy there counts from when that was entered, however much later.
     """
     holders = held_at_meeting(tx, meeting, terms, judged_as_of(meeting, until))
+    departures = map_departures(tx, meeting, terms, until)
+    holders |= {seat: None for seat, post in departures.items() if holders.get(seat) == post.person}
     vacant = {seat for seat, person in holders.items() if person is None}
     posts = list_backdated(tx, meeting, terms, until) if vacant else ()
     return holders | {post.place: post.person for post in posts if post.place in vacant}

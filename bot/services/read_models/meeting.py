@@ -24,7 +24,7 @@ from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
 from bot.services.people.meeting_hours import EARLY, dispersed, has_day_passed, is_agenda_past, was_observed
 from bot.services.people.officer_seats import Elected, map_officers, map_opening_officers
 from bot.services.people.room import THERE
-from bot.services.people.seats import held_at_meeting, judged_as_of, seated_at, terms_on
+from bot.services.people.seats import held_at_meeting, judged_as_of, map_departures, seated_at, terms_on
 from bot.services.people.short_notice import ShortNotice, read_short_notice
 from bot.services.people.stays import Attendance, Business, build_attendance
 from bot.services.people.unconfirmed_alternates import not_sent
@@ -445,8 +445,9 @@ def as_held(tx: Transaction, house: MeetingFacts) -> MeetingFacts:
     present = {presence.seat: presence.person for presence in presences_held(tx, house) if presence.state in THERE}
     # Earlier releases left out a backdated member, and their minutes must not change, so only one who is listed counts.
     listed = {(presence.seat, presence.person) for presence in tx.presences(house.meeting.id, until=closed)}
-    newcomers = dict(seated_at(tx, house.meeting, terms, closed).items() & listed)
-    holders = held_at_meeting(tx, house.meeting, terms, at) | newcomers
+    seated = seated_at(tx, house.meeting, terms, closed)
+    holders = held_at_meeting(tx, house.meeting, terms, at) | dict(seated.items() & listed)
+    holders |= {seat: seated.get(seat) for seat in map_departures(tx, house.meeting, terms, closed)}
     elected = house.elected and list_elected(tx, terms, house.meeting)  # An office may since be in another seat.
     return replace(house, terms=terms, holders=holders, there=present, elected=elected)
 

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Choice
 from bot.services.common.write_ups import list_held_batches
+from bot.services.people.seats import map_departures
 from bot.services.record.confirmers import are_partners_unanimous, list_confirmers, list_entry_confirmers
 from bot.services.record.disputes import dispute_of, is_disputed
 from bot.services.record.first_asked import send_request
@@ -55,6 +56,8 @@ class WaitingEntry:
     is_disputed: bool = False
     newcomers: tuple[str, ...] = ()
     """Those present whose appointments were entered after the meeting began."""
+    leavers: tuple[str, ...] = ()
+    """Those who are not counted because their departures were backdated."""
     notice_at: datetime | None = None
     """When notice is said to have been given, if the meeting was not called in Quorate."""
     own_proxy: OwnProxy | None = None
@@ -109,6 +112,8 @@ def _describe_motion(tx: Transaction, facts: DecisionFacts, room: Room, outcome:
     motion, terms = facts.decision, tx.terms_on(facts.decision)
     held, sitting = tx.meeting(room.meeting), tx.sitting(room.meeting)
     newcomers = map_newcomers(tx, held, terms) if held else {}
+    departures = map_departures(tx, held, terms, tx.now()) if held else {}
+    members = {row.person for row in facts.electorate}
     reopened_at, is_in_dispute = find_first_reopening(tx, sitting), is_disputed(tx, motion)
     return WaitingEntry(
         decision=motion,
@@ -118,6 +123,7 @@ def _describe_motion(tx: Transaction, facts: DecisionFacts, room: Room, outcome:
         notice_at=sitting.called_at if sitting and sitting.outside_notice else None,
         is_disputed=is_in_dispute,
         newcomers=tuple(person for person in room.there.values() if person in newcomers),
+        leavers=tuple(post.person for post in departures.values() if post.person not in members),
         is_after_reopening=reopened_at is not None and motion.opened_at >= reopened_at,
         earlier=_find_earlier_result(tx, motion, room.item),
         present=list_partners_present(terms, room.there),

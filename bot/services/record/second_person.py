@@ -17,6 +17,7 @@ from bot.rules.facts.findings import OPEN_QUESTIONS, Result
 from bot.rules.facts.record import Channel, Choice
 from bot.services.common.write_ups import has_card
 from bot.services.matters.interests import has_interest
+from bot.services.people.seats import map_departures
 from bot.services.record.ratification_votes import judged_there
 from bot.services.record.rules_input import build_record
 from bot.services.record.who_counts import list_changes, map_newcomers
@@ -93,7 +94,8 @@ def is_answer_unchecked(tx: Transaction, meeting: MeetingFacts, answer: Ratifica
     if answer.ratified and _find_stake(tx.terms_on(decision), decision, Channel.MEETING):
         return True
     seats, vote = list_newcomer_seats(tx, meeting), answer.vote
-    if vote is None or seats.isdisjoint(vote.present):
+    leavers = map_leavers(tx, meeting)
+    if vote is None or (seats.isdisjoint(vote.present) and not leavers):
         return False
 
     def drop(listed: Iterable[str]) -> tuple[str, ...]:
@@ -101,7 +103,8 @@ def is_answer_unchecked(tx: Transaction, meeting: MeetingFacts, answer: Ratifica
 
     without = replace(vote, present=drop(vote.present), against=drop(vote.against), abstained=drop(vote.abstained))
     without = replace(without, not_voting=drop(vote.not_voting), vacant=(*drop(vote.vacant), *sorted(seats)))
-    return not judged_there(tx, decision, without, ratified=answer.ratified).met
+    restored = replace(without, vacant=tuple(seat for seat in without.vacant if seat not in leavers))
+    return not all(judged_there(tx, decision, other, ratified=answer.ratified).met for other in (without, restored))
 
 
 def find_meeting_doubt(meeting: MeetingFacts) -> str:
@@ -115,6 +118,11 @@ def list_newcomer_seats(tx: Transaction, meeting: MeetingFacts) -> set[str]:
     """Return the seats of those present whose appointments were backdated to the meeting."""
     newcomers = map_newcomers(tx, meeting.meeting, meeting.terms)
     return {seat for seat, person in meeting.there.items() if person in newcomers}
+
+
+def map_leavers(tx: Transaction, meeting: MeetingFacts) -> dict[str, str]:
+    """Return, by seat, those whose departures were backdated to before the meeting."""
+    return {seat: post.person for seat, post in map_departures(tx, meeting.meeting, meeting.terms, tx.now()).items()}
 
 
 def list_recorders(tx: Transaction, facts: DecisionFacts) -> tuple[str, ...]:

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Capacity
 from bot.services.matters.interests import get_interest_id
-from bot.services.people.seats import list_backdated
+from bot.services.people.seats import list_backdated, map_departures
 from storage.facts import PlaceKind
 
 if TYPE_CHECKING:
@@ -39,7 +39,7 @@ def map_newcomers(tx: Transaction, meeting: Meeting, terms: Terms) -> dict[str, 
 
 
 def list_changes(tx: Transaction, facts: DecisionFacts) -> list[Change]:
-    """List the backdated appointments, and the interests that set aside a member's own vote.
+    """List the backdated appointments and departures, and the interests that set aside a member's own vote.
 
     Each change's `without` also undoes those before it, because several together can decide a result.
     """
@@ -56,6 +56,9 @@ def list_changes(tx: Transaction, facts: DecisionFacts) -> list[Change]:
         if person in newcomers:
             undone = _vacate(undone, seat)
             changes.append(Change(why="appointment", author=newcomers[person], without=undone))
+    for seat, post in map_departures(tx, meeting, tx.terms_on(facts.decision), tx.now()).items():
+        undone = _reinstate(undone, seat, post.person)
+        changes.append(Change(why="appointment", author=post.ended_by or "", without=undone))
     return changes if facts.unnamed is None else [replace(change, without=None) for change in changes]
 
 
@@ -98,6 +101,12 @@ def _restore(facts: DecisionFacts, ballot: CastBallotFact) -> DecisionFacts:
     ballots = (*(other for other in facts.ballots if other.seat != ballot.seat), replace(ballot, live=True, ended=""))
     conflicts = tuple(row for row in facts.conflicts if not _is_about(row, ballot))
     return replace(facts, room=room, ballots=ballots, conflicts=conflicts)
+
+
+def _reinstate(facts: DecisionFacts, seat: str, person: str) -> DecisionFacts:
+    """Return the facts with a leaver as an absent member, unless someone has their seat."""
+    electorate = (replace(row, person=row.person or person) if row.seat == seat else row for row in facts.electorate)
+    return replace(facts, electorate=tuple(electorate))
 
 
 def _vacate(facts: DecisionFacts, seat: str) -> DecisionFacts:

@@ -7,6 +7,7 @@ check-replace = Mae { $who } yn cymryd lle { $leaving } o { MEDDAL($day) }.
 check-remove = Mae { $who } yn gadael y rôl hon o { MEDDAL($day) }.
     .title = Tynnu o’r rôl?
     .submit = Tynnu o’r rôl
+check-backdated = Mae pleidleisiau a chyfarfodydd a ddechreuwyd eisoes yn Quorate yn dal i gyfrif y person sy’n gadael.
 check-appoint = Mae { $who } yn cymryd y rôl hon o { MEDDAL($day) }.
     .title = Penodi’n hwyrach?
     .submit = Penodi

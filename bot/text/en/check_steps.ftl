@@ -7,6 +7,7 @@ check-replace = { $who } replaces { $leaving } from { $day }.
 check-remove = { $who } leaves this role from { $day }.
     .title = Remove from role?
     .submit = Remove from role
+check-backdated = Votes and meetings already started in Quorate still count the person leaving.
 check-appoint = { $who } takes this role from { $day }.
     .title = Appoint later?
     .submit = Appoint

@@ -139,6 +139,7 @@ def _describe(entry: WaitingEntry, words: Words) -> str:
         figures or words.say("figures-votes", **counts),
         words.say("entry-casting", choice=words.say(f"choice-{entry.casting}")) if entry.casting else "",
         words.say("entry-newcomers", who=words.listing(map(person, entry.newcomers))) if entry.newcomers else "",
+        words.say("entry-leavers", who=words.listing(map(person, entry.leavers))) if entry.leavers else "",
         words.say("entry-result", result=result),
     )
 

@@ -289,11 +289,12 @@ def describe_check(
         return None
     facts = {"who": who, "day": _format_day(change.since, words)}
     rest = (_format_title(place, words), *(() if change.now else (words.say("check-not-before"),)))
+    kept = (words.say("check-backdated"),) if change.is_backdated else ()
     if isinstance(change, AppointmentEnded):
-        return Check("remove", (words.say("check-remove", **facts), rest[0]))
+        return Check("remove", (words.say("check-remove", **facts), rest[0], *kept))
     if place.people and place.kind is not PlaceKind.OFFICE:
         leaving = words.listing(map(person, place.people))
-        return Check("replace", (words.say("check-replace", leaving=leaving, **facts), *rest))
+        return Check("replace", (words.say("check-replace", leaving=leaving, **facts), *rest, *kept))
     return None if change.now else Check("appoint", (words.say("check-appoint", **facts), *rest))
 
 

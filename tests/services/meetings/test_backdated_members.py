@@ -1,0 +1,115 @@
+"""A meeting that is entered after a backdated change of members has the members of its own day."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from bot.services.bodies.appointments import EndAppointment, end_appointment
+from bot.services.console.starting import StartMeeting, start_meeting
+from bot.services.minutes.minutes import is_approval_unchecked
+from bot.services.people.at_meeting import load_meeting
+from tests.services import meeting_world as m
+from tests.services.bodies.boards import ANN, BOB, CAT, DAN, EVE, MEMBERS, ask, make_board, sweep
+from tests.services.inbox import Inbox
+from tests.services.past_meeting_world import read_minutes
+from tests.services.secrecy.months import accepted
+from tests.services.world import COLLEAGUE, SECRETARY
+from tests.services.write_up_world import answer, audit, enter_motion, finish_meeting, get_result
+
+TRUSTEE = "role:trustee-1"
+
+
+async def hold(world, size=5):
+    """Call a charity's meeting, let a week pass after it, and return it with the days around it."""
+    await make_board(world, "charity", size=size, places=size)
+    meeting = await m.called(world, by=SECRETARY, kind="ordinary")
+    held_at = (await world.look(lambda tx: tx.meeting(meeting))).held_at
+    world.now = held_at + timedelta(days=8)
+    return meeting, {days: str(held_at.date() + timedelta(days=days)) for days in (-1, 0, 1)}
+
+
+async def resign(world, person, place=TRUSTEE, **dates):
+    facts = {"body": world.body, "place": place, "person": person, "agreed": "Resigned"}
+    accepted(await world.do(end_appointment, EndAppointment, SECRETARY, **facts, **dates))
+
+
+async def write_up(world, meeting, *people):
+    await sweep(world)
+    holders = (await m.look(world, meeting)).holders
+    present = tuple(seat for seat, person in holders.items() if person in people)
+    accepted(await world.do(start_meeting, StartMeeting, SECRETARY, meeting=meeting, present=present))
+    await sweep(world)
+
+
+async def read_members(world, meeting):
+    return set((await m.look(world, meeting)).holders.values()) - {None}
+
+
+@pytest.mark.parametrize(
+    ("field", "day", "is_member"), [("since", 0, False), ("since", 1, True), ("until", -1, False), ("until", 0, True)]
+)
+async def test_a_leaver_counts_only_up_to_their_last_day(world, field, day, is_member):
+    meeting, days = await hold(world)
+    await resign(world, EVE, **{field: days[day]})
+    assert (EVE in await read_members(world, meeting)) is is_member
+    await write_up(world, meeting, ANN, BOB)
+    await finish_meeting(world, meeting)
+    assert (EVE in await read_members(world, meeting)) is is_member
+
+
+@pytest.mark.parametrize("is_present", [True, False])
+@pytest.mark.parametrize("place", [TRUSTEE, "seat:trustee-4"])
+async def test_the_successor_sits_in_place_of_the_leaver(world, tmp_path, place, is_present):
+    meeting, days = await hold(world)
+    if place == TRUSTEE:
+        await resign(world, EVE, since=days[-1])
+    accepted(await ask(world, COLLEAGUE, place, since=days[-1]))
+    assert await read_members(world, meeting) == {ANN, BOB, CAT, DAN, COLLEAGUE}
+    await write_up(world, meeting, ANN, BOB, CAT, COLLEAGUE if is_present else DAN)
+    motion = await enter_motion(world, meeting)
+    await finish_meeting(world, meeting)
+    assert (await get_result(world, motion), (await world.brief(motion)).outcome.votes_for) == (("carried",), 4)
+    assert await read_members(world, meeting) == {ANN, BOB, CAT, DAN, COLLEAGUE}
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_a_backdated_member_takes_the_place_that_was_free_on_their_first_day(world):
+    meeting, days = await hold(world)
+    await resign(world, BOB)
+    await resign(world, EVE, since=days[-1])
+    accepted(await ask(world, COLLEAGUE, TRUSTEE, since=days[-1]))
+    assert await read_members(world, meeting) == {ANN, BOB, CAT, DAN, COLLEAGUE}
+
+
+@pytest.mark.parametrize(("present", "waits"), [((ANN, BOB), True), ((ANN, BOB, CAT), False)])
+async def test_what_depends_on_the_departure_needs_a_second_person(world, tmp_path, present, waits):
+    meeting, days = await hold(world, size=8)  # The quorum is three of eight, but two of seven.
+    await resign(world, EVE, since=days[-1])
+    await write_up(world, meeting, *present)
+    assert await world.look(lambda tx: is_approval_unchecked(tx, load_meeting(tx, meeting, lock=False), ANN)) is waits
+    motion = await enter_motion(world, meeting)
+    await finish_meeting(world, meeting)
+    if waits:
+        assert await get_result(world, motion) == ("undetermined", "confirmation")
+        (request,) = await Inbox(world, "confirmation-request", "write-up-request").texts(ANN)
+        assert "whose departure was entered after the meeting" in request
+        accepted(await answer(world, ANN, motion))
+    assert await get_result(world, motion) == ("carried",)
+    assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize("is_closed", [True, False])
+async def test_a_meeting_that_was_already_entered_keeps_its_members(world, is_closed):
+    meeting, days = await hold(world)
+    await write_up(world, meeting, *MEMBERS)
+    motion = await enter_motion(world, meeting)
+    if is_closed:
+        await finish_meeting(world, meeting)
+    before = is_closed and await read_minutes(world, meeting), (await world.brief(motion)).outcome
+    await sweep(world)
+    await resign(world, EVE, since=days[-1])
+    accepted(await ask(world, COLLEAGUE, TRUSTEE, since=days[-1]))
+    assert await read_members(world, meeting) == set(MEMBERS[:5])
+    assert (is_closed and await read_minutes(world, meeting), (await world.brief(motion)).outcome) == before
