@@ -163,17 +163,21 @@ def answer_handover(tx: Transaction, command: AnswerHandover) -> HandoverAnswere
 
     entry = _build_command(handover, command.act)
     request = describe_request(tx, body, handover)
+    problem = wrong_in(tx, entry) if command.agree else None
+    if isinstance(problem, FieldErrors):
+        return refuse_in(tx, "handover", next(iter(problem.errors.values())), body=body.id)
+    if problem is not None:
+        return problem
+    # This comes first, because a change of roles sends every unanswered request to those who can now agree it.
+    state = HandoverState.AGREED if command.agree else HandoverState.DECLINED
+    tx.answer_handover(handover.id, state, person, tx.now())
     if command.agree:
         result = appoint(tx, entry) if isinstance(entry, Appoint) else end_appointment(tx, entry)
-        if isinstance(result, FieldErrors):
-            return refuse_in(tx, "handover", next(iter(result.errors.values())), body=body.id)
-        if isinstance(result, Refusal):
-            return result
+        if isinstance(result, FieldErrors | Refusal):
+            raise RuntimeError(handover.id)  # It has just passed the same checks. Roll the answer back.
         if not handover.leaves:
             approve_address(tx, handover.person)
         request |= _describe_set_aside(result)
-    state = HandoverState.AGREED if command.agree else HandoverState.DECLINED
-    tx.answer_handover(handover.id, state, person, tx.now())
     tx.log(body.id, "slack:handover:answered", {"handover": handover.id, "agreed": command.agree})
     data = request | {"state": state.value, "answered_by": person}
     for to in {*approvers, person} - {handover.asked_by}:

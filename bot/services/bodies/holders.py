@@ -232,7 +232,7 @@ def list_due_moves(tx: Transaction, body: Body) -> list[Appointment]:
 def _select_due(tx: Transaction, body: Body, coming: list[Appointment]) -> list[Appointment]:
     day = today(tx.now(), tx.terms(body.terms))
     due = [post for post in coming if post.since <= day and not is_awaited(tx, post.decision)]
-    # A request is marked as agreed only after its appointment is made.
+    # A repeated request for an appointment that has been made holds nothing up.
     agreed = {(post.decision, post.person) for post in tx.appointments(body.id)} if due else set()
     due = [
         post

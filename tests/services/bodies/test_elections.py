@@ -485,3 +485,11 @@ async def test_a_re_election_that_no_one_agreed_cannot_take_the_office_back_late
     await elect(world, CAT)
     await sweep(world, days=5)
     assert (await read_seats(world))["chair"] == CAT
+
+
+async def test_agreeing_an_election_asks_no_one_else_to_agree_it(world):
+    await make_board(world, "charity")
+    request = await ask(world, CAT)
+    await agree(world, request)
+    sent = {message["to"]: message["data"]["state"] for message in await world.parcels("handover-asked")}
+    assert sent == dict.fromkeys(request.asked, "agreed")
