@@ -292,9 +292,7 @@ def choose_place(tx: Transaction, body: Body, command: Entry) -> Entry:
         return command
     day = max(command.since, today(tx.now(), terms))
     holders, elections = forecast_holders(tx, body.id, terms, day, tx.handovers(body.id))
-    is_member = command.person in holders.values() and not _is_changing_role(
-        terms, holders, group.seats, command.person
-    )
+    is_member = not _can_take_seat(terms, holders, group.seats, command.person)
     free = None if is_member else find_next_place(terms, holders, elections, seat)
     if free and command.since and command.since < day:
         free = find_next_place(terms, holders | _map_leavers(tx, body, command.since), elections, seat) or free
@@ -312,8 +310,8 @@ def _map_leavers(tx: Transaction, body: Body, day: str) -> dict[str, str]:
     }
 
 
-def _is_changing_role(terms: Terms, holders: Mapping[str, str | None], seats: Collection[str], person: str) -> bool:
-    """Return whether a member has only roles of another kind, and so can be given one of these seats as well."""
+def _can_take_seat(terms: Terms, holders: Mapping[str, str | None], seats: Collection[str], person: str) -> bool:
+    """Return whether someone has no role, or only roles of another kind, and so can be given one of these seats."""
     own = [seat for seat in terms.seats if holders.get(seat.id) == person]
     return all(seat.office is None and seat.id not in seats for seat in own)
 
@@ -441,7 +439,8 @@ def _is_unplaced(terms: Terms, command: Appoint | EndAppointment) -> bool:
 def _explain_no_place(tx: Transaction, body: Body, command: Appoint) -> dict[str, Finding]:
     terms = tx.terms(body.terms)
     holders, _ = forecast_holders(tx, body.id, terms, max(command.since, today(tx.now(), terms)))
-    if command.person in holders.values():
+    group = find_role_group(terms, command.place.removeprefix(ANY_OF))
+    if not _can_take_seat(terms, holders, group.seats if group else (), command.person):
         return {"person": Finding(code="already-member", met=False, facts={"person": command.person}, reading="entry")}
     return {"place": Finding(code="no-free-place", met=False, reading="entry")}
 

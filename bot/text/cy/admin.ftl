@@ -55,6 +55,7 @@ appoint-what-leaves = Mae rhywun yn gadael
 appoint-place = Rôl
 appoint-place-held = { $title } ({ $who })
 appoint-place-vacant = { $title } (gwag)
+appoint-place-attending = { $title }, hefyd yn bresennol
 appoint-person = Person
     .hint = Dewiswch pwy sy’n cael ei benodi, neu pwy sy’n gadael rôl sy’n cael ei rhannu.
 appoint-since = O

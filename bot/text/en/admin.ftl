@@ -55,6 +55,7 @@ appoint-what-leaves = Someone is leaving
 appoint-place = Role
 appoint-place-held = { $title } ({ $who })
 appoint-place-vacant = { $title } (vacant)
+appoint-place-attending = { $title }, in attendance
 appoint-person = Person
     .hint = Choose who is appointed, or who is leaving a shared role.
 appoint-since = From

@@ -259,10 +259,14 @@ def _ask_for_role(brief: MembersBrief, offered: Sequence[Held], entered: str, wo
     """Offer each role with its holder. A numbered role is offered once, because its places are interchangeable."""
     numbered = {seat: group for group in group_roles(brief.terms) for seat in group.seats}
     shared = {f"seat:{seat}": f"{ANY_OF}{numbered[seat].seats[0]}" for seat in list_ordinary_seats(brief.terms)}
+    offices = {_format_title(held, words) for held in offered if held.kind is PlaceKind.OFFICE}
     places = {}
     for held in offered:
         value = f"{held.kind.value}:{held.place}"
-        label = _format_title(held, words) if value in shared else _label_place(held, brief.names, words)
+        title = _format_title(held, words)
+        if held.kind is PlaceKind.ATTENDEE and words.called(title) in offices:
+            title = words.say("appoint-place-attending", title=title)
+        label = title if value in shared else _label_place(held, title, brief.names, words)
         places[shared.get(value, value)] = label
     field = Field(name="place", label=words.say("appoint-place"))
     return form.chosen(field, places.items(), entered=shared.get(entered, entered))
@@ -302,6 +306,8 @@ def _check_office(
     change: Appointed | AppointmentEnded | HandoverAsked, succession: Succession, lines: list[str], words: Words
 ) -> Check | None:
     """A change that a second person must agree is shown to them, unless it gives someone a role that no one chose."""
+    if succession.is_stopgap and not succession.exchanged:
+        lines.append(words.say("office-add-place"))
     if isinstance(change, HandoverAsked):
         return Check("office", tuple(lines)) if succession.is_stopgap else None
     if not change.now and not succession.waits:
@@ -332,8 +338,7 @@ def nothing_to_appoint(words: Words) -> Block:
     return pages.page(words, "refusal", [words.say("appoint-nobody")])
 
 
-def _label_place(place: Held, names: Mapping[str, str], words: Words) -> str:
-    title = _format_title(place, words)
+def _label_place(place: Held, title: str, names: Mapping[str, str], words: Words) -> str:
     if not place.people:
         return words.say("appoint-place-vacant", title=title)
     held = words.listing(own(names.get(who, who), 40) for who in place.people)
