@@ -194,6 +194,7 @@ asked-case-conflict = Gwrthdaro buddiannau, felly heb bleidlais: { $who }
 ## Step 3: membership
 
 setup-people-intro = Gludwch eich rhestr aelodau, neu dewiswch rywun ar gyfer pob rôl. Gadewch swyddi gwag heb enw.
+setup-chair-needed = Mae angen hwn, oni bai bod eich rhestr yn enwi’r person.
 setup-roster = Rhestr aelodau
     .hint = Gludwch rolau ac enwau o Excel, Word neu e-bost. Mae’r rhestr yn disodli’r hyn a ddewiswch isod.
 setup-file = Neu uwchlwythwch y rhestr

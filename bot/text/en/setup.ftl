@@ -205,6 +205,7 @@ asked-case-conflict = { $who } has a conflict of interest and does not vote
 ## Step 3: membership
 
 setup-people-intro = Paste your membership list, or choose people below. Leave vacancies blank.
+setup-chair-needed = Needed, unless your list says who this is.
 setup-roster = Membership list
     .hint = Paste roles and names from Excel, Word or an email. The list overrides anything chosen below.
 setup-file = Or upload the list

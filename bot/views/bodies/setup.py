@@ -217,17 +217,22 @@ def people(brief: DraftBrief, words: Words, *, reads_files: bool = True) -> Bloc
     places = [
         (f"attendees.{place.id}", words.called(place.title), draft.attendees.get(place.id)) for place in rules.attendees
     ]
+    # Slack calls the field optional, and it must be, because the list can name the person instead.
+    hints = {f"seats.{rules.chair}": words.say("setup-chair-needed")} if len(rules.may_preside) == 1 else {}
     for key, group in (("setup-seats", seats), ("setup-attendees", places)):
         room = MAX_PLACES - len(inputs)
         if group and room > 0:
             inputs.append(header(words.say(key)))
-            inputs += [_ask_holder(name, title, str(person or ""), words) for name, title, person in group[:room]]
+            inputs += [
+                _ask_holder(name, title, str(person or ""), words, hints.get(name, ""))
+                for name, title, person in group[:room]
+            ]
     return step(brief, "people", inputs, words)
 
 
-def _ask_holder(name: str, title: str, holder: str, words: Words) -> Block:
+def _ask_holder(name: str, title: str, holder: str, words: Words, hint: str = "") -> Block:
     """Render a role's picker. Slack's own can't show someone who takes part by email."""
-    field = Field(name=name, label=words.called(own(title, 200)), optional=True)
+    field = Field(name=name, label=words.called(own(title, 200)), hint=hint, optional=True)
     if parse_invitee(holder) is None:
         return form.somebody(field, entered=holder)
     return form.chosen(field, [(holder, label_invitee(holder, words))], entered=holder)
