@@ -38,6 +38,7 @@ async def test_a_written_resolution_needs_a_trustee_who_has_given_notice(world):
     accepted(await resign(world, until=name_day(world, 60)))
     vote = await world.opened(decision_class="ordinary", amount="")
     await world.votes(vote, MEMBERS[:5])
+    await world.close(vote)
     outcome = (await world.brief(vote)).outcome
     assert (outcome.votes_for, outcome.needed) == (5, 5)
 

@@ -8,14 +8,17 @@ import pytest
 
 from bot.services.bodies.appointments import EndAppointment, end_appointment
 from bot.services.console.starting import StartMeeting, start_meeting
+from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.minutes.minutes import is_approval_unchecked
 from bot.services.people.at_meeting import load_meeting
+from bot.services.read_models.documents import Document, DocumentQuery, document
 from tests.services import meeting_world as m
+from tests.services import past_meeting_world as past
 from tests.services.bodies.boards import ANN, BOB, CAT, DAN, EVE, MEMBERS, ask, make_board, sweep
 from tests.services.inbox import Inbox
 from tests.services.past_meeting_world import read_minutes
 from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, SECRETARY
+from tests.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY
 from tests.services.write_up_world import answer, audit, enter_motion, finish_meeting, get_result
 
 TRUSTEE = "role:trustee-1"
@@ -41,6 +44,11 @@ async def write_up(world, meeting, *people):
     present = tuple(seat for seat, person in holders.items() if person in people)
     accepted(await world.do(start_meeting, StartMeeting, SECRETARY, meeting=meeting, present=present))
     await sweep(world)
+
+
+async def read_register(world):
+    brief = await world.ask(document, DocumentQuery, SECRETARY, document=Document.REGISTERS, body=world.body)
+    return {line.person for line in brief.about.attendance if line.meetings}
 
 
 async def read_members(world, meeting):
@@ -72,6 +80,7 @@ async def test_the_successor_sits_in_place_of_the_leaver(world, tmp_path, place,
     await finish_meeting(world, meeting)
     assert (await get_result(world, motion), (await world.brief(motion)).outcome.votes_for) == (("carried",), 4)
     assert await read_members(world, meeting) == {ANN, BOB, CAT, DAN, COLLEAGUE}
+    assert await read_register(world) == {ANN, BOB, CAT, DAN, COLLEAGUE}
     assert await audit(world, tmp_path) == ""
 
 
@@ -111,5 +120,20 @@ async def test_a_meeting_that_was_already_entered_keeps_its_members(world, is_cl
     await sweep(world)
     await resign(world, EVE, since=days[-1])
     accepted(await ask(world, COLLEAGUE, TRUSTEE, since=days[-1]))
-    assert await read_members(world, meeting) == set(MEMBERS[:5])
+    assert await read_members(world, meeting) == await read_register(world) == set(MEMBERS[:5])
     assert (is_closed and await read_minutes(world, meeting), (await world.brief(motion)).outcome) == before
+
+
+@pytest.mark.parametrize(("in_favour", "waits"), [(6, True), (7, False)])
+async def test_a_ratification_that_depends_on_the_departure_needs_a_second_person(world, in_favour, waits):
+    await past.set_up(world)
+    vote = await world.opened(decision_class="ordinary", amount="")
+    await world.votes(vote, SEATS)
+    await world.close(vote)
+    meeting = await m.called(world, kind="ordinary", date="2026-12-16")
+    world.now = m.HELD + timedelta(days=20)
+    await resign(world, PEOPLE[SEATS[-1]], f"seat:{SEATS[-1]}", until="2026-12-15")
+    await write_up(world, meeting, *(PEOPLE[seat] for seat in SEATS[:9]))
+    count = {"against": tuple(SEATS[in_favour:9]), "declared": "Asked aloud."}  # Six is a majority of 11, not of 12.
+    recorded = await world.do(ratify, Ratify, SECRETARY, decision=vote, ratified=True, **count)
+    assert accepted(recorded).is_unconfirmed is waits
