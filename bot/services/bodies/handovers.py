@@ -172,9 +172,7 @@ def answer_handover(tx: Transaction, command: AnswerHandover) -> HandoverAnswere
     state = HandoverState.AGREED if command.agree else HandoverState.DECLINED
     tx.answer_handover(handover.id, state, person, tx.now())
     if command.agree:
-        result = appoint(tx, entry) if isinstance(entry, Appoint) else end_appointment(tx, entry)
-        if isinstance(result, FieldErrors | Refusal):
-            raise RuntimeError(handover.id)  # It has just passed the same checks. Roll the answer back.
+        result = _apply_checked(tx, entry)
         if not handover.leaves:
             approve_address(tx, handover.person)
         request |= _describe_set_aside(result)
@@ -185,6 +183,14 @@ def answer_handover(tx: Transaction, command: AnswerHandover) -> HandoverAnswere
     if person != handover.asked_by:
         notify_about_body(tx, "handover-answered", body, handover.asked_by, handover.id, data=data)
     return HandoverAnswered(handover=handover.id, agreed=command.agree)
+
+
+def _apply_checked(tx: Transaction, entry: Entry) -> Appointed | AppointmentEnded:
+    """Make a change that `wrong_in` has passed. A refusal now is a fault, and rolls the transaction back."""
+    result = appoint(tx, entry) if isinstance(entry, Appoint) else end_appointment(tx, entry)
+    if isinstance(result, Appointed | AppointmentEnded):
+        return result
+    raise RuntimeError(entry.place)
 
 
 def _describe_set_aside(result: Appointed | AppointmentEnded) -> dict[str, object]:
