@@ -13,12 +13,12 @@ from bot.services.minutes.minutes import is_approval_unchecked
 from bot.services.people.at_meeting import load_meeting
 from bot.services.read_models.documents import Document, DocumentQuery, document
 from tests.services import meeting_world as m
-from tests.services import past_meeting_world as past
 from tests.services.bodies.boards import ANN, BOB, CAT, DAN, EVE, MEMBERS, ask, make_board, sweep
+from tests.services.deciding import adopt
 from tests.services.inbox import Inbox
 from tests.services.past_meeting_world import read_minutes
 from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY
+from tests.services.world import COLLEAGUE, FILL, PEOPLE, SEATS, SECRETARY, terms_data
 from tests.services.write_up_world import answer, audit, enter_motion, finish_meeting, get_result
 
 TRUSTEE = "role:trustee-1"
@@ -126,7 +126,7 @@ async def test_a_meeting_that_was_already_entered_keeps_its_members(world, is_cl
 
 @pytest.mark.parametrize(("in_favour", "waits"), [(6, True), (7, False)])
 async def test_a_ratification_that_depends_on_the_departure_needs_a_second_person(world, in_favour, waits):
-    await past.set_up(world)
+    await adopt(world, terms_data(), seats=PEOPLE, fill=FILL, meetings=())
     vote = await world.opened(decision_class="ordinary", amount="")
     await world.votes(vote, SEATS)
     await world.close(vote)
