@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.terms.labels import label_seats
@@ -183,7 +183,7 @@ def _elect(tx: Transaction, body: Body, command: Appoint, place: Place) -> Appoi
     since, agreed = _find_first_day(tx, body, command, place), clean_text(command.agreed, lines=True)
     is_move = command.place in OFFICE_PLACES
     title = "" if is_move else get_title(terms, place.name)
-    about = {"body": body.id, "place": command.place, "person": command.person, "title": title}
+    about: dict[str, Any] = {"body": body.id, "place": command.place, "person": command.person, "title": title}
     if is_unchanged_office(tx, command, succession):
         post = map_current_posts(tx, body.id)[map_offices(terms)[place.name] if is_move else place.name]
         data = {"appointment": post.id, "until": post.until, "agreed": tx.text(agreed)}
