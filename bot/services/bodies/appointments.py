@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.terms.labels import label_seats
@@ -52,6 +52,7 @@ from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.decisions.signature import ask_anew
 from bot.services.meetings.calling import tell_newcomer
 from bot.services.people.address_checks import request_address_checks
+from bot.services.people.held_meetings import list_held
 from bot.services.people.in_body import may_sit
 from bot.services.people.parents import parent_here
 from bot.services.people.places import in_charge, places_of
@@ -99,7 +100,7 @@ class Appoint:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EndAppointment:
-    """Command to end an appointment from the day `since` (ISO).
+    """Command to end an appointment from the day `since`, or after the last day `until` (both ISO).
 
     `person` says whose, because an office may have several holders.
     """
@@ -111,6 +112,14 @@ class EndAppointment:
     person: str = ""
     since: str = ""
     asked_by: str = ""
+    until: str = ""
+    takes_part: bool = False
+    """The form says that they join a meeting, which is refused."""
+
+    @property
+    def leaves_on(self) -> str:
+        """The first day without the role, or "" for now. The dates must be valid."""
+        return _add_days(self.until, 1) if self.until else self.since
 
 
 @service_result
@@ -127,6 +136,8 @@ class Appointed:
     succession: Succession | None = None
     title: str = ""
     """These two are given if it is a change of office."""
+    is_backdated: bool = False
+    """Its first day has passed. Not set for a change of office."""
 
 
 @service_result
@@ -138,6 +149,7 @@ class AppointmentEnded:
     person: str
     since: str
     now: bool
+    is_backdated: bool = False
 
 
 def appoint(tx: Transaction, command: Appoint) -> Appointed | FieldErrors | Refusal:
@@ -171,7 +183,7 @@ def _elect(tx: Transaction, body: Body, command: Appoint, place: Place) -> Appoi
     since, agreed = _find_first_day(tx, body, command, place), clean_text(command.agreed, lines=True)
     is_move = command.place in OFFICE_PLACES
     title = "" if is_move else get_title(terms, place.name)
-    about = {"body": body.id, "place": command.place, "person": command.person, "title": title}
+    about: dict[str, Any] = {"body": body.id, "place": command.place, "person": command.person, "title": title}
     if is_unchanged_office(tx, command, succession):
         post = map_current_posts(tx, body.id)[map_offices(terms)[place.name] if is_move else place.name]
         data = {"appointment": post.id, "until": post.until, "agreed": tx.text(agreed)}
@@ -270,25 +282,36 @@ def choose_place(tx: Transaction, body: Body, command: Entry) -> Entry:
     terms, is_any = tx.terms(body.terms), command.place.startswith(ANY_OF)
     seat = command.place.removeprefix(ANY_OF if is_any else "seat:")
     group = find_role_group(terms, seat) if seat in list_ordinary_seats(terms) else None
-    if group is None or (command.since and not _is_day(command.since)):
+    if group is None:
         return command
     held = tx.holders(body.id)
     if isinstance(command, EndAppointment):
         own = (other for other in group.seats if is_any and held.get(other) == command.person)
         return next((replace(command, place=f"seat:{other}") for other in own), command)
-    if held.get(seat) and not is_any:
+    if (held.get(seat) and not is_any) or (command.since and not _is_day(command.since)):
         return command
     day = max(command.since, today(tx.now(), terms))
     holders, elections = forecast_holders(tx, body.id, terms, day, tx.handovers(body.id))
-    is_member = command.person in holders.values() and not _is_changing_role(
-        terms, holders, group.seats, command.person
-    )
+    is_member = not _can_take_seat(terms, holders, group.seats, command.person)
     free = None if is_member else find_next_place(terms, holders, elections, seat)
+    if free and command.since and command.since < day:
+        free = find_next_place(terms, holders | _map_leavers(tx, body, command.since), elections, seat) or free
     return replace(command, place=f"seat:{free}" if free else f"{ANY_OF}{seat}")
 
 
-def _is_changing_role(terms: Terms, holders: Mapping[str, str | None], seats: Collection[str], person: str) -> bool:
-    """Return whether a member has only roles of another kind, and so can be given one of these seats as well."""
+def _map_leavers(tx: Transaction, body: Body, day: str) -> dict[str, str]:
+    """Return, by seat, those who have left but whose last day in it was `day` or later."""
+    terms = tx.terms(body.terms)
+    return {
+        post.place: post.person
+        for post in tx.appointments(body.id)
+        if post.kind is PlaceKind.SEAT and post.ended_at is not None
+        if day <= min(filter(None, (post.until, post.member_until, today(post.ended_at, terms))))
+    }
+
+
+def _can_take_seat(terms: Terms, holders: Mapping[str, str | None], seats: Collection[str], person: str) -> bool:
+    """Return whether someone has no role, or only roles of another kind, and so can be given one of these seats."""
     own = [seat for seat in terms.seats if holders.get(seat.id) == person]
     return all(seat.office is None and seat.id not in seats for seat in own)
 
@@ -308,8 +331,8 @@ def start_appointment(tx: Transaction, body: Body, command: Appoint) -> Appointe
     coming = since > day
     if not coming and place.kind is not PlaceKind.OFFICE:
         for before in current(tx, place):
-            leave(tx, before, "succeeded")
-            tell_ended(tx, body, terms, before, day)
+            _leave_from(tx, terms, before, since, "succeeded")
+            tell_ended(tx, body, terms, before, since)
     agreed = clean_text(command.agreed, lines=True)
     term = Term(since=since, until=command.until, agreed=agreed)
     appointment = enrol(tx, place, command.person, term, coming=coming)
@@ -327,6 +350,7 @@ def start_appointment(tx: Transaction, body: Body, command: Appoint) -> Appointe
         person=appointment.person,
         since=since,
         now=not coming,
+        is_backdated=since < day,
     )
 
 
@@ -343,12 +367,12 @@ def end_appointment(tx: Transaction, command: EndAppointment) -> AppointmentEnde
 
     day = today(tx.now(), terms)
     (appointment,) = held
-    since = first_day(tx, body, terms, appointment.kind, command.since)
+    since = first_day(tx, body, terms, appointment.kind, command.leaves_on)
     agreed = clean_text(command.agreed, lines=True)
     if since <= day:
-        leave(tx, appointment, agreed)
+        _leave_from(tx, terms, appointment, since, agreed)
     else:
-        until = (date.fromisoformat(since) - timedelta(days=1)).isoformat()
+        until = _add_days(since, -1)
         tx.limit_appointment(appointment.id, until, agreed, command.act.person)
         data = {"appointment": appointment.id, "until": until, "agreed": tx.text(agreed)}
         tx.log(body.id, "slack:appointment:limited", data)
@@ -356,7 +380,18 @@ def end_appointment(tx: Transaction, command: EndAppointment) -> AppointmentEnde
     if since <= day and is_signatory(terms, command.place):
         ask_anew(tx, body)
     about = {"appointment": appointment.id, "body": body.id, "place": command.place, "person": appointment.person}
-    return AppointmentEnded(**about, since=since, now=since <= day)
+    return AppointmentEnded(**about, since=since, now=since <= day, is_backdated=since < day)
+
+
+def _leave_from(tx: Transaction, terms: Terms, post: Appointment, since: str, why: str) -> None:
+    """End an appointment now. If a member left on an earlier day, keep that for the meetings still to be entered."""
+    if post.kind is PlaceKind.SEAT and since < today(tx.now(), terms):
+        last_day = _add_days(since, -1)
+        # The appointment must still cover every meeting that has already been recorded with them as a member.
+        until = max([last_day, *(today(meeting.held_at, terms) for meeting in list_held(tx, post.body))])
+        tx.update_appointment(post.id, member_until=last_day, until=min(until, post.until or until))
+        tx.log(post.body, "slack:appointment:limited", {"appointment": post.id, "until": last_day})
+    leave(tx, post, why)
 
 
 def wrong_in(tx: Transaction, command: Appoint | EndAppointment) -> FieldErrors | Refusal | None:
@@ -404,7 +439,8 @@ def _is_unplaced(terms: Terms, command: Appoint | EndAppointment) -> bool:
 def _explain_no_place(tx: Transaction, body: Body, command: Appoint) -> dict[str, Finding]:
     terms = tx.terms(body.terms)
     holders, _ = forecast_holders(tx, body.id, terms, max(command.since, today(tx.now(), terms)))
-    if command.person in holders.values():
+    group = find_role_group(terms, command.place.removeprefix(ANY_OF))
+    if not _can_take_seat(terms, holders, group.seats if group else (), command.person):
         return {"person": Finding(code="already-member", met=False, facts={"person": command.person}, reading="entry")}
     return {"place": Finding(code="no-free-place", met=False, reading="entry")}
 
@@ -439,6 +475,10 @@ def _check_end(
 ) -> tuple[dict[str, Finding], tuple[Appointment, ...]]:
     """Validate the ending of an appointment, and return the errors by field and the matching appointments."""
     errors, place = _check_fields(body, terms, command)
+    if errors.keys().isdisjoint(("since", "until")) and command.since not in ("", command.leaves_on):
+        errors["since"] = Finding(code="leaving-days-differ", met=False, reading="entry")
+    if command.takes_part:
+        errors["is_present"] = Finding(code="leaver-cannot-join", met=False, reading="entry")
     held = current(tx, place) if place else ()
     held = tuple(holder for holder in held if command.person in ("", holder.person))
     if _is_unplaced(terms, command):
@@ -496,7 +536,7 @@ def _check_fields(
     if not is_known:
         errors["place"] = Finding(code="place-unknown", met=False, facts={"name": command.place[:60]}, reading="entry")
     for field in ("since", "until"):
-        value = getattr(command, field, "")
+        value = getattr(command, field)
         if value and not _is_day(value):
             errors[field] = Finding(code="day-unreadable", met=False, reading="entry")
     agreed = clean_text(command.agreed, lines=True)
@@ -505,9 +545,13 @@ def _check_fields(
     return errors, Place(body=body.id, kind=PlaceKind(kind), name=name) if is_known else None
 
 
+def _add_days(day: str, days: int) -> str:
+    return (date.fromisoformat(day) + timedelta(days=days)).isoformat()
+
+
 def _is_day(text: str) -> bool:
     try:
-        return bool(_DAY.fullmatch(text)) and date.fromisoformat(text) is not None
+        return bool(_DAY.fullmatch(text)) and date.min < date.fromisoformat(text) < date.max
     except ValueError:
         return False
 

@@ -129,8 +129,8 @@ def _draft_handover(tx: Transaction, body: Body, command: Entry) -> tuple[Handov
         leaves=isinstance(command, EndAppointment),
         place=command.place,
         person=command.person,
-        since=command.since,
-        until=getattr(command, "until", ""),
+        since=command.leaves_on if isinstance(command, EndAppointment) else command.since,
+        until=command.until,
         agreed=command.agreed,
         asked_by=command.act.person,
         asked_at=tx.now(),
@@ -163,17 +163,19 @@ def answer_handover(tx: Transaction, command: AnswerHandover) -> HandoverAnswere
 
     entry = _build_command(handover, command.act)
     request = describe_request(tx, body, handover)
+    problem = wrong_in(tx, entry) if command.agree else None
+    if isinstance(problem, FieldErrors):
+        return refuse_in(tx, "handover", next(iter(problem.errors.values())), body=body.id)
+    if problem is not None:
+        return problem
+    # This comes first, because a change of roles sends every unanswered request to those who can now agree it.
+    state = HandoverState.AGREED if command.agree else HandoverState.DECLINED
+    tx.answer_handover(handover.id, state, person, tx.now())
     if command.agree:
-        result = appoint(tx, entry) if isinstance(entry, Appoint) else end_appointment(tx, entry)
-        if isinstance(result, FieldErrors):
-            return refuse_in(tx, "handover", next(iter(result.errors.values())), body=body.id)
-        if isinstance(result, Refusal):
-            return result
+        result = _apply_checked(tx, entry)
         if not handover.leaves:
             approve_address(tx, handover.person)
         request |= _describe_set_aside(result)
-    state = HandoverState.AGREED if command.agree else HandoverState.DECLINED
-    tx.answer_handover(handover.id, state, person, tx.now())
     tx.log(body.id, "slack:handover:answered", {"handover": handover.id, "agreed": command.agree})
     data = request | {"state": state.value, "answered_by": person}
     for to in {*approvers, person} - {handover.asked_by}:
@@ -181,6 +183,14 @@ def answer_handover(tx: Transaction, command: AnswerHandover) -> HandoverAnswere
     if person != handover.asked_by:
         notify_about_body(tx, "handover-answered", body, handover.asked_by, handover.id, data=data)
     return HandoverAnswered(handover=handover.id, agreed=command.agree)
+
+
+def _apply_checked(tx: Transaction, entry: Entry) -> Appointed | AppointmentEnded:
+    """Make a change that `wrong_in` has passed. A refusal now is a fault, and rolls the transaction back."""
+    result = appoint(tx, entry) if isinstance(entry, Appoint) else end_appointment(tx, entry)
+    if isinstance(result, Appointed | AppointmentEnded):
+        return result
+    raise RuntimeError(entry.place)
 
 
 def _describe_set_aside(result: Appointed | AppointmentEnded) -> dict[str, object]:
@@ -199,6 +209,6 @@ def _build_command(handover: Handover, act: Act) -> Entry:
         "since": handover.since,
     }
     if handover.leaves:
-        return EndAppointment(act=act, asked_by=handover.asked_by, **fields)
+        return EndAppointment(act=act, asked_by=handover.asked_by, takes_part=False, **fields)
     fields |= {"decision": handover.decision or "", "outgoing": handover.outgoing or ""}
     return Appoint(act=act, asked_by=handover.asked_by, until=handover.until, takes_part=False, **fields)

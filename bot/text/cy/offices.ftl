@@ -1,6 +1,7 @@
 ## Changes of office
 
 appoint-outgoing = Os caiff swyddog ei ddisodli, beth sy’n digwydd iddo?
+    .hint = Dim ond pan benodir rhywun. Ni chaiff rhywun sy’n gadael rôl arall.
 appoint-outgoing-stays = Mae’n aros yn aelod
 appoint-outgoing-leaves = Mae’n gadael y pwyllgor
 appoint-outgoing-swaps = Mae’n cymryd hen rôl y swyddog newydd
@@ -14,7 +15,8 @@ office-vice-chair = Is-gadeirydd
 office-keeps = Mae { $who } hefyd yn cadw ei rôl fel { $place }.
 office-carried = Mae deiliad y rôl hon hefyd yn gweithredu fel { $office }, nes caiff rhywun arall ei ethol.
 office-exchanged = Mae { $who } yn aros fel { $place }, ac yn gweithredu fel { $office } nes i chi ethol un arall.
-office-stopgap-unless = Mae { $who } yn aros, fel { $place } dim ond os na chaiff neb arall ei ethol.
+office-stopgap-unless = Bydd { $who } yn gweithredu fel { $place }, oni chaiff rhywun arall ei ethol i’r rôl honno.
+office-add-place = I osgoi hyn, ychwanegwch le yn gyntaf gyda /quorate terms.
 office-casting-set-aside = Rhywun arall oedd â’r bleidlais fwrw ar { $ref }, felly nid yw’n cyfrif mwyach. Agorwch yr eitem a chofnodwch y cynnig eto.
 office-awaited = Yn aros am gytundeb: { $who }
 office-saved = Cadwyd y penodiad.

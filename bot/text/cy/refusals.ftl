@@ -539,6 +539,8 @@ finding-day-unreadable = Dewiswch y dyddiad eto
 finding-due-unreadable = Dewiswch y dyddiad eto
 finding-day-past = Dewiswch ddyddiad diweddarach. Mae { $day } wedi mynd heibio
 finding-day-order = Dewiswch ddiwrnod olaf nad yw cyn y cyntaf
+finding-leaving-days-differ = Dewiswch y diwrnod ar ôl y diwrnod olaf, neu gadewch hwn yn wag
+finding-leaver-cannot-join = Tynnwch y tic hwn. Ni all rhywun sy’n gadael ymuno â’r cyfarfod
 
 ## Text that is too long
 
@@ -862,8 +864,8 @@ finding-not-the-seconder = Rhaid i rywun arall gymeradwyo’r newid rôl hwn
     .next = Gofynnwch i un o’r rhain: { $people }.
 finding-place-unknown = Dewiswch rôl arall. Nid oes gan y pwyllgor hwn rôl o’r enw { $name }
 finding-no-free-place = Mae pob lle yn y rôl hon wedi’i lenwi neu ei addo
-    .next = Cofnodwch pwy sy’n gadael yn gyntaf, neu ychwanegwch le yn rheolau’r pwyllgor.
-finding-already-member = Dewiswch rywun arall. Mae { $person } eisoes yn aelod, neu wedi’i benodi
+    .next = Cofnodwch pwy sy’n gadael yn gyntaf, neu ychwanegwch le. Defnyddiwch /quorate terms, a newid y rolau â phleidlais.
+finding-already-member = Dewiswch rywun arall. Mae’r person hwn eisoes yn aelod, neu wedi’i benodi
 finding-not-in-role = Dewiswch rôl arall neu berson arall. Nid yw yn y rôl hon
 finding-no-place-to-stay = Dewiswch ateb arall, neu cofnodwch pwy sy’n gadael yn gyntaf. Nid oes lle gwag i’r swyddog sy’n ymadael
 finding-office-not-role = I ethol swyddog, dewiswch y swydd ei hun o dan Rôl. I ddisodli’r aelod hwn, dewiswch ei fod yn gadael

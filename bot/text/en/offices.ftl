@@ -1,6 +1,7 @@
 ## Changes of office
 
 appoint-outgoing = If an officer is replaced, what happens to them?
+    .hint = Only applies when someone is appointed. Someone who is leaving gets no other role.
 appoint-outgoing-stays = They stay as a member
 appoint-outgoing-leaves = They leave the committee
 appoint-outgoing-swaps = They take the new officer’s old role
@@ -14,7 +15,8 @@ office-vice-chair = Vice-Chair
 office-keeps = { $who } also keeps their role as { $place }.
 office-carried = The member in this role is also { $office }, until someone else is elected.
 office-exchanged = { $who } stays as { $place }, and is { $office } until you elect another.
-office-stopgap-unless = { $who } stays on, as { $place } only if no one else is elected.
+office-stopgap-unless = { $who } becomes { $place }, unless someone else is elected to that role.
+office-add-place = To avoid this, first add a place with /quorate terms.
 office-casting-set-aside = The casting vote on { $ref } was someone else’s to give, so it no longer counts. Open its item and enter the motion again.
 office-awaited = Awaiting agreement: { $who }
 office-saved = Appointment saved.

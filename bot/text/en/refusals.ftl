@@ -546,6 +546,8 @@ finding-day-unreadable = Choose the date again
 finding-due-unreadable = Choose the date again
 finding-day-past = Choose a later date. { $day } has passed
 finding-day-order = Choose a last day that isn’t before the first
+finding-leaving-days-differ = Choose the day after their last day, or leave this blank
+finding-leaver-cannot-join = Remove this tick. Someone who is leaving can’t join the meeting
 
 ## Text that is too long
 
@@ -935,8 +937,8 @@ finding-not-the-seconder = Someone else must approve this change of role
     .next = Ask one of these people: { $people }.
 finding-place-unknown = Choose another role. This committee has none called { $name }
 finding-no-free-place = Every place in this role is filled or promised
-    .next = Record who is leaving first, or add a place in the committee’s rules.
-finding-already-member = Choose someone else. { $person } is already a member, or has been appointed
+    .next = Record who is leaving first, or add a place. Use /quorate terms, and change the roles with a vote.
+finding-already-member = Choose someone else. This person is already a member, or has been appointed
 finding-not-in-role = Choose another role or person. They don’t hold this role
 finding-no-place-to-stay = Choose another answer, or record who is leaving first. There’s no free place for the outgoing officer
 finding-office-not-role = Choose the office itself under Role to elect an officer. To replace this member, choose that they leave
