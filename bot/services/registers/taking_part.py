@@ -13,6 +13,7 @@ from bot.services.common.visibility import Shown
 from bot.services.people.came import Came, came, find_members_at, seated_since
 from bot.services.people.held_meetings import list_held
 from bot.services.people.moves import find_movers
+from bot.services.people.seats import map_departures
 from storage.facts import AppointmentState, DecisionState, OfferState, PlaceKind
 
 if TYPE_CHECKING:
@@ -109,11 +110,13 @@ def _find_last_seats(tx: Transaction, body: str) -> dict[str, str]:
 def _find_past_holders(tx: Transaction, asked: Asked, meeting: Meeting) -> dict[str, str]:
     """Return, by seat, who held it at a meeting under an appointment that has since ended."""
     day = asked.day(meeting.held_at).isoformat()
+    departed = {post.id for post in map_departures(tx, meeting, asked.terms, asked.now).values()}
     return {
         post.place: post.person
         for post in reversed(tx.appointments(asked.body.id))
         if post.kind is PlaceKind.SEAT
         and post.state is AppointmentState.ENDED
+        and post.id not in departed
         and post.ended_at is not None
         and (post.began_at or meeting.held_at) <= meeting.held_at < post.ended_at
         and (post.since or asked.day(post.entered_at).isoformat()) <= day <= (post.until or day)

@@ -84,6 +84,20 @@ async def test_the_successor_sits_in_place_of_the_leaver(world, tmp_path, place,
     assert await audit(world, tmp_path) == ""
 
 
+async def test_the_register_leaves_a_leaver_out_of_an_earlier_meeting_that_is_entered_last(world):
+    earlier, days = await hold(world)
+    world.now -= timedelta(days=7)
+    later = await m.called(world, by=SECRETARY, kind="ordinary", date=str(world.now.date() + timedelta(days=20)))
+    world.now += timedelta(days=22)
+    await write_up(world, later, ANN, BOB, EVE)
+    await finish_meeting(world, later)
+    await resign(world, EVE, since=days[-1])
+    await write_up(world, earlier, ANN, BOB, CAT)
+    await finish_meeting(world, earlier)
+    brief = await world.ask(document, DocumentQuery, SECRETARY, document=Document.REGISTERS, body=world.body)
+    assert {line.person: line.meetings for line in brief.about.attendance} == {ANN: 2, BOB: 2, CAT: 2, DAN: 2, EVE: 1}
+
+
 async def test_a_backdated_member_takes_the_place_that_was_free_on_their_first_day(world):
     meeting, days = await hold(world)
     await resign(world, BOB)
