@@ -319,8 +319,9 @@ async def _add_others(desk: HandlerContext, tap: Interaction) -> object:
     return next((result for result in results if isinstance(result, Refusal)), None)
 
 
-def _plan_chair(_console: Console, tap: Interaction, _words: Words) -> Plan:
-    return Call(preside, Preside(act=tap.act, meeting=tap.value, seat=tap.entered("chair")))
+def _plan_chair(console: Console, tap: Interaction, _words: Words) -> Plan:
+    seat, is_earlier = tap.entered("chair"), console.step.is_earlier_item
+    return Call(preside, Preside(act=tap.act, meeting=tap.value, seat=seat, is_for_earlier_item=is_earlier))
 
 
 def _plan_declarations(_console: Console, tap: Interaction, _words: Words) -> Plan:

@@ -18,7 +18,7 @@ from bot.services.meetings.attendance import noted
 from bot.services.meetings.beginning import notify_chairs
 from bot.services.people.at_meeting import JUST_AFTER, after_votes, change, load_meeting, open_at
 from bot.services.people.meeting_facts import MeetingFacts
-from bot.services.people.meeting_hours import dispersed
+from bot.services.people.meeting_hours import dispersed, was_observed
 from bot.services.people.presiding import presides_there
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.rules_input import load_facts
@@ -44,6 +44,9 @@ def seat_officer(tx: Transaction, meeting_id: str, election: Decision, office: s
     first = _find_first_officer(meeting)
     chair = seat if first == seat and not open_at(tx, meeting_id) else ""
     later = _list_later_motions(tx, meeting, election, election.closed_at)
+    for motion in list_closed_motions(tx, meeting_id) if chair else ():
+        if motion not in later and motion.closed_at and motion.closed_at > election.closed_at:
+            _keep_chair(tx, meeting, motion)
     return _seat(tx, meeting, office, later, chair=chair, since=election.closed_at + JUST_AFTER)
 
 
@@ -108,15 +111,20 @@ def _is_there(meeting: MeetingFacts, seat: str) -> bool:
 
 
 def _list_later_motions(tx: Transaction, meeting: MeetingFacts, election: Decision, at: datetime) -> list[Decision]:
-    """A meeting that is written up can be entered in any order, so whatever is lower on its agenda is also later."""
+    """A meeting that is written up can be entered in any order, so its agenda says which items are later."""
+    motions = list_closed_motions(tx, meeting.meeting.id)
+    if was_observed(meeting.meeting, meeting.sitting, at):
+        return [motion for motion in motions if (motion.closed_at or at) > at]
     order = {item.id: item.place for item in tx.items(meeting.meeting.id)}
     places = {tabled.decision: order[tabled.item] for tabled in tx.tabled_at(meeting.meeting.id)}
-    has_dispersed = dispersed(meeting.terms, meeting.meeting, at) is not None
-    return [
-        motion
-        for motion in list_closed_motions(tx, meeting.meeting.id)
-        if (motion.closed_at or at) > at or (has_dispersed and places[motion.id] > places[election.id])
-    ]
+    return [motion for motion in motions if (places[motion.id], motion.closed_at or at) > (places[election.id], at)]
+
+
+def _keep_chair(tx: Transaction, meeting: MeetingFacts, motion: Decision) -> None:
+    """Leave a motion with the person who chaired it, although the chair passes from before it was entered."""
+    tabled, recorded = tx.tabled(motion.id), presides_there(tx, motion)
+    if tabled and recorded and tabled.item not in meeting.item_chairs:
+        _chair_item(tx, meeting, tabled.item, recorded[0], min(motion.opened_at, motion.closed_at or motion.opened_at))
 
 
 def _find_chair(tx: Transaction, meeting: MeetingFacts, facts: DecisionFacts, office: str) -> str:

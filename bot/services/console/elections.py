@@ -71,7 +71,9 @@ def find_unrecorded_election(brief: MeetingBrief, tie: Decision, voter: str) -> 
     is_chair = voter == brief.holders.get(next(iter(brief.officers), ""))
     place = next((entry.item.place for entry in brief.items for put in entry.put if put.decision.id == tie.id), 0)
     for office, item, put in list_unrecorded_elections(brief):
-        is_earlier = put.decision.opened_at < tie.opened_at or (brief.is_recorded_afterwards and item.place < place)
+        is_earlier = put.decision.opened_at < tie.opened_at
+        if brief.is_recorded_afterwards and item.place != place:
+            is_earlier = item.place < place
         matters = office == brief.terms.chair or not is_chair
         if matters and is_earlier:
             return put.decision

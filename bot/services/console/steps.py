@@ -12,6 +12,7 @@ from bot.rules.facts.findings import Waiting
 from bot.services.agenda.declarations import undeclared
 from bot.services.agenda.summons import check_business_notified
 from bot.services.decisions.casting_vote import awaits_chair
+from bot.services.meetings.hand_over import list_earlier_item_chairs
 from bot.services.meetings.quorum import inquorate, inquorate_there, without_unsent_deputies
 from bot.services.meetings.ratification import is_awaiting_ratification
 from bot.services.people.at_meeting import open_at
@@ -72,6 +73,8 @@ class MeetingStep:
     """The person who takes this step. Empty if anyone who runs the meeting can. A secretary may close a vote too."""
     chairs: tuple[str, ...] = ()
     """The seats that can take the chair."""
+    is_earlier_item: bool = False
+    """The chair has changed hands since a write-up skipped the item, so it asks who chaired it."""
     key: str = ""
     """Identifies the step and the facts that it rests on. A screen with another key is out of date."""
 
@@ -206,6 +209,8 @@ def _find_item_ruling(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) 
 
 def _find_chair_step(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> MeetingStep | None:
     roll = take_roll(tx, meeting, item)
+    if earlier := list_earlier_item_chairs(tx, roll, item):
+        return MeetingStep(stage=Stage.CHAIR, chairs=earlier, is_earlier_item=True)
     if meeting.presider is not None and not roll.needs_hand_over:
         return None
     seats = roll.possible_chairs if meeting.sitting.presiding in roll.ruled_out else list_chairs(meeting)

@@ -14,7 +14,7 @@ from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.decisions.ratification import settle_answered_items
 from bot.services.meetings.attendance import Noted, note, noted, own_place
-from bot.services.meetings.hand_over import check_hand_over
+from bot.services.meetings.hand_over import check_hand_over, list_earlier_item_chairs
 from bot.services.people.at_meeting import (
     after_votes,
     change,
@@ -56,6 +56,8 @@ class Preside:
     act: Act
     meeting: str
     seat: str
+    is_for_earlier_item: bool = False
+    """The seat chaired only the current item, to which a write-up has gone back."""
 
 
 def begin(tx: Transaction, command: Begin) -> Noted | Refusal:
@@ -189,6 +191,8 @@ def preside(tx: Transaction, command: Preside) -> Noted | Refusal:
     if meeting is None:
         return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "presiding", meeting, command.act.person)
+    if finding is None and command.is_for_earlier_item:
+        return _chair_earlier_item(tx, meeting, command.seat)
     if finding is None and (command.seat not in meeting.terms.seat_by_id or command.seat not in meeting.there):
         finding = not_met(meeting.terms, "presider-not-there", "meeting", seat=command.seat)
     if (
@@ -212,3 +216,12 @@ def preside(tx: Transaction, command: Preside) -> Noted | Refusal:
     notify_chairs(tx, meeting, before, for_item=for_item)
     tx.log(meeting.body.id, "slack:meeting:presiding", data | ({"item": meeting.sitting.item} if for_item else {}))
     return noted(tx, meeting)
+
+
+def _chair_earlier_item(tx: Transaction, meeting: MeetingFacts, seat: str) -> Noted | Refusal:
+    item = tx.item(meeting.sitting.item)
+    if item is None or seat not in list_earlier_item_chairs(tx, take_roll(tx, meeting, item), item):
+        return refuse_unknown("step-changed")
+    data = {"meeting": meeting.meeting.id, "presiding": seat, "item": item.id}
+    tx.log(meeting.body.id, "slack:meeting:presiding", data)
+    return noted(tx, _chair_current_item(tx, meeting, seat))

@@ -39,7 +39,7 @@ from bot.services.matters.interests import list_ruled_out
 from bot.services.matters.resemblance import Wording
 from bot.services.meetings.closing_checks import check_consensus
 from bot.services.meetings.ending_votes import close_now
-from bot.services.meetings.hand_over import check_chair_is_free
+from bot.services.meetings.hand_over import check_chair_is_free, check_chair_is_known
 from bot.services.meetings.quorum import inquorate
 from bot.services.meetings.replacing import (
     ask_if_replacing,
@@ -157,7 +157,7 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
     finding = unfit_at(tx, "tabling", meeting, command.act.person) or _check_item(tx, meeting.at_item(item.id), item)
     meeting = meeting if finding else return_seats(tx, meeting, item.id)
     roll = take_roll(tx, meeting, item)
-    if (finding := finding or check_chair_is_free(roll)) is not None:
+    if (finding := finding or check_chair_is_known(tx, roll, item) or check_chair_is_free(roll)) is not None:
         return refuse_at(tx, "decision", finding, meeting)
     read = _read_rescinding(tx, item, replace(command, title=clean_text(command.title) or name_after_item(item)))
     return read if isinstance(read, FieldErrors) else _check_and_put(tx, meeting, roll, item, read)

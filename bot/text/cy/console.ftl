@@ -49,6 +49,9 @@ console-deputy-and-member = Dewiswch { Y($alternate) } a’r aelod sy’n absenn
 
 console-chair = Pwy fydd yn cadeirio?
 console-officer-arrived = Mae { $who } wedi cyrraedd, ond mae rhywun arall yn dal yn y gadair.
+console-chair-changed = Newidiodd y cadeirydd yn ystod y cyfarfod hwn.
+console-chaired = Pwy gadeiriodd yr eitem hon?
+    .hint = Os nodwyd ers hynny eu bod wedi gadael, ychwanegwch nhw yn Presenoldeb yn gyntaf.
 console-chair-ruled-out = Ni chaiff cadeirydd y cyfarfod gymryd rhan yn yr eitem hon.
 console-interests = Unrhyw fuddiannau i’w datgan?
 console-interests-more = Unrhyw fuddiannau eraill i’w datgan?

@@ -165,6 +165,9 @@ def render_chair(console: Console, _entered: Entered, words: Words) -> Middle:
         (seat, carrier(brief.names.get(people.get(seat, ""), ""), title_of(brief.terms, seat), words))
         for seat in console.step.chairs
     ]
+    if console.step.is_earlier_item:
+        field = form.chosen(question("chair", "console-chaired", words), choices)
+        return Middle(blocks=[section(words.say("console-chair-changed")), field], submit="console-continue")
     officer = next((seat for seat in brief.officers if seat in console.step.chairs), "")
     hint = words.say("preside-item-intro") if item.possible_chairs else ""
     blocks = [

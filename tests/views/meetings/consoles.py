@@ -71,6 +71,7 @@ def views(own):
     yield "motion, more options", screen(meeting, Stage.MOTION, entered=Entered(values={"papers": ""}))
     for stage in (Stage.NOT_QUORATE, Stage.TIE, Stage.END):
         yield stage.value, screen(meeting, stage)
+    yield "who chaired", screen(meeting, Stage.CHAIR, step={"chairs": ("lead", "gp"), "is_earlier_item": True})
     yield "chair", screen(meeting, Stage.CHAIR, step={"chairs": ("gp",)})
     conflict = ItemConflict(
         team="T0", id="X1", body="B0", meeting="M0", item="I2", seat="dental", declared_by="U0DENTAL", kind="personal",

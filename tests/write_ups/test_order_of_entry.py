@@ -1,0 +1,27 @@
+"""What is entered out of turn in a write-up is minuted as if it had been entered in turn."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.write_ups.meetings.committees import ANN, CAT
+from tests.write_ups.models import close, open_write_up, read_record, start
+
+pytestmark = pytest.mark.e2e
+AGENDA = ("Budget", "Roads", "Parks", "Lighting")
+
+
+async def test_going_back_past_a_handover_asks_who_chaired(tmp_path):
+    async with open_write_up(tmp_path, AGENDA) as (council, screen):
+        await start(screen)
+        await screen.fill_in("meeting.preside", seat=CAT)
+        await screen.add_decision("Roads", "That the verge be cut.")
+        await screen.add_decision("Lighting", "That the lamp be mended.")
+        await screen.add_decision("Parks", "That the gate be painted.")  # The same person chaired on either side.
+        assert "Who chaired this item?" in await screen.tap_row("Budget", "Decision")
+        assert "initial_option" not in screen.field("chair")["element"]
+        await screen.submit(chair=ANN)
+        await screen.submit(next="agreed", text="That the precept be unchanged.")
+        await close(screen, untouched="Dealt with")
+        record = await read_record(council)
+        assert [ANN in record.find(title) for title in AGENDA] == [True, False, False, False]
