@@ -59,6 +59,7 @@ _UNDONE = {
     "rule_on_item > change_ruling": "test_undoing.py::test_a_ruling_is_changed_and_changed_back[item]",
     "withdraw_interest > answer_withdrawal": "participation/test_declared_in_error.py::test_the_ruling_applies_until_the_chair_agrees[False-remote]",
     "record_interest > record_interest": "conflicts/test_recorded_interests.py::test_recording_it_again_gives_the_same_interest_its_ruling[wrong ruling]",
+    "backdate_interest > save_corrections": "corrections/test_late_entries.py::test_an_interest_that_changes_no_result_is_counted_at_once",
     "ask_to_abstain > rule_on_conflict": "conflicts/test_abstaining.py::test_it_can_be_taken_back",
     # Deputies and proxies.
     "nominate_alternate answer_nomination > cancel_nomination": "test_undoing.py::test_a_deputy_for_one_vote_is_cancelled_and_asked_again",
@@ -79,6 +80,7 @@ _UNDONE = {
     "start_meeting > save_corrections": "test_undoing.py::test_attendance_is_corrected_however_it_was_entered[start]",
     "note_everybody > save_corrections": "test_undoing.py::test_attendance_is_corrected_however_it_was_entered[everybody]",
     "note_others > save_corrections": "test_undoing.py::test_attendance_is_corrected_however_it_was_entered[others]",
+    "backdate_arrivals > save_corrections": "corrections/test_late_entries.py::test_a_member_who_was_left_out_was_there_for_the_declarations",
     "note_self > save_corrections": "test_undoing.py::test_attendance_is_corrected_however_it_was_entered[self]",
     "take_seat > save_corrections": "test_undoing.py::test_attendance_is_corrected_however_it_was_entered[appointed]",
     "note_acting answer_sending_and_release > save_corrections": "test_undoing.py::test_attendance_is_corrected_however_it_was_entered[deputy]",

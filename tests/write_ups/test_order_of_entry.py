@@ -25,3 +25,29 @@ async def test_going_back_past_a_handover_asks_who_chaired(tmp_path):
         await close(screen, untouched="Dealt with")
         record = await read_record(council)
         assert [ANN in record.find(title) for title in AGENDA] == [True, False, False, False]
+
+
+@pytest.mark.parametrize("when", ["before", "after"])
+async def test_an_interest_that_is_entered_after_its_decision_asks_which_came_first(tmp_path, when):
+    async with open_write_up(tmp_path, AGENDA) as (council, screen):
+        await start(screen)
+        await screen.add_decision("Roads", "That the verge be cut.")
+        await screen.tap_row("Roads", "Record interest")
+        await screen.submit(member=CAT, kind="Personal", nature="Lives there", ruling="Left the room")
+        assert "put the motion again" not in screen.text
+        assert ("counted again" in await screen.submit(when=f"{when.title()} the decision")) is (when == "before")
+        await close(screen, untouched="Dealt with")
+        minute = (await read_record(council)).find("Roads")
+        assert minute.count("verge be cut") == 1
+        assert ("left the room" in minute, "afterwards" in minute) == (when == "before", when == "after")
+
+
+async def test_a_missed_tick_is_not_a_late_arrival(tmp_path):
+    async with open_write_up(tmp_path, AGENDA) as (council, screen):
+        await start(screen, CAT)
+        await screen.tap_row("Declarations", "None declared")
+        assert "Attendance saved." in await screen.fill_in("meeting.attendance", from_start=[CAT])
+        await screen.add_decision("Roads", "That the verge be cut.")
+        await close(screen, untouched="Dealt with")
+        minutes = (await read_record(council)).part_one
+        assert (minutes.count(CAT), "from item" in minutes, "Apologies: " in minutes) == (1, False, False)

@@ -14,9 +14,11 @@ from bot.handlers.core.meeting_answers import (
     refuse_if_forbidden,
     respond_to_meeting_form,
 )
+from bot.handlers.core.stored_minutes import backdate_arrivals_and_store
 from bot.handlers.core.typed_people import describe_typed_address, run_for_person
 from bot.services.console.reading import read_console
 from bot.services.console.steps import Stage
+from bot.services.corrections.late_entries import BackdateArrivals
 from bot.services.meetings.attendance import NoteActing, Noted, NoteOthers, note_acting, note_others
 from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.everybody import NobodyDeclares, NoteEverybody, nobody_declares, note_everybody
@@ -27,7 +29,7 @@ from bot.text import Words
 from bot.views.components import pages
 from bot.views.console.parts import name_person
 from bot.views.meetings import attendance as views
-from bot.views.meetings.attendance import APOLOGIES, ARRIVING, DEPARTURE, DEPUTY, HERE, NEVER_THERE
+from bot.views.meetings.attendance import APOLOGIES, ARRIVING, DEPARTURE, DEPUTY, FROM_START, HERE, NEVER_THERE
 
 
 def _make_people_form_opener(render: Callable[[NamedMeeting, Words], Mapping[str, Any]], to: str) -> Handler:
@@ -53,6 +55,8 @@ async def note_attendance(desk: HandlerContext, tap: Interaction) -> Answer:
     if any(block["block_id"].startswith(DEPARTURE) for block in tap.view["blocks"]):
         return await _settle_departures(desk, tap)
     (was_present, present), (was_away, away) = (_read_ticked(tap, name) for name in (HERE, APOLOGIES))
+    _, from_start = _read_ticked(tap, FROM_START)
+    present |= from_start
     if both := (present - was_present) & (away - was_away):
         names = [option["text"]["text"] for option in _find_element(tap, HERE)["options"] if option["value"] in both]
         words = await desk.words(tap)
@@ -72,6 +76,10 @@ async def note_attendance(desk: HandlerContext, tap: Interaction) -> Answer:
         seat, _, person = value.removeprefix(ARRIVING).partition(":")
         act = replace(tap.act, request=f"{tap.act.request}:{seat}")
         result = await desk.run(note_acting, NoteActing(act=act, meeting=tap.value, seat=seat, person=person))
+    if from_start and isinstance(result, Noted):
+        act = replace(tap.act, request=f"{tap.act.request}:{FROM_START}")
+        command = BackdateArrivals(act=act, meeting=tap.value, seats=tuple(sorted(from_start)))
+        result = await desk.run(backdate_arrivals_and_store, command)
     removed = (row for row in _find_element(tap, HERE).get("initial_options", ()) if row["value"] not in present)
     unclear = {row["value"]: row["text"]["text"] for row in removed if row["value"].removeprefix(DEPUTY) in doubts}
     if unclear and isinstance(result, Noted):

@@ -4,18 +4,23 @@ from __future__ import annotations
 
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.meeting_answers import make_meeting_handler, respond_to_meeting_form
+from bot.handlers.core.meeting_answers import make_meeting_handler, refresh_parent_modal, respond_to_meeting_form
+from bot.handlers.core.stored_minutes import backdate_interest_and_store
 from bot.handlers.votes.declaring import render_declaration
 from bot.rules.facts.record import Ruling
 from bot.services.conflicts.declaration_options import DeclarationQuery
 from bot.services.conflicts.recording import InterestRecorded, RecordInterest, record_interest
 from bot.services.console.commands import AskToDeclare, ask_to_declare
+from bot.services.corrections.drafts import CorrectionsSaved
+from bot.services.corrections.late_entries import BackdateInterest
 from bot.text import person
-from bot.views.console.interest_form import render_declarer
+from bot.views.console.interest_form import BEFORE, WHEN, render_declarer, render_when
 from bot.views.people.declaration_form import MEETING
 
 
 async def submit_interest(desk: HandlerContext, tap: Interaction) -> Answer:
+    if WHEN in tap.all_entered:
+        return await _submit_when(desk, tap)
     if "kind" not in tap.all_entered:
         return await choose_declarer(desk, tap)
     command = RecordInterest(
@@ -29,15 +34,29 @@ async def submit_interest(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(record_interest, command)
     if not isinstance(result, InterestRecorded):
         return await respond_to_meeting_form(desk, tap, result, "")
+    if result.is_after_decision:
+        words = await desk.words(tap)
+        await refresh_parent_modal(desk, tap, words.say("console-interest-done.late"))
+        return {"response_action": "update", "view": render_when(tap.value, command.item, command.person, words)}
     key = _choose_confirmation(result, tap.act.person)
     return await respond_to_meeting_form(desk, tap, result, key, who=person(result.asked or command.person))
+
+
+async def _submit_when(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Count the item again if the member stood back before its decision."""
+    when, _, about = tap.entered(WHEN).partition(" ")
+    if when != BEFORE:
+        return await respond_to_meeting_form(desk, tap, None, "console-interest-done.late")
+    item, _, member = about.partition(" ")
+    result = await desk.run(backdate_interest_and_store, BackdateInterest(act=tap.act, item=item, person=member))
+    is_waiting = isinstance(result, CorrectionsSaved) and result.is_waiting
+    key = "console-interest-done.to-confirm" if is_waiting else "console-interest-done.recounted"
+    return await respond_to_meeting_form(desk, tap, result, key, who=person(member))
 
 
 def _choose_confirmation(result: InterestRecorded, recorder: str) -> str:
     if result.asked not in (None, recorder):
         return "console-interest-done.waiting"
-    if result.is_after_decision:
-        return "console-interest-done.late"
     return "console-interest-done.again" if result.was_declared else "console-interest-done"
 
 

@@ -1,4 +1,4 @@
-"""Read and correct who was at each item of a closed meeting, and who chaired it."""
+"""Read and correct who was at each item of a meeting, and who chaired it."""
 
 from __future__ import annotations
 
@@ -60,7 +60,7 @@ def load_timeline(tx: Transaction, meeting: MeetingFacts) -> Timeline:
         if is_listed(item) and item.kind is not ItemKind.DECLARATIONS and item.standing != StandingItem.WELCOME
         for at, _ in list_item_times(item, list_motions(tx, item), began)
     ]
-    closed = meeting.sitting.closed_at or began
+    closed = meeting.sitting.closed_at or max((at for at, _, _ in moments), default=began)
     return Timeline(began, tuple((min(at, closed), item) for at, _, item in sorted(moments)) or ((closed, ""),))
 
 

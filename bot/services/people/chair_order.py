@@ -23,7 +23,7 @@ def rank_chairs(meeting: MeetingFacts, people: Iterable[tuple[str, str]]) -> lis
 
 
 def find_late_officer(tx: Transaction, meeting: MeetingFacts) -> str:
-    """Return the seat of an officer who ranks above the person in the chair, and has arrived since they took it."""
+    """Return the seat of an officer who ranks above the person in the chair, and was added since they took it."""
     chairings, presiding = tx.chairings(meeting.meeting.id), meeting.sitting.presiding
     officers = [meeting.officers.get(office) for office in map_offices(meeting.terms).values()]
     for seat, person in rank_chairs(meeting, meeting.there.items()) if chairings else ():
@@ -31,7 +31,10 @@ def find_late_officer(tx: Transaction, meeting: MeetingFacts) -> str:
             break
         arrival = tx.presence_of(meeting.meeting.id, seat, person)
         is_officer = seat in officers and meeting.holders.get(seat) == person
-        if is_officer and arrival is not None and arrival.at > chairings[-1].at:
+        if not is_officer or arrival is None:
+            continue
+        was_overlooked = arrival.correction is not None and all(entry.seat != seat for entry in chairings)
+        if arrival.at > chairings[-1].at or was_overlooked:
             return seat
     return ""
 

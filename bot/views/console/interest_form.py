@@ -16,6 +16,7 @@ from bot.views.console.screen import number_item
 from bot.views.people.declaration_form import MAX_NATURE_LENGTH
 
 CALLBACK = "console.declare"
+WHEN, BEFORE = "when", "before"
 _RULINGS = (Ruling.TAKE_PART, Ruling.SPEAK, Ruling.WITHDRAW)
 
 
@@ -51,6 +52,18 @@ def render_declarer(brief: MeetingBrief, words: Words, conflict: str = "") -> Bl
     return form.modal(
         CALLBACK, title, blocks, close=words.say("close-form"), submit=words.say("submit-save"), about=brief.meeting.id
     )
+
+
+def render_when(meeting: str, item: str, member: str, words: Words) -> Block:
+    """Ask whether a member stood back before a decision that was entered ahead of their interest."""
+    choices = [
+        (f"{BEFORE} {item} {member}", words.say("console-when-before"), words.say("console-when-before.hint")),
+        ("after", words.say("console-when-after"), words.say("console-when-after.hint")),
+    ]
+    field = Field(name=WHEN, label=words.say("console-when"))
+    blocks = [section(words.say("console-when-intro")), form.picked(field, choices)]
+    title, close, submit = words.say("title-interest"), words.say("close-form"), words.say("submit-save")
+    return form.modal(CALLBACK, title, blocks, close=close, submit=submit, about=meeting)
 
 
 def _takes_votes(item: ItemBrief) -> bool:

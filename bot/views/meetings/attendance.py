@@ -23,6 +23,7 @@ if TYPE_CHECKING:
     from bot.services.read_models.meetings import NamedMeeting
 
 HERE, APOLOGIES, NEVER_THERE = "present", "apologies", "never_there"
+FROM_START = "from_start"
 THERE = ("present", "acting", "attending")
 DEPUTY = "acting."
 """The prefix of a checkbox value that means the seat's deputy and not its member."""
@@ -56,10 +57,13 @@ def attendance(call: NamedMeeting, words: Words) -> Block:
     deputy = button("meeting.acting", words.say("button-acting", **body_words(call.brief.terms)), call.brief.meeting.id)
     everyone = [*_list_deputies(call, words), *members]
     marked = [choice for choice in everyone if choice[0] in present or states.get(choice[0]) == "left"]
+    seats = call.brief.holders if call.brief.sitting.state == "sitting" and call.brief.is_recorded_afterwards else {}
+    missed = [choice for choice in absent if choice[0] in seats and choice not in marked]
     lists = (
         (present_field, everyone, present),
         (apologies_field, absent, apologies),
         (form.question(NEVER_THERE, "attendance-never", words, optional=True), marked, set[str]()),
+        (form.question(FROM_START, "attendance-missed", words, optional=True), missed, set[str]()),
     )
     return form.sheet(
         "meeting.attendance",

@@ -100,7 +100,9 @@ def _is_as_happened(entry: Entry, item: ItemBrief, brief: MeetingBrief) -> bool:
 def _is_after_the_vote(entries: Sequence[Entry], item: ItemBrief) -> bool:
     """Return whether an interest was declared after every motion under the item had closed, so changed no count."""
     closed = [put.decision.closed_at for put in item.put if put.outcome is not None and put.decision.closed_at]
-    return bool(closed) and entries[0].declared_at > max(closed) and entries[-1].in_error is not InError.AGREED
+    interest = get_interest_id(entries[0])  # A correction can add an entry with an earlier time.
+    declared_at = min(entry.declared_at for entry in item.interests if get_interest_id(entry) == interest)
+    return bool(closed) and declared_at > max(closed) and entries[-1].in_error is not InError.AGREED
 
 
 def _describe_late(entry: Entry, item: ItemBrief, brief: MeetingBrief, words: Words) -> str:

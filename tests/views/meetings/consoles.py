@@ -12,7 +12,7 @@ from bot.services.meetings.untouched import Unfinished
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.votes.show_of_hands import Hand, HandsEntered, ShowOfHands, Voter
 from bot.views.console import forms
-from bot.views.console.interest_form import render_declarer
+from bot.views.console.interest_form import render_declarer, render_when
 from bot.views.console.missing_item_form import render_minutes_date, render_missing_item, render_sub_item
 from bot.views.console.parts import Entered
 from bot.views.console.position import Mode, Position
@@ -97,6 +97,7 @@ def views(own):
         yield f"waiting for {stage.value}", screen(meeting, stage, actor="U0GP", decision=b.closed())
     yield "withdrawn", screen(meeting, Stage.DISCUSSION, is_hidden=True)
     yield "another item", forms.render_agenda(replace(meeting, items=meeting.items[2:]), SAY)
+    yield "when they stood back", render_when(meeting.meeting.id, "item", "U1", SAY)
     yield "whose interest", render_declarer(meeting, SAY)
     yield from write_up_views(meeting)
 

@@ -1,0 +1,128 @@
+"""Correct a meeting that is still open, when an interest or someone's attendance was entered out of turn."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.findings import Refusal
+from bot.services.agenda.declarations import answered_seats, declarations_item
+from bot.services.common.permissions import not_met
+from bot.services.common.refusals import refuse_unknown
+from bot.services.corrections.applying import preview_corrections
+from bot.services.corrections.drafts import CorrectionsSaved
+from bot.services.corrections.interests import list_declared
+from bot.services.corrections.timeline import list_entries
+from bot.services.corrections.waiting import enter_corrections, list_waiting
+from bot.services.meetings.attendance import noted
+from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
+from bot.services.people.confidence import is_item_hidden
+from storage.facts import ItemState, PresenceState
+from storage.facts.around_meetings import NothingDeclared
+from storage.facts.record_corrections import AttendanceChange, CorrectionState, InterestChange, RecordCorrection
+
+if TYPE_CHECKING:
+    from bot.services.meetings.attendance import Noted
+    from bot.services.minutes.stored import StoreCopies
+    from bot.services.people.meeting_facts import MeetingFacts
+    from storage.facts import Act
+    from storage.facts.record_corrections import Change
+    from storage.transaction import Transaction
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class BackdateInterest:
+    """`person` stood back from the whole item, although their interest was entered after its decision."""
+
+    act: Act
+    item: str
+    person: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class BackdateArrivals:
+    """The members in `seats`, who are marked as present, were there from the start."""
+
+    act: Act
+    meeting: str
+    seats: tuple[str, ...]
+
+
+def backdate_interest(
+    tx: Transaction, command: BackdateInterest, store_copies: StoreCopies | None = None
+) -> CorrectionsSaved | Refusal:
+    """Count an item's motions again without a member who is ruled out of it."""
+    item = tx.item(command.item)
+    meeting = load_meeting(tx, item.meeting) if item else None
+    if item is None or meeting is None or is_item_hidden(tx, item.id, tx.act.person):
+        return refuse_unknown("no-such-meeting-here")
+    if finding := unfit_at(tx, "item", meeting, tx.act.person):
+        return refuse_at(tx, "item", finding, meeting)
+    ruling = next((entry.ruling for entry in list_declared(tx, item, command.person)), None)
+    if ruling is None or not ruling.recuses:
+        return refuse_unknown("step-changed")
+    draft = _make_draft(tx, meeting, InterestChange(item=item.id, person=command.person, ruling=ruling))
+    return CorrectionsSaved(meeting=item.meeting, is_waiting=enter_corrections(tx, meeting, [draft], store_copies))
+
+
+def backdate_arrivals(
+    tx: Transaction, command: BackdateArrivals, store_copies: StoreCopies | None = None
+) -> Noted | Refusal:
+    """Record members as present for every item so far.
+
+    It is refused if it would wait for votes or for someone's word, because attendance can still change meanwhile.
+    """
+    meeting = load_meeting(tx, command.meeting)
+    if meeting is None:
+        return refuse_unknown("no-such-meeting-here")
+    if finding := unfit_at(tx, "item", meeting, tx.act.person):
+        return refuse_at(tx, "attendance", finding, meeting)
+    members = {seat: meeting.there.get(seat, "") for seat in command.seats}
+    if not members or any(person != meeting.holders.get(seat) for seat, person in members.items()):
+        return refuse_unknown("step-changed")
+    drafts = [
+        _make_draft(tx, meeting, AttendanceChange(seat=seat, person=person, state=PresenceState.PRESENT))
+        for seat, person in members.items()
+    ]
+    states = {entry.state for seat in members for entry in list_entries(tx, command.meeting, seat)}
+    if states & {PresenceState.LEFT, PresenceState.ACTING} or not _can_apply_now(tx, meeting, drafts):
+        return refuse_at(tx, "attendance", not_met(meeting.terms, "arrival-needs-correction", "meeting"), meeting)
+    enter_corrections(tx, meeting, drafts, store_copies)
+    _include_in_declarations(tx, meeting, members)
+    return noted(tx, meeting)
+
+
+def _can_apply_now(tx: Transaction, meeting: MeetingFacts, drafts: list[RecordCorrection]) -> bool:
+    for draft in drafts:
+        tx.add_record_correction(draft)
+    preview = preview_corrections(tx, meeting.meeting, drafts)
+    for draft in drafts:
+        tx.delete_draft_correction(draft.id)
+    needs_more = preview.missing or preview.needs_second_person or preview.set_aside or preview.unchaired
+    return not needs_more and not list_waiting(tx, meeting.meeting.id)
+
+
+def _include_in_declarations(tx: Transaction, meeting: MeetingFacts, members: dict[str, str]) -> None:
+    """If everyone else present was recorded as having answered on declarations, that covered these members too."""
+    ident, item, answered = meeting.meeting.id, declarations_item(tx, meeting), answered_seats(tx, meeting)
+    silent = sorted((meeting.there.keys() & meeting.holders.keys()) - answered)
+    if item is None or item.state is not ItemState.DONE or not silent or not members.keys() >= set(silent):
+        return
+    for seat in silent:
+        tx.add_nothing_declared(
+            NothingDeclared(team=tx.team, id=tx.new_id(), meeting=ident, seat=seat, person=members[seat], at=tx.now())
+        )
+    tx.log(meeting.body.id, "slack:meeting:nobody-declares", {"meeting": ident, "of_seats": silent})
+
+
+def _make_draft(tx: Transaction, meeting: MeetingFacts, change: Change) -> RecordCorrection:
+    return RecordCorrection(
+        team=tx.team,
+        id=tx.new_id(),
+        body=meeting.body.id,
+        meeting=meeting.meeting.id,
+        author=tx.act.person,
+        change=change,
+        state=CorrectionState.DRAFT,
+        at=tx.now(),
+    )
