@@ -207,6 +207,8 @@ class Effect:
     """It sets aside a member's own vote, and the result may change if another part of the set is refused."""
     revoted: tuple[str, ...] = ()
     """The people who are now recorded as having voted differently."""
+    givers: tuple[str, ...] = ()
+    """Those of `Preview.givers` who are asked because of this decision."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -49,7 +49,7 @@ from storage.facts.record_corrections import (
 )
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Mapping, Sequence
+    from collections.abc import Collection, Sequence
 
     from bot.services.corrections.timeline import Timeline
     from bot.services.people.meeting_facts import MeetingFacts
@@ -102,7 +102,10 @@ def apply_corrections(tx: Transaction, held: Meeting, corrections: Sequence[Reco
         recount = recounts[objection.decision]
         recounts[objection.decision] = replace(recount, set_aside=recount.set_aside | {objection.person})
     effects = tuple(_describe_effect(tx, old, before[old.id], recounts[old.id], corrections) for old in changed)
-    givers = _list_givers(effects, recounts, edits)
+    effects = tuple(
+        replace(row, givers=_list_givers(row, recounts[row.decision], edits[row.decision])) for row in effects
+    )
+    givers = {person for effect in effects for person in effect.givers}
     has_new_confirmer = not _list_usual_confirmers(tx, held, authors) <= confirmers
     return Preview(
         effects=effects,
@@ -115,14 +118,10 @@ def apply_corrections(tx: Transaction, held: Meeting, corrections: Sequence[Reco
     )
 
 
-def _list_givers(effects: Sequence[Effect], recounts: Mapping[str, Recount], edits: Mapping[str, Edits]) -> set[str]:
+def _list_givers(effect: Effect, recount: Recount, edits: Edits) -> tuple[str, ...]:
     """Return the absent members whose proxy a changed result rests on, or whose own proxy an officer has changed."""
-    givers: set[str] = set()
-    for effect in effects:
-        changed = edits[effect.decision].proxies
-        givers |= {mandate.given_by for mandate in changed if effect.changes_result or not mandate.recorded_by}
-        givers |= recounts[effect.decision].givers if effect.changes_result else set()
-    return givers
+    givers = {mandate.given_by for mandate in edits.proxies if effect.changes_result or not mandate.recorded_by}
+    return tuple(sorted(givers | recount.givers if effect.changes_result else givers))
 
 
 def _list_usual_confirmers(tx: Transaction, meeting: Meeting, authors: set[str]) -> set[str]:

@@ -164,11 +164,11 @@ def _redact_preview(tx: Transaction, preview: Preview, hidden: frozenset[str]) -
 def _redact_effect(effect: Effect, hidden: frozenset[str]) -> Effect:
     """A confidential decision's result is public, and its words and cost are not."""
     if effect.is_secret:
-        return replace(effect, after=effect.before, changes_result=True, revoted=())
+        return replace(effect, after=effect.before, changes_result=True, revoted=(), givers=())
     if effect.decision not in hidden:
         return effect
     before, after = (replace(standing, pence=None) for standing in (effect.before, effect.after))
-    return replace(effect, before=before, after=after, earlier_text=None, revoted=())
+    return replace(effect, before=before, after=after, earlier_text=None, revoted=(), givers=())
 
 
 def _list_options(tx: Transaction, meeting: MeetingFacts, reader: str) -> Options:

@@ -92,7 +92,9 @@ correct-proxy = { $count ->
     [one] Cyfrifir pleidlais brocsi { $who } ar eitem { $numbers } fel y mae wedi’i chofnodi nawr.
    *[other] Cyfrifir pleidleisiau procsi { $who } ar eitemau { $numbers } fel y maent wedi’u cofnodi nawr.
 }
-correct-needs-giver = Mae hyn yn dibynnu ar bleidlais brocsi { $who }, a rhaid iddynt gytuno. Fel arall, y cyfarfod nesaf fydd yn penderfynu.
+correct-needs-giver = Mae canlyniad yn dibynnu ar bleidlais brocsi { $who }, a rhaid iddynt gytuno. Fel arall, y cyfarfod nesaf fydd yn penderfynu.
+    .results = Yn dibynnu ar bleidlais brocsi: { $titles }
+correct-wait-together = Daw’r newidiadau hyn i rym gyda’i gilydd, felly maent i gyd yn aros.
 correct-your-proxy = Mae hyn yn dibynnu ar sut y cofnodwyd eich pleidlais brocsi. Gwiriwch eich derbynneb, a chytunwch dim ond os dyna oedd eich dymuniad. Fel arall, y cyfarfod nesaf fydd yn penderfynu.
 proxy-votes-no-quorum = Nid yw pleidleisiau procsi yn cyfrif tuag at y cworwm.
 proxy-votes-over = Mae’r cyfarfod drosodd. Os gohiriwyd eitem i gyfarfod arall, nid yw eich pleidlais yn mynd gyda hi.

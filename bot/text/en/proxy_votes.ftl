@@ -92,7 +92,9 @@ correct-proxy = { $count ->
     [one] The proxy vote of { $who } on item { $numbers } is counted as it is now lodged.
    *[other] The proxy votes of { $who } on items { $numbers } are counted as they are now lodged.
 }
-correct-needs-giver = This depends on the proxy vote of { $who }, who must agree. Otherwise the next meeting decides.
+correct-needs-giver = A result depends on the proxy vote of { $who }, who must agree. Otherwise the next meeting decides.
+    .results = Depends on a proxy vote: { $titles }
+correct-wait-together = These changes take effect together, so they all wait.
 correct-your-proxy = This depends on how your proxy vote was recorded. Check your receipt, and agree only if that is what you wanted. Otherwise the next meeting decides.
 proxy-votes-no-quorum = Proxies don’t count towards the quorum.
 proxy-votes-over = The meeting is over. If an item was deferred to another meeting, your vote does not go with it.

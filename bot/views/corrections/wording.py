@@ -236,9 +236,16 @@ def describe_awaited(brief: MeetingBrief, corrections: CorrectionSet, words: Wor
         names = [name_person(brief, who) for who in corrections.confirmers]
         key = "correct-needs-meeting" if not names else "correct-needs-any" if len(names) > 1 else "correct-needs"
         lines.append(words.say(key, who=names[0] if names else ""))
-    waiting = (who for who in preview.set_aside if who not in done)
-    keys = {who: "correct-needs-giver" if who in preview.givers else "correct-needs-member" for who in waiting}
-    return [*lines, *(words.say(key, who=name_person(brief, who)) for who, key in keys.items())]
+    waiting = [who for who in preview.set_aside if who not in done]
+    for who in waiting:
+        key = "correct-needs-giver" if who in preview.givers else "correct-needs-member"
+        lines.append(words.say(key, who=name_person(brief, who)))
+    proxied = (effect.decision for effect in preview.effects if not set(effect.givers).isdisjoint(waiting))
+    if titles := [name_decision(brief, ident, words) for ident in proxied]:
+        lines.append(words.say("correct-needs-giver.results", titles=words.listing(titles)))
+    if waiting and len(corrections.corrections) > 1:
+        lines.append(words.say("correct-wait-together"))
+    return lines
 
 
 def describe_objection(brief: MeetingBrief, objection: Objection, words: Words) -> list[str]:

@@ -9,8 +9,11 @@ import pytest
 from bot.services.corrections.late_proxies import disown_and_withdraw
 from bot.services.meetings.recorded_proxy_votes import DisownProxyVotes
 from bot.services.minutes.minutes import SendMinutes, send_minutes
+from bot.services.read_models.correcting import CorrectingQuery, read_correcting
 from bot.services.read_models.minuted import record_attendance
 from bot.services.record.ratification_roll import load_as_held
+from bot.text import words
+from bot.views.corrections.wording import describe_awaited
 from tests.services.corrections.correcting import LEAD, confirm, correct, get_count, list_told, read, voted
 from tests.services.meeting_world import put
 from tests.services.meetings.proxy_world import (
@@ -68,6 +71,21 @@ async def test_a_forgotten_vote_that_changes_no_result_is_counted_at_once(world,
     assert await list_told(world, "proxy-votes") == [DENTIST]
     assert not accepted(await lodge(world, meeting, {first: "for"})).is_recounted
     assert not await audit(world, tmp_path)
+
+
+async def test_the_request_names_the_result_that_depends_on_the_proxy(world):
+    meeting, first, second = await plan(world)
+    await start(world, meeting, 8)
+    await count_hands(world, meeting, first, title="Website")
+    fridge = await count_hands(
+        world, meeting, second, title="Fridge", text="Note it.", amount="", decision_class="ordinary"
+    )
+    await finish_meeting(world, meeting)
+    accepted(await lodge(world, meeting, {first: "for"}))
+    assert await correct(world, meeting, voted(fridge, **dict.fromkeys(OTHERS[:5], "against")))
+    brief = await world.ask(read_correcting, CorrectingQuery, LEAD, meeting=meeting, reader=LEAD)
+    text = " ".join(describe_awaited(brief, brief.correcting.waiting, words()))
+    assert ("Website" in text, "Fridge" in text, "take effect together" in text) == (True, False, True)
 
 
 async def test_a_forgotten_vote_against_stops_a_consensus(world, tmp_path):
