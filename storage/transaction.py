@@ -177,6 +177,10 @@ class Transaction(
         """Send at once the messages with these keys that an earlier transaction posted with `not_before`."""
         outbox.release(self._link, self.team, self.now(), keys)
 
+    def discard_held_messages(self, keys: Collection[str]) -> None:
+        """Delete those of an earlier transaction's messages that still wait for `not_before`, freeing their keys."""
+        outbox.discard_held(self._link, self.team, self.now(), keys)
+
     def held_messages(self, meeting: str, kind: str) -> list[outbox.HeldMessage]:
         """Return a meeting's messages of one kind that wait for `not_before`, with any that this transaction posted."""
         stored = outbox.list_held_messages(self._link, self.team, self.now(), meeting, kind)

@@ -10,7 +10,7 @@ from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
 from typing import Any, NamedTuple
 
-from sqlalchemy import Table, and_, bindparam, case, literal_column, or_, select, text, update
+from sqlalchemy import Table, and_, bindparam, case, delete, literal_column, or_, select, text, update
 
 from storage import tables as t
 from storage.database.batch_reads import among, listed
@@ -188,6 +188,7 @@ _RELEASE = Prepared(
     .where(TABLE.c.team == bindparam("by_team"), among(TABLE.c.key, "by_keys"), _is_held)
     .values(ready_at=_now)
 )
+_DISCARD = Prepared(delete(TABLE).where(TABLE.c.team == bindparam("by_team"), among(TABLE.c.key, "by_keys"), _is_held))
 _is_at_rest = or_(TABLE.c.state == literal_column("'sent'"), and_(TABLE.c.redraw > _ZERO, TABLE.c.tried_at.is_(None)))
 """No sender is working on the message. One that was would attach it again, and later overwrite what replaced it."""
 _DETACH_REQUEST = Prepared(
@@ -276,6 +277,10 @@ def release(link: DbConnection, team: str, now: datetime, keys: Collection[str])
     """Make messages that were queued for a later time ready now. One that is waiting for a retry keeps its time."""
     link.change(_RELEASE, by_team=team, by_keys=listed(keys), now=now)
     link.posted = True
+
+
+def discard_held(link: DbConnection, team: str, now: datetime, keys: Collection[str]) -> None:
+    link.change(_DISCARD, by_team=team, by_keys=listed(keys), now=now)
 
 
 def detach_request(link: DbConnection, team: str, decision: str, to: str, ts: str) -> bool:

@@ -4,7 +4,10 @@ from __future__ import annotations
 
 import pytest
 
+from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.read_models.write_up_request import read_write_up_request
 from tests.write_ups.meetings.committees import ANN, CAT
+from tests.write_ups.meetings.playing import identify
 from tests.write_ups.models import close, open_write_up, read_record, start
 
 pytestmark = pytest.mark.e2e
@@ -51,3 +54,19 @@ async def test_a_missed_tick_is_not_a_late_arrival(tmp_path):
         await close(screen, untouched="Dealt with")
         minutes = (await read_record(council)).part_one
         assert (minutes.count(CAT), "from item" in minutes, "Apologies: " in minutes) == (1, False, False)
+
+
+async def test_one_request_covers_a_motion_that_was_entered_before_the_minutes(tmp_path):
+    async with open_write_up(tmp_path, AGENDA, earlier_minutes="sent") as (council, screen):
+        await start(screen)
+        await screen.add_decision("Parks", "That a swing be bought.", amount="100")
+        await screen.tap_row("Minutes of", next(iter(screen.list_row_controls("Minutes of"))))
+        await screen.submit(minutes="approved")
+        await close(screen, untouched="Dealt with")
+        (motion,) = await council.read(lambda tx: tx.tabled_at(council.meeting))
+        assert await council.read(lambda tx: tx.status_messages(motion.decision, "confirmation-request")) == []
+        query = MeetingQuery(act=council.make_act(ANN), meeting=council.meeting, reader=identify(ANN))
+        request = await council.workspace.demo.bot.store.read(read_write_up_request, query)
+        assert (len(request.entries_to_confirm), len(request.motions_to_confirm)) == (1, 1)
+        messages = await council.read(lambda tx: tx.meeting_messages(council.meeting))
+        assert [row.to for row in messages if row.key.startswith("write-up-request")] == [identify(ANN)]

@@ -176,6 +176,8 @@ def request_confirmations(tx: Transaction, meeting: str) -> None:
     others, sitting = map_other_entries(tx, meeting), tx.sitting(meeting)
     for person, messages in list_requests(tx, meeting).items():
         shared = find_shared_motions(messages) if person in others else []
+        if shared:  # They may have been entered before there was another request to join.
+            tx.discard_held_messages([f"{REQUEST}:{entry.decision.id}:{person}" for entry in shared])
         for first, *_ in (motions for motions in messages if motions is not shared):
             send_request(tx, REQUEST, first.decision, [person])
     for person, (entry, *_) in others.items():
