@@ -78,7 +78,8 @@ async def note_attendance(desk: HandlerContext, tap: Interaction) -> Answer:
         result = await desk.run(note_acting, NoteActing(act=act, meeting=tap.value, seat=seat, person=person))
     if from_start and isinstance(result, Noted):
         act = replace(tap.act, request=f"{tap.act.request}:{FROM_START}")
-        command = BackdateArrivals(act=act, meeting=tap.value, seats=tuple(sorted(from_start)))
+        reason = (await desk.words(tap)).say("attendance-missed.reason")
+        command = BackdateArrivals(act=act, meeting=tap.value, seats=tuple(sorted(from_start)), reason=reason)
         result = await desk.run(backdate_arrivals_and_store, command)
     removed = (row for row in _find_element(tap, HERE).get("initial_options", ()) if row["value"] not in present)
     unclear = {row["value"]: row["text"]["text"] for row in removed if row["value"].removeprefix(DEPUTY) in doubts}

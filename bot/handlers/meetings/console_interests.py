@@ -48,7 +48,9 @@ async def _submit_when(desk: HandlerContext, tap: Interaction) -> Answer:
     if when != BEFORE:
         return await respond_to_meeting_form(desk, tap, None, "console-interest-done.late")
     item, _, member = about.partition(" ")
-    result = await desk.run(backdate_interest_and_store, BackdateInterest(act=tap.act, item=item, person=member))
+    reason = (await desk.words(tap)).say("console-when-before.reason")
+    command = BackdateInterest(act=tap.act, item=item, person=member, reason=reason)
+    result = await desk.run(backdate_interest_and_store, command)
     is_waiting = isinstance(result, CorrectionsSaved) and result.is_waiting
     key = "console-interest-done.to-confirm" if is_waiting else "console-interest-done.recounted"
     return await respond_to_meeting_form(desk, tap, result, key, who=person(member))

@@ -37,6 +37,7 @@ class BackdateInterest:
     act: Act
     item: str
     person: str
+    reason: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -46,6 +47,7 @@ class BackdateArrivals:
     act: Act
     meeting: str
     seats: tuple[str, ...]
+    reason: str = ""
 
 
 def backdate_interest(
@@ -61,7 +63,7 @@ def backdate_interest(
     ruling = next((entry.ruling for entry in list_declared(tx, item, command.person)), None)
     if ruling is None or not ruling.recuses:
         return refuse_unknown("step-changed")
-    draft = _make_draft(tx, meeting, InterestChange(item=item.id, person=command.person, ruling=ruling))
+    draft = _make_draft(tx, meeting, InterestChange(item=item.id, person=command.person, ruling=ruling), command.reason)
     return CorrectionsSaved(meeting=item.meeting, is_waiting=enter_corrections(tx, meeting, [draft], store_copies))
 
 
@@ -81,7 +83,9 @@ def backdate_arrivals(
     if not members or any(person != meeting.holders.get(seat) for seat, person in members.items()):
         return refuse_unknown("step-changed")
     drafts = [
-        _make_draft(tx, meeting, AttendanceChange(seat=seat, person=person, state=PresenceState.PRESENT))
+        _make_draft(
+            tx, meeting, AttendanceChange(seat=seat, person=person, state=PresenceState.PRESENT), command.reason
+        )
         for seat, person in members.items()
     ]
     states = {entry.state for seat in members for entry in list_entries(tx, command.meeting, seat)}
@@ -115,7 +119,7 @@ def _include_in_declarations(tx: Transaction, meeting: MeetingFacts, members: di
     tx.log(meeting.body.id, "slack:meeting:nobody-declares", {"meeting": ident, "of_seats": silent})
 
 
-def _make_draft(tx: Transaction, meeting: MeetingFacts, change: Change) -> RecordCorrection:
+def _make_draft(tx: Transaction, meeting: MeetingFacts, change: Change, reason: str) -> RecordCorrection:
     return RecordCorrection(
         team=tx.team,
         id=tx.new_id(),
@@ -124,5 +128,6 @@ def _make_draft(tx: Transaction, meeting: MeetingFacts, change: Change) -> Recor
         author=tx.act.person,
         change=change,
         state=CorrectionState.DRAFT,
+        reason=reason,
         at=tx.now(),
     )

@@ -71,6 +71,7 @@ console-when-intro = Buddiant wedi’i gofnodi. Mae penderfyniad ar yr eitem hon
 console-when = Pryd y gwnaethant gamu’n ôl?
 console-when-before = Cyn y penderfyniad
     .hint = Caiff pob cynnig o dan yr eitem hon ei ailgyfrif hebddynt.
+    .reason = Cofnodwyd buddiant yn y drefn anghywir.
 console-when-after = Ar ôl y penderfyniad
     .hint = Nid yw’r cyfrif yn newid.
 console-interest-done = Buddiant wedi’i gofnodi.

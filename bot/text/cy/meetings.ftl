@@ -276,6 +276,7 @@ attendance-never = Wedi’u nodi’n bresennol ar gam
     .hint = Nid oeddent yno o gwbl. Ni fydd llaw a gofnodwyd ar eu rhan mewn pleidlais agored yn cyfrif.
 attendance-missed = Wedi’u hepgor ar gam
     .hint = Roeddent yno o’r dechrau. Cyrhaeddodd unrhyw un a ychwanegwch o dan Yn bresennol yn unig yn hwyr.
+    .reason = Gadawyd aelod oddi ar y rhestr bresenoldeb.
 departure-intro = A wnaethant adael, neu a oeddent heb fod yno o gwbl? Dim ond os gadawsant y mae’r cofnodion yn eu rhestru’n bresennol.
 departure-left = Yno, ac yna wedi gadael
 attendance-done = Mae’r rhestr bresenoldeb wedi’i chadw.

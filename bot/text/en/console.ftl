@@ -74,6 +74,7 @@ console-when-intro = Interest recorded. This item already has a decision.
 console-when = When did they stand back?
 console-when-before = Before the decision
     .hint = Each motion under this item is counted again without them.
+    .reason = An interest was entered out of turn.
 console-when-after = After the decision
     .hint = The count does not change.
 console-interest-done = Interest recorded.

@@ -280,6 +280,7 @@ attendance-never = Marked present by mistake
     .hint = They were never there. A hand recorded for them in an open vote will not count.
 attendance-missed = Left out by mistake
     .hint = They were there from the start. Anyone whom you add only under Present arrived late.
+    .reason = A member was left off the attendance list.
 departure-intro = Did they leave, or were they never there? The minutes list them as present only if they left.
 departure-left = Was there, then left
 attendance-done = Attendance saved.
