@@ -157,7 +157,9 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
     finding = unfit_at(tx, "tabling", meeting, command.act.person) or _check_item(tx, meeting.at_item(item.id), item)
     meeting = meeting if finding else return_seats(tx, meeting, item.id)
     roll = take_roll(tx, meeting, item)
-    if (finding := finding or check_chair_is_known(tx, roll, item) or check_chair_is_free(roll)) is not None:
+    if command.can_ask:
+        finding = finding or check_chair_is_known(tx, roll, item)
+    if (finding := finding or check_chair_is_free(roll)) is not None:
         return refuse_at(tx, "decision", finding, meeting)
     read = _read_rescinding(tx, item, replace(command, title=clean_text(command.title) or name_after_item(item)))
     return read if isinstance(read, FieldErrors) else _check_and_put(tx, meeting, roll, item, read)
