@@ -28,7 +28,6 @@ async def test_a_decision_is_opened_once(workspace):
     moments = await workspace.moments()
     day = next(at for one, at in moments.items() if one.endswith(":close"))[:10]
     await workspace.slack.command("U0LEAD", CHANNEL, "/quorate open")
-    await workspace.slack.press_view("U0LEAD", "open.more")
     about = {"title": "A second clinic", "text": "Why", "amount": "12500", "date": day, "time": "17:00"}
     entered = {**about, "class": option(workspace, "class", "financial")}
     assert (await workspace.slack.submit("U0LEAD", entered)).errors == {}

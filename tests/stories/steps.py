@@ -23,6 +23,7 @@ async def open_decision(window, now):
     await window.type("/quorate open")
     await expect(window.dialog).to_be_visible()
     await window.picture("form-empty")
+    await window.fill(**{"class": "Financial"})
     soon = datetime.fromisoformat(now).astimezone(ZoneInfo("Europe/London")) + timedelta(minutes=45)
     soon += timedelta(minutes=soon.hour == soon.minute == 0)  # Midnight is refused for another reason.
     await window.fill(date=f"{soon:%F}", time=f"{soon:%R}")

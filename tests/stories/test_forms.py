@@ -26,7 +26,6 @@ async def workspace(tmp_path):
         moments = await open_one.moments()
         open_one.day = next(at for one, at in moments.items() if one.endswith(":close"))[:10]
         await open_one.slack.command("U0LEAD", CHANNEL, "/quorate open")
-        await open_one.slack.press_view("U0LEAD", "open.more")
         yield open_one
 
 

@@ -52,7 +52,7 @@ async def test_every_route_to_a_vote_stores_the_same_spending_decision(workspace
     routes["Leaflets"] = "home > decision.new > decision.open"
     for title, route in routes.items():
         await follow(workspace, route)
-        assert list(list_fields(workspace, LEAD)) == ["title", "text", "amount", "date", "time", "file", "papers"]
+        assert list(list_fields(workspace, LEAD)) == ["title", "text", "amount", "class", "date", "time", "file"]
         await submit(workspace, LEAD, title=title, text=title, amount="450", date=day(workspace, 9), time="17:00")
         assert workspace.slack.view(LEAD) is None, route
         vote = await find_decision(workspace, title)
@@ -89,8 +89,7 @@ async def test_more_options_keeps_what_was_typed_and_can_make_the_vote_confident
     assert (await find_decision(workspace, FRIDGE["title"])).confidential == "Commercial"
 
 
-async def test_a_closing_time_that_makes_way_for_another_field_is_the_preset_one(workspace, monkeypatch):
-    monkeypatch.setattr("bot.views.decisions.opening_form.is_type_decided_by_cost", lambda *_: False)
+async def test_a_closing_time_that_makes_way_for_another_field_is_the_preset_one(workspace):
     await talks(workspace)
     await follow(workspace, "open")
     await workspace.slack.press_view(LEAD, "open.class", "planned")

@@ -75,6 +75,7 @@ async def open_corrections(story: Story, row: str) -> Console:
 async def test_spending_goes_from_vote_to_signature_to_ratification(story):
     await add_budget(story)
     vote = await story.type(LEAD, "/quorate open")
+    await vote.choose("class", "Financial")
     proposal = {"title": "Foot clinic", "text": "Run a foot clinic.", "amount": "6000"}
     await story.do(vote.submit(**proposal, date=story.get_day(5), time="17:00"))
     await carry(story, SECOND, NINE)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
@@ -43,31 +42,12 @@ def is_type_settled(terms: Terms, channel: Channel = Channel.MEETING) -> bool:
     return defaults is not None and len(list_types(terms, channel)) == len({kind.id for kind in defaults})
 
 
-def is_type_decided_by_cost(terms: Terms, channel: Channel) -> bool:
-    """Return whether someone who never sees the choice of type still gets a rule that is strict enough.
-
-    Besides the types that the cost implies, there can only be planned spending that asks no more than other spending.
-    """
+def is_type_decided_by_cost(terms: Terms, channel: Channel, *, is_free: bool = False) -> bool:
+    """Return whether the cost leaves only one type. `is_free` means that there is known to be no cost."""
     kinds, defaults = list_types(terms, channel), find_default_types(terms, channel)
     if defaults is None or any(kind.special for kind in kinds):
         return False
-    return all(kind in defaults or _is_planned_form_of(kind, defaults[1]) for kind in kinds)
-
-
-def _is_planned_form_of(kind: DecisionClass, spending: DecisionClass) -> bool:
-    """Return whether a type differs from `spending` only in its wording, and in how it passes without a vote."""
-    unplanned = replace(
-        kind,
-        id=spending.id,
-        title=spending.title,
-        clause=spending.clause,
-        words=spending.words,
-        reading=spending.reading,
-        ratification_only=False,
-        needs_plan_line=False,
-        open_for=spending.open_for,
-    )
-    return kind.ratification_only and kind.financial and unplanned == spending
+    return all(kind in defaults or (is_free and kind.financial) for kind in kinds)
 
 
 def find_listed_type(terms: Terms, decision_class: str) -> str:

@@ -152,7 +152,8 @@ def _ask_type(terms: Terms, cost: str, entered: str, words: Words) -> list[Block
 def _is_type_implied(terms: Terms, cost: str, entered: str) -> bool:
     """Return whether the cost decides the type, and gives the one that its field would show."""
     shown = entered or suggest_class(terms, has_cost=bool(cost))
-    return is_type_decided_by_cost(terms, Channel.MEETING) and shown == infer_type(terms, Channel.MEETING, cost)
+    is_decided = is_type_decided_by_cost(terms, Channel.MEETING, is_free=not cost)
+    return is_decided and shown == infer_type(terms, Channel.MEETING, cost)
 
 
 def ask_details(item: ItemBrief, terms: Terms, words: Words) -> list[Block]:

@@ -19,7 +19,7 @@ async def opened(room, title, **more):
 async def the_lead_opens_a_remote_decision(room):
     """Only the Lead starts votes between meetings. The usual quorum and majorities apply, and the next meeting ratifies."""
     assert "3.2.6" in await room.types("GP", "/quorate open")
-    await opened(room, "Flu posters")
+    await opened(room, "Flu posters", **{"class": "ordinary"})
     for who in (*SIX, "MEDICINES"):
         await room.taps(who, "vote.for", on="Flu posters")
     await room.goes_to(room.at(2, 13))
@@ -30,7 +30,7 @@ async def the_lead_opens_a_remote_decision(room):
 @clause("3.2.2")
 async def a_proxy_vote_counts_once(room):
     """Each member can hold one proxy. It counts towards the majority but not the quorum."""
-    await opened(room, "Rota for Easter")
+    await opened(room, "Rota for Easter", **{"class": "ordinary"})
     await room.taps("PHARMACY", "away.open", on="Rota for Easter")
     await room.workspace.ask_proxy("U0PHARMACY", holder="U0GP", instruction="for")
     await room.taps("GP", "proxy.accept", on="Rota for Easter")

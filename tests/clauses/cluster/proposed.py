@@ -13,7 +13,6 @@ async def a_member_proposes_a_remote_decision(room):
     await room.sends("GP", **asked)
     assert "Second fridge" in await room.types("LEAD", "/quorate duties")
     await room.taps("LEAD", "proposal.edit", on="Will you start this vote?")
-    await room.taps("LEAD", "open.more")
     await room.taps("LEAD", "open.class", "financial")
     await room.sends("LEAD", date=room.day(2).isoformat(), time="12:00")
     assert "Proposed by Dr Rhodri Pugh and started by Carys" in await room.said("That we buy a fridge.")

@@ -59,7 +59,6 @@ PROPOSED = (
     ),
     Step(who=GP, at=MESSAGES, sees=("declined to start a vote", "A boat")),
     Step(who=LEAD, at=MESSAGES, on=("Will you start this vote?", "A second fridge"), taps="proposal.edit", keeps=True),
-    Step(who=LEAD, at=OPEN, taps="open.more", keeps=True, shows=("Type of decision",)),
     Step(who=LEAD, at=OPEN, fills={"class": "Financial"}, sees=("Vote started.",)),
     Step(who=SECRETARY, types="/quorate open", fills={"title": "Posters", "text": "That we put up posters."}),
     Step(who=LEAD, at=MESSAGES, on=("Will you start", "Posters"), taps="proposal.take", sees=("started the vote",)),
@@ -73,7 +72,7 @@ def confided(day):
     rota = {"title": "The rota", "text": "That it changes.", "confidential": "It names staff", "date": day}
     return (
         Step(who=LEAD, types="/quorate open", taps="open.more", keeps=True, shows=("Reason for confidentiality",)),
-        Step(who=LEAD, at=OPEN, fills={**rota, "time": "17:00"}, sees=("Vote started.",)),
+        Step(who=LEAD, at=OPEN, fills={**rota, "class": "Ordinary", "time": "17:00"}, sees=("Vote started.",)),
         Step(who=GP, sees=("Confidential vote", "It names staff")),
         Step(who=LEAD, on=("Confidential vote",), taps="decision.needed", keeps=True, shows=("The rota",)),
         Step(who=LEAD, at=OPEN, taps="decision.disclose", sends=True, sees=("no longer confidential",)),
@@ -128,7 +127,7 @@ async def test_a_member_of_two_committees_declares_on_a_vote_and_in_the_register
 
 async def test_the_lead_says_whether_two_matters_are_the_same(demo, visit):
     day = (datetime.fromisoformat((await demo.move(seconds=1))["now"]) + timedelta(days=10)).date().isoformat()
-    vote = {**FRIDGE, "date": day, "time": "17:00"}
+    vote = {**FRIDGE, "class": "Financial", "date": day, "time": "17:00"}
     notice = {"kind": "dditional", "date": day, "time": "14:00", "matters": "Second fridges\nFridge repairs"}
     asked = "Are these the same matter?"
     steps = (

@@ -27,7 +27,6 @@ async def test_twelve_chairs_are_no_ordinary_matter_until_somebody_says_so_and_t
     moments = await workspace.moments()
     day = next(at for one, at in moments.items() if one.endswith(":close"))[:10]
     await workspace.slack.command("U0LEAD", CHANNEL, "/quorate open")
-    await workspace.slack.press_view("U0LEAD", "open.more")
     matter = {"title": "Chairs", "text": "That we buy twelve chairs for £3,000.", "class": "ordinary", "amount": "0"}
     late = await workspace.fill_in("U0LEAD", **matter, date="2020-01-01", time="17:00")
     assert set(late.errors) == {"date"}
@@ -43,7 +42,6 @@ async def test_twelve_chairs_are_no_ordinary_matter_until_somebody_says_so_and_t
 
 async def test_who_chooses_a_financial_kind_instead_need_not_answer_whether_it_commits_money(workspace):
     await workspace.slack.command("U0LEAD", CHANNEL, "/quorate open")
-    await workspace.slack.press_view("U0LEAD", "open.more")
     day = next(at for one, at in (await workspace.moments()).items() if one.endswith(":close"))[:10]
     matter = {"title": "Chairs", "text": "That we buy twelve chairs for £3,000.", "class": "ordinary"}
     await workspace.fill_in("U0LEAD", **matter, date=day, time="17:00")

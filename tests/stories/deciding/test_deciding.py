@@ -117,7 +117,6 @@ async def test_a_member_calls_a_vote_on_what_the_plan_agreed(demo, visit):
     await demo.slack.command("U0LEAD", CHANNEL, "/quorate open")
     facts = {"title": "Falls classes", "text": "That they continue.", "class": "planned", "amount": "900"}
     facts |= {"date": (now + timedelta(days=3)).date().isoformat(), "time": "17:00"}
-    await demo.slack.press_view("U0LEAD", "open.more")
     await demo.slack.press_view("U0LEAD", "open.class", "planned")
     await demo.until(lambda: "plan_line" in page(demo, "U0LEAD"), "the field for the plan's line")
     assert (await demo.fill_in("U0LEAD", **facts, plan_line="IMTP 4.2")).result == "clear"

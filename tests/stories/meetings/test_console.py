@@ -328,10 +328,10 @@ async def test_a_cost_that_is_given_when_asked_chooses_the_type(workspace, chair
     assert result in await chair.submit(money="some", amount=cost)
 
 
-@pytest.mark.parametrize(("cost", "kind"), [("", "ordinary"), ("900", "financial")])
-async def test_a_type_that_the_cost_decides_is_among_the_details(chair, cost, kind):
+@pytest.mark.parametrize(("cost", "kind", "is_in_view"), [("", "ordinary", False), ("900", "financial", True)])
+async def test_the_type_is_among_the_details_unless_it_could_be_planned_spending(chair, cost, kind, is_in_view):
     await chair.submit(text="That we hold a clinic.", amount=cost)
-    assert chair.field("class") is None
+    assert (chair.field("class") is not None) is is_in_view
     await chair.press("console.details")
     assert chair.field("class")["element"]["initial_option"]["value"] == kind
 

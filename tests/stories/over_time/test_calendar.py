@@ -126,7 +126,6 @@ async def test_in_the_night_in_which_clocks_go_back_the_form_asks_which_time_is_
     night = _last_sunday(now.year if now < _last_sunday(now.year) - timedelta(days=7) else now.year + 1)
     await workspace.move(seconds=int((night - timedelta(days=6) - now).total_seconds()))
     await workspace.slack.command(LEAD, CHANNEL, "/quorate open")
-    await workspace.slack.press_view(LEAD, "open.more")
     await workspace.slack.press_view(LEAD, "open.class", "ordinary")
     await workspace.slack.press_view(LEAD, "open.date", night.date().isoformat())
     await workspace.slack.press_view(LEAD, "open.time", "01:30")

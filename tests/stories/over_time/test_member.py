@@ -73,7 +73,7 @@ async def votes(room, day):
     await room.days_go_by(day)
     await room.types("LEAD", "/quorate open")
     title = f"Flu posters {day}"
-    facts = {"date": room.day(7).isoformat(), "time": "17:00"}
+    facts = {"date": room.day(7).isoformat(), "time": "17:00", "class": "ordinary"}
     await room.sends("LEAD", title=title, text="That we print them.", **facts)
     for who in NINE:
         await room.taps(who, "vote.for", on=title)

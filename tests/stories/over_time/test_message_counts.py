@@ -71,6 +71,7 @@ class Quarter:
 
     async def start_vote(self, title: str, amount: str, closes: datetime) -> None:
         form = await self.type(LEAD, "/quorate open")
+        await form.choose("class", "Financial")
         await form.submit(title=title, text="Fund it.", amount=amount, date=f"{closes:%Y-%m-%d}", time="17:00")
         await self.settle()
 

@@ -40,8 +40,8 @@ def test_a_decision_is_opened_by_answering_plain_questions():
     view = opening_form.opening([_opening()], SAY)
     assert view["callback_id"] == "decision.open"
     assert view["private_metadata"] == "B0"
-    assert _names(view) == ["title", "text", "amount", "date", "time", "papers"]
-    assert read([_field(opening_form.opening([_opening()], SAY, {MORE: "yes"}), "class")])[:4] == [
+    assert _names(view) == ["title", "text", "amount", "class", "date", "time", "papers"]
+    assert read([_field(view, "class")])[:4] == [
         "Type of decision",
         "( ) Ordinary – more than half of the members",
         "( ) Financial – three quarters of the members, and a signatory",
@@ -61,7 +61,7 @@ def test_day_and_time_are_filled_in_already_by_the_readers_clock_and_stay_as_the
 
 
 def test_class_date_and_time_are_answered_while_the_form_is_open():
-    view = opening_form.opening([_opening()], SAY, {MORE: "yes"})
+    view = opening_form.opening([_opening()], SAY)
     at_once = {block["element"]["action_id"] for block in view["blocks"] if block.get("dispatch_action")}
     assert at_once == {"open.class", "open.date", "open.time"}
 
@@ -136,40 +136,31 @@ def test_the_cost_chooses_the_type_only_where_the_rules_leave_no_doubt(types, in
 
 
 @pytest.mark.parametrize(
-    ("name", "changes"),
+    ("types", "is_special", "entered", "is_in_view"),
     [
-        ("planned", {"vote": b.terms().classes["ordinary"].vote}),
-        ("planned", {"voters": frozenset({"gp"})}),
-        ("planned", {"ratification_only": False}),
-        ("planned", {"financial": False}),
-        ("financial", {"needs_signature": False}),
-        ("ordinary", {"special": True}),
+        ("ordinary financial", False, {}, False),
+        ("ordinary financial", False, {MORE: "yes"}, True),
+        ("ordinary financial", False, {"class": "financial"}, True),
+        ("ordinary financial", True, {}, True),
+        ("ordinary financial planned", False, {}, True),
     ],
 )
-def test_the_type_stays_in_view_if_overlooking_it_could_apply_the_wrong_rule(name, changes):
-    terms = b.terms()
-    terms = dataclasses.replace(
-        terms, classes={**terms.classes, name: dataclasses.replace(terms.classes[name], **changes)}
-    )
-    assert "class" in _names(opening_form.opening([_opening(terms=terms)], SAY))
-
-
-@pytest.mark.parametrize("kind", ["ordinary", "financial", "planned"])
-def test_a_preset_type_stays_in_view_beside_the_cost(kind):
-    view = opening_form.opening([_opening()], SAY, {"class": kind, "amount": "900"}, form_of="again")
-    assert _names(view)[2:4] == ["amount", "class"]
-    assert _field(view, "class")["element"]["initial_option"]["value"] == kind
+def test_the_type_is_under_more_options_only_if_the_cost_decides_it(types, is_special, entered, is_in_view):
+    classes = {name: b.terms().classes[name] for name in types.split()}
+    classes["ordinary"] = dataclasses.replace(classes["ordinary"], special=is_special)
+    view = opening_form.opening([_opening(terms=dataclasses.replace(b.terms(), classes=classes))], SAY, entered)
+    assert ("class" in _names(view)) is is_in_view
 
 
 def test_rarely_used_fields_wait_behind_a_button_unless_one_has_a_value():
     several = [_opening(), _opening(body=b.body(id="B1", name="Another"))]
-    assert _names(opening_form.opening(several, SAY)) == ["body", "title", "text", "amount", "date", "time", "papers"]
+    assert _names(opening_form.opening(several, SAY)) == ["body", "title", "text", "amount", "class", "date", "time"]
     for entered in ({MORE: "yes"}, {"confidential": "It names staff"}):
         assert _names(opening_form.opening(several, SAY, entered))[7:] == [
+            "papers",
             "confidential",
             "plan_line",
             "project",
-            "class",
         ]
 
 
