@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.facts.record import Channel
 from bot.rules.parsing.links import PAPERS_LIMIT
 from bot.services.common.fields import read_day
-from bot.services.decisions.decision_types import find_default_types, is_type_decided_by_cost, list_types
+from bot.services.decisions.decision_types import find_default_types, list_types
 from bot.services.decisions.urgent_deadline import choose_urgent_deadline
 from bot.services.read_models.earlier_decision import FollowedBrief
 from bot.services.record.chosen_budget import choose_preset
@@ -132,8 +132,6 @@ def _render_further_fields(
         room, extras = room - 1, [_render_time(brief, values, words), *extras]
     shown = [block for block in extras if block["block_id"] in {"time", FILE, "papers"}][: max(room, 0)]
     hidden = extras[len(shown) :]
-    if values.get(RELATION) != RESCINDS and not _is_type_in_view(brief, channel, values, errors):
-        hidden += _render_type(brief, channel, values, words, has_error=False)
     is_open = bool(values.get(MORE)) or any(
         _needs_showing(extra["block_id"], brief, values, errors) for extra in hidden
     )
@@ -225,8 +223,7 @@ def _render_main_fields(
     if len(brief.budgets) == 1 or is_spending or values.get("amount") or values.get("budget"):
         preset = preset_budget(brief, values, is_dated_today=rule.alone)
         blocks += funding.asked(brief.budgets, words, values, optional=not is_spending, preset=preset)
-    if _is_type_in_view(brief, channel, values, errors):
-        blocks += _render_type(brief, channel, values, words, has_error="class" in errors)
+    blocks += _render_type(brief, channel, values, words, has_error="class" in errors)
     if kind is not None and kind.needs_plan_line:
         blocks.append(_render_text(question("plan_line", "open-plan_line", words), values))
     if rule.needs_reason:
@@ -234,11 +231,6 @@ def _render_main_fields(
         blocks.append(_render_text(reason, values, lines=True))
     consultation = consulted.asked(brief.terms, words, values.get("consulted", ""), channel)
     return [*blocks, *(block for block in consultation if not block["optional"])]
-
-
-def _is_type_in_view(brief: OpeningBrief, channel: Channel, values: Values, errors: Mapping[str, Finding]) -> bool:
-    """A type that is chosen or preset stays in view, because the cost can still be changed."""
-    return bool(values.get("class")) or "class" in errors or not is_type_decided_by_cost(brief.terms, channel)
 
 
 def _render_type(

@@ -130,26 +130,9 @@ def test_the_cost_chooses_the_type_only_where_the_rules_leave_no_doubt(types, in
     terms = _with_types(**types)
     assert {infer_type(terms, Channel.REMOTE, cost) for cost in ("", " ", "0")} == {inferred[0]}
     assert {infer_type(terms, Channel.REMOTE, cost) for cost in ("450", "0.01", "lots")} == {inferred[1]}
-    view = opening_form.opening([_opening(terms=terms)], SAY, {MORE: "yes"})
+    view = opening_form.opening([_opening(terms=terms)], SAY)
     asked = "class" in _names(view) and ("optional" if _field(view, "class")["optional"] else "required")
     assert (asked or None) == is_asked
-
-
-@pytest.mark.parametrize(
-    ("types", "is_special", "entered", "is_in_view"),
-    [
-        ("ordinary financial", False, {}, False),
-        ("ordinary financial", False, {MORE: "yes"}, True),
-        ("ordinary financial", False, {"class": "financial"}, True),
-        ("ordinary financial", True, {}, True),
-        ("ordinary financial planned", False, {}, True),
-    ],
-)
-def test_the_type_is_under_more_options_only_if_the_cost_decides_it(types, is_special, entered, is_in_view):
-    classes = {name: b.terms().classes[name] for name in types.split()}
-    classes["ordinary"] = dataclasses.replace(classes["ordinary"], special=is_special)
-    view = opening_form.opening([_opening(terms=dataclasses.replace(b.terms(), classes=classes))], SAY, entered)
-    assert ("class" in _names(view)) is is_in_view
 
 
 def test_rarely_used_fields_wait_behind_a_button_unless_one_has_a_value():
