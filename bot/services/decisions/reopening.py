@@ -33,7 +33,7 @@ _UNDECIDED = frozenset({Waiting.CASTING_VOTE, Waiting.RULING, Waiting.MEMBER})
 """A decision that is waiting for any of these has not been carried yet."""
 
 
-def again_of(tx: Transaction, decision: Decision, after: str, under: str) -> Decision | None:
+def again_of(tx: Transaction, decision: Decision, after: str, under: str, matter: str = "") -> Decision | None:
     """Return the ended decision that a new one reopens: the one with ID `after`, or one with the same text.
 
     A chair's action can also follow a vote that is still open, if both are for the same spending.
@@ -41,28 +41,33 @@ def again_of(tx: Transaction, decision: Decision, after: str, under: str) -> Dec
     earlier = tx.decision(after) if after and decision.channel is Channel.URGENT else None
     if earlier is not None and earlier.body == decision.body and is_open_spending_vote(tx, earlier):
         return earlier
-    return find_reopened(tx, decision.body, decision.text, after, under)
+    return find_reopened(tx, decision.body, decision.text, after, under, matter=matter)
 
 
-def find_reopened(tx: Transaction, body: str, text: str, after: str, under: str = "") -> Decision | None:
-    """Return the ended decision that a proposal with this text would put again."""
+def find_reopened(
+    tx: Transaction, body: str, text: str, after: str, under: str = "", *, matter: str = ""
+) -> Decision | None:
+    """Return the ended decision that a proposal with this text would put again. A motion gives its item's `matter`."""
     earlier = tx.decision(after) if after else None
     if earlier is None or earlier.body != body or earlier.state is DecisionState.OPEN:
-        return _find_repeated(tx, body, text, under)
+        return _find_repeated(tx, body, text, under, matter)
     return earlier
 
 
-def _find_repeated(tx: Transaction, body: str, text: str, under: str) -> Decision | None:
+def _find_repeated(tx: Transaction, body: str, text: str, under: str, matter: str) -> Decision | None:
     """Return a closed decision that has the same text and is implicitly being put again, or None.
 
     It must be `under`, the previous decision on the same agenda item, or still be undecided. Carried decisions do not
     match, because the same thing may be decided every month. A wording such as "No objections" matches only `under`.
+    Motions on different matters can share a wording too, and waiting to be confirmed does not make them one.
     """
     for closed in tx.decisions(body=body, state=DecisionState.CLOSED, limit=LOOKED_THROUGH):
         is_undecided = closed.outcome is not None and not closed.outcome.waiting_for.isdisjoint(_UNDECIDED)
         if bare(closed.text) != bare(text):
             continue
-        if closed.id == under or (not is_bare_verdict(text) and (is_undecided or is_unconfirmed(tx, closed))):
+        is_other_business = closed.channel is Channel.MEETING and matter not in ("", closed.matter)
+        is_unsettled = is_undecided or (not is_other_business and is_unconfirmed(tx, closed))
+        if closed.id == under or (is_unsettled and not is_bare_verdict(text)):
             return closed
     return None
 

@@ -67,7 +67,7 @@ def check_motion_keeps_spending(
     if draft.rescinds:
         return None
     after = choose_replaced(tx, item, draft.text, replaces)
-    earlier = find_reopened(tx, item.body, draft.text, after, put_before(tx, item))
+    earlier = find_reopened(tx, item.body, draft.text, after, put_before(tx, item), matter=item.matter)
     if draft.lacks_cost and (problem := ask_whole_cost(tx, Channel.MEETING, earlier)) is not None:
         return FieldErrors(errors={"amount": problem})
     problem = check_spending_kept(

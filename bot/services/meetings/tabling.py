@@ -218,7 +218,7 @@ def _check_and_put(
     after = _choose_earlier(tx, item, draft, command)
     finding = check_may_put(tx, meeting, draft, tx.act.person) or _check_not_ruled_out(tx, roll, item, draft)
     finding = finding or check_no_waiting_tie(tx, [item.matter], draft.text, after)
-    earlier = find_reopened(tx, item.body, draft.text, after)
+    earlier = find_reopened(tx, item.body, draft.text, after, matter=item.matter)
     finding = finding or inquorate(tx, meeting, item, draft.decision_class) or _check_not_stale(tx, meeting, earlier)
     if not command.rescinds:
         finding = finding or check_no_open_vote(tx, [item.matter], earlier.id if earlier else "", text=draft.text)
@@ -262,7 +262,8 @@ def _read_motion(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, comma
     if isinstance(draft, FieldErrors) or not meeting.terms.bands:
         return draft
     replaces = command.replaces or _find_links(tx, item, draft, command).replaces
-    earlier = find_reopened(tx, item.body, draft.text, choose_replaced(tx, item, draft.text, replaces), form.after)
+    after = choose_replaced(tx, item, draft.text, replaces)
+    earlier = find_reopened(tx, item.body, draft.text, after, form.after, matter=item.matter)
     return apply_replaced_cost(tx, meeting.terms, draft, earlier)
 
 
