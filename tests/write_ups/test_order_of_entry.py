@@ -56,6 +56,15 @@ async def test_a_missed_tick_is_not_a_late_arrival(tmp_path):
         assert (minutes.count(CAT), "from item" in minutes, "Apologies: " in minutes) == (1, False, False)
 
 
+async def test_a_missed_tick_that_needs_a_correction_says_what_was_saved(tmp_path):
+    async with open_write_up(tmp_path, AGENDA) as (_, screen):
+        await start(screen, CAT)
+        await screen.add_decision("Roads", "That the verge be cut.")
+        shown = await screen.fill_in("meeting.attendance", from_start=[CAT])
+        assert "Attendance saved, but" in shown
+        assert "Nothing was recorded" not in shown
+
+
 async def test_one_request_covers_a_motion_that_was_entered_before_the_minutes(tmp_path):
     async with open_write_up(tmp_path, AGENDA, earlier_minutes="sent") as (council, screen):
         await start(screen)

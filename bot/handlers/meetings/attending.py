@@ -76,18 +76,20 @@ async def note_attendance(desk: HandlerContext, tap: Interaction) -> Answer:
         seat, _, person = value.removeprefix(ARRIVING).partition(":")
         act = replace(tap.act, request=f"{tap.act.request}:{seat}")
         result = await desk.run(note_acting, NoteActing(act=act, meeting=tap.value, seat=seat, person=person))
+    done = "attendance-done"
     if from_start and isinstance(result, Noted):
         act = replace(tap.act, request=f"{tap.act.request}:{FROM_START}")
         reason = (await desk.words(tap)).say("attendance-missed.reason")
         command = BackdateArrivals(act=act, meeting=tap.value, seats=tuple(sorted(from_start)), reason=reason)
-        result = await desk.run(backdate_arrivals_and_store, command)
+        if not isinstance(await desk.run(backdate_arrivals_and_store, command), Noted):
+            done = "attendance-done.from-now"
     removed = (row for row in _find_element(tap, HERE).get("initial_options", ()) if row["value"] not in present)
     unclear = {row["value"]: row["text"]["text"] for row in removed if row["value"].removeprefix(DEPUTY) in doubts}
     if unclear and isinstance(result, Noted):
         words = await desk.words(tap)
-        await refresh_parent_modal(desk, tap, words.say("attendance-done"))
+        await refresh_parent_modal(desk, tap, words.say(done))
         return {"response_action": "update", "view": views.ask_departures(tap.value, unclear, words)}
-    return await respond_to_meeting_form(desk, tap, result, "attendance-done")
+    return await respond_to_meeting_form(desk, tap, result, done)
 
 
 async def _settle_departures(desk: HandlerContext, tap: Interaction) -> Answer:

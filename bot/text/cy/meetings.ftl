@@ -280,6 +280,7 @@ attendance-missed = Wedi’u hepgor ar gam
 departure-intro = A wnaethant adael, neu a oeddent heb fod yno o gwbl? Dim ond os gadawsant y mae’r cofnodion yn eu rhestru’n bresennol.
 departure-left = Yno, ac yna wedi gadael
 attendance-done = Mae’r rhestr bresenoldeb wedi’i chadw.
+    .from-now = Presenoldeb wedi’i gadw, ond maent yn cyfrif o hyn ymlaen yn unig. Ychwanegwch nhw at eitemau cynharach gyda Cywiro’r cofnodion, ar ôl cau.
 attendance-list-present = Yn bresennol: { $names }
 attendance-list-acting = Yn bresennol fel { $alternate }: { $names }
 attendance-list-attending = Hefyd yn bresennol: { $names }

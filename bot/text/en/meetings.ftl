@@ -284,6 +284,7 @@ attendance-missed = Left out by mistake
 departure-intro = Did they leave, or were they never there? The minutes list them as present only if they left.
 departure-left = Was there, then left
 attendance-done = Attendance saved.
+    .from-now = Attendance saved, but they count only from now. Add them to earlier items with Correct minutes, after closing.
 attendance-list-present = Present: { $names }
 attendance-list-acting = Present as { $alternate }: { $names }
 attendance-list-attending = In attendance: { $names }
