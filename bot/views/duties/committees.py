@@ -22,9 +22,9 @@ MAX_ON_HOME = 5
 ALL = "all"
 """In place of a committee's ID, opens the list of all the reader's committees."""
 _PLACES = {
-    "business": ("decisions", "meetings", "actions", "duties"),
+    "business": ("decisions", "meetings", "actions"),
     "people": ("members", "interests", "rules"),
-    "records": ("budgets", "documents"),
+    "records": ("duties", "budgets", "documents"),
 }
 _IN_MENU = ("attendance", "risks", "groups")
 _RESTRICTED = frozenset({"interests", *_IN_MENU})
