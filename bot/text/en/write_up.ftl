@@ -15,8 +15,8 @@ action-all-members = all members
 
 minute-interest-after-earlier-vote = { CAP($who) } had voted between meetings, before declaring an interest. That vote was counted.
 interest-after-decision = { $who } declared an interest after taking part in this decision. The result may depend on their vote.
-    .chair = The count stands. You can put it to a new vote.
-    .signatory = The count stands, but the committee may vote again.
+    .chair = The count stands unless it is corrected. You can put it to a new vote.
+    .signatory = The count stands unless it is corrected, but the committee may vote again.
 
 ## Appointing someone at a meeting
 
