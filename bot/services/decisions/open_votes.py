@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.decision.money import find_money_class
 from bot.rules.facts.findings import Finding, Result
-from bot.services.record.entries import is_being_written_up
+from bot.services.record.entries import is_being_written_up, will_be_in_force
 from bot.services.record.lost_before import bare
 from bot.services.record.outcomes import ended, list_versions, opened_again
 from bot.services.record.spending_reports import is_spending
@@ -20,19 +20,20 @@ if TYPE_CHECKING:
 
 
 def check_no_open_vote(
-    tx: Transaction, matters: Iterable[str], after: str, *, corrects: str = "", text: str = ""
+    tx: Transaction, matters: Iterable[str], after: str, *, corrects: str = "", text: str = "", adds: bool = False
 ) -> Finding | None:
     """Return a finding if spending on one of these matters has no result yet, and a new vote would count on top.
 
     `after` is the ID of the decision that the new vote replaces. Versions of one proposal are counted once anyway.
     `corrects` is the ID of an open vote that is withdrawn as the new one starts.
     A vote in the same `text` counts as spending if a member could still say of both that they cost money.
+    With `adds`, it is meant to count on top of a carried result that has yet to be confirmed.
     """
     earlier = tx.decision(after) if after else None
     versions = list_versions(tx, earlier) if earlier and earlier.state is not DecisionState.OPEN else ()
     allowed = {corrects, *(version.id for version in versions)}
     for decision in (decision for matter in matters for decision in tx.matter_decisions(matter)):
-        if decision.id in allowed or not _is_undecided(tx, decision):
+        if decision.id in allowed or not _is_undecided(tx, decision) or (adds and will_be_in_force(tx, decision)):
             continue
         if is_spending(tx, decision) or (bare(text) == bare(decision.text) and _can_become_spending(tx, decision)):
             return Finding(code="matter-being-voted-on", met=False, facts={"ref": decision.ref}, reading="state")

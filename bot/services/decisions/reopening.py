@@ -16,6 +16,7 @@ from bot.services.matters.interests import list_interests, list_ruled_out
 from bot.services.matters.resemblance import is_bare_verdict
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.consensus_sought import seeks_consensus
+from bot.services.record.entries import will_be_in_force
 from bot.services.record.lost_before import LOOKED_THROUGH, bare
 from bot.services.record.outcomes import A_WORD, ended, is_unconfirmed, list_versions, opened_again
 from bot.services.record.rules_input import load_facts
@@ -33,7 +34,9 @@ _UNDECIDED = frozenset({Waiting.CASTING_VOTE, Waiting.RULING, Waiting.MEMBER})
 """A decision that is waiting for any of these has not been carried yet."""
 
 
-def again_of(tx: Transaction, decision: Decision, after: str, under: str, matter: str = "") -> Decision | None:
+def again_of(
+    tx: Transaction, decision: Decision, after: str, under: str, matter: str = "", *, adds: bool = False
+) -> Decision | None:
     """Return the ended decision that a new one reopens: the one with ID `after`, or one with the same text.
 
     A chair's action can also follow a vote that is still open, if both are for the same spending.
@@ -41,16 +44,20 @@ def again_of(tx: Transaction, decision: Decision, after: str, under: str, matter
     earlier = tx.decision(after) if after and decision.channel is Channel.URGENT else None
     if earlier is not None and earlier.body == decision.body and is_open_spending_vote(tx, earlier):
         return earlier
-    return find_reopened(tx, decision.body, decision.text, after, under, matter=matter)
+    return find_reopened(tx, decision.body, decision.text, after, under, matter=matter, adds=adds)
 
 
 def find_reopened(
-    tx: Transaction, body: str, text: str, after: str, under: str = "", *, matter: str = ""
+    tx: Transaction, body: str, text: str, after: str, under: str = "", *, matter: str = "", adds: bool = False
 ) -> Decision | None:
-    """Return the ended decision that a proposal with this text would put again. A motion gives its item's `matter`."""
+    """Return the ended decision that a proposal with this text would put again.
+
+    A motion gives its item's `matter`. `adds` means that it was said to be in addition to what is already carried.
+    """
     earlier = tx.decision(after) if after else None
     if earlier is None or earlier.body != body or earlier.state is DecisionState.OPEN:
-        return _find_repeated(tx, body, text, under, matter)
+        repeated = _find_repeated(tx, body, text, under, matter)
+        return None if repeated is not None and adds and will_be_in_force(tx, repeated) else repeated
     return earlier
 
 

@@ -48,16 +48,18 @@ def check_replaces(tx: Transaction, item: AgendaItem, replaces: str, *, rescinds
 
 
 def ask_if_replacing(tx: Transaction, item: AgendaItem, draft: Draft) -> FieldErrors | None:
-    """Return a form error if a motion has the words of spending in force, but another cost.
+    """Return a form error if a motion's wording would replace spending in force, although it may be a further payment.
 
-    It would replace that spending unasked, although it may be a second grant with the first one's wording.
+    It may be one if the cost differs, or if nothing but the wording and the matter connects it with another item.
     """
-    repeated = find_repeated(tx, item, draft.text) if draft.amount_pence else ""
-    for earlier in list_replaceable(tx, item) if repeated else ():
-        if earlier.id == repeated and earlier.amount_pence and earlier.amount_pence != draft.amount_pence:
-            finding = Finding(code="same-words-other-cost", met=False, facts={"ref": earlier.ref}, reading="entry")
-            return FieldErrors(errors={"replaces": finding})
-    return None
+    earlier = find_replaced(tx, item, draft) if draft.amount_pence else None
+    if earlier is None or not earlier.amount_pence or bare(earlier.text) != bare(draft.text):
+        return None
+    is_own = earlier.id in (item.decision, choose_replaced(tx, item, draft.text, ""))
+    if (is_own and earlier.amount_pence == draft.amount_pence) or check_replaces(tx, item, earlier.id) is not None:
+        return None
+    finding = Finding(code="same-words-as-spending", met=False, facts={"ref": earlier.ref}, reading="entry")
+    return FieldErrors(errors={"replaces": finding})
 
 
 def check_motion_keeps_spending(
@@ -66,14 +68,19 @@ def check_motion_keeps_spending(
     """Return a form error if a motion without a cost would replace spending in force."""
     if draft.rescinds:
         return None
-    after = choose_replaced(tx, item, draft.text, replaces)
-    earlier = find_reopened(tx, item.body, draft.text, after, put_before(tx, item), matter=item.matter)
+    earlier = find_replaced(tx, item, draft, replaces)
     if draft.lacks_cost and (problem := ask_whole_cost(tx, Channel.MEETING, earlier)) is not None:
         return FieldErrors(errors={"amount": problem})
     problem = check_spending_kept(
         tx, at_cost(terms, draft.amount_pence), draft.decision_class, Channel.MEETING, earlier
     )
     return None if problem is None else FieldErrors(errors={"class": problem})
+
+
+def find_replaced(tx: Transaction, item: AgendaItem, draft: Draft, replaces: str = "") -> Decision | None:
+    """Return the decision that a motion would take the place of, whether or not it was chosen."""
+    after, under = choose_replaced(tx, item, draft.text, replaces), put_before(tx, item)
+    return find_reopened(tx, item.body, draft.text, after, under, matter=item.matter, adds=draft.is_additional)
 
 
 def choose_replaced(tx: Transaction, item: AgendaItem, text: str, replaces: str) -> str:

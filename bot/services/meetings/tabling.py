@@ -46,6 +46,7 @@ from bot.services.meetings.replacing import (
     check_motion_keeps_spending,
     check_replaces,
     choose_replaced,
+    find_replaced,
 )
 from bot.services.meetings.seat_returns import return_seats
 from bot.services.people.at_meeting import (
@@ -66,6 +67,7 @@ from bot.services.record.dispute_stage import still_in_dispute
 from bot.services.record.disputes import is_in_force
 from bot.services.record.matter_links import (
     FIELD_PREFIX,
+    REPLACES,
     RESCINDS,
     SAME,
     Links,
@@ -218,10 +220,12 @@ def _check_and_put(
     after = _choose_earlier(tx, item, draft, command)
     finding = check_may_put(tx, meeting, draft, tx.act.person) or _check_not_ruled_out(tx, roll, item, draft)
     finding = finding or check_no_waiting_tie(tx, [item.matter], draft.text, after)
-    earlier = find_reopened(tx, item.body, draft.text, after, matter=item.matter)
+    earlier = find_reopened(tx, item.body, draft.text, after, matter=item.matter, adds=draft.is_additional)
     finding = finding or inquorate(tx, meeting, item, draft.decision_class) or _check_not_stale(tx, meeting, earlier)
     if not command.rescinds:
-        finding = finding or check_no_open_vote(tx, [item.matter], earlier.id if earlier else "", text=draft.text)
+        finding = finding or check_no_open_vote(
+            tx, [item.matter], earlier.id if earlier else "", text=draft.text, adds=draft.is_additional
+        )
     if finding is not None:
         return _refuse_motion(tx, meeting, finding)
     note_asked(tx, meeting, command.declared)
@@ -259,12 +263,14 @@ def _read_motion(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, comma
     """Validate a motion as of the day of its meeting, which decides the budgets that can pay for it."""
     form = _build_open_decision(tx, meeting, item, command)
     draft = read_draft(tx, meeting.body, form, date_at_meeting(meeting.meeting, tx.now()))
-    if isinstance(draft, FieldErrors) or not meeting.terms.bands:
+    if isinstance(draft, FieldErrors):
+        return draft
+    answers = command.same_matter.values()
+    draft = replace(draft, is_additional=command.can_ask and SAME in answers and REPLACES not in answers)
+    if not meeting.terms.bands:
         return draft
     replaces = command.replaces or _find_links(tx, item, draft, command).replaces
-    after = choose_replaced(tx, item, draft.text, replaces)
-    earlier = find_reopened(tx, item.body, draft.text, after, form.after, matter=item.matter)
-    return apply_replaced_cost(tx, meeting.terms, draft, earlier)
+    return apply_replaced_cost(tx, meeting.terms, draft, find_replaced(tx, item, draft, replaces))
 
 
 def _refuse_motion(tx: Transaction, meeting: MeetingFacts, finding: Finding) -> Refusal | FieldErrors:

@@ -12,6 +12,9 @@ from bot.services.common.currency import describe_currency, get_currency
 from bot.services.common.fields import FieldErrors
 from bot.services.matters.resemblance import Wording
 from bot.services.record.disputes import is_in_force
+from bot.services.record.entries import will_be_in_force
+from bot.services.record.lost_before import bare
+from bot.services.record.outcomes import is_unconfirmed
 from bot.services.record.rescissions import can_rescind, mentions_rescinding
 from bot.services.record.similar_matters import (
     can_read,
@@ -156,6 +159,7 @@ def _match_matters(tx: Transaction, new: NewBusiness) -> Links:
         elif answer == DIFFERENT:
             doubts.append(Doubt(earlier=earlier, denied=True, conflicted=conflicted))
         elif new.can_ask and may_answer:
+            carried = carried or _find_unconfirmed_repeat(tx, earlier, new)
             questions[FIELD_PREFIX + earlier.id] = _build_question(tx, earlier.occasion, new, carried, vote)
         elif not new.can_ask and _is_obvious(earlier, new):
             same.append(earlier)
@@ -179,6 +183,15 @@ def _shares_only_heading(tx: Transaction, new: NewBusiness, earlier: EarlierMatt
     may_spend_again = bool(costs) if new.pence is None else new.pence in costs
     is_alike = any(wording.shares_particulars(other) or Wording("", wording.text).resembles(other) for other in known)
     return wording.has_general_title and not (may_spend_again or is_alike)
+
+
+def _find_unconfirmed_repeat(tx: Transaction, earlier: EarlierMatter, new: NewBusiness) -> Decision | None:
+    """Return a result in a motion's own words that is still to be confirmed. The motion replaces it unless it adds."""
+    candidates = reversed(earlier.decisions) if new.may_recur and new.can_replace else ()
+    repeats = (decision for decision in candidates if bare(decision.text) == bare(new.wording.text))
+    return next(
+        (decision for decision in repeats if is_unconfirmed(tx, decision) and will_be_in_force(tx, decision)), None
+    )
 
 
 def _find_open_vote(tx: Transaction, earlier: EarlierMatter) -> Decision | None:
@@ -222,6 +235,6 @@ def _build_question(
         pence = carried.amount_pence if can_read(tx, carried, new.person) else None
         facts |= {"carried": carried.ref, "pence": pence or 0, "adds_only": new.is_chairs_action}
         facts["corrects"] = new.is_chairs_action and check_action_withdrawal(tx, carried, new.person) is None
-        facts["can_rescind"] = not carried.rescinds
+        facts["can_rescind"] = not carried.rescinds and is_in_force(tx, carried)
         facts |= describe_currency(get_currency(tx, carried.body))
     return Finding(code="same-matter-unanswered", met=False, facts=facts, reading="entry")
