@@ -81,7 +81,7 @@ async def test_whoever_votes_against_gives_the_reason_with_which_alone_it_counts
     await residents(demo, TERMS.with_name("tenants.yaml"), ("owner", "attic", "first", "ground", "cellar", "agent"))
     now = datetime.fromisoformat((await demo.move(seconds=1))["now"])
     day = (now + timedelta(days=20)).date().isoformat()
-    bins = {"title": "New bins", "text": "We buy two.", "date": day, "time": "17:00"}
+    bins = {"title": "New bins", "text": "We buy two.", "class": "Ordinary", "date": day, "time": "17:00"}
     steps = (
         Step(who=NORTH, at="general", types="/quorate open", fills=bins),
         Step(who=SOUTH, at="general", on=("New bins",), taps="vote.against", keeps=True),
