@@ -21,7 +21,7 @@ async def test_going_back_past_a_handover_asks_who_chaired(tmp_path):
         await screen.add_decision("Roads", "That the verge be cut.")
         await screen.add_decision("Lighting", "That the lamp be mended.")
         await screen.add_decision("Parks", "That the gate be painted.")  # The same person chaired on either side.
-        assert "Who chaired this item?" in await screen.tap_row("Budget", "Decision")
+        assert "Who was in the chair for this item?" in await screen.tap_row("Budget", "Decision")
         assert "initial_option" not in screen.field("chair")["element"]
         await screen.submit(chair=ANN)
         await screen.submit(next="agreed", text="That the precept be unchanged.")

@@ -118,7 +118,7 @@ AROUND_MATTERS: Mapping[str, str] = {
     "spending-not-refused": "The decision is not spending that was stopped or reduced.",
     "rescinding-has-cost": "A rescission was given a cost.",
     "rescinded-unanswered": "The wording mentions rescinding, but names no decision. Facts: ids, refs, titles.",
-    "same-words-as-spending": "A motion repeats the wording of spending in force, and may be a further payment.",
+    "same-words-as-spending": "A motion has the wording of spending in force, but may add to it. Facts: ref.",
     "replaced-not-in-force": "The decision that the motion would replace is not in force on this matter.",
     "move-not-spending": "Nothing counts under the decision that is to be moved to another budget.",
     "move-same-budget": "The spending is already in the chosen budget.",

@@ -17,6 +17,7 @@ office-carried = Mae deiliad y rôl hon hefyd yn gweithredu fel { $office }, nes
 office-exchanged = Mae { $who } yn aros fel { $place }, ac yn gweithredu fel { $office } nes i chi ethol un arall.
 office-stopgap-unless = Bydd { $who } yn gweithredu fel { $place }, oni chaiff rhywun arall ei ethol i’r rôl honno.
 office-add-place = I osgoi hyn, ychwanegwch le yn gyntaf gyda /quorate terms.
+    .away = I osgoi hyn, ychwanegwch le yn gyntaf o dan Gweinyddu, yn Cylch gorchwyl.
 office-casting-set-aside = Rhywun arall oedd â’r bleidlais fwrw ar { $ref }, felly nid yw’n cyfrif mwyach. Agorwch yr eitem a chofnodwch y cynnig eto.
 office-awaited = Yn aros am gytundeb: { $who }
 office-saved = Cadwyd y penodiad.

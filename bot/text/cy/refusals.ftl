@@ -869,6 +869,7 @@ finding-not-the-seconder = Rhaid i rywun arall gymeradwyo’r newid rôl hwn
 finding-place-unknown = Dewiswch rôl arall. Nid oes gan y pwyllgor hwn rôl o’r enw { $name }
 finding-no-free-place = Mae pob lle yn y rôl hon wedi’i lenwi neu ei addo
     .next = Cofnodwch pwy sy’n gadael yn gyntaf, neu ychwanegwch le. Defnyddiwch /quorate terms, a newid y rolau â phleidlais.
+    .next-away = Cofnodwch pwy sy’n gadael yn gyntaf, neu ychwanegwch le o dan Gweinyddu, yn Cylch gorchwyl.
 finding-already-member = Dewiswch rywun arall. Mae’r person hwn eisoes yn aelod, neu wedi’i benodi
 finding-not-in-role = Dewiswch rôl arall neu berson arall. Nid yw yn y rôl hon
 finding-no-place-to-stay = Dewiswch ateb arall, neu cofnodwch pwy sy’n gadael yn gyntaf. Nid oes lle gwag i’r swyddog sy’n ymadael

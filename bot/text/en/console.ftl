@@ -52,8 +52,8 @@ console-deputy-and-member = Choose both the { $alternate } and the absent member
 
 console-chair = Who will take the chair?
 console-officer-arrived = { $who } has arrived, but someone else is still in the chair.
-console-chair-changed = The chair changed hands during this meeting.
-console-chaired = Who chaired this item?
+console-chair-changed = More than one person was in the chair at this meeting.
+console-chaired = Who was in the chair for this item?
     .hint = If they have since been marked as having left, add them in Attendance first.
 console-chair-ruled-out = The person in the chair is ruled out of this item.
 console-interests = Any interests to declare?

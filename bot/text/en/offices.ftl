@@ -17,6 +17,7 @@ office-carried = The member in this role is also { $office }, until someone else
 office-exchanged = { $who } stays as { $place }, and is { $office } until you elect another.
 office-stopgap-unless = { $who } becomes { $place }, unless someone else is elected to that role.
 office-add-place = To avoid this, first add a place with /quorate terms.
+    .away = To avoid this, first add a place under Admin, in Terms of reference.
 office-casting-set-aside = The casting vote on { $ref } was someone else’s to give, so it no longer counts. Open its item and enter the motion again.
 office-awaited = Awaiting agreement: { $who }
 office-saved = Appointment saved.
