@@ -180,7 +180,7 @@ CONFIRMED: dict[str, dict[str, str | Shown | None]] = {
         ),
     },
     "set_public": {"publish.start": "Anyone on the web will be able to read", "publish.stop": HARMLESS},
-    "release_minutes": {"minutes.release": "goes on the public site"},
+    "release_minutes": {"minutes.release": "appear on the public site"},
     "erase": {
         "record.erase+": Shown(
             "This will erase text in",
