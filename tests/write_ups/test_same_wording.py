@@ -12,6 +12,6 @@ async def test_an_unconfirmed_motion_is_not_replaced_from_another_item(tmp_path)
         await screen.add_decision("Parks", "Approve the bid", amount="300")
         await close(screen, untouched="Dealt with")
         motions = await council.read(lambda tx: [tx.decision(row.decision) for row in tx.tabled_at(council.meeting)])
-        assert [(motion.amount_pence, motion.again_of) for motion in motions] == [(1500_00, None), (300_00, None)]
+        assert {motion.amount_pence: motion.again_of for motion in motions} == {1500_00: None, 300_00: None}
         assert motions[0].matter != motions[1].matter
         assert "replace" not in (await read_record(council)).part_one.lower()

@@ -50,6 +50,8 @@ class Draft:
     named_pence: int | None = None
     lacks_cost: bool | None = None
     """This and the three fields above are as in `Decision`."""
+    asked_matter: str = ""
+    """The matter of a motion's item, if its form could ask whether other business is the same."""
     is_additional: bool = False
     """It is a motion that was said to be in addition to a carried decision on the same matter."""
 

@@ -52,7 +52,7 @@ def find_reopened(
 ) -> Decision | None:
     """Return the ended decision that a proposal with this text would put again.
 
-    A motion gives its item's `matter`. `adds` means that it was said to be in addition to what is already carried.
+    `matter` and `adds` are a motion's `Draft.asked_matter` and `Draft.is_additional`.
     """
     earlier = tx.decision(after) if after else None
     if earlier is None or earlier.body != body or earlier.state is DecisionState.OPEN:

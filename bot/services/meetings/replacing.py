@@ -80,7 +80,7 @@ def check_motion_keeps_spending(
 def find_replaced(tx: Transaction, item: AgendaItem, draft: Draft, replaces: str = "") -> Decision | None:
     """Return the decision that a motion would take the place of, whether or not it was chosen."""
     after, under = choose_replaced(tx, item, draft.text, replaces), put_before(tx, item)
-    return find_reopened(tx, item.body, draft.text, after, under, matter=item.matter, adds=draft.is_additional)
+    return find_reopened(tx, item.body, draft.text, after, under, matter=draft.asked_matter, adds=draft.is_additional)
 
 
 def choose_replaced(tx: Transaction, item: AgendaItem, text: str, replaces: str) -> str:

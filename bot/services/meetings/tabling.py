@@ -220,7 +220,7 @@ def _check_and_put(
     after = _choose_earlier(tx, item, draft, command)
     finding = check_may_put(tx, meeting, draft, tx.act.person) or _check_not_ruled_out(tx, roll, item, draft)
     finding = finding or check_no_waiting_tie(tx, [item.matter], draft.text, after)
-    earlier = find_reopened(tx, item.body, draft.text, after, matter=item.matter, adds=draft.is_additional)
+    earlier = find_reopened(tx, item.body, draft.text, after, matter=draft.asked_matter, adds=draft.is_additional)
     finding = finding or inquorate(tx, meeting, item, draft.decision_class) or _check_not_stale(tx, meeting, earlier)
     if not command.rescinds:
         finding = finding or check_no_open_vote(
@@ -265,8 +265,9 @@ def _read_motion(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, comma
     draft = read_draft(tx, meeting.body, form, date_at_meeting(meeting.meeting, tx.now()))
     if isinstance(draft, FieldErrors):
         return draft
-    answers = command.same_matter.values()
-    draft = replace(draft, is_additional=command.can_ask and SAME in answers and REPLACES not in answers)
+    if command.can_ask:
+        answers = command.same_matter.values()
+        draft = replace(draft, asked_matter=item.matter, is_additional=SAME in answers and REPLACES not in answers)
     if not meeting.terms.bands:
         return draft
     replaces = command.replaces or _find_links(tx, item, draft, command).replaces
