@@ -46,8 +46,8 @@ BUTTONS: dict[str, tuple[tuple[str, str], ...]] = {
     "correct-minutes": (("correct.open", "button-correct-minutes"), ("decision.explain", "button-how-decided")),
     "record-committed": (("money.committed", "submit-committed"),),
     "declare-first": (
-        ("interest.nothing", "button-nothing"),
         ("interest.declare", "button-declare-interest"),
+        ("interest.nothing", "button-nothing"),
     ),
     "confirm": (("result.confirm", "title-confirm-result"),),
     "confirm-rules": (("decision.explain", "button-how-decided"),),

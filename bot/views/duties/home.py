@@ -130,8 +130,7 @@ def _render_to_do(brief: HomeBrief, words: Words, *, several: bool) -> list[Bloc
             on_behalf = [words.say("request-as-deputy", seat=sitting(brief.vote, seat, words)) for seat in seats]
             blocks += render_vote(read_in(brief.vote, words), words, committee, *on_behalf, live=True)
         elif line.owed.act in _DECLARATIONS:
-            blocks.append(render_row(describe_task(line, words, several=several), None))
-            blocks.append(actions(f"declare.{line.body.id}.{line.owed.key}", *duty_buttons(line.owed, words)))
+            blocks += _render_declaration(line, words, several=several)
         else:
             blocks.append(_render_task(line, words, several=several))
     if "accessory" in blocks[0]:
@@ -183,6 +182,13 @@ def _render_task(line: DutyLine, words: Words, *, several: bool) -> Block:
     if line.owed.to_rule is not None and not line.late:
         lines = [lines[0], words.say("task-ruling-closed" if line.owed.to_rule.final else "task-ruling-open")]
     return render_row(lines, render_row_button(line.owed, words))
+
+
+def _render_declaration(line: DutyLine, words: Words, *, several: bool) -> list[Block]:
+    """Render a task to declare interests with both of its answers. Nothing to declare always comes first."""
+    answers = sorted(duty_buttons(line.owed, words), key=lambda answer: "nothing" not in answer["action_id"])
+    row = render_row(describe_task(line, words, several=several), None)
+    return [row, actions(f"declare.{line.body.id}.{line.owed.key}", *answers)]
 
 
 def _render_show_all(block_id: str, count: int, words: Words) -> Block:
