@@ -39,7 +39,7 @@ async def press_in_modal(slack, person, look_up):
 
 
 async def press_on_home(slack, person, look_up):
-    """Open Home first, because its menu has a new block ID on each visit."""
+    """Open Home first, because an earlier press may have changed it."""
     await slack.settled()
     action, option, block = find_look_ups(await slack.home(person))[look_up]
     return await slack.press_view(person, action, option, block_id=block, home=True)

@@ -9,6 +9,7 @@ from bot.views.components.help import IN_WELSH
 from tests.databases import sqlite_url
 from tests.handlers.look_ups import LOOKS, find_look_ups, press_in_message, press_in_modal, press_on_home
 from tests.stories.console import Console
+from tests.stories.old_home import OLD_MENU
 from tests.stories.test_acting import card_of, opens_another
 from tests.stories.workspace import CHANNEL, open_workspace
 
@@ -87,6 +88,15 @@ class Asking:
             self.pressed.add(look_up[0])
             await self._privately(("home", look_up), press_on_home(self.slack, self.person, look_up))
             await self._looks_on("home", self.slack.view(self.person))
+        for option in OLD_MENU["elements"][0]["options"]:
+            await self.slack.home(self.person)
+            self.slack.stage.modals.homes[self.person].blocks.append(OLD_MENU)
+            self.pressed.add(option["value"].partition("|")[0])
+            press = self.slack.press_view(
+                self.person, "menu", option["value"], block_id=OLD_MENU["block_id"], home=True
+            )
+            await self._privately(("old home", option["value"]), press)
+            await self._looks_on("old home", self.slack.view(self.person))
 
 
 async def test_no_answer_to_one_member_is_read_by_another(workspace):

@@ -46,7 +46,10 @@ from tests.stories.forms import read_store
 from tests.stories.workspace import Workspace, open_prepared_workspace, text_of
 
 MEMBER, GP, GUEST, ZONE = "U0ALTERNATE2", "U0GP", "U0GUEST", "Europe/London"
-SIGNPOSTS = re.compile(r"decision\.(needed|explain|change)|agenda\.show|task\.open|home\.(?!go|admin).*")
+SIGNPOSTS = re.compile(
+    r"decision\.(needed|explain|change)|agenda\.show|task\.open|"
+    r"committee\.(open|decisions|meetings|interests|duties)|home\.(?!go|admin).*"
+)
 """The buttons that only lead to another page."""
 
 

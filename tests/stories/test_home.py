@@ -7,9 +7,9 @@ from datetime import datetime, timedelta
 import pytest
 
 from bot.services.duties.home import JUST_VOTED
-from bot.views.components.blocks import actions, button, select_menu
 from tests.clauses.cluster.held import NINE
 from tests.stories.deciding.talks import opens
+from tests.stories.old_home import OLD_MENU
 from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
 from tests.views.reading import buttons, read
 
@@ -53,9 +53,7 @@ async def choose(workspace, user, block, command, *, home):
 
 
 async def test_the_menu_on_an_earlier_releases_home_opens_each_page_and_is_then_replaced(workspace):
-    pages = [button(f"home.{page}", page, page) for page in ("decisions", "meetings", "interests")]
-    pages += [button("home.go", page, page) for page in ("papers", "file", "settings")]
-    menu, titles = actions("go-to.0a1b2c3d", select_menu("Go to…", *pages)), set()
+    menu, titles = OLD_MENU, set()
     await workspace.slack.home(MEMBER)
     for command in buttons([menu]):
         home_blocks(workspace, MEMBER).append(menu)
