@@ -71,7 +71,7 @@ async def open_form(workspace, route, user=MEMBER):
     elif route == "home":
         home = await slack.home(user)
         action = next(action for action in slack.actions(home) if action.endswith(".declare"))
-        await slack.press_view(user, action, home=True)
+        await slack.press_view(user, action, block_id="personal" if action == "interest.declare" else None, home=True)
     elif route == "request":
         await slack.command(user, slack.dm_channel(user), "/quorate vote")
         await workspace.answer(user, "Wound-care", "conflict.declare")

@@ -85,6 +85,7 @@ home-deputy-on = { CAP($alternate) } ar ran { $who } yng nghyfarfod { $day }
 button-home-show-all = Dangos pob un ({ $count })
 button-home-edit-agenda = Golygu’r agenda
 button-home-search = Chwilio pob pwyllgor
+button-home-register = Cofrestru buddiant
 button-home-admin = Gweinyddu
 button-home-open = Agor
 

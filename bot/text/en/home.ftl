@@ -133,6 +133,7 @@ home-deputy-on = { CAP($alternate) } for { $who } at the meeting on { $day }
 button-home-show-all = Show all { $count }
 button-home-edit-agenda = Edit agenda
 button-home-search = Search all decisions
+button-home-register = Register an interest
 button-home-admin = Admin
 button-home-open = Open
 

@@ -46,7 +46,7 @@ BUTTONS: dict[str, tuple[tuple[str, str], ...]] = {
     "correct-minutes": (("correct.open", "button-correct-minutes"), ("decision.explain", "button-how-decided")),
     "record-committed": (("money.committed", "submit-committed"),),
     "declare-first": (
-        ("interest.declare", "button-declare-interest"),
+        ("interest.declare", "button-home-register"),
         ("interest.nothing", "button-nothing"),
     ),
     "confirm": (("result.confirm", "title-confirm-result"),),
