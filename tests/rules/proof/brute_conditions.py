@@ -78,12 +78,11 @@ def narrowed(name, who, terms, sets):
     units -= left_out
     if who and who.get("in_person"):
         units &= sets["in_person"]
-    voters = electorate(terms)
     if "who" in terms["tie"]:  # the casting vote counts only in conditions on that group alone
         counted = [seat for seat in terms["seats"] if seat["id"] not in left_out]
         if not who or not all(fits(seat, terms["tie"]["who"], terms) for seat in counted):
             units.discard(THE_CASTING_VOTE)
-    elif terms["tie"]["casting_vote"] and chair & left_out and voters & left_out:
+    elif terms["tie"]["casting_vote"] and chair & left_out and electorate(terms) & left_out:
         # the casting vote counts only where the Chair's vote does, or where every vote does
         units.discard(THE_CASTING_VOTE)
     return units
