@@ -722,11 +722,11 @@ class Life:
         attendance = {seat: self.model.get_holder(seat) for seat in self.committee.seats if seat not in absent}
         offices = (self.committee.chair, self.committee.vice_chair)
         seat_in_chair = next((seat for seat in offices if seat in attendance and seat not in deputies), None)
-        require(seat_in_chair or (self.committee is CLUSTER and attendance))
-        require(
-            {proxy.seat for proxy in self.model.next_proxies}.isdisjoint(deputies) and attendance.keys() >= {*deputies}
-        )
-        seat_in_chair, meeting = seat_in_chair or next(iter(attendance)), self.meeting_id
+        proxy_givers = {proxy.seat for proxy in self.model.next_proxies}
+        expected = [seat for seat in attendance if seat not in proxy_givers]
+        require(seat_in_chair or (self.committee is CLUSTER and expected))
+        require(proxy_givers.isdisjoint(deputies) and attendance.keys() >= {*deputies})
+        seat_in_chair, meeting = seat_in_chair or expected[0], self.meeting_id
         require(seat_in_chair not in deputies or seat_in_chair == self.committee.chair)
         self.database.now = MEETING_TIMES[self.meeting_number] - timedelta(hours=3)
         for seat in deputies:
