@@ -122,12 +122,13 @@ async def takes_back(world, invitation, by=LEAD):
 async def test_an_invitation_taken_back_is_told_and_stands_nowhere_any_more(either):
     meeting = await gathered(either)
     answer = await invites(either, meeting)
+    (invitation,) = await either.parcels("invited")
     taken = await takes_back(either, answer.invitation)
     assert (taken.person, taken.item) == (COLLEAGUE, answer.item)
     assert [one.invited for one in (await look(either, meeting)).items if one.invited] == []
     (told,) = await either.parcels("invitation-ended")
     assert (told["to"], told["data"]["by"]) == (COLLEAGUE, LEAD)
-    assert [parcel["version"] for parcel in await either.parcels("invited")] == [1]
+    assert [parcel["version"] for parcel in await either.parcels("invited")] == [invitation["version"] + 1]
     refused(await here(either, meeting, COLLEAGUE), "not-with-this-body")
     assert "slack:meeting:invitation-taken-back" in await either.events()
 

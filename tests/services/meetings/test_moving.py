@@ -27,6 +27,7 @@ async def move(world, meeting, by=LEAD, **changes):
 async def test_everybody_is_told_and_the_notice_is_counted_from_the_day_of_the_move(either):
     meeting = await called(either)
     either.now += timedelta(days=1)
+    (version,) = {parcel["version"] for parcel in await either.parcels("meeting-notice")}
     answer = await move(either, meeting)
     assert (answer.was, answer.held_at) == (HELD.isoformat(), LATER.isoformat())
     brief = await look(either, meeting)
@@ -37,7 +38,7 @@ async def test_everybody_is_told_and_the_notice_is_counted_from_the_day_of_the_m
     told = [parcel["to"] for parcel in await either.parcels("meeting-moved")]
     assert sorted(told) == sorted(["C0CLUSTER", SECRETARY, *PEOPLE.values()])
     assert "slack:meeting:moved" in await either.events()
-    assert {parcel["version"] for parcel in await either.parcels("meeting-notice")} == {1}
+    assert {parcel["version"] for parcel in await either.parcels("meeting-notice")} == {version + 1}
 
 
 async def test_agenda_apologies_guests_and_what_was_declared_go_with_it(world):
