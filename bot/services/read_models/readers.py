@@ -135,6 +135,13 @@ class MeetingReader:
     """The reader may propose an agenda item."""
     edits_agenda: bool = False
     records_not_held: bool = False
+    only_starts: bool = False
+    """The reader stands in for the Chair, so may start the meeting, but has no other powers over it until then."""
+
+    @property
+    def is_officer(self) -> bool:
+        """Whether the reader chairs the meeting, may chair it or is its secretary."""
+        return self.may_run and not self.only_starts
 
 
 def add_extending(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: ReaderBrief) -> ReaderBrief:
@@ -261,10 +268,12 @@ def reader_of(
     seats, in_post = house.seats_of(person), house.rights_of(person)
     mine = [seat for seat in in_post if seat in stands_down(house.terms)]
     records_not_held = can_record_not_held(tx, house, person)
+    may_run = not roles.isdisjoint(PERMISSIONS["beginning" if ahead else "item"].roles)
     return MeetingReader(
         records_not_held=records_not_held,
         person=person,
-        may_run=not roles.isdisjoint(PERMISSIONS["beginning" if ahead else "item"].roles),
+        may_run=may_run,
+        only_starts=may_run and roles.isdisjoint(PERMISSIONS["item"].roles),
         belongs=not roles.isdisjoint(PERMISSIONS["presence"].roles),
         sets_agenda=any(seat in waits for seat in in_post),
         stands_down=records_not_held or not agreed.issuperset(mine),

@@ -58,13 +58,13 @@ def _is_confidential(entry: ItemBrief) -> bool:
 def markable(brief: MeetingBrief) -> list[ItemBrief]:
     """Return the items that the reader may mark confidential.
 
-    Someone who may run the meeting can mark any ordinary item, and anyone else only those that they proposed.
+    An officer of the meeting can mark any ordinary item, and anyone else only those that they proposed.
     """
     reader = brief.reader
     if reader is None:
         return []
     matters = [entry for entry in brief.items if entry.item.kind == "matter" and entry.item.state != "not-taken"]
-    return [entry for entry in matters if reader.may_run or entry.item.proposed_by == reader.person]
+    return [entry for entry in matters if reader.is_officer or entry.item.proposed_by == reader.person]
 
 
 def mark(brief: MeetingBrief, words: Words) -> list[Block]:

@@ -119,7 +119,7 @@ def _render_menu(entry: ItemBrief, brief: MeetingBrief, words: Words) -> Block |
         return None
     part = list_part([sibling.item for sibling in brief.items], item) if is_listed(item) else [item]
     is_own, reader = item.kind in OWN_KINDS, brief.reader
-    may_mark = is_own and reader is not None and (reader.may_run or reader.person == item.proposed_by)
+    may_mark = is_own and reader is not None and (reader.is_officer or reader.person == item.proposed_by)
     choices = {
         "edit-item": True,
         "move-up": item != part[0],

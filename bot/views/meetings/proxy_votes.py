@@ -152,7 +152,7 @@ def _ask_recorded_votes(options: ProxyVotesForm, words: Words) -> list[Block]:
 
 def offer_recording(brief: MeetingBrief, words: Words) -> list[Block]:
     """Return Lodge proxy vote, for those who can use it."""
-    is_officer = brief.reader is not None and brief.reader.may_run
+    is_officer = brief.reader is not None and brief.reader.is_officer
     is_open = brief.terms.proxies is not None and brief.sitting.state != "stood-down"
     is_open = is_open and not brief.sitting.has_approved_minutes
     return [button(RECORD, words.say("title-proxy-votes"), brief.meeting.id)] if is_officer and is_open else []

@@ -5,6 +5,7 @@ from __future__ import annotations
 from bot.services.alternates.mandates import NameAlternate, name_alternate
 from bot.services.meetings.beginning import Begin, Preside, begin, preside
 from bot.views.meetings.meeting import presence
+from bot.views.meetings.pages import agenda
 from storage.facts import PresenceState
 from tests.services.meeting_world import HELD, LEAD, SEVEN, attended, begun, called, close, here, look, put
 from tests.services.meetings.test_following import carried, ratifies
@@ -45,6 +46,20 @@ async def test_a_member_whom_the_lead_named_presides_and_the_meeting_can_decide(
     outcome = (await either.brief(decision)).outcome
     assert (outcome.quorate, outcome.present, outcome.votes_for, outcome.needed) == (True, 6, 6, 7)
     assert "quorum-stand-in" in {one.code for one in outcome.findings}
+
+
+async def test_a_stand_in_is_offered_an_officers_buttons_only_once_in_the_chair(world):
+    async def list_buttons():
+        (row,) = (b for b in agenda(await look(world, meeting, GP), SAY)["blocks"] if b.get("block_id") == "agenda")
+        return {button["action_id"] for button in row["elements"]}
+
+    meeting = await called(world)
+    await names(world, meeting)
+    world.now = HELD
+    buttons = {"meeting.run", "proxyvotes.record", "agenda.confidential"}
+    assert buttons & await list_buttons() == {"meeting.run"}
+    await world.do(begin, Begin, GP, meeting=meeting)
+    assert buttons <= await list_buttons()
 
 
 async def test_one_member_fewer_is_no_quorum_for_whoever_stands_in_counts_once(world):
