@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Waiting
 from bot.services.agenda.items import is_withdrawn, lies_ahead
 from bot.services.agenda.unfinished import Move, has_time_to_confirm
-from bot.services.people.meeting_hours import TOGETHER
 from bot.services.record.disputes import list_successors
 from bot.services.record.outcomes import ended
 from bot.services.record.presence_denials import ratified_since
@@ -45,8 +44,8 @@ def plan_ratification(tx: Transaction, schedule: Schedule, decision: Decision) -
 
 def plan_noting(tx: Transaction, schedule: Schedule, decision: Decision) -> Move:
     """Return what must change so that a chair's action is on the next agenda until a meeting has noted it."""
-    items, taken_at = _list_items(tx, decision, ItemKind.NOTING), decision.closed_at or decision.opened_at
-    meetings = [entry for entry in schedule.list_receiving() if taken_at <= entry.meeting.held_at + TOGETHER]
+    items = _list_items(tx, decision, ItemKind.NOTING)
+    meetings = [entry for entry in schedule.list_receiving() if entry.could_hear_of(decision)]
     is_noted = any(item.state is ItemState.DONE for item in items)
     outcome = ended(tx, decision)
     # An action that a rule still holds, or has stopped, is not a decision that a meeting could note.
@@ -62,9 +61,8 @@ def plan_confirmation(tx: Transaction, schedule: Schedule, decision: Decision) -
     """
     items, tabled = _list_items(tx, decision, ItemKind.STANDING), tx.tabled(decision.id)
     heard = {tabled.meeting if tabled else "", *(item.meeting for item in items if item.state is ItemState.DONE)}
-    since = (decision.closed_at or decision.opened_at) - TOGETHER
     meetings = [
-        entry for entry in schedule.list_receiving() if entry.meeting.id not in heard and since <= entry.meeting.held_at
+        entry for entry in schedule.list_receiving() if entry.meeting.id not in heard and entry.could_hear_of(decision)
     ]
     is_due = bool(meetings and list_awaited_rules(tx, decision)) and not has_time_to_confirm(tx, decision, meetings[0])
     move = _plan_move(schedule, decision, ItemKind.STANDING, items, meetings if is_due else [])

@@ -12,7 +12,7 @@ from storage.facts import Consent, SittingState
 if TYPE_CHECKING:
     from datetime import datetime
 
-    from storage.facts import Body, Meeting, Sitting
+    from storage.facts import Body, Decision, Meeting, Sitting
     from storage.transaction import Transaction
 
 _RECENT_MEETINGS = 2
@@ -31,6 +31,10 @@ class ScheduledMeeting:
     @property
     def state(self) -> SittingState:
         return self.sitting.state if self.sitting else SittingState.CALLED
+
+    def could_hear_of(self, decision: Decision) -> bool:
+        """Return whether a result was in Quorate by the time of this meeting, which may be written up much later."""
+        return (decision.closed_at or decision.opened_at) <= self.meeting.held_at + TOGETHER
 
 
 class Schedule:

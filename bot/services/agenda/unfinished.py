@@ -61,7 +61,8 @@ def plan_matter(tx: Transaction, schedule: Schedule, matter: str) -> Move:
         obsolete = (item for item in pending if (is_finished and item in unasked) or _is_overtaken(tx, item))
         return Move(remove=tuple(obsolete))
 
-    source, target = _combine_items(tx, sources), _find_next_meeting(schedule, sources[-1])
+    source = _combine_items(tx, sources)
+    target = _find_next_meeting(schedule, sources[-1], [_find_doubted_motion(tx, item) for item in sources])
     copies = [item for item in pending if is_automatic(item) or _is_copy_of(item, source)]
     in_time = [item for item in pending if item.state is ItemState.ACCEPTED and _is_no_later(schedule, item, target)]
     too_soon = [item for item in copies if is_automatic(item) and _is_too_soon(schedule.by_id[item.meeting], source)]
@@ -148,6 +149,17 @@ def _lacks_confirmation(tx: Transaction, motion: Decision) -> bool:
     if outcome is None or outcome.unchecked_rules:  # Putting it again would not help, so it has an item of its own.
         return False
     return (Waiting.CONFIRMATION in outcome.waiting_for or outcome.is_void) and not list_later_votes(tx, motion)
+
+
+def _find_doubted_motion(tx: Transaction, item: AgendaItem) -> Decision | None:
+    """Return an item's first unconfirmed or disputed motion, unless the meeting passed the item on anyway."""
+    motions = [motion for motion in list_motions(tx, item) if motion.outcome is not None]
+    outcome = ended(tx, replace(motions[-1], hold=None)) if motions else None
+    if outcome is None or outcome.result in (Result.REFERRED, Result.DEFERRED):
+        return None
+    if item.state in (ItemState.DEFERRED, ItemState.REFERRED):
+        return None
+    return next((motion for motion in motions if _lacks_confirmation(tx, motion) or is_disputed(tx, motion)), None)
 
 
 def _can_await_confirmer(tx: Transaction, item: AgendaItem, target: ScheduledMeeting) -> bool:
@@ -292,15 +304,18 @@ def _is_too_soon(entry: ScheduledMeeting, item: AgendaItem) -> bool:
     return day.isoformat() < (item.deferred_until or "")
 
 
-def _find_next_meeting(schedule: Schedule, item: AgendaItem) -> ScheduledMeeting | None:
+def _find_next_meeting(
+    schedule: Schedule, item: AgendaItem, doubted: Sequence[Decision | None]
+) -> ScheduledMeeting | None:
     """Return the first meeting after the item's, or one on an earlier day that was called after it was cancelled.
 
-    It skips any meeting before the day to which the item was deferred.
+    It skips any meeting before the day to which the item was deferred. `doubted` has, for each unfinished item on the
+    matter, the motion whose record is all that is left to settle. No meeting can do that before it was entered.
     """
     origin = schedule.by_id[item.meeting]
     cancelled_at = origin.ended_at if origin.state is SittingState.STOOD_DOWN else None
     for entry in schedule.list_receiving():
-        if _is_too_soon(entry, item):
+        if _is_too_soon(entry, item) or all(motion and not entry.could_hear_of(motion) for motion in doubted):
             continue
         called_at = entry.sitting.called_at if entry.sitting and entry.sitting.called_by else None
         if entry.meeting.held_at > origin.meeting.held_at or (cancelled_at and called_at and called_at >= cancelled_at):

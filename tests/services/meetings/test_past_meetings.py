@@ -326,6 +326,39 @@ async def test_an_unconfirmed_motion_joins_the_next_agenda_only_when_it_has_to(w
     assert "Parking" in [item.title for item in await list_agenda(world, following, "matter")]
 
 
+@pytest.mark.parametrize("is_refused", [False, True])
+async def test_an_unconfirmed_motion_skips_meetings_that_were_held_before_it_was_entered(world, is_refused):
+    await set_up(world)
+    first = await write_up(world, date="2026-11-26", notice_date="2026-11-01", matters="Parking")
+    motion = await enter_motion(world, first)
+    await finish_meeting(world, first)
+    assert await get_result(world, motion) == WAITING
+    if is_refused:
+        accepted(await answer(world, "lead", motion, is_correct=False))
+    for day in ("2026-11-27", "2026-11-28", "2026-11-29"):
+        meeting = await write_up(world, date=day, notice_date="2026-11-01", matters="")
+        assert await list_next(world, meeting) == []
+        await finish_meeting(world, meeting)
+        assert "Parking" not in await read_minutes(world, meeting)
+    following = await call_next(world)
+    world.now += timedelta(days=7)
+    assert await list_next(world, following) == ["Parking"]
+
+
+@pytest.mark.parametrize(("seconds", "titles"), [(-1, ["Parking"]), (0, ["Parking"]), (1, [])])
+async def test_a_meeting_can_hear_of_an_entry_made_within_18_hours_of_its_time(world, monkeypatch, seconds, titles):
+    await set_up(world)
+    first = await write_up(world, date="2026-11-26", notice_date="2026-11-01", matters="Parking")
+    following = await call_next(world)
+    world.now = closes_at = (await look(world, following)).meeting.held_at + timedelta(hours=18, seconds=seconds)
+    with monkeypatch.context() as patch:  # A vote closes one instant after its hands are recorded.
+        patch.setattr(world.store, "_clock", lambda _link: closes_at - timedelta.resolution)
+        await enter_motion(world, first)
+    await finish_meeting(world, first)
+    accepted(await world.do(begin, Begin, LEAD, meeting=following))
+    assert await list_next(world, following) == titles
+
+
 @pytest.mark.parametrize(("against", "titles"), [(5, ["Winter pressures"]), (0, [])])
 async def test_a_carried_motion_joins_the_next_agenda_if_it_is_disputed(world, against, titles):
     meeting = await start_write_up(world)
