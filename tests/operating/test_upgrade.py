@@ -24,19 +24,28 @@ from tests.tiers import in_long_tier
 from tests.waiting import TIMEOUT_SECONDS, until
 
 GUIDE = "docs/guides/administrator.md"
+FIRST_RELEASE = "066c955"
+"""It had no installation guide, so today's is used. It had no `quorate backup` either."""
 INSTALL_SECTIONS = {
+    FIRST_RELEASE: (ROOT / GUIDE, "Install"),
     "fab34837": ("docs/installing.md", "1. The app"),
     "f93654ed": (GUIDE, "Install"),
     "54304bfc": (GUIDE, "Install"),
 }
-LEAVE_BUILD_FOLDER = {"fab34837", "f93654ed"}
+LEAVE_BUILD_FOLDER = {FIRST_RELEASE, "fab34837", "f93654ed"}
 """Installing these leaves their files in `build/`, and the upgrade must not install them again."""
 
 # The installed release writes its demo's committees and open vote. The messages are left for `quorate serve` to send.
 START_VOTE = """
-import asyncio, contextlib, unittest.mock
-from bot.cli.demo import Demo
-from bot.delivery.outbox import Delivery
+import asyncio, contextlib, pathlib, sys, unittest.mock
+try:
+    from bot.cli.demo import Demo
+    from bot.delivery.outbox import Delivery
+except ModuleNotFoundError:
+    import bot.demo
+    bot.demo.MANIFEST = pathlib.Path(sys.argv[1])  # The first release looked for it in its checkout.
+    from bot.demo import Demo
+    from bot.delivery import Delivery
 Delivery.run = unittest.mock.AsyncMock()
 async def main():
     async with contextlib.AsyncExitStack() as stack:
@@ -81,12 +90,15 @@ async def test_a_release_upgraded_by_the_guide_finishes_its_open_vote(machine, s
     await machine.run("git", "clone", "--shared", "--no-checkout", ROOT, ".")
     await machine.run("git", "checkout", commit)
     page, heading = INSTALL_SECTIONS[commit]
-    await machine.follow(read_commands((machine.source / page).read_text("utf-8"), heading))
+    commands = read_commands((machine.source / page).read_text("utf-8"), heading)
+    if commit == FIRST_RELEASE:
+        commands = [line for line in commands if "venv" in line or "pip install" in line]
+    await machine.follow(commands)
     # Like `git pull`, this keeps ignored files. It also brings the changes that are not committed yet.
     await machine.run("git", "rm", "-rq", ".")
     copy_source(machine.source)
     assert (machine.source / "build/lib/bot").is_dir() == (commit in LEAVE_BUILD_FOLDER)
-    await upgrade_during_vote(machine, slack)
+    await upgrade_during_vote(machine, slack, has_backup=commit != FIRST_RELEASE)
 
 
 async def test_a_mixed_installation_is_repaired_as_it_advises_and_then_upgraded(machine, slack):
@@ -101,13 +113,18 @@ async def test_a_mixed_installation_is_repaired_as_it_advises_and_then_upgraded(
     await upgrade_during_vote(machine, slack)
 
 
-async def upgrade_during_vote(machine, slack):
+async def upgrade_during_vote(machine, slack, *, has_backup=True):
     workspace = Workspace(SimpleNamespace(rehearsal=slack, bot=machine))
-    await machine.run(machine.venv / "bin/python", "-c", START_VOTE, folder=machine.state)
+    await machine.run(machine.venv / "bin/python", "-c", START_VOTE, MANIFEST, folder=machine.state)
     await machine.start()
     await press(slack, "U0THIRDSECTOR", "vote.for", CHANNEL)
 
-    await machine.follow(read_commands((ROOT / GUIDE).read_text("utf-8"), "Upgrade"))
+    commands = read_commands((ROOT / GUIDE).read_text("utf-8"), "Upgrade")
+    if not has_backup:  # The guide says to run that line after the two `pip` lines.
+        (backup,) = (line for line in commands if line.startswith("quorate backup"))
+        commands.remove(backup)
+        commands.insert(commands.index("quorate migrate"), backup)
+    await machine.follow(commands)
     assert hash_files(find_packages(machine.venv)) == hash_files(ROOT)
     assert list(machine.root.glob("var/backups/*-upgrade.db"))
     for member in ("U0DENTAL", "U0OPTOMETRY", "U0PHARMACY", "U0AHP"):
