@@ -13,9 +13,8 @@ from bot.services.decisions.reopening import find_reopened
 from bot.services.decisions.replaced_spending import ask_whole_cost, check_spending_kept
 from bot.services.record.confirmers import is_answerable
 from bot.services.record.dispute_stage import led_to_dispute
-from bot.services.record.disputes import is_in_force
-from bot.services.record.entries import is_being_written_up, will_be_in_force
 from bot.services.record.lost_before import bare
+from bot.services.record.matter_links import NewBusiness, ask_if_additional, can_motion_replace
 from bot.services.record.outcomes import put_before
 from storage.facts import DecisionState, ItemKind, ItemState
 
@@ -29,11 +28,15 @@ if TYPE_CHECKING:
 
 
 def list_replaceable(tx: Transaction, item: AgendaItem) -> tuple[Decision, ...]:
-    """Return the decisions in force on an item's matter, and those of this meeting that will be once confirmed."""
+    """Return the decisions on an item's matter that a motion can choose to replace.
+
+    There is no choice about an unconfirmed vote between meetings, if the item is there to put it again.
+    """
     return tuple(
         decision
         for decision in tx.matter_decisions(item.matter)
-        if is_in_force(tx, decision) or (is_being_written_up(tx, decision) and will_be_in_force(tx, decision))
+        if can_motion_replace(tx, decision)
+        and not (decision.id == item.decision and _is_unconfirmed_vote(tx, decision.id))
     )
 
 
@@ -47,7 +50,7 @@ def check_replaces(tx: Transaction, item: AgendaItem, replaces: str, *, rescinds
     return FieldErrors(errors={"replaces": Finding(code="replaced-not-in-force", met=False, reading="entry")})
 
 
-def ask_if_replacing(tx: Transaction, item: AgendaItem, draft: Draft) -> FieldErrors | None:
+def ask_if_replacing(tx: Transaction, item: AgendaItem, draft: Draft, motion: NewBusiness) -> FieldErrors | None:
     """Return a form error if a motion's wording would replace spending in force, although it may be a further payment.
 
     It may be one if the cost differs, or if nothing but the wording and the matter connects it with another item.
@@ -58,6 +61,8 @@ def ask_if_replacing(tx: Transaction, item: AgendaItem, draft: Draft) -> FieldEr
     is_own = earlier.id in (item.decision, choose_replaced(tx, item, draft.text, ""))
     if (is_own and earlier.amount_pence == draft.amount_pence) or check_replaces(tx, item, earlier.id) is not None:
         return None
+    if not is_own and (question := ask_if_additional(tx, motion, earlier)) is not None:
+        return question
     finding = Finding(code="same-words-as-spending", met=False, facts={"ref": earlier.ref}, reading="entry")
     return FieldErrors(errors={"replaces": finding})
 

@@ -64,7 +64,6 @@ from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import before_its_time, dispersed
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.dispute_stage import still_in_dispute
-from bot.services.record.disputes import is_in_force
 from bot.services.record.matter_links import (
     FIELD_PREFIX,
     REPLACES,
@@ -73,6 +72,7 @@ from bot.services.record.matter_links import (
     Links,
     NewBusiness,
     ask_what_is_rescinded,
+    can_motion_replace,
     find_links,
 )
 from bot.services.record.matter_questions import record_links
@@ -213,7 +213,7 @@ def _check_and_put(
     error = error or (_check_cost_is_stated(draft) if is_online else None)
     error = error or check_replaces(tx, item, command.replaces, rescinds=command.rescinds)
     if command.can_ask and not command.replaces:
-        error = error or ask_if_replacing(tx, item, draft)
+        error = error or ask_if_replacing(tx, item, draft, _describe_draft(item, draft, command))
     error = error or check_motion_keeps_spending(tx, meeting.terms, item, draft, command.replaces)
     if (error := error or _check_all_heard(tx, roll, command, draft, agreed=agreed)) is not None:
         return error
@@ -223,8 +223,10 @@ def _check_and_put(
     earlier = find_reopened(tx, item.body, draft.text, after, matter=draft.asked_matter, adds=draft.is_additional)
     finding = finding or inquorate(tx, meeting, item, draft.decision_class) or _check_not_stale(tx, meeting, earlier)
     if not command.rescinds:
+        # A motion that replaces one payment is in addition to any others on the matter.
+        adds = draft.is_additional or (earlier is not None and can_motion_replace(tx, earlier))
         finding = finding or check_no_open_vote(
-            tx, [item.matter], earlier.id if earlier else "", text=draft.text, adds=draft.is_additional
+            tx, [item.matter], earlier.id if earlier else "", text=draft.text, adds=adds
         )
     if finding is not None:
         return _refuse_motion(tx, meeting, finding)
@@ -248,9 +250,9 @@ def _choose_earlier(tx: Transaction, item: AgendaItem, draft: Draft, command: Pu
 
 def _check_not_stale(tx: Transaction, meeting: MeetingFacts, earlier: Decision | None) -> Finding | None:
     """Return a finding if a motion that is entered afterwards would replace a decision taken after its meeting."""
-    if earlier is not None and not is_in_force(tx, earlier):
+    if earlier is not None and not can_motion_replace(tx, earlier):
         earlier = find_rescinded(tx, earlier)
-    if earlier is None or meeting.sitting.outside_notice is None or not is_in_force(tx, earlier):
+    if earlier is None or meeting.sitting.outside_notice is None or not can_motion_replace(tx, earlier):
         return None
     tabled = tx.tabled(earlier.id)
     is_own = tabled is not None and tabled.meeting == meeting.meeting.id
@@ -290,8 +292,12 @@ def _record_doubts(
 
 
 def _find_links(tx: Transaction, item: AgendaItem, draft: Draft, command: PutDecision) -> Links:
+    return find_links(tx, _describe_draft(item, draft, command))
+
+
+def _describe_draft(item: AgendaItem, draft: Draft, command: PutDecision) -> NewBusiness:
     motion = _describe_motion(item, Wording(draft.title, draft.text), command)
-    return find_links(tx, replace(motion, may_recur=True, pence=None if draft.lacks_cost else draft.amount_pence or 0))
+    return replace(motion, may_recur=True, pence=None if draft.lacks_cost else draft.amount_pence or 0)
 
 
 def _describe_motion(item: AgendaItem, wording: Wording, command: PutDecision) -> NewBusiness:

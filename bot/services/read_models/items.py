@@ -196,7 +196,9 @@ class ItemBrief:
     spending: SpendingStatus | None = None
     """The spending status of the decision to ratify or to note."""
     replaceable: tuple[Decision, ...] = ()
-    """The decisions in force that a new motion can replace. Only filled in for the form that puts one."""
+    """The decisions that a new motion can replace. Only filled in for the form that puts one."""
+    not_rescindable: frozenset[str] = frozenset()
+    """The IDs of those that can only be replaced."""
     is_declined: bool = False
     awaits_signature: bool = False
     """These two repeat parts of `status`: the signatory has declined, or has yet to answer."""

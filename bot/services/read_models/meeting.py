@@ -40,6 +40,7 @@ from bot.services.read_models.withheld import actions_shown, items_shown, redact
 from bot.services.record.budgets import budgets_of, offer_motion_budgets
 from bot.services.record.meeting_entries import list_entries
 from bot.services.record.reopenings import find_first_reopening
+from bot.services.record.rescissions import can_rescind
 from bot.services.record.roll import take_roll
 from storage.facts import ItemKind, PresenceState, SittingState
 from storage.facts.meeting_entries import EntryKind, MeetingEntry
@@ -429,6 +430,7 @@ def add_motion_facts(tx: Transaction, meeting: MeetingFacts, entry: ItemBrief, r
         budgets=budgets,
         preset_budget=preset,
         replaceable=tuple(decision_told(tx, earlier, reader) for earlier in replaceable),
+        not_rescindable=frozenset(earlier.id for earlier in replaceable if not can_rescind(tx, earlier)),
     )
 
 

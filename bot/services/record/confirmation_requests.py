@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from itertools import takewhile
 from typing import TYPE_CHECKING
 
+from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Choice
 from bot.services.common.write_ups import list_held_batches
 from bot.services.people.seats import map_departures
@@ -68,6 +69,8 @@ class WaitingEntry:
     """The voters who are recorded as present, if partners must be unanimous."""
     objections: tuple[tuple[str, str], ...] = ()
     """Who disputes it, each with a `Denial.kind`. That never says how they voted."""
+    replaces: str = ""
+    """The reference of the carried decision whose place it takes."""
 
 
 def list_action_request(tx: Transaction, facts: DecisionFacts) -> list[WaitingEntry]:
@@ -128,7 +131,16 @@ def _describe_motion(tx: Transaction, facts: DecisionFacts, room: Room, outcome:
         earlier=_find_earlier_result(tx, motion, room.item),
         present=list_partners_present(terms, room.there),
         objections=_list_objections(tx, facts) if is_in_dispute else (),
+        replaces=_find_replaced(tx, motion) if outcome.result is Result.CARRIED else "",
     )
+
+
+def _find_replaced(tx: Transaction, motion: Decision) -> str:
+    earlier = tx.decision(motion.again_of) if motion.again_of and not motion.rescinds else None
+    if earlier is None or (earlier.confidential is not None and motion.confidential is None):
+        return ""
+    outcome = outcome_now(tx, load_facts(tx, earlier).as_confirmed)
+    return earlier.ref if outcome is not None and outcome.result is Result.CARRIED else ""
 
 
 def list_partners_present(terms: Terms, there: Mapping[str, str]) -> tuple[str, ...]:

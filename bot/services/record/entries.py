@@ -136,3 +136,8 @@ def will_be_in_force(tx: Transaction, decision: Decision) -> bool:
     """Return whether confirming a result would put it in force."""
     outcome = outcome_now(tx, load_facts(tx, decision).as_confirmed)
     return outcome is not None and outcome.result is Result.CARRIED and not opened_again(tx, decision)
+
+
+def awaits_confirmation_to_stand(tx: Transaction, decision: Decision) -> bool:
+    """Return whether a decision would be in force, but for the second person's confirmation."""
+    return is_unconfirmed(tx, decision) and will_be_in_force(tx, decision)

@@ -12,9 +12,7 @@ from bot.services.common.currency import describe_currency, get_currency
 from bot.services.common.fields import FieldErrors
 from bot.services.matters.resemblance import Wording
 from bot.services.record.disputes import is_in_force
-from bot.services.record.entries import will_be_in_force
-from bot.services.record.lost_before import bare
-from bot.services.record.outcomes import is_unconfirmed
+from bot.services.record.entries import awaits_confirmation_to_stand
 from bot.services.record.rescissions import can_rescind, mentions_rescinding
 from bot.services.record.similar_matters import (
     can_read,
@@ -144,7 +142,7 @@ def _match_matters(tx: Transaction, new: NewBusiness) -> Links:
         answer = new.answers.get(earlier.id) if may_answer else None
         may_decide = new.can_replace and not earlier.rules_out(decider)
         mistaken = find_correctable(tx, earlier.decisions, decider) if decider and may_decide else None
-        carried = mistaken or (find_in_force(tx, earlier.decisions) if may_decide else None)
+        carried = mistaken or (_find_replaceable(tx, earlier.decisions, new) if may_decide else None)
         vote = _find_open_vote(tx, earlier) if may_decide and new.is_chairs_action else None
         if answer == RESCINDS:
             same.append(earlier)
@@ -159,7 +157,6 @@ def _match_matters(tx: Transaction, new: NewBusiness) -> Links:
         elif answer == DIFFERENT:
             doubts.append(Doubt(earlier=earlier, denied=True, conflicted=conflicted))
         elif new.can_ask and may_answer:
-            carried = carried or _find_unconfirmed_repeat(tx, earlier, new)
             questions[FIELD_PREFIX + earlier.id] = _build_question(tx, earlier.occasion, new, carried, vote)
         elif not new.can_ask and _is_obvious(earlier, new):
             same.append(earlier)
@@ -185,13 +182,23 @@ def _shares_only_heading(tx: Transaction, new: NewBusiness, earlier: EarlierMatt
     return wording.has_general_title and not (may_spend_again or is_alike)
 
 
-def _find_unconfirmed_repeat(tx: Transaction, earlier: EarlierMatter, new: NewBusiness) -> Decision | None:
-    """Return a result in a motion's own words that is still to be confirmed. The motion replaces it unless it adds."""
-    candidates = reversed(earlier.decisions) if new.may_recur and new.can_replace else ()
-    repeats = (decision for decision in candidates if bare(decision.text) == bare(new.wording.text))
-    return next(
-        (decision for decision in repeats if is_unconfirmed(tx, decision) and will_be_in_force(tx, decision)), None
-    )
+def can_motion_replace(tx: Transaction, decision: Decision) -> bool:
+    """Return whether a decision is in force, or will be once confirmed. Meetings are often written up together."""
+    return is_in_force(tx, decision) or awaits_confirmation_to_stand(tx, decision)
+
+
+def _find_replaceable(tx: Transaction, decisions: tuple[Decision, ...], new: NewBusiness) -> Decision | None:
+    """Return the decision that the question offers to replace, which is also the one that its answer replaces."""
+    stands = can_motion_replace if new.may_recur else is_in_force
+    return next((decision for decision in reversed(decisions) if stands(tx, decision)), None)
+
+
+def ask_if_additional(tx: Transaction, new: NewBusiness, earlier: Decision) -> FieldErrors | None:
+    """Ask whether a motion replaces or adds to the latest decision on its own matter, if that is `earlier`."""
+    if earlier != _find_replaceable(tx, tx.matter_decisions(new.matter), new) or not can_read(tx, earlier, new.person):
+        return None
+    question = _build_question(tx, earlier, new, earlier, None)
+    return FieldErrors(errors={FIELD_PREFIX + new.matter: replace(question, facts={**question.facts, "is_own": True})})
 
 
 def _find_open_vote(tx: Transaction, earlier: EarlierMatter) -> Decision | None:
@@ -227,7 +234,9 @@ def find_in_force(tx: Transaction, decisions: tuple[Decision, ...]) -> Decision 
 def _build_question(
     tx: Transaction, occasion: Occasion, new: NewBusiness, carried: Decision | None, vote: Decision | None
 ) -> Finding:
-    """Build the finding from which a form renders its question."""
+    """Build the finding from which a form renders its question. It names the decision that the answers are about."""
+    if vote is None and carried is not None and can_read(tx, carried, new.person):
+        occasion = carried
     facts: dict[str, str | int] = {**describe_occasion(tx, occasion, new.person)}
     if vote is not None:
         facts["vote"] = vote.ref

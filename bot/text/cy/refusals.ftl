@@ -571,7 +571,7 @@ finding-casting-ended = { $why ->
  }
     .next = Nid yw’r cynnig wedi’i dderbyn. Gall fynd i bleidlais newydd.
 finding-matter-being-voted-on = Nid oes canlyniad eto i bleidlais ar yr un busnes, { $ref }
-    .next = Arhoswch am y canlyniad. Gellir tynnu pleidlais sydd ar agor o hyd yn ôl yn lle hynny.
+    .next = Arhoswch am y canlyniad, y gall fod angen i rywun ei gadarnhau. Gellir tynnu pleidlais sydd ar agor o hyd yn ôl yn lle hynny.
 finding-casting-vote-first = Mae pleidlais flaenorol ar hyn, { $ref }, yn gyfartal ac yn aros am bleidlais fwrw
     .next = Rhaid ei rhoi neu ei gwrthod yn gyntaf. Neu rhowch y cynnig cyfartal gerbron eto, heb ei newid.
 finding-casting-awaits-ruling = Mae eich pleidlais fwrw yn aros am y dyfarniad ar fuddiant yn yr eitem hon

@@ -516,6 +516,7 @@ entry-intro = { $count ->
 entry-casting = Eich pleidlais fwrw: { $choice }
 entry-newcomers = Yn cyfrif { $who }, y cofnodwyd y penodiad ar ôl i’r cyfarfod ddechrau
 entry-leavers = Nid yw’n cyfrif { $who }, y cofnodwyd yr ymadawiad ar ôl y cyfarfod
+entry-replaces = Yn disodli { $ref }
 entry-result = Os caiff ei gadarnhau: { $result }
 button-entry-confirm = { $count ->
     [one] Cadarnhau’r canlyniad

@@ -611,7 +611,7 @@ finding-casting-ended = { $why ->
  }
     .next = The proposal is not carried. It can go to a new vote.
 finding-matter-being-voted-on = A vote on the same business, { $ref }, has no result yet
-    .next = Wait for the result. A vote that is still open can be withdrawn instead.
+    .next = Wait for the result, which someone may have to confirm. A vote that is still open can be withdrawn instead.
 finding-casting-vote-first = An earlier vote on this, { $ref }, is tied and waiting for a casting vote
     .next = That must be given or declined first. Or put the tied proposal again, unchanged.
 finding-casting-awaits-ruling = Your casting vote waits for the ruling on an interest in this item

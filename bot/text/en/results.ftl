@@ -544,6 +544,7 @@ entry-intro = { $count ->
 entry-casting = Your casting vote: { $choice }
 entry-newcomers = Counts { $who }, whose appointment was entered after the meeting started
 entry-leavers = Does not count { $who }, whose departure was entered after the meeting
+entry-replaces = Replaces { $ref }
 entry-result = If confirmed: { $result }
 button-entry-confirm = { $count ->
     [one] Confirm result

@@ -140,6 +140,7 @@ def _describe(entry: WaitingEntry, words: Words) -> str:
         words.say("entry-casting", choice=words.say(f"choice-{entry.casting}")) if entry.casting else "",
         words.say("entry-newcomers", who=words.listing(map(person, entry.newcomers))) if entry.newcomers else "",
         words.say("entry-leavers", who=words.listing(map(person, entry.leavers))) if entry.leavers else "",
+        words.say("entry-replaces", ref=entry.replaces) if entry.replaces else "",
         words.say("entry-result", result=result),
     )
 

@@ -89,7 +89,8 @@ def render_question(name: str, finding: Finding, words: Words) -> list[Block]:
         if facts.get("corrects"):
             label = words.say("same-matter-corrects", ref=own(carried, TITLE))
             choices.insert(0, (REPLACES, label, words.say(f"same-matter-corrects.{gloss}", amount=amount)))
-    choices.append((DIFFERENT, words.say("same-matter-no"), words.say("same-matter-no.gloss")))
+    if not facts.get("is_own"):
+        choices.append((DIFFERENT, words.say("same-matter-no"), words.say("same-matter-no.gloss")))
     field = Field(name=name, label=words.say("same-matter-question"))
     return [{**heading, "block_id": f"{name}.title"}, form.picked(field, choices)]
 

@@ -190,7 +190,7 @@ def ask_replaces(item: ItemBrief, words: Words) -> list[Block]:
         (prefix + decision.id, words.say(f"put-option-{effect}", ref=decision.ref, title=own(names[decision.id], 40)))
         for decision in item.replaceable
         for effect, prefix in (("replaces", ""), ("rescinds", RESCINDS_PREFIX))
-        if not (prefix and decision.rescinds)
+        if not (prefix and (decision.rescinds or decision.id in item.not_rescindable))
     ]
     return [form.chosen(question("replaces", "put-replaces", words, optional=True), choices)] if choices else []
 

@@ -7,12 +7,17 @@ from datetime import timedelta
 import pytest
 
 from bot.services.people.meeting_facts import ItemQuery
+from bot.services.read_models.meeting import meeting_of_item
+from bot.text import words
+from bot.views.decisions.entries import render_entry_request
+from bot.views.decisions.same_matter import render_question
+from bot.views.meetings.forms import ask_replaces
 from tests.services import meeting_world as m
 from tests.services.bodies.test_budgets import enters
 from tests.services.decisions.test_spending import get_spent
-from tests.services.past_meeting_world import start
+from tests.services.past_meeting_world import set_up, start, write_up
 from tests.services.secrecy.months import accepted
-from tests.services.world import SECRETARY
+from tests.services.world import SECRETARY, refused
 from tests.services.write_up_world import answer, enter_motion, finish_meeting, record_hands, start_write_up
 
 PAYMENT = {"title": "", "text": "Pay the coordinator for the month", "decision_class": "financial", "amount": "400"}
@@ -51,10 +56,67 @@ async def test_last_months_payment_is_replaced_only_if_the_secretary_says_so(wor
     assert await get_spent(world) == (400 if reply == "replaces" else 800)
 
 
-async def test_an_item_that_is_already_on_the_same_matter_asks_before_replacing(world):
-    first, meeting, item = await reach_next_month(world, is_confirmed=True)
-    await world.do(
-        lambda tx, _: tx.update_item(item, matter=tx.decision(first).matter), ItemQuery, SECRETARY, about=item
-    )
-    asked = await m.put(world, meeting, SECRETARY, item, can_ask=True, **PAYMENT)
-    assert asked.errors["replaces"].code == "same-words-as-spending"
+async def write_up_month(world, day, *, matter=None):
+    """Start a past meeting, whose item may already be on an earlier matter. Return it and its motion's question."""
+    meeting = await write_up(world, date=f"2026-11-{day}", notice_date="2026-11-01", matters="Wages")
+    (item,) = await m.matters(world, meeting)
+    if matter:
+        await world.do(lambda tx, _: tx.update_item(item.id, matter=matter), ItemQuery, SECRETARY, about=item.id)
+    return meeting, await m.put(world, meeting, SECRETARY, item.id, can_ask=True, **PAYMENT)
+
+
+async def reply_to(world, meeting, asked, reply):
+    (item,) = await m.matters(world, meeting)
+    replies = {field.removeprefix("same."): reply for field in asked.errors}
+    return await m.put(world, meeting, SECRETARY, item.id, can_ask=True, same_matter=replies, **PAYMENT)
+
+
+async def carry(world, meeting, put):
+    await record_hands(world, accepted(put).decision)
+    await finish_meeting(world, meeting)
+    return await world.look(lambda tx: tx.decision(put.decision))
+
+
+@pytest.mark.parametrize("is_linked", [False, True])
+@pytest.mark.parametrize("confirmed", [(), (0,), (1,), (0, 1)])
+@pytest.mark.parametrize("reply", ["same", "replaces"])
+async def test_a_third_payment_replaces_only_the_one_that_the_question_names(world, is_linked, confirmed, reply):
+    await set_up(world)
+    await enters(world)
+    first = await carry(world, *await write_up_month(world, 26))
+    meeting, asked = await write_up_month(world, 27)
+    second = await carry(world, meeting, await reply_to(world, meeting, asked, "same"))
+    for index in confirmed:
+        accepted(await answer(world, "lead", (first, second)[index].id))
+
+    meeting, asked = await write_up_month(world, 28, matter=second.matter if is_linked else None)
+    ((field, question),) = asked.errors.items()
+    assert (question.facts["ref"], question.facts["carried"]) == (second.ref, second.ref)
+    offered = {option["value"] for option in render_question(field, question, words())[1]["element"]["options"]}
+    assert ("different" in offered, "rescinds" in offered) == (not is_linked, 1 in confirmed)
+    third = await carry(world, meeting, await reply_to(world, meeting, asked, reply))
+    assert third.again_of == (second.id if reply == "replaces" else None)
+    request = render_entry_request(await world.brief(third.id, m.LEAD), words())
+    assert (f"Replaces {second.ref}" in str(request.blocks)) == (reply == "replaces")
+
+    for index, payment in enumerate((first, second, third)):
+        if index not in confirmed and payment.id != third.again_of:
+            accepted(await answer(world, "lead", payment.id))
+    assert await get_spent(world) == (800 if reply == "replaces" else 1200)
+
+
+async def test_an_unconfirmed_payment_is_offered_for_replacing_but_not_for_rescinding(world):
+    await set_up(world)
+    first = await carry(world, *await write_up_month(world, 26))
+    meeting, _ = await write_up_month(world, 27, matter=first.matter)
+    (item,) = await m.matters(world, meeting)
+    _, entry = await world.ask(meeting_of_item, ItemQuery, SECRETARY, about=item.id)
+    (field,) = ask_replaces(entry, words())
+    assert [option["value"] for option in field["element"]["options"]] == [first.id]
+
+
+async def test_a_meeting_cannot_replace_the_unconfirmed_payment_of_a_later_one(world):
+    await set_up(world)
+    await carry(world, *await write_up_month(world, 28))
+    meeting, asked = await write_up_month(world, 26)
+    refused(await reply_to(world, meeting, asked, "replaces"), "decided-since")
