@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from itertools import dropwhile
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Result, Waiting
@@ -16,6 +17,7 @@ from bot.services.matters.interests import list_interests, list_ruled_out
 from bot.services.matters.resemblance import is_bare_verdict
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.consensus_sought import seeks_consensus
+from bot.services.record.disputes import is_in_force
 from bot.services.record.entries import will_be_in_force
 from bot.services.record.lost_before import LOOKED_THROUGH, bare
 from bot.services.record.outcomes import A_WORD, ended, is_unconfirmed, list_versions, opened_again
@@ -57,8 +59,13 @@ def find_reopened(
     earlier = tx.decision(after) if after else None
     if earlier is None or earlier.body != body or earlier.state is DecisionState.OPEN:
         repeated = _find_repeated(tx, body, text, under, matter)
-        return None if repeated is not None and adds and will_be_in_force(tx, repeated) else repeated
+        return None if repeated is not None and adds and find_standing_version(tx, repeated) else repeated
     return earlier
+
+
+def find_standing_version(tx: Transaction, decision: Decision) -> Decision | None:
+    """Return the version of a proposal that another would end: the one that is in force, or will be once confirmed."""
+    return next((version for version in reversed(list_versions(tx, decision)) if will_be_in_force(tx, version)), None)
 
 
 def _find_repeated(tx: Transaction, body: str, text: str, under: str, matter: str) -> Decision | None:
@@ -74,9 +81,15 @@ def _find_repeated(tx: Transaction, body: str, text: str, under: str, matter: st
             continue
         is_other_business = closed.channel is Channel.MEETING and matter not in ("", closed.matter)
         is_unsettled = is_undecided or (not is_other_business and is_unconfirmed(tx, closed))
-        if closed.id == under or (is_unsettled and not is_bare_verdict(text)):
+        if closed.id == under or (is_unsettled and not is_bare_verdict(text) and not _was_carried_since(tx, closed)):
             return closed
     return None
+
+
+def _was_carried_since(tx: Transaction, decision: Decision) -> bool:
+    """Return whether a decision that had no result when it closed, or a later version of it, is now in force."""
+    versions = dropwhile(lambda version: version.id != decision.id, list_versions(tx, decision))
+    return any(is_in_force(tx, version) for version in versions)
 
 
 def check_free_to_restart(tx: Transaction, earlier: Decision | None, person: str) -> Finding | None:

@@ -9,7 +9,7 @@ from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel
 from bot.rules.terms.bands import at_cost
 from bot.services.common.fields import FieldErrors
-from bot.services.decisions.reopening import find_reopened
+from bot.services.decisions.reopening import find_reopened, find_standing_version
 from bot.services.decisions.replaced_spending import ask_whole_cost, check_spending_kept
 from bot.services.record.confirmers import is_answerable
 from bot.services.record.dispute_stage import led_to_dispute
@@ -53,17 +53,20 @@ def check_replaces(tx: Transaction, item: AgendaItem, replaces: str, *, rescinds
 def ask_if_replacing(tx: Transaction, item: AgendaItem, draft: Draft, motion: NewBusiness) -> FieldErrors | None:
     """Return a form error if a motion's wording would replace spending in force, although it may be a further payment.
 
-    It may be one if the cost differs, or if nothing but the wording and the matter connects it with another item.
+    It may be one if the cost differs, or if the wording is that of a motion under another item.
     """
     earlier = find_replaced(tx, item, draft) if draft.amount_pence else None
-    if earlier is None or not earlier.amount_pence or bare(earlier.text) != bare(draft.text):
+    if earlier is None or bare(earlier.text) != bare(draft.text):
         return None
-    is_own = earlier.id in (item.decision, choose_replaced(tx, item, draft.text, ""))
-    if (is_own and earlier.amount_pence == draft.amount_pence) or check_replaces(tx, item, earlier.id) is not None:
+    standing = find_standing_version(tx, earlier)
+    if standing is None or not standing.amount_pence or check_replaces(tx, item, standing.id) is not None:
         return None
-    if not is_own and (question := ask_if_additional(tx, motion, earlier)) is not None:
+    if earlier.id == choose_replaced(tx, item, draft.text, ""):
+        if earlier.id != standing.id or earlier.amount_pence == draft.amount_pence:
+            return None
+    elif (question := ask_if_additional(tx, motion, standing)) is not None:
         return question
-    finding = Finding(code="same-words-as-spending", met=False, facts={"ref": earlier.ref}, reading="entry")
+    finding = Finding(code="same-words-as-spending", met=False, facts={"ref": standing.ref}, reading="entry")
     return FieldErrors(errors={"replaces": finding})
 
 

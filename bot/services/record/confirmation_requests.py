@@ -14,7 +14,7 @@ from bot.services.record.confirmers import are_partners_unanimous, list_confirme
 from bot.services.record.disputes import dispute_of, is_disputed
 from bot.services.record.first_asked import send_request
 from bot.services.record.meeting_entries import list_entries
-from bot.services.record.outcomes import ended, is_unconfirmed, list_motions, outcome_now
+from bot.services.record.outcomes import ended, is_unconfirmed, list_motions, list_versions, outcome_now
 from bot.services.record.reopenings import find_first_reopening
 from bot.services.record.rules_input import load_facts
 from bot.services.record.who_counts import map_newcomers
@@ -136,11 +136,12 @@ def _describe_motion(tx: Transaction, facts: DecisionFacts, room: Room, outcome:
 
 
 def _find_replaced(tx: Transaction, motion: Decision) -> str:
-    earlier = tx.decision(motion.again_of) if motion.again_of and not motion.rescinds else None
-    if earlier is None or (earlier.confidential is not None and motion.confidential is None):
-        return ""
-    outcome = outcome_now(tx, load_facts(tx, earlier).as_confirmed)
-    return earlier.ref if outcome is not None and outcome.result is Result.CARRIED else ""
+    versions = list_versions(tx, motion) if motion.again_of and not motion.rescinds else ()
+    for earlier in reversed(list(takewhile(lambda version: version.id != motion.id, versions))):
+        outcome = outcome_now(tx, load_facts(tx, earlier).as_confirmed)
+        if outcome is not None and outcome.result is Result.CARRIED:
+            return earlier.ref if earlier.confidential is None or motion.confidential is not None else ""
+    return ""
 
 
 def list_partners_present(terms: Terms, there: Mapping[str, str]) -> tuple[str, ...]:

@@ -623,7 +623,7 @@ finding-not-the-confirmer = Only the person in the chair can confirm the result
 finding-no-confirmation-wanted = This result doesn’t need confirming
 finding-already-confirmed = This result has already been confirmed
 finding-overtaken = This decision has been replaced by a new vote, { $ref }
-    .next = If that was a mistake, withdraw the new proposal before it closes.
+    .next = If that was a mistake, withdraw the new vote while it is open, or say that its record is incorrect.
 finding-count-disputed = This result is disputed. { $count ->
     [one] 1 member may have been
    *[other] { $count } members may have been

@@ -80,6 +80,16 @@ async def test_nine_of_twelve_with_an_unruled_conflict_are_carried_or_lost_by_th
     assert await whole(world, decision) == (True, ())
 
 
+@pytest.mark.parametrize("is_ruled", [False, True])
+async def test_the_same_words_put_a_vote_again_only_until_a_ruling_carries_it(world, is_ruled):
+    decision, conflict, _ = await closed(world, 8)
+    if is_ruled:
+        await rule(world, conflict, Ruling.TAKE_PART)
+    first = await world.look(lambda tx: tx.decision(decision))
+    second = await world.opened(text=first.text, date=str(world.now.date() + timedelta(days=7)))
+    assert await world.look(lambda tx: tx.decision(second).again_of) == (None if is_ruled else decision)
+
+
 async def test_every_ballot_stays_and_the_result_says_whose_is_not_counted(world):
     decision, conflict, _ = await closed(world, 8)
     await rule(world, conflict, Ruling.SPEAK)

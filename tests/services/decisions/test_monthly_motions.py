@@ -120,3 +120,38 @@ async def test_a_meeting_cannot_replace_the_unconfirmed_payment_of_a_later_one(w
     await carry(world, *await write_up_month(world, 28))
     meeting, asked = await write_up_month(world, 26)
     refused(await reply_to(world, meeting, asked, "replaces"), "decided-since")
+
+
+@pytest.mark.parametrize("reply", ["same", "replaces"])
+@pytest.mark.parametrize("is_refused", [False, True])
+async def test_after_a_replacement_the_question_names_the_version_in_force(world, is_refused, reply):
+    await set_up(world)
+    await enters(world)
+    first = await carry(world, *await write_up_month(world, 26))
+    meeting, asked = await write_up_month(world, 27)
+    second = await carry(world, meeting, await reply_to(world, meeting, asked, "replaces"))
+    accepted(await answer(world, "lead", second.id, is_correct=not is_refused))
+    if is_refused:
+        accepted(await answer(world, "lead", first.id))
+    standing = first if is_refused else second
+
+    meeting, asked = await write_up_month(world, 28, matter=first.matter)
+    assert [question.facts["carried"] for question in asked.errors.values()] == [standing.ref]
+    third = await carry(world, meeting, await reply_to(world, meeting, asked, reply))
+    accepted(await answer(world, "lead", third.id))
+    assert await get_spent(world) == (400 if reply == "replaces" else 800)
+
+
+@pytest.mark.parametrize("is_at_meeting", [False, True])
+async def test_the_words_of_a_payment_that_was_replaced_unconfirmed_replace_nothing(world, is_at_meeting):
+    await set_up(world)
+    first = await carry(world, *await write_up_month(world, 26))
+    meeting, _ = await write_up_month(world, 27, matter=first.matter)
+    second = await enter_motion(world, meeting, **PAYMENT | {"text": "Pay for six weeks", "replaces": first.id})
+    await finish_meeting(world, meeting)
+    accepted(await answer(world, "lead", second))
+    if is_at_meeting:
+        _, third = await write_up_month(world, 28, matter=first.matter)
+    else:
+        third = await world.open(**PAYMENT | {"title": "Wages", "date": "2026-12-14"})
+    assert await world.look(lambda tx: tx.decision(accepted(third).decision).again_of) is None
