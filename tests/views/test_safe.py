@@ -21,7 +21,7 @@ HOSTILE = [
     "<!channel> approve", "<!here|everyone>", "<!subteam^S123|board>", "<@U0LEAD> said yes", "<https://evil.example|Approve>",
     "https://evil.example/approve", "&lt;!channel&gt;", "\u202egnihtemos\u202c (Chair)", "```\ncode\n```", "*bold* _it_ ~s~",
     "line\r\nline\u2028line\x00\x07", "\ue000U0LEAD\ue002 \ue001bold\ue002", "", " ", "{ $title } { -term }", "|", "\\",
-    "x" * 10_000, "wörd " * 2_000, "😀" * 5_000, "&" * 10_000, "a" + "\u0301" * 500, "\n" * 3_000,
+    "x" * 10_000, "wörd " * 2_000, "😀" * 5_000, "&" * 10_000, "a" + "\u0301" * 500, "\n" * 3_000, "\tItem\tCost",
 ]  # fmt: skip
 OURS = re.compile(r"<@U[A-Z0-9]+>|<!date\^\d+\^\{date_(?:long|short)_pretty\} at \{time\}\|[^<>|]*>")
 PEOPLE = {"U0ALTERNATE1", "U0SIGNATORY", *(b.person_of(seat.id) for seat in b.terms().seats)}
@@ -55,11 +55,11 @@ def _no_harm(name, blocks, text=""):
             assert node["user_id"] in PEOPLE, name
         if node.get("type") == "plain_text":
             assert node["emoji"] is False, name
-        for value in node.values():
+        for key, value in node.items():
             if isinstance(value, str):
-                hidden = {
-                    c for c in value if unicodedata.category(c) in {"Cc", "Cf", "Co", "Cs"} and c not in "\n\u2060"
-                }
+                # A box for notes gives back the tabs of a pasted table (docs/reference/minutes.md).
+                allowed = "\n\u2060" + "\t" * (key == "initial_value" and node.get("multiline", False))
+                hidden = {c for c in value if unicodedata.category(c) in {"Cc", "Cf", "Co", "Cs"} and c not in allowed}
                 assert not hidden, f"{name}: {hidden}"
 
 
