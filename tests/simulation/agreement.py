@@ -30,6 +30,7 @@ _OTHER_WORDS = {
 """By the start of a card's headline, the words that people must not be given instead."""
 _AWAITS_ROUTINE_STEP = re.compile(r"(?s)Carried, not yet final.*(until this is signed|ratif)")
 _AWAITS_SIGNATURE = re.compile(r"to sign by|can still sign|can sign or veto")
+_DISPUTED_AND_PUT_AGAIN = re.compile(r"(?s)\W*Result disputed.*This decision has been replaced by")
 _COUNTED = {
     "a signature": (r"to sign by|can still sign", r"(\d+) (?:decisions? unsigned|signatures? (?:overdue|declined))"),
     "ratification": (
@@ -129,6 +130,7 @@ def _compare(card: Statement, card_text: str, other: Statement) -> Iterator[str]
     if is_in_force and other.surface == "the last email" and _AWAITS_ROUTINE_STEP.search(other.text):
         return  # A result is not emailed again when it is signed or ratified.
     is_put_again = (standing, other.reading.standing) == (Standing.ENDED, Standing.REPLACED)
+    is_put_again |= other.reading.standing is Standing.REPLACED and bool(_DISPUTED_AND_PUT_AGAIN.match(card_text))
     if standing is not None and other.reading.standing not in (None, standing) and not is_put_again:
         yield f"{other.reading.standing} instead of {standing}"
     if "£" in card_text and may_spend is not None and other.reading.may_spend is (not may_spend):
@@ -147,7 +149,7 @@ def _count(cards: Sequence[str], page: str) -> Iterator[str]:
     """Yield each step that more cards wait for than the page counts, or that it counts although no card waits."""
     is_settled = not any(re.match(r"\W*[⏳⚠🛑]", card) for card in cards)
     for step, (on_card, on_page) in _COUNTED.items():
-        awaited = sum(bool(re.search(on_card, card)) for card in cards)
+        awaited = sum(bool(re.search(on_card, card)) for card in cards if not _DISPUTED_AND_PUT_AGAIN.match(card))
         counted = sum(map(int, re.findall(on_page, page)))
         if counted < awaited:
             yield f"leaves out {step}"

@@ -205,6 +205,18 @@ async def test_the_committees_page_counts_a_disputed_result(story):
 
 
 @with_story
+async def test_a_disputed_defeat_names_the_vote_that_puts_it_again(story):
+    await write_up(story, ["gp", "dental", "pharmacy", "nursing"], "6000")
+    await story.press(NURSE, "vote.object")
+    await story.do(Console(story.slack, NURSE, CHANNEL).submit(claim="for"))
+    vote = await story.type(LEAD, f"/quorate again {SECOND}")
+    await story.do(vote.submit(date=story.get_day(5), time="17:00"))
+    card = await story.read_result(SECOND)
+    assert "Result disputed" in card
+    assert f"This decision has been replaced by {THIRD}" in card
+
+
+@with_story
 async def test_a_replaced_decision_is_called_replaced_and_needs_no_signature(story):
     await write_up(story, ["gp", "dental", "pharmacy"], "6000")
     (request,) = (message for message in story.slack.dms(SIGNATORY) if "Signature needed" in message["text"])

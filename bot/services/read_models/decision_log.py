@@ -286,7 +286,7 @@ def _skip_to(rows: Iterable[EarlierDecision], after: str) -> list[EarlierDecisio
 def list_outcomes(line: RegisterLine) -> set[LogOutcome]:
     """Return the outcomes under which a line is found."""
     status = line.status
-    outcomes = set(_OUTCOMES[status.state])
+    outcomes = {LogOutcome.REPLACED} if status.successor else set(_OUTCOMES[status.state])
     if status.steps:
         outcomes.add(LogOutcome.NOT_FINAL)
     if line.corrected_as:
