@@ -190,6 +190,10 @@ def _check_asked(written: Written, step: Step) -> None:
             raise UnfitAnswerError(name, "unanswered")
         if ":" in step.topic and tidy_answer(question, question.value) != step.replaced.get(name):
             raise UnfitAnswerError(name, "unanswered")
+    # A rule's ID comes from its position, so it can pass to another rule when an earlier form is undone.
+    is_about_rule = ":" in step.topic and "words" in step.context
+    if is_about_rule and _read_form(written, step.topic).get("words") != step.context["words"]:
+        raise UnfitAnswerError("words", "unanswered")
 
 
 def _amend(history: History, step: Step, edited: Written | None) -> History | None:

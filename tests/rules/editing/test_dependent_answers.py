@@ -33,3 +33,15 @@ def test_restoring_the_ordinary_majority_keeps_the_base_chosen_for_another_type(
         ("majority", "members"),
         ("majority", "voting"),
     ]
+
+
+def test_removing_a_limit_keeps_both_rules_that_were_added_after_it():
+    history = submit(load_history({}, start_own()), "spending", {"limit": "1000"})
+    for words in ("The diocese must agree.", "The funder must agree."):
+        history = submit(history, "confirmed", {"words": words, "applies": "every"})
+    history = submit(history, "confirmed:rule-2", {"applies": "spending"})
+    terms = read(submit(history, "spending", {"limit": ""}).current)
+    assert [(rule.words, rule.applies) for rule in terms.unchecked] == [
+        ("The diocese must agree.", "spending"),
+        ("The funder must agree.", "every"),
+    ]
