@@ -33,6 +33,7 @@ def following(then: Mapping[str, int], now: Mapping[str, int], fill: Mapping[str
 
 def fitting(data: Mapping[str, Any], fill: Mapping[str, object]) -> dict[str, object]:
     """Return the values in `fill`, given for other terms, that are also valid for the terms in `data`."""
+    blanks: set[str] = set()
     try:
         blanks = {blank.name for blank in read_terms(data).blanks}
         known = {name: value for name, value in fill.items() if name in blanks}

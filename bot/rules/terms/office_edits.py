@@ -57,9 +57,15 @@ def _follow_offices(data: Data, titled: Mapping[str, str], moved: Mapping[str, s
     for rule in data.get("unchecked", ()):
         if rule.get("confirmed_by") in titled:
             rule["confirmed_by"] = titled[rule["confirmed_by"]]
+    agenda = (data.get("meetings") or {}).get("agenda") or {}
+    if "with_seats" in agenda:
+        agenda["with_seats"] = list(dict.fromkeys(titled.get(seat, seat) for seat in agenda["with_seats"]))
+    # In a duty, these two names already mean the offices.
+    named = {old: new for old, new in titled.items() if old not in (CHAIR, VICE_CHAIR)}
     for duty in data.get("duties", ()):
-        if duty.get("owner") in titled.keys() - {CHAIR, VICE_CHAIR}:  # As owners, these already mean the offices.
-            duty["owner"] = titled[duty["owner"]]
+        duty.update({key: named[duty[key]] for key in ("owner", "to") if duty.get(key) in named})
+        if "also" in duty:
+            duty["also"] = list(dict.fromkeys(named.get(name, name) for name in duty["also"]))
 
 
 def _find_plain_title(terms: Terms, seat: str) -> str:
@@ -78,7 +84,7 @@ def _drop_unused_translations(data: Data, titles: set[str]) -> None:
 def _separate(data: Data, seat: Seat, officers: set[str]) -> None:
     """Write the officers' copies of a numbered role as roles of their own, so that an office can name them."""
     entry = next((entry for entry in data["seats"] if seat.kind and entry["id"] == seat.role), None)
-    if entry is None:
+    if entry is None or "number" not in entry:
         return
     stem, ids = entry["id"], list_copy_ids(entry)
     rest = [number for number, ident in ids.items() if ident not in officers]

@@ -35,7 +35,7 @@ def map_offices(terms: Terms) -> dict[str, str]:
 def find_office_seat(terms: Terms, place: str) -> str:
     """Return the seat that `seat:lead` names, or that holds `office:chair`. Any other place gives ""."""
     kind, _, name = place.partition(":")
-    return name if kind == "seat" else map_offices(terms).get(name, "")
+    return name if kind == "seat" else map_offices(terms).get(name, "") if kind == "office" else ""
 
 
 def list_role_filters(node: Any) -> Iterator[dict[str, Any]]:

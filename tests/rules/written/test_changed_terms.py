@@ -36,3 +36,7 @@ def test_terms_that_cannot_be_read_propose_no_numbers():
 def test_an_answer_is_kept_only_if_it_is_still_asked_for_and_valid(limit, kept):
     data = club_data(blanks=[blank("venue", "text"), blank("limit", "number", at_most=5)])
     assert fitting(data, {"venue": "Hall", "limit": limit, "motto": "Onward"}) == {"venue": "Hall", **kept}
+
+
+def test_no_answer_fits_terms_that_cannot_be_read():
+    assert fitting({}, {"venue": "Hall"}) == {}

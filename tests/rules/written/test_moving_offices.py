@@ -23,6 +23,7 @@ def quorum_of(*roles):
         ("office:chair", "head"),
         ("office:vice-chair", "second"),
         ("attendee:clerk", ""),
+        ("attendee:chair", ""),
     ],
 )
 def test_a_place_names_a_seat_directly_or_by_its_office(place, seat):
@@ -83,3 +84,21 @@ def test_two_trustees_take_office_and_still_count_as_trustees(number):
     assert (after.chair, after.vice_chair) == ("trustee-2", "trustee-1")
     assert after.seat_by_id.keys() == before.seat_by_id.keys()
     assert after.quorum_to_meet.condition.among == {f"trustee-{copy}" for copy in range(1, number + 1)}
+
+
+def test_both_offices_can_move_to_a_role_whose_first_seat_has_no_number():
+    before = club(seats=[*OFFICERS, trustees(4, first_unnumbered=True)])
+    after = read_terms(*assign_offices(before, {"chair": "trustee", "vice-chair": "trustee-2"}))
+    assert (after.chair, after.vice_chair) == ("trustee", "trustee-2")
+    assert after.seat_by_id.keys() == before.seat_by_id.keys()
+
+
+def test_agreeing_the_agenda_and_hearing_of_a_task_follow_the_office():
+    duty = {"name": "report", "title": "Report", "owner": "head", "due": {"every_years": 1}}
+    before = club(
+        meetings={"kinds": {"ordinary": {"called_by": ["chair"]}}, "agenda": {"with_seats": ["second"]}},
+        duties=[duty | {"also": ["second"], "to": "second"}],
+    )
+    data, _ = assign_offices(before, {"vice-chair": "trustee-2"})
+    assert data["meetings"]["agenda"]["with_seats"] == ["trustee-2"]
+    assert data["duties"] == [duty | {"also": ["trustee-2"], "to": "trustee-2"}]
