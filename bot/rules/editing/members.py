@@ -183,8 +183,6 @@ def _write_roles(source: Source, answers: Answers) -> None:
     )
     old = {name: [(_describe(entry, source), entry) for entry in entries] for name, entries in groups.items()}
     new = {name: _read_lines(answers, name, [line for line, _ in old[name]]) for name in LISTS}
-    if not new["voters"]:
-        raise UnfitAnswerError("voters", "no-voters")
     if (total := sum(line.number for name in ("voters", "voteless") for line in new[name])) > MAX_SEATS:
         raise UnfitAnswerError("voters", "too-many-roles", count=total, most=MAX_SEATS)
     _check_distinct(new, old)

@@ -64,8 +64,6 @@ def _write_notice(source: Source, answers: Answers) -> None:
         if answers.has_changed(f"days.{name}") or is_recounted:
             kind = meetings["kinds"][name] = _write_period(kind, answers, f"days.{name}")  # noqa: PLW2901
         if answers.has_changed(callers):
-            if not answers[callers]:
-                raise UnfitAnswerError(callers, "no-starter")
             notice_by = kind.get("notice_by") or {key: kind[key] for key in ("clause", "words") if key in kind} or None
             meetings["kinds"][name] = answers.cite(kind, called_by=answers.get_several(callers), notice_by=notice_by)
     if answers.has_changed("counting") and any(answers[f"days.{name}"] for name in meetings["kinds"]):

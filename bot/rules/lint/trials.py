@@ -170,11 +170,9 @@ def _count_first(runs: list[tuple[int, int]], length: int, groups: int) -> list[
     """Count, by group, the first `length` seats of an order that is given as runs of (group, number of seats)."""
     counts = [0] * groups
     for group, size in runs:
-        if length <= size:
-            counts[group] += length
-            break
-        counts[group] += size
-        length -= size
+        taken = min(length, size)
+        counts[group] += taken
+        length -= taken
     return counts
 
 

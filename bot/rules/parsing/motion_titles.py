@@ -79,9 +79,9 @@ def shorten(wording: str, most: int) -> str:
         for place in turns:
             keep(place - _BEFORE, place + _AFTER + 1)
         keep(count - _ENDING, count)
-    for place in range(count):
-        if not keep(place, place + 1):
-            break
+    place = 0
+    while place < count and keep(place, place + 1):
+        place += 1
     return _join(words, kept) if kept else beginning(whole, max(most - 1, 0)) + GAP
 
 

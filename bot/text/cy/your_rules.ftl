@@ -300,7 +300,6 @@ rules-unfit = Newidiwch yr ateb hwn.
     .other-currency = Rhowch y swm mewn { $code }, neu newidiwch yr arian cyfred wrth ymyl y gylchfa amser yn gyntaf.
     .too-long = Cwtogwch hwn i { $most } nod.
     .replace-whole = Dewiswch ateb yma hefyd. Dim ond cadw’r rheol bresennol neu ei disodli’n gyfan y gall y ffurflen hon.
-    .no-voters = Rhowch o leiaf un rôl â phleidlais.
     .role-unreadable = Gwiriwch “{ $line }”. Mae hyd at { $most } nod mewn llinell, a gall ddechrau â rhif, fel “6 x Ymddiriedolwr”.
     .role-twice = Mae “{ $line }” wedi’i restru ddwywaith. Ar gyfer dau berson, ysgrifennwch “2 x { $line }”.
     .role-count = Gwiriwch “{ $line }”. Ar gyfer sawl person, ysgrifennwch hi fel “6 x Ymddiriedolwr”. Ar gyfer un, rhowch “1 x” o’i blaen.

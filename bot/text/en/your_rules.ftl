@@ -300,7 +300,6 @@ rules-unfit = Change this answer.
     .other-currency = Enter the amount in { $code }, or first change the currency beside the time zone.
     .too-long = Shorten this to { $most } characters.
     .replace-whole = Choose an answer here too. This form can only keep the current rule or replace all of it.
-    .no-voters = Enter at least one role with a vote.
     .role-unreadable = Check “{ $line }”. A line has up to { $most } characters, and can start with a number, as in “6 x Trustee”.
     .role-twice = “{ $line }” is listed twice. For two people, write “2 x { $line }”.
     .role-count = Check “{ $line }”. For several people, write it as “6 x Trustee”. For one, put “1 x” before it.
