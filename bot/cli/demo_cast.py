@@ -143,7 +143,9 @@ class Cast:
         self.meeting = await self.read(find_unfinished)
         if not self.meeting:
             await self.call_meeting(by, -1, **notice)
-        if all(row.kind is not ItemKind.MATTER for row in await self.read(lambda tx: tx.items(self.meeting))):
+        items = await self.read(lambda tx: tx.items(self.meeting))
+        # An item that brings back an earlier decision asks more questions than the tour describes.
+        if not any(row.kind is ItemKind.MATTER and not row.decision for row in items):
             await self.add_item(by, item)
 
     async def add_item(self, by: str, title: str) -> None:
