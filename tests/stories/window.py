@@ -124,9 +124,10 @@ class Window:
             await self.answered()
 
     async def answered(self) -> None:
-        """Wait until the page has no pending POSTs, because a re-rendering form takes one change at a time."""
+        """Wait until the page has drawn the answer to each request, because a form takes one change at a time."""
         await asyncio.sleep(0.02)
         await self.idle.wait()
+        await expect(self.page.locator(".blocks [aria-busy]")).to_have_count(0)
 
     async def send(self) -> None:
         """Submit the open form and wait for the response."""

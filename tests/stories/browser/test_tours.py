@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from datetime import timedelta
 from types import SimpleNamespace
 
@@ -104,6 +105,16 @@ async def take_and_check(visitor, demo, title, expected=None):
 @pytest.mark.parametrize("title", TOURS)
 async def test_a_tour_leads_to_the_outcome_that_it_describes(visitor, demo, title):
     await take_and_check(visitor, demo, title)
+
+
+async def test_a_tour_can_be_followed_when_its_forms_are_slow_to_redraw(visitor, demo):
+    async def delay(route):
+        await asyncio.sleep(0.7)
+        await route.continue_()
+
+    await visitor.page.route("**/desk/view?*", delay)
+    await take_and_check(visitor, demo, "Lodge a proxy")
+    await visitor.page.unroute_all(behavior="wait")
 
 
 async def test_on_a_phone_a_tour_leaves_room_for_its_result(visit):
