@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
-import hashlib
 from pathlib import Path
+
+from cryptography.hazmat.primitives.hashes import SHA256
+from cryptography.hazmat.primitives.kdf.pbkdf2 import PBKDF2HMAC
 
 SOURCE = Path(__file__).with_suffix(".txt")
 WORDS = tuple(SOURCE.read_text(encoding="utf-8").split())
@@ -14,7 +16,8 @@ MANY, ROUNDS = 4, 1 << 14
 
 def phrase(origin: str, size: int, root: bytes) -> str:
     """Return the verification code for a log's origin, size and root, such as `amber-kite-nine-road`."""
-    number = int.from_bytes(hashlib.pbkdf2_hmac("sha256", root, f"{origin}:{size}".encode(), ROUNDS, 16))
+    # `hashlib` gives the same bytes, but takes up to twice as long with OpenSSL 3.0, and votes wait meanwhile.
+    number = int.from_bytes(PBKDF2HMAC(SHA256(), 16, f"{origin}:{size}".encode(), ROUNDS).derive(root))
     words = []
     for _ in range(MANY):
         number, index = divmod(number, len(WORDS))
