@@ -2,12 +2,13 @@
 
 import gc
 import sys
+from unittest.mock import patch
 
 import pytest
 import structlog
 from hypothesis import settings
 
-pytest_plugins = ["tests.tiers", "tests.log_guard", "tests.ways_back.witness"]
+pytest_plugins = ["tests.tiers", "tests.cores", "tests.log_guard", "tests.ways_back.witness"]
 
 # No deadline, because a busy machine is not a bug, and the same examples on every run.
 settings.register_profile("repeatable", deadline=None, derandomize=True)
@@ -35,7 +36,9 @@ def pytest_collection():
 
 @pytest.fixture(autouse=True)
 def reset_process_settings():
-    """Undo what an earlier test's bot set for the whole process. Its short switch interval slows other tests down."""
+    """Undo what an earlier bot set for the whole process, and ignore its short switch interval, which slows tests."""
     structlog.reset_defaults()
     structlog.configure(processors=list(LOG_PROCESSORS))
     sys.setswitchinterval(SWITCH_INTERVAL)
+    with patch.object(sys, "setswitchinterval", lambda _seconds: None):
+        yield

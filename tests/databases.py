@@ -12,7 +12,9 @@ from pathlib import Path
 from urllib.parse import urlsplit
 
 import psycopg
+import pytest
 
+from storage.database import sqlite_file
 from storage.store import open_store
 from tests.postgres import PostgresServer
 from tests.tiers import forbid_postgres_in_quick_tier
@@ -20,6 +22,12 @@ from tests.tiers import forbid_postgres_in_quick_tier
 _numbers = count()
 _SETTINGS = ("autovacuum = off", "full_page_writes = off", "checkpoint_timeout = '1h'")
 """Turn off maintenance, which would keep the server busy with hundreds of databases that are never opened again."""
+
+
+@pytest.fixture(autouse=True)
+def skip_disk_flushes(monkeypatch):
+    """Commit to SQLite without waiting for the disk. `tests/storage` and `tests/faults` test durability."""
+    monkeypatch.setattr(sqlite_file, "_PRAGMAS", (*sqlite_file._PRAGMAS, "synchronous = OFF"))
 
 
 def sqlite_url(tmp_path: Path, *, migrated: bool = True) -> str:

@@ -145,7 +145,7 @@ def test_folder_and_marker_decide_what_runs(tmp_path, arguments, expected):
 
 def test_the_slowest_tests_start_first(tmp_path):
     write_suite(tmp_path, FILES | {"tests/simulation/test_slow.py": "def test_slow(): pass"})
-    assert collect(tmp_path, "--tier", "e2e")[0] == "slow"
+    assert collect(tmp_path, "--tier", "e2e")[:4] == ["many[1]", "kill[postgres-1]", "kill[postgres-2]", "slow"]
 
 
 def test_ci_runs_every_tier_but_the_long_one():

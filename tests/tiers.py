@@ -37,15 +37,22 @@ SERVICES_ON_POSTGRES_IN_CI = False
 """Whether CI repeats the services' tests on PostgreSQL. `tests/storage` tests what differs between the databases."""
 SERVICE_DATABASES = ("sqlite", pytest.param("postgresql", marks=() if SERVICES_ON_POSTGRES_IN_CI else pytest.mark.long))
 POSTGRES_REPEATS = (
-    "tests/faults/outgoing/test_files.py",
+    "tests/evidence/test_released.py",
+    "tests/faults/outgoing",
+    "tests/faults/test_absence.py",
     "tests/faults/test_lost_answers.py",
+    "tests/faults/test_slow_slack.py",
+    "tests/faults/test_undeliverable.py",
     "tests/operating/test_restore_records.py",
+    "tests/outside/test_story.py",
     "tests/storage/test_released_erasing.py",
     "tests/storage/test_released_go_on.py",
+    "tests/stories/test_restore.py",
 )
 """Here a test that runs on both databases leaves PostgreSQL to the long tier, so that CI keeps to its time."""
 
 SLOWEST = (
+    "tests/faults",
     "tests/operating/test_upgrade.py",
     "tests/stories/over_time",
     "tests/clauses",
@@ -54,9 +61,11 @@ SLOWEST = (
     "tests/gallery",
     "tests/test_installed.py",
     "tests/stories/browser",
-    "tests/faults",
 )
-"""These hold the tests that take a minute or more. They start first, so that no run ends by waiting for one."""
+"""These hold the tests that take a minute or more. They start first, so that no run ends by waiting for one.
+
+The fault tests mostly wait, so they come first of all, while the other workers can use the processor.
+"""
 
 COLLECTED = pytest.StashKey[list[pytest.Item]]()
 """Every test that was collected, whether or not it was then selected."""

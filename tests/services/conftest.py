@@ -4,20 +4,14 @@ import pytest
 
 from bot.services.duties import owed
 from bot.services.duties.names import SETTLED_BY
-from storage.database import sqlite_file
 from tests.beside_neighbour import beside_neighbour
+from tests.databases import skip_disk_flushes
 from tests.services.logged import hold_to_the_log
 from tests.services.settled import settled
 from tests.tiers import SERVICE_DATABASES
 from tests.waiting import patient
 
-__all__ = ["beside_neighbour", "patient"]
-
-
-@pytest.fixture(autouse=True)
-def skip_disk_flushes(monkeypatch):
-    """Commit to SQLite without waiting for the disk. `tests/storage` and `tests/faults` test durability."""
-    monkeypatch.setattr(sqlite_file, "_PRAGMAS", (*sqlite_file._PRAGMAS, "synchronous = OFF"))
+__all__ = ["beside_neighbour", "patient", "skip_disk_flushes"]
 
 
 @pytest.fixture(autouse=True)

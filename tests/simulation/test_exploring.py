@@ -8,13 +8,12 @@ from contextlib import closing
 import pytest
 
 from tests.simulation.explore import COMMITTEES, parse_options, run
-from tests.simulation.model_committees import MODELS
 from tests.tiers import in_long_tier
 
 STEPS = 200
 
 
-@pytest.mark.parametrize("committee", [*(name for name in COMMITTEES if name not in MODELS), *in_long_tier(MODELS)])
+@pytest.mark.parametrize("committee", [COMMITTEES[0], *in_long_tier(COMMITTEES[1:])])
 def test_exploring_a_committee_finds_no_fault(committee):
     arguments = f"--committee {committee} --seed {COMMITTEES.index(committee)} --sequences 1 --steps {STEPS}"
     report = run(parse_options(arguments.split()))

@@ -9,6 +9,7 @@ from playwright.async_api import expect
 
 from bot.delivery import outbox as delivery
 from tests.browsers import TIMEOUT_SECONDS, WIDE, browser
+from tests.databases import skip_disk_flushes
 from tests.stories.coverage_map import TOLD
 from tests.stories.received import listening
 from tests.stories.sent_forms import each_sent_twice
@@ -18,7 +19,7 @@ from tests.stories.workspace import CHANNEL, open_prepared_workspace
 if TYPE_CHECKING:
     from tests.stories.workspace import Workspace
 
-__all__ = ["browser"]
+__all__ = ["browser", "skip_disk_flushes"]
 PASSED = pytest.StashKey[bool]()
 
 
