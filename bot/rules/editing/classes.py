@@ -172,7 +172,7 @@ def read_remote_mode(data: Data) -> str | None:
 
 def get_remote_citation(data: Data) -> Data:
     remote = get_ordinary(data).get("vote_by_channel", {}).get("remote", {})
-    return {key: remote[key] for key in ("clause", "words") if key in remote}
+    return {key: remote[key] for key in ("clause" if remote.get("clause") else "reading", "words") if key in remote}
 
 
 def write_remote_mode(data: Data, mode: str, citation: Data) -> None:
