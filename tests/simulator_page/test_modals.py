@@ -219,3 +219,23 @@ async def test_a_second_thought_sends_nothing(visit, card, app):
     await page.get_by_role("dialog", name="Withdraw it?").get_by_role("button", name="Withdraw", exact=True).click()
     (tap,) = await app.taps(1)
     assert tap["actions"][0]["action_id"] == "w"
+
+
+async def test_a_field_that_an_update_removed_returns_without_what_was_typed(visit, window, app, slack):
+    following = actions(button("Next", "next"))
+    updates = [section("The list"), ask("title", "Title", "plain_text_input", initial_value="Another rule")]
+
+    async def react(payload):
+        view = {"type": "modal", "title": plain("A window"), "submit": plain("Send it")}
+        await slack.views_update(view_id=payload["view"]["id"], view=view | {"blocks": [updates.pop(0), following]})
+
+    page = await visit()
+    await window(ask("title", "Title", "plain_text_input"), following)
+    dialog = page.get_by_role("dialog")
+    await dialog.get_by_label("Title").fill("My first rule")
+    app.react = react
+    await dialog.get_by_role("button", name="Next").click()
+    await expect(dialog.get_by_text("The list")).to_be_visible()
+    await expect(dialog.locator("[aria-busy]")).to_have_count(0)
+    await dialog.get_by_role("button", name="Next").click()
+    await expect(dialog.get_by_label("Title")).to_have_value("Another rule")

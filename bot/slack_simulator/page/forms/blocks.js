@@ -119,6 +119,7 @@ function draw(block, form) {
 /** Draws `blocks` in `parent`; a block that is as it was keeps its node, with what is typed in it. */
 export function drawBlocks(parent, blocks, form) {
   form.blocks = blocks;
+  form.keepOnly(blocks);
   const seen = new Map();
   sync(parent, blocks.map((block, index) => {
     const stem = block.block_id ?? `${block.type}-${index}`;

@@ -51,6 +51,15 @@ export class Form {
     this.onTyped(block.block_id);
   }
 
+  /** Forgets what was typed in fields that are not among these blocks, as the server does on an update. */
+  keepOnly(blocks) {
+    const typed = this.values;
+    this.values = {};
+    for (const { block: { block_id }, spec: { action_id } } of holders(blocks)) {
+      if (action_id in (typed[block_id] ?? {})) (this.values[block_id] ??= {})[action_id] = typed[block_id][action_id];
+    }
+  }
+
   /** Everything these blocks hold now. */
   collect(blocks) {
     const all = {};
