@@ -145,7 +145,8 @@ class Cast:
             await self.call_meeting(by, -1, **notice)
         items = await self.read(lambda tx: tx.items(self.meeting))
         # An item that brings back an earlier decision asks more questions than the tour describes.
-        if not any(row.kind is ItemKind.MATTER and not row.decision for row in items):
+        self.item = next((row.id for row in items if row.kind is ItemKind.MATTER and not row.decision), "")
+        if not self.item:
             await self.add_item(by, item)
 
     async def add_item(self, by: str, title: str) -> None:

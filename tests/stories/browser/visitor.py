@@ -105,7 +105,7 @@ class Visitor(Window):
             elif label and verb == "choose":
                 await self._choose(label, row)
                 row = ""
-            elif label:
+            elif label and verb:
                 await self._tap(label, title, row)
                 row = ""
 
