@@ -92,6 +92,7 @@ def test_leftovers_of_an_earlier_build_do_not_change_the_package(tmp_path, envir
     assert hash_files(find_packages(environment.parent)) == expected
 
 
+@pytest.mark.long(of="test_installed_from_a_wheel_it_works_away_from_its_checkout")
 @pytest.mark.skipif(not shutil.which("git") or not (ROOT / ".git").exists(), reason="this is no checkout of git's")
 def test_installed_from_its_repository_it_works_away_from_its_checkout(tmp_path, environment):
     works(installed(environment, f"git+{ROOT.as_uri()}"), tmp_path / "elsewhere")

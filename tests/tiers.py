@@ -45,8 +45,10 @@ POSTGRES_REPEATS = (
     "tests/faults/test_undeliverable.py",
     "tests/operating/test_restore_records.py",
     "tests/outside/test_story.py",
+    "tests/services/minutes/test_stored_earlier.py",
     "tests/storage/test_released_erasing.py",
     "tests/storage/test_released_go_on.py",
+    "tests/stories/test_erasing.py",
     "tests/stories/test_restore.py",
 )
 """Here a test that runs on both databases leaves PostgreSQL to the long tier, so that CI keeps to its time."""

@@ -23,6 +23,7 @@ from tests.services.world import World
 from tests.storage.raw import REFUSED, count, execute
 from tests.storage.released.kept import RELEASES, opened, upgraded
 from tests.stories.workspace import _prepare_demo, open_workspace
+from tests.tiers import in_long_tier
 
 pytestmark = pytest.mark.postgres
 
@@ -51,7 +52,7 @@ def read_values(url, table):
     return rows
 
 
-@pytest.mark.parametrize("release", RELEASES)
+@pytest.mark.parametrize("release", [*in_long_tier(RELEASES[:-1]), RELEASES[-1]])
 def test_every_value_of_a_released_database_is_copied(release, copy, tmp_path):
     source, target = upgraded(release, "sqlite", tmp_path), postgres_url(migrated=False)
     before = read_rows(source)

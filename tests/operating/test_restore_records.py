@@ -36,6 +36,7 @@ from tests.cluster import open_cluster
 from tests.databases import new_database, postgres_url
 from tests.operating.restoring import Database, accept, act, erase_text, find_cluster, quorate, start_vote, vote
 from tests.storage.released import kept
+from tests.tiers import in_long_tier
 
 pytestmark = pytest.mark.e2e
 
@@ -293,7 +294,7 @@ async def test_postgres_is_checked_before_anything_is_changed(tmp_path, capsys):
         await assert_refused("still using", "--after-pg-restore")
 
 
-@pytest.mark.parametrize("release", kept.RELEASES)
+@pytest.mark.parametrize("release", [*in_long_tier(kept.RELEASES[:-1]), kept.RELEASES[-1]])
 async def test_a_backup_of_an_earlier_release_is_upgraded(release, tmp_path):
     database = Database(kept.opened(release, "sqlite", tmp_path), tmp_path)
     await database.back_up()
