@@ -2,7 +2,6 @@
 
 import gc
 import sys
-from unittest.mock import patch
 
 import pytest
 import structlog
@@ -36,9 +35,7 @@ def pytest_collection():
 
 @pytest.fixture(autouse=True)
 def reset_process_settings():
-    """Undo what an earlier bot set for the whole process, and ignore its short switch interval, which slows tests."""
+    """Undo what an earlier test's bot set for the whole process. Its short switch interval slows other tests down."""
     structlog.reset_defaults()
     structlog.configure(processors=list(LOG_PROCESSORS))
     sys.setswitchinterval(SWITCH_INTERVAL)
-    with patch.object(sys, "setswitchinterval", lambda _seconds: None):
-        yield

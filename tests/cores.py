@@ -5,12 +5,15 @@ costs a story a tenth to a quarter of its time.
 """
 
 import os
+from unittest.mock import patch
 
 import pytest
 
 ONE_CORE_FOLDERS = tuple(
     f"tests/{name}/" for name in ("clauses", "gallery", "handlers", "outside", "services", "stories", "write_ups")
 )
+DEFAULT_SWITCH_SECONDS = 0.005
+"""Python's own interval between threads. Quorate's shorter one causes more handovers."""
 CORES = sorted(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else []
 
 
@@ -30,6 +33,7 @@ def pytest_runtest_protocol(item):
     os.sched_setaffinity(0, {CORES[int(worker["workerid"].removeprefix("gw")) % len(CORES)]})
     os.sched_setscheduler(0, os.SCHED_BATCH, os.sched_param(0))  # A thread that wakes doesn't interrupt another.
     try:
-        return (yield)
+        with patch("bot.app.SWITCH_SECONDS", DEFAULT_SWITCH_SECONDS):
+            return (yield)
     finally:
         use_every_core()
