@@ -99,7 +99,7 @@ async def test_a_delayed_delivery_arrives_after_a_later_one(r, listen):
             await ack()
 
     await listen(r, declare)
-    r.weather.add(on="delivery", kind="delay", seconds=0.2, count=1)
+    r.weather.add(on="delivery", kind="delay", seconds=2, count=1)
     first = asyncio.create_task(r.command("U0ANN", "C0OPEN", "/quorate first"))
     await asyncio.sleep(0)
     await r.command("U0ANN", "C0OPEN", "/quorate second")

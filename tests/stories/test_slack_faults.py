@@ -10,6 +10,7 @@ from itertools import pairwise
 import pytest
 
 from tests.databases import sqlite_url
+from tests.holding import hold_deliveries
 from tests.stories.workspace import CHANNEL, delete_messages, open_workspace
 
 pytestmark = pytest.mark.paced
@@ -57,10 +58,10 @@ async def test_a_tap_delivered_three_times_has_one_ballot_and_one_receipt(worksp
 
 @by_both_ways
 async def test_of_two_taps_that_arrive_in_the_wrong_order_the_later_tap_stands(workspace):
-    workspace.slack.weather.add(on="delivery", kind="reorder", method="interactive", count=1, seconds=2)
-    first = asyncio.create_task(workspace.tap("U0DENTAL", "vote.for"))
-    await asyncio.sleep(0.2)
-    await workspace.tap("U0DENTAL", "vote.against")
+    with hold_deliveries("interactive") as held:
+        first = asyncio.create_task(workspace.tap("U0DENTAL", "vote.for"))
+        await workspace.until(lambda: held, "the first tap")
+        await workspace.tap("U0DENTAL", "vote.against")
     await first
     await workspace.told("U0DENTAL", "You voted For.")
     standing = await workspace.told("U0DENTAL", "You voted Against.")

@@ -13,6 +13,7 @@ from bot.services.bodies.channels import ChannelBack, channel_back
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from storage.facts import Act
 from tests.faults.outbox_harness import CHANNEL, PEOPLE, post_office
+from tests.holding import hold_calls
 from tests.services.world import Query
 
 
@@ -44,14 +45,13 @@ async def test_a_message_on_its_way_is_drawn_again_by_whatever_it_is_asked(datab
     monkeypatch.setattr(outbox, "hash_message", lambda _message: secrets.token_hex())  # Each rendering differs.
     async with post_office(database_url) as office:
         since = office.slack.world.clock()
-        office.slack.weather.add(method="chat.postMessage", kind="latency", seconds=0.5, count=1)
-        await office.post(
-            ("k", PEOPLE[0]), kind="reminder", decision=office.decision, reminder=reminder, data={"slot": "1d"}
-        )
-        await office.until(lambda: office.carriers[0].under_way, "the message on its way")
-        await asyncio.sleep(0.2)
-        asked = {"key": {"key": "k"}, "decision": {"decision": office.decision}}
-        await _redraw(office, **asked.get(which, {"decision": office.decision, "to": PEOPLE[0]}))
+        with hold_calls("chat.postMessage") as held:
+            await office.post(
+                ("k", PEOPLE[0]), kind="reminder", decision=office.decision, reminder=reminder, data={"slot": "1d"}
+            )
+            await office.until(lambda: held, "the message on its way")
+            asked = {"key": {"key": "k"}, "decision": {"decision": office.decision}}
+            await _redraw(office, **asked.get(which, {"decision": office.decision, "to": PEOPLE[0]}))
         await office.idle()
         drawn = [entry.method for entry in office.slack.ledger.find("chat.*", since=since) if entry.channel != CHANNEL]
         assert drawn == ["chat.postMessage", "chat.update"]
@@ -61,13 +61,13 @@ async def test_a_reminder_that_may_have_come_is_not_sent_again_because_it_is_to_
     async with post_office(database_url) as office:
         office.carriers[0]._sender.history = False
         since = office.slack.world.clock()
-        office.slack.weather.add(method="chat.postMessage", kind="latency", seconds=0.5, count=1)
         office.slack.weather.add(method="chat.postMessage", kind="answer_lost", count=1)
-        await office.post(
-            ("k", PEOPLE[0]), kind="reminder", decision=office.decision, reminder=True, data={"slot": "1d"}
-        )
-        await asyncio.sleep(0.3)
-        await _redraw(office, key="k")
+        with hold_calls("chat.postMessage") as held:
+            await office.post(
+                ("k", PEOPLE[0]), kind="reminder", decision=office.decision, reminder=True, data={"slot": "1d"}
+            )
+            await office.until(lambda: held, "the message on its way")
+            await _redraw(office, key="k")
         await office.until(lambda: office.owed("id", key="k", state="buried"), "its end")
         await office.idle()
         assert list(office.came(since).values()) == [1]

@@ -6,6 +6,7 @@ import asyncio
 
 import pytest
 
+from tests.holding import hold_deliveries
 from tests.stories.forms import read_store
 from tests.stories.meetings.running import GP, LEAD, SECRETARY, console, workspace
 from tests.stories.meetings.test_console import MOTION, at_start, chair, list_motions, read_item, secretary
@@ -35,11 +36,7 @@ async def read_notes(workspace):
 async def start_slow_redraw(screen, name, value):
     """Change a field, and return its request once Slack is holding back the `views.update`."""
     rule = screen.slack.weather.add(kind="latency", method="views.update", seconds=0.5, count=1)
-    return await start_delayed(rule, screen.choose(name, value))
-
-
-async def start_delayed(rule, action):
-    request = asyncio.create_task(action)
+    request = asyncio.create_task(screen.choose(name, value))
     while not rule.happened and not request.done():  # noqa: ASYNC110  a rule has no event to wait for
         await asyncio.sleep(0.005)
     return request
@@ -75,9 +72,10 @@ async def test_notes_left_by_the_cross_reach_the_minutes_that_someone_else_sends
 
 async def test_words_that_slack_reports_after_the_screen_was_hidden_are_saved(workspace, chair):
     await chair.choose("notes", "Beds are")
-    rule = workspace.slack.weather.add(on="delivery", kind="delay", method="interactive", seconds=0.5, count=1)
-    typing = await start_delayed(rule, chair.choose("notes", "Beds are short."))
-    await workspace.slack.close(LEAD)
+    with hold_deliveries("interactive") as held:
+        typing = asyncio.create_task(chair.choose("notes", "Beds are short."))
+        await workspace.until(lambda: held, "the typed words")
+        await workspace.slack.close(LEAD)
     await typing
     assert await read_notes(workspace) == "Beds are short."
 
