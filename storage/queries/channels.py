@@ -102,6 +102,13 @@ class ChannelQueries(AuditLogQueries):
         is_current = trouble is not None and trouble[0] > since
         return ChannelNews(since, str(json.loads(trouble[1])["data"]["why"]) if trouble and is_current else "")
 
+    def previous_channel_id(self, body: str) -> str | None:
+        """Return the ID that a body's channel had before Slack last changed it, if it ever has."""
+        event = self._link.row(
+            _SELECT_LAST_EVENT, team=self.team, origin=self.origin(body), type="slack:channel:renamed"
+        )
+        return None if event is None else str(json.loads(event[1])["data"]["before"])
+
     def redraw_stale(self, channel: str) -> None:
         """Queue a re-render of the messages in a channel whose updates failed while it was unreachable."""
         self._link.change(_REQUEUE_STALE, by_team=self.team, channel=channel)

@@ -4,6 +4,10 @@ from __future__ import annotations
 
 import pytest
 
+from storage.store import Store
+from storage.tables import Outbox
+from tests.faults.slack_requests import rows
+from tests.holding import hold, hold_calls, hold_deliveries
 from tests.stories.body_set_up import GENERAL, workspace
 from tests.stories.workspace import CHANNEL, shown
 from tests.stories.years import YEAR
@@ -44,24 +48,65 @@ def _told(workspace, words):
     return [one for one in workspace.slack.dms("U0SECRETARY") if words in one["text"]]
 
 
+SHARED = "is now shared with another workspace"
+
+
+async def _hear_before_the_vote(workspace, place, ts):
+    workspace.slack.world.share(place)
+    await workspace.told("U0SECRETARY", SHARED)
+    await workspace.slack.press("U0DENTAL", place.id, ts, "vote.for")
+
+
+async def _hear_during_the_redraw(workspace, place, ts):
+    with hold_calls("chat.update", count=2) as held:
+        await workspace.slack.press("U0DENTAL", place.id, ts, "vote.for")
+        await workspace.until(lambda: len(held) == 2, "the receipt and the card on their way")
+        workspace.slack.world.share(place)
+        await workspace.told("U0SECRETARY", SHARED)
+
+
+async def _hear_before_the_failure_is_stored(workspace, place, ts):
+    with hold(Store, "dead_letter", lambda *_: True):
+        with hold_deliveries("events_api", count=2):
+            workspace.slack.world.share(place)
+            await workspace.slack.press("U0DENTAL", place.id, ts, "vote.for")
+            await workspace.told("U0SECRETARY", "can’t be found")
+        await workspace.told("U0SECRETARY", SHARED)
+
+
+async def _hear_after_the_failure(workspace, place, ts):
+    with hold_deliveries("events_api", count=2):
+        workspace.slack.world.share(place)
+        await workspace.slack.press("U0DENTAL", place.id, ts, "vote.for")
+        await workspace.until(lambda: rows(workspace.demo.bot.store, Outbox, "id", state="buried"), "the failure")
+
+
 @pytest.mark.provokes("undeliverable")
-@pytest.mark.parametrize("missed", [False, True])
-async def test_when_a_private_channel_is_shared_its_body_goes_on_there_under_its_new_id(workspace, missed):
-    await workspace.card_says("5 of 12 have voted")
-    slack, world = workspace.slack, workspace.slack.stage.world
-    place = world.channels[CHANNEL]
+@pytest.mark.parametrize(
+    ("share_and_vote", "missed"),
+    [
+        (_hear_before_the_vote, False),
+        (_hear_during_the_redraw, False),
+        (_hear_before_the_failure_is_stored, True),
+        (_hear_after_the_failure, True),
+    ],
+)
+async def test_when_a_private_channel_is_shared_its_body_goes_on_there_under_its_new_id(
+    workspace, share_and_vote, missed
+):
+    await workspace.move(seconds=1, settle=True)
+    card = await workspace.card_says("5 of 12 have voted")
+    slack, place = workspace.slack, workspace.slack.world.channels[CHANNEL]
     place.private = True
-    if missed:  # the card was to be drawn anew before anybody heard of the new id
-        slack.weather.add(on="delivery", kind="delay", method="events_api", seconds=2, count=2)
-    world.share(place)
-    (before,) = [one for one in slack.messages(place.id, "U0LEAD") if "have voted" in one["text"]]
-    await slack.press("U0DENTAL", place.id, before["ts"], "vote.for")
-    await workspace.told("U0SECRETARY", "is now shared with another workspace")
+    await share_and_vote(workspace, place, card["ts"])
+    await workspace.told("U0SECRETARY", SHARED)
     await workspace.until(
         lambda: ["6 of 12" in one["text"] for one in slack.messages(place.id, "U0LEAD") if "have voted" in one["text"]] == [True],
         "the one card, drawn anew",
     )  # fmt: skip
+    await workspace.move(seconds=1, settle=True)
     assert bool(_told(workspace, "Quorate can post in")) is bool(_told(workspace, "can’t be found")) is missed
+    assert not _told(workspace, "did not reach the channel")
     done = await slack.command("U0SECRETARY", place.id, "/quorate decisions")
     assert "cluster-" in done.body
 

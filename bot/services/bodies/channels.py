@@ -165,6 +165,8 @@ def undelivered(tx: Transaction, command: Undelivered) -> bool:
             undelivered(tx, replace(command, body=own_body.id))
         return bool(bodies)
     in_channel = command.to == body.channel
+    if not in_channel and command.to == tx.previous_channel_id(body.id):
+        return False  # It was in flight when the ID changed, and is already queued again for the new one.
     if command.why not in (_WHY if in_channel else _NOBODY) or (command.to[0] in "CG" and not in_channel):
         _alert_message(tx, body, command)
     elif not in_channel:
@@ -280,6 +282,6 @@ def channel_renamed(tx: Transaction, command: ChannelRenamed) -> ChannelHeard:
     missed = tx.rename_channel(command.before, command.channel)
     for body in bodies:
         tx.log(body.id, "slack:channel:renamed", {"before": command.before, "channel": command.channel})
-    if missed:
+    if missed or any(tx.channel_news(body.id).why == "gone" for body in bodies):
         channel_back(tx, ChannelBack(act=command.act, channel=command.channel))
     return ChannelHeard(bodies=len(bodies))
