@@ -93,13 +93,21 @@ _holds_lease = (
 )
 _same_recipient: Any = TABLE.c.to == bindparam("by_to", type_=TABLE.c.to.type)
 """A refresh may have moved the message to another channel while it was being sent to the old one."""
+_forgotten_meanwhile = and_(
+    TABLE.c.version != bindparam("by_version", type_=TABLE.c.version.type),
+    TABLE.c.sent_hash == literal_column(f"'{UNKNOWN}'"),
+    bindparam("sent_hash", type_=TABLE.c.sent_hash.type) != literal_column(f"'{WITHHELD}'"),
+)
+"""The message may have been deleted in Slack while it was being sent, so the next edit must still be sent."""
 _MARK_SENT = Prepared(
     update(TABLE)
     .where(*_holds_lease)
     .values(
         sent_channel=case((_same_recipient, bindparam("sent_channel")), else_=""),
         sent_ts=case((_same_recipient, bindparam("sent_ts")), else_=""),
-        sent_hash=bindparam("sent_hash"),
+        sent_hash=case(
+            (_forgotten_meanwhile, TABLE.c.sent_hash), else_=bindparam("sent_hash", type_=TABLE.c.sent_hash.type)
+        ),
         leased_until=bindparam("rest_until"),
         attempts=0,
         tried_at=None,

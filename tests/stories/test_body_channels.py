@@ -147,6 +147,17 @@ async def test_a_body_cannot_move_to_a_direct_or_group_message(workspace):
     assert {body.key: body.channel for body in await workspace.demo.bot.store.bodies()}["cluster"] == CHANNEL
 
 
+async def test_a_card_deleted_just_after_its_redraw_comes_back(workspace):
+    await workspace.move(seconds=1, settle=True)
+    with hold(Store, "mark_sent", lambda _store, message, *_: message.kind == "card") as held:
+        await workspace.tap("U0DENTAL", "vote.for")
+        await workspace.until(lambda: held, "the redraw")
+        workspace.slack.remove_message(CHANNEL, workspace.card()["ts"])
+        await workspace.slack.settled()
+    await workspace.move(seconds=1, settle=True)
+    assert ["6 of 12 have voted" in shown(card) for card in workspace.cards()] == [True]
+
+
 async def test_a_deleted_card_comes_back(workspace):
     card = await workspace.card_says("5 of 12 have voted")
     workspace.slack.remove_message(CHANNEL, card["ts"])
