@@ -19,6 +19,8 @@ from tests.log_guard import check_output, watch_logs
 from tests.waiting import TIMEOUT_SECONDS
 
 ROOT = Path(__file__).parent.parent
+START_SECONDS = 3 * TIMEOUT_SECONDS
+"""A command may first run every migration, which can take over a minute on a busy machine."""
 SECRET = "c4nary-signing-secret"
 PASSWORD = "c4nary-password"
 GOOD = {
@@ -55,7 +57,7 @@ def run(tmp_path, *words, **settings):
     outputs = [tmp_path / "out", tmp_path / "err"]
     process = CONTEXT.Process(target=_command, args=(words, environment_of(tmp_path, **settings), outputs))
     process.start()
-    process.join(TIMEOUT_SECONDS)
+    process.join(START_SECONDS)
     process.kill()
     out, err = (file.read_text() for file in outputs)
     assert "c4nary" not in out + err, "a secret was printed"
@@ -77,10 +79,10 @@ async def slack():
     return await stand_in(0)
 
 
-async def until_status(url, status):
+async def until_status(url, status, seconds=TIMEOUT_SECONDS):
     """Poll the URL until it responds with this HTTP status, or fail after a timeout."""
     async with aiohttp.ClientSession() as session:
-        end = time.monotonic() + TIMEOUT_SECONDS
+        end = time.monotonic() + seconds
         actual = None
         while time.monotonic() < end:
             try:

@@ -15,7 +15,7 @@ import pytest
 from bot.app import Quorate
 from bot.settings import Settings
 from bot.web.demo_clock import PATH as CLOCK
-from tests.commands import SECRET, run, slack, start, until_status
+from tests.commands import SECRET, START_SECONDS, run, slack, start, until_status
 from tests.databases import postgres_url
 from tests.faults.bot_process import free_port
 from tests.waiting import TIMEOUT_SECONDS, until
@@ -29,7 +29,7 @@ async def test_serve_is_alive_and_ready_and_ends_with_0_when_told(tmp_path, slac
     port = free_port()
     process = start(tmp_path, "serve", SLACK_API_URL=slack, QUORATE_PORT=str(port))
     try:
-        await until_status(f"http://127.0.0.1:{port}/readyz", 200)
+        await until_status(f"http://127.0.0.1:{port}/readyz", 200, START_SECONDS)
         await until_status(f"http://127.0.0.1:{port}/healthz", 200)
         async with aiohttp.ClientSession() as session:
             for method in ("GET", "POST"):

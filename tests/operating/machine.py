@@ -7,7 +7,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from tests.commands import until_status
+from tests.commands import START_SECONDS, until_status
 from tests.faults.bot_process import free_port
 from tests.installing import share_dependencies
 from tests.log_guard import check_output
@@ -82,7 +82,7 @@ class Machine:
                 env=self.environment | self.settings,
                 stderr=log,
             )
-        await until_status(f"{self.url}/readyz", 200)
+        await until_status(f"{self.url}/readyz", 200, START_SECONDS)
 
     async def stop(self):
         if self.service is None:
