@@ -98,6 +98,7 @@ async def test_when_a_private_channel_is_shared_its_body_goes_on_there_under_its
     card = await workspace.card_says("5 of 12 have voted")
     slack, place = workspace.slack, workspace.slack.world.channels[CHANNEL]
     place.private = True
+    await slack.settled()  # An earlier event would be held in place of the two about sharing.
     await share_and_vote(workspace, place, card["ts"])
     await workspace.told("U0SECRETARY", SHARED)
     await workspace.until(
