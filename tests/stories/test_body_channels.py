@@ -67,16 +67,18 @@ async def _hear_during_the_redraw(workspace, place, ts):
 
 async def _hear_before_the_failure_is_stored(workspace, place, ts):
     with hold(Store, "dead_letter", lambda *_: True):
-        with hold_deliveries("events_api", count=2):
+        with hold_deliveries("events_api", count=2) as held:
             workspace.slack.world.share(place)
+            await workspace.until(lambda: len(held) == 2, "both events")
             await workspace.slack.press("U0DENTAL", place.id, ts, "vote.for")
             await workspace.told("U0SECRETARY", "can’t be found")
         await workspace.told("U0SECRETARY", SHARED)
 
 
 async def _hear_after_the_failure(workspace, place, ts):
-    with hold_deliveries("events_api", count=2):
+    with hold_deliveries("events_api", count=2) as held:
         workspace.slack.world.share(place)
+        await workspace.until(lambda: len(held) == 2, "both events")
         await workspace.slack.press("U0DENTAL", place.id, ts, "vote.for")
         await workspace.until(lambda: rows(workspace.demo.bot.store, Outbox, "id", state="buried"), "the failure")
 
