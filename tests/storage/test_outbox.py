@@ -7,6 +7,7 @@ from datetime import timedelta
 
 import pytest
 
+from storage.facts.acts import UNKNOWN, WITHHELD
 from storage.queries import claiming, redraws
 from storage.store import open_store
 from tests.databases import sqlite_url
@@ -84,6 +85,28 @@ async def test_since_when_it_may_have_gone_out_is_known_until_it_is_settled(post
     (fresh,) = await other.claim(1, at + timedelta(seconds=200), 30)
     assert fresh.tried_at is None
     await other.stop()
+
+
+@pytest.mark.parametrize(
+    ("forgotten", "sent", "kept"),
+    [("during", "new", UNKNOWN), ("during", WITHHELD, WITHHELD), ("before", "new", "new"), ("never", "new", "new")],
+)
+async def test_a_hash_forgotten_during_a_send_stays_so_unless_the_card_was_withheld(posting, forgotten, sent, kept):
+    async def refresh(*, forget=False):
+        if forget:
+            await posting.run(lambda tx, _: tx.doubt_card("D1"), Do(act=act()))
+        await post(posting, "card:D1", share=True)
+
+    await refresh()
+    (card,) = await claim(posting)
+    assert await posting.mark_sent(replace(card, sent_hash="old"), "C1", "1.0")
+    await refresh(forget=forgotten == "before")
+    (card,) = await claim(posting)
+    if forgotten != "before":
+        await refresh(forget=forgotten == "during")
+    assert await posting.mark_sent(replace(card, sent_hash=sent), "C1", "1.0")
+    await refresh()
+    assert [card.sent_hash for card in await claim(posting)] == [kept]
 
 
 async def test_a_lease_given_by_a_clock_that_was_set_back_since_holds_nobody_up(posting):
