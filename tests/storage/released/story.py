@@ -1,4 +1,4 @@
-"""Ten days of eight bodies. The story fills every table and ends with unfinished business."""
+"""Ten days of ten bodies. The story fills every table and ends with unfinished business."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from tests.services.agenda.test_guests import Slack
 from tests.services.meeting_world import HELD
 from tests.services.reminded import goes_to
 from tests.services.world import CHANNEL, DEADLINE, PEOPLE, SIGNATORY, World
-from tests.storage.released import founding, hall, harbour, meeting, papers, valley, voting, workspaces
+from tests.storage.released import council, founding, hall, harbour, meeting, moor, papers, valley, voting, workspaces
 
 TOMORROW = datetime(2026, 11, 25, 9, 0, tzinfo=UTC)
 
@@ -75,6 +75,11 @@ async def play(world):
         first, second = await valley.prepare_meetings(world)
     with world.within(harbour_body := await harbour.adopt(world)):
         ramp, next_year = await harbour.start_vote(world)
+    with world.within(moor_body := await moor.adopt(world)):
+        additional, ordinary = await moor.call_meetings(world)
+        by_phone = await moor.start_votes(world)
+    with world.within(council_body := await council.adopt(world)):
+        election = await council.call_meeting(world)
 
     await world.goes_to(TOMORROW)
     await founding.confirm(world)
@@ -100,6 +105,11 @@ async def play(world):
     with world.within(harbour_body):
         await harbour.write_up_meeting(world, ramp)
         await harbour.prepare_meeting(world)
+    with world.within(moor_body):
+        await moor.hold_meeting(world, additional)
+        await moor.prepare_meeting(world, ordinary, by_phone)
+    with world.within(council_body):
+        await council.elect_chair(world, election)
 
     with world.within(valley_body):
         await world.goes_to(valley.SECOND_MEETING)
