@@ -1,4 +1,4 @@
-"""Check any number of random meetings: `python -m tests.write_ups late --meetings 1000`, or `corrected`."""
+"""Check any number of random meetings: `python -m tests.write_ups late --meetings 1000`, or another check."""
 
 from __future__ import annotations
 
@@ -6,14 +6,23 @@ import argparse
 import sys
 import tempfile
 from collections import Counter
+from importlib import import_module
 from pathlib import Path
+from pkgutil import iter_modules
 
+from tests.write_ups import checks
 from tests.write_ups.corrected import compare_corrected_with_right
 from tests.write_ups.description import make_gap, make_meeting
 from tests.write_ups.record import compare_late_with_live
+from tests.write_ups.stories import make_story
+
+STORY_CHECKS = [module.name for module in iter_modules(checks.__path__) if not module.name.startswith("test_")]
 
 
 def compare(check: str, seed: int, folder: Path) -> tuple[list[str], dict]:
+    if check in STORY_CHECKS:
+        story = make_story(seed)
+        return [story.meeting.committee.name], import_module(f"{checks.__name__}.{check}").compare(story)
     if check == "corrected":
         return compare_corrected_with_right(seed, folder)
     meeting = make_meeting(seed)
@@ -22,7 +31,7 @@ def compare(check: str, seed: int, folder: Path) -> tuple[list[str], dict]:
 
 def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m tests.write_ups", description=__doc__)
-    parser.add_argument("check", choices=("late", "corrected"), nargs="?", default="late")
+    parser.add_argument("check", choices=("late", "corrected", *STORY_CHECKS), nargs="?", default="late")
     parser.add_argument("--meetings", type=int, default=100)
     parser.add_argument("--seed", type=int, default=0, help="the first meeting's seed")
     options, failures, compared, tried = parser.parse_args(), 0, 0, Counter()

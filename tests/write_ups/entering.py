@@ -82,7 +82,10 @@ class Entry:
 
     def attempt(self, service, command_class, by: str, /, **fields):
         """Take a step that the rules may refuse, as for lack of a quorum. Return None if they do."""
-        response = self.database.run(service, command_class, by, **fields)
+        return self.note_refusal(service, self.database.run(service, command_class, by, **fields))
+
+    def note_refusal(self, service, response):
+        """Return the response, or None if it is a refusal."""
         if not isinstance(response, Refusal | FieldErrors):
             return response
         findings = [response.finding] if isinstance(response, Refusal) else response.errors.values()
@@ -114,8 +117,18 @@ def _set_up(name: str) -> tuple[Database, str]:
 def enter_meeting(described: Meeting, gap: Gap | None = None) -> Entry:
     """Enter a meeting as it happens or, with a gap, afterwards. This discards the committee's previous entry."""
     entry = prepare_meeting(described)
-    database = entry.database
-    database.now = described.starts.astimezone(UTC)
+    begin_meeting(entry, gap)
+    for motion in described.motions:
+        entry.database.now += ITEM_LENGTH if gap is None else timedelta(minutes=1)
+        _enter_motion(entry, motion)
+    end_meeting(entry)
+    return entry
+
+
+def begin_meeting(entry: Entry, gap: Gap | None) -> None:
+    """Enter the attendance, who chaired, and any ratification."""
+    described = entry.described
+    entry.database.now = described.starts.astimezone(UTC)
     if gap is not None:
         _pass_gap(entry, gap)
     present = (*described.present, *(f"{seat}:{name_deputy(seat)}" for seat in described.deputised))
@@ -126,12 +139,12 @@ def enter_meeting(described: Meeting, gap: Gap | None = None) -> Entry:
         answer = {"ratified": described.ratification.ratified, "declared": "Asked aloud."}
         if entry.attempt(ratify, Ratify, SECRETARY, decision=entry.to_ratify, **answer) is None:
             _pass_over_ratification(entry)
-    for motion in described.motions:
-        database.now += ITEM_LENGTH if gap is None else timedelta(minutes=1)
-        _enter_motion(entry, motion)
+
+
+def end_meeting(entry: Entry) -> None:
+    """Close the meeting, and confirm its results."""
     entry.require(close_meeting, CloseMeeting, entry.chair, meeting=entry.meeting, confirmed=True)
     _give_confirmations(entry)
-    return entry
 
 
 def _pass_over_ratification(entry: Entry) -> None:
@@ -155,13 +168,13 @@ def _give_confirmations(entry: Entry) -> None:
             entry.attempt(confirm_result, ConfirmResult, entry.chair, decision=motion.id)
 
 
-def prepare_meeting(described: Meeting) -> Entry:
+def prepare_meeting(described: Meeting, agenda: str = "") -> Entry:
     """Do everything that precedes a meeting: the notice, any vote that it is to ratify, and cover."""
     database, body = _set_up(described.committee.name)
     database.restore()
     entry, day = Entry(database, body, described), described.starts.date().isoformat()
     notice = {"kind": "ordinary", "date": day, "time": f"{described.starts:%H:%M}", "place": "Town hall"}
-    matters = "\n".join(motion.subject for motion in described.motions)
+    matters = agenda or "\n".join(motion.subject for motion in described.motions)
     entry.meeting = entry.require(call_meeting, CallMeeting, entry.chair, body=body, matters=matters, **notice).meeting
     if described.ratification is not None:
         entry.to_ratify = _carry_between_meetings(entry, described.ratification.pounds)
@@ -220,25 +233,30 @@ def _enter_motion(entry: Entry, motion: Motion) -> None:
     item = next(item.id for item in items if (item.kind, item.title) == (ItemKind.MATTER, motion.subject))
     if motion.withdrawn:
         entry.require(record_interest, RecordInterest, SECRETARY, item=item, person=motion.withdrawn, **INTEREST)
-    put = entry.attempt(
-        put_decision if motion.hands is None else put_for_show_of_hands,
-        PutDecision,
-        SECRETARY,
-        item=item,
-        title=motion.subject,
-        text=motion.text or f"{motion.subject} approved.",
-        decision_class="financial" if motion.pounds else "ordinary",
-        amount=str(motion.pounds or ""),
-        consensus="agreed" if motion.hands is None else "vote",
-        declared="Asked aloud.",
-    )
+    service = put_decision if motion.hands is None else put_for_show_of_hands
+    put = entry.attempt(service, PutDecision, SECRETARY, item=item, title=motion.subject, **describe_motion(motion))
     if put is None:
         entry.require(finish_item, FinishItem, SECRETARY, item=item)
-    if put is None or motion.hands is None:
-        return
-    answers = {hand.key: motion.hands[hand.key] for hand in read_hands(database, put.decision, SECRETARY)}
+    elif motion.hands is not None:
+        record_hands(entry, put.decision, motion.hands)
+
+
+def describe_motion(motion: Motion) -> dict[str, str]:
+    """Return the fields of a motion's form, apart from its item and title."""
+    return {
+        "text": motion.text or f"{motion.subject} approved.",
+        "decision_class": "financial" if motion.pounds else "ordinary",
+        "amount": str(motion.pounds or ""),
+        "consensus": "agreed" if motion.hands is None else "vote",
+        "declared": "Asked aloud.",
+    }
+
+
+def record_hands(entry: Entry, decision: str, shown: dict[str, str]) -> None:
+    database = entry.database
+    answers = {hand.key: shown[hand.key] for hand in read_hands(database, decision, SECRETARY)}
     exceptions = {seat: answer for seat, answer in answers.items() if answer != "for"}
-    hands = enter_hands(database, put.decision, "for", exceptions)
-    entry.attempt(record_show_of_hands, RecordHands, entry.presider, decision=put.decision, entered=hands)
-    if database.read().decision(put.decision).state is DecisionState.OPEN:
-        entry.require(close_vote, CloseVote, entry.presider, decision=put.decision, asked=True)
+    hands = enter_hands(database, decision, "for", exceptions)
+    entry.attempt(record_show_of_hands, RecordHands, entry.presider, decision=decision, entered=hands)
+    if database.read().decision(decision).state is DecisionState.OPEN:
+        entry.require(close_vote, CloseVote, entry.presider, decision=decision, asked=True)
