@@ -152,6 +152,8 @@ class Conflict:
     interest: str | None = None
     """The ID of the declaration, if that was made on another occasion of the same matter."""
     in_error: InError | None = None
+    part: str | None = None
+    """The ID of the sub-item that it came from, if this is a motion under a heading."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

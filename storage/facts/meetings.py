@@ -234,6 +234,10 @@ class AgendaItem:
     """The number that was typed before its title, such as "3.1" or "a)". Show it through `label_items`."""
     on_summons: bool | None = None
     """Whether it was on the summons, if someone has said so. Read it through `map_summoned`."""
+    heading: str | None = None
+    """The ID of the item that it is a part of. Read it through `find_scope`."""
+    motion_covers: str | None = None
+    """The IDs of the parts that a motion under it covers, separated by spaces, until that motion is decided."""
 
     @property
     def titles(self) -> tuple[str, ...]:
@@ -308,6 +312,8 @@ class Tabled:
     """The proposer and the seconder, separated by commas."""
     counted: bool | None = None
     """True for a show of hands, False for "Agreed" (which is stored as the same votes), or else None."""
+    covers: str | None = None
+    """The IDs of the parts of its item that it covers, separated by spaces."""
 
 
 EVERYONE = "everyone"

@@ -180,6 +180,7 @@ class Conflicts(Row, table=True):
     raised_by: str | None
     interest: str | None
     in_error: InError | None = column(Words(InError), nullable=True)
+    part: str | None = None
     __table_args__ = (
         UniqueConstraint("team", "id"),
         owned("decisions", "decision"),

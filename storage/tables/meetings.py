@@ -110,6 +110,8 @@ class AgendaItems(Row, table=True):
     deferred_until: str | None = None
     label: str | None = None
     on_summons: bool | None = None
+    heading: str | None = None
+    motion_covers: str | None = None
     __table_args__ = (
         _reference_meeting(),
         owned("bodies", "body"),
@@ -186,6 +188,7 @@ class TabledDecisions(Row, table=True):
     looked_at: str | None = column(Text(), nullable=True)
     supported_by: str | None = column(Text(), nullable=True)
     counted: bool | None = None
+    covers: str | None = None
     __table_args__ = (
         _reference_meeting(),
         owned("decisions", "decision"),

@@ -25,11 +25,11 @@ _PUBLIC_FIELDS = {
     """,
     "AgendaItem": """
         team id body meeting place kind proposed_by proposed_at late state decision settled_at notified_at left_off_by
-        confidential matter standing renamed_at first_settled_at label on_summons
+        confidential matter standing renamed_at first_settled_at label on_summons heading
     """,
     "Conflict": """
         team id decision seat declared_by kind declared_at ruling ruled_by ruled_at bars_seat bars_person asked
-        raised_by interest in_error
+        raised_by interest in_error part
     """,
     "ItemConflict": """
         team id body meeting item seat declared_by kind declared_at ruling ruled_by ruled_at asked raised_by

@@ -1,0 +1,54 @@
+"""Find the agenda items whose safeguards apply to a piece of business. A heading includes its parts."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from storage.facts import ItemState
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterable
+
+    from storage.facts import AgendaItem, Tabled
+    from storage.transaction import Transaction
+
+
+@dataclass(frozen=True, slots=True)
+class Scope:
+    """An agenda item, with the other items whose safeguards a motion under it takes."""
+
+    item: AgendaItem
+    headings: tuple[AgendaItem, ...] = ()
+    """The items that it is a part of, nearest first."""
+    parts: tuple[AgendaItem, ...] = ()
+    """Those of its own parts that the motion covers."""
+
+
+def find_scope(tx: Transaction, item: AgendaItem, covers: Collection[str] | None = None) -> Scope:
+    """Return an item's scope. `covers` has the IDs of its parts, by default those of the motion that is being put."""
+    headings: dict[str, AgendaItem] = {}
+    above = item.heading
+    while above and above not in headings and (heading := tx.item(above)) is not None:
+        headings[above] = heading
+        above = heading.heading
+    if covers is None:
+        covers = (item.motion_covers or "").split()
+    parts = [part for part in tx.items(item.meeting) if part.id in covers] if covers else []
+    return Scope(item, tuple(headings.values()), tuple(parts))
+
+
+def find_motion_scope(tx: Transaction, tabled: Tabled) -> Scope:
+    item = tx.item(tabled.item)
+    if item is None:
+        raise LookupError(tabled.item)
+    return find_scope(tx, item, (tabled.covers or "").split())
+
+
+def list_parts(items: Iterable[AgendaItem], heading: str) -> list[AgendaItem]:
+    """Return the parts of the item with this ID, at any depth and in order, except any that were left off."""
+    parts = [item for item in items if item.heading and item.id != heading]
+    included = {heading}
+    while deeper := {part.id for part in parts if part.heading in included} - included:
+        included |= deeper
+    return [part for part in parts if part.id in included and part.state is not ItemState.NOT_TAKEN]
