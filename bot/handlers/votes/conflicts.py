@@ -62,7 +62,8 @@ async def _ask_for_reason(desk: HandlerContext, tap: Interaction, ruling: Ruling
 
 async def open_ruling_form(desk: HandlerContext, tap: Interaction) -> Answer:
     current = await desk.read(find_ruling_to_change, RulingQuery(act=tap.act, conflict=tap.value))
-    await desk.open_modal(tap, earlier_rulings.render_form(current, await desk.words(tap)))
+    is_for_part = tap.name == "ruling.change-part"
+    await desk.open_modal(tap, earlier_rulings.render_form(current, await desk.words(tap), is_for_part=is_for_part))
     return None
 
 
@@ -70,7 +71,8 @@ async def submit_ruling_form(desk: HandlerContext, tap: Interaction) -> Answer:
     ruling = _RULINGS.get(f"conflict.rule.{tap.entered('ruling')}")
     if ruling is None:
         return {"response_action": "errors", "errors": {"ruling": (await desk.words(tap)).say("change-ruling-choose")}}
-    command = ChangeRuling(act=tap.act, conflict=tap.value, ruling=ruling, reason=tap.entered("reason"))
+    conflict = tap.entered("part") or tap.value
+    command = ChangeRuling(act=tap.act, conflict=conflict, ruling=ruling, reason=tap.entered("reason"))
     return await respond_to_form(desk, tap, await desk.run(change_ruling, command), "change-ruling-done")
 
 
@@ -155,6 +157,7 @@ ACTIONS = {
     "conflict.in-error.agree": answer_request_to_withdraw,
     "conflict.in-error.refuse": answer_request_to_withdraw,
     "ruling.change": open_ruling_form,
+    "ruling.change-part": open_ruling_form,
 }
 VIEWS = {
     "abstain.ask": abstain,

@@ -6,9 +6,13 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.services.matters.entries import choose_seat, copy_fields
-from bot.services.matters.interests import MatterInterest, get_interest_id, list_interests
+from bot.services.matters.headings import find_scope, has_business_ahead
+from bot.services.matters.interests import MatterInterest, get_interest_id
+from bot.services.matters.shared_interests import (
+    list_item_interests,
+)
 from bot.services.people.at_meeting import load_meeting
-from bot.services.people.item_rulings import asked_to_rule
+from bot.services.people.item_rulings import asked_to_rule, find_heading_entry
 from bot.services.record.ruling_notices import announce_earlier_ruling
 from storage.facts import InError, ItemConflict, ItemKind, ItemState, SittingState
 
@@ -23,16 +27,23 @@ def is_item_pending(tx: Transaction, item: AgendaItem) -> bool:
         return False
     sitting = tx.sitting(item.meeting)
     is_over = sitting is not None and sitting.state in (SittingState.CLOSED, SittingState.STOOD_DOWN)
-    return item.state in (ItemState.PROPOSED, ItemState.ACCEPTED) and not is_over
+    return not is_over and has_business_ahead(tx, item)
+
+
+def _takes_interests(tx: Transaction, item: AgendaItem) -> bool:
+    """A part that is over still takes a new interest in its heading, because it may come back or be recounted."""
+    if item.kind not in (ItemKind.MATTER, ItemKind.RATIFICATION) or item.state is ItemState.NOT_TAKEN:
+        return False
+    return any(is_item_pending(tx, business) for business in (item, *find_scope(tx, item).headings))
 
 
 def apply_to_item(tx: Transaction, item: AgendaItem, *, announce: bool = True) -> None:
-    """Give a pending agenda item an entry for each interest in its matter, with the ruling that applies now.
+    """Give a pending agenda item an entry for each interest in it or its headings, with the ruling that applies now.
 
     With `announce`, the people concerned are told of each earlier ruling that it takes on.
     """
-    interests = list_interests(tx, item.matter)
-    meeting = load_meeting(tx, item.meeting, lock=False) if interests and is_item_pending(tx, item) else None
+    interests = list_item_interests(tx, item, covers=())
+    meeting = load_meeting(tx, item.meeting, lock=False) if interests and _takes_interests(tx, item) else None
     if meeting is None:
         return
     entries = {get_interest_id(entry): entry for entry in tx.item_conflicts(item.meeting, item.id)}
@@ -47,10 +58,11 @@ def apply_to_item(tx: Transaction, item: AgendaItem, *, announce: bool = True) -
             tx.add_item_conflict(entry)
             data = {"conflict": entry.id, "item": item.id, "of_seat": seat, "interest": interest.id}
             tx.log(item.body, "slack:item-conflict:brought", data)
-            if announce and item.kind is ItemKind.MATTER:
+            if announce and item.kind is ItemKind.MATTER and find_heading_entry(tx, item, entry) is None:
                 announce_earlier_ruling(tx, item, entry)
         elif (
             entry
+            and (entry.ruling is None or is_item_pending(tx, item))
             and interest.ruling
             and interest.ruled_by
             and interest.ruled_at

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
+from bot.services.agenda.labels import label_items
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.refusals import refuse_unknown
 from bot.services.conflicts.on_decisions import ConflictRuled, RuleOnConflict, rule_on_conflict
@@ -14,6 +15,7 @@ from bot.services.conflicts.ruling import check_can_rule
 from bot.services.conflicts.standing_rulings import find_pending_entry, get_occasion, is_reason_needed
 from bot.services.conflicts.subjects import load_subject
 from bot.services.people.confidence import decision_told, item_told
+from bot.services.people.item_rulings import list_part_entries
 from storage.facts import Act, Conflict, Decision
 
 if TYPE_CHECKING:
@@ -51,6 +53,8 @@ class RulingToChange:
     is_member: bool
     """The person holds the seat, so a deputy could vote in their place."""
     needs_reason: bool
+    parts: tuple[tuple[str, str], ...] = ()
+    """For a heading, the ID of the interest's entry on each part that is still to be taken, and that part's name."""
 
 
 def find_ruling_to_change(tx: Transaction, query: RulingQuery) -> RulingToChange | None:
@@ -74,6 +78,18 @@ def find_ruling_to_change(tx: Transaction, query: RulingQuery) -> RulingToChange
         terms=tx.terms(body.terms),
         is_member=tx.holders(body.id).get(entry.seat) == entry.declared_by,
         needs_reason=is_reason_needed(tx, occasion.matter, entry),
+        parts=_name_parts(tx, query),
+    )
+
+
+def _name_parts(tx: Transaction, query: RulingQuery) -> tuple[tuple[str, str], ...]:
+    entry = tx.item_conflict(query.conflict)
+    if entry is None:
+        return ()
+    numbers = {item: label.alone for item, label in label_items(tx.items(entry.meeting)).items()}
+    return tuple(
+        (own.id, f"{numbers.get(part.id, '')} {item_told(tx, part, query.act.person).title}".strip())
+        for part, own in list_part_entries(tx, entry)
     )
 
 

@@ -11,6 +11,7 @@ from bot.services.agenda.items import too_late
 from bot.services.agenda.labels import label_items
 from bot.services.common.roles import Phase
 from bot.services.common.visibility import Shown, can_see
+from bot.services.matters.headings import has_business_ahead
 from bot.services.people.at_meeting import load_meeting, out_of_phase
 from bot.services.people.confidence import item_told
 from bot.services.people.in_body import bodies_for
@@ -21,6 +22,7 @@ from storage.facts import Act, ItemKind, SittingState
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
 
+    from bot.rules.facts.findings import Finding
     from storage.facts import AgendaItem, Body
     from storage.transaction import Transaction
 
@@ -107,8 +109,13 @@ def open_items(tx: Transaction, bodies: Iterable[Body]) -> Iterator[tuple[Meetin
         if facts is None or not _is_current_or_upcoming(facts, now):
             continue
         for item in tx.items(meeting.id):
-            if item.kind in DECIDED and too_late(facts, item) is None:
+            if item.kind in DECIDED and check_open_to_interests(tx, facts, item) is None:
                 yield facts, item
+
+
+def check_open_to_interests(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> Finding | None:
+    """Return why it is too late to declare an interest in an item, or None."""
+    return out_of_phase(meeting, Phase.OPEN) if has_business_ahead(tx, item) else too_late(meeting, item)
 
 
 def _is_current_or_upcoming(facts: MeetingFacts, now: datetime) -> bool:

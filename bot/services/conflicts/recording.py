@@ -14,13 +14,14 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.conflicts.declaring import read_entry, store_for_ruling
 from bot.services.conflicts.subjects import ItemSubject, load_item
 from bot.services.decisions.matter_interests import record_ruling
+from bot.services.matters.headings import list_governed_motions
 from bot.services.matters.interests import has_interest
 from bot.services.people.at_meeting import unfit_at
 from bot.services.people.confidence import is_item_hidden
+from bot.services.people.item_rulings import find_heading_entry, list_part_entries
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.presiding import Presiding, choose_ruler
 from bot.services.people.ruling_requests import describe_item_request
-from bot.services.record.outcomes import list_motions
 from bot.services.record.unnamed_counts import map_count_voters
 from storage.facts import Act, DecisionState, InError, ItemConflict
 from storage.queries.inbox import service_result
@@ -81,7 +82,7 @@ def record_interest(tx: Transaction, command: RecordInterest) -> InterestRecorde
     if earlier is None:
         subject.store(entry, Presiding(person=ruler))
     _store_ruling(tx, subject, entry, ruling, ruler)
-    is_late = ruling.recuses and any(motion.outcome for motion in list_motions(tx, subject.record))
+    is_late = ruling.recuses and any(motion.outcome for motion in list_governed_motions(tx, subject.record))
     return InterestRecorded(
         conflict=entry.id, seat=entry.seat, ruling=ruling, was_declared=earlier is not None, is_after_decision=is_late
     )
@@ -127,14 +128,26 @@ def _can_record_ruling(tx: Transaction, subject: ItemSubject, entry: ItemConflic
     It is not if they have an interest too, or if it would void a vote or replace a ruling that was given in Quorate.
     """
     person, matter = tx.act.person, subject.record.matter
-    if entry.in_error is InError.ASKED or (entry.ruling is not None and not _was_ruling_recorded(tx, entry)):
+    if entry.in_error is InError.ASKED:
+        return False
+    rules_on_part = person == ruler and find_heading_entry(tx, subject.record, entry) is not None
+    if not rules_on_part and _replaces_given_ruling(tx, subject, entry, ruling):
         return False
     if person == ruler:
         return True
     if person == entry.declared_by or has_interest(tx, matter, person):
         return False
-    open_votes = (vote.id for vote in tx.matter_decisions(matter) if vote.state is DecisionState.OPEN)
+    votes = (*tx.matter_decisions(matter), *list_governed_motions(tx, subject.record))
+    open_votes = (vote.id for vote in votes if vote.state is DecisionState.OPEN)
     return not ruling.recuses or not any(_has_voted(tx, vote, entry) for vote in open_votes)
+
+
+def _replaces_given_ruling(tx: Transaction, subject: ItemSubject, entry: ItemConflict, ruling: Ruling) -> bool:
+    """Return whether the item, or one of its parts, has a ruling that was given in Quorate and not just recorded."""
+    replaced = [own for _, own in list_part_entries(tx, entry) if own.ruling not in (entry.ruling, ruling)]
+    heading = find_heading_entry(tx, subject.record, entry)
+    replaced.append(heading if heading is not None and heading.ruling is entry.ruling else entry)
+    return any(other.ruling is not None and not _was_ruling_recorded(tx, other) for other in replaced)
 
 
 def _was_ruling_recorded(tx: Transaction, entry: ItemConflict) -> bool:

@@ -7,6 +7,9 @@ from typing import TYPE_CHECKING
 from bot.services.agenda.item_interests import is_item_pending
 from bot.services.common.permissions import not_met
 from bot.services.matters.interests import find_entry, get_interest_id, list_entries
+from bot.services.matters.shared_interests import (
+    list_part_matters,
+)
 from storage.facts import Conflict, Decision, DecisionState
 
 if TYPE_CHECKING:
@@ -34,7 +37,8 @@ def find_pending_entry(tx: Transaction, entry_id: str) -> Conflict | ItemConflic
 
 def is_reason_needed(tx: Transaction, matter: str, entry: Conflict | ItemConflict) -> bool:
     """Return whether changing a ruling needs a reason, because it applied to a vote or item that is over."""
-    entries = list_entries(tx, matter, get_interest_id(entry))
+    matters = (matter, *list_part_matters(tx, matter))
+    entries = [sibling for related in matters for sibling in list_entries(tx, related, get_interest_id(entry))]
     return entry.ruling is not None and any(sibling.ruling and not _is_pending(tx, sibling) for sibling in entries)
 
 

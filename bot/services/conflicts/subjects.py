@@ -19,11 +19,13 @@ from bot.services.common.permissions import check_timing, not_met
 from bot.services.common.refusals import refuse
 from bot.services.conflicts.abstention_told import called, called_item, tell_abstention
 from bot.services.conflicts.after_decision import warn_of_decisive_votes
+from bot.services.conflicts.items_ahead import check_open_to_interests
 from bot.services.decisions.matter_interests import store_declaration
 from bot.services.decisions.ruling_effects import carry_out_ruling, rule_after_close, too_late_to_rule
 from bot.services.decisions.successors import can_bar_seat
+from bot.services.matters.headings import list_governed_motions
 from bot.services.people.at_meeting import load_meeting, refuse_at
-from bot.services.people.item_rulings import is_open_to_ruling
+from bot.services.people.item_rulings import is_open_to_ruling, list_part_entries
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.occasion import Occasion
 from bot.services.people.on_decision import get_seat_holders, right_to_vote
@@ -183,7 +185,7 @@ class ItemSubject:
         seat = seat_at(self.tx, self.meeting, person)
         if seat is None:
             return not_met(self.terms, "no-seat-to-declare-for", "conflicts")
-        return too_late(self.meeting, self.record) or seat
+        return check_open_to_interests(self.tx, self.meeting, self.record) or seat
 
     def find_occupant(self, seat: str) -> str | None:
         return self.meeting.there.get(seat) or self.meeting.holders.get(seat)
@@ -205,7 +207,9 @@ class ItemSubject:
             data = {"conflict": entry.id, "of_seat": entry.seat, "kind": entry.kind, "asked": ruler.person}
             aloud = {"aloud": True} if entry.declared_by != self.tx.act.person else {}
             self.log("declared", {**data, **aloud, "nature": self.tx.text(entry.nature)})
-            warn_of_decisive_votes(self.tx, self.record.matter, entry.declared_by)
+            governed = (motion.matter for motion in list_governed_motions(self.tx, self.record))
+            for matter in dict.fromkeys((self.record.matter, *governed)):
+                warn_of_decisive_votes(self.tx, matter, entry.declared_by)
 
     def apply_ruling(self, entry: ItemConflict, ruling: Ruling, by: str = "") -> Voided:
         """`by` gave the ruling in the room, if the actor is only recording it."""
@@ -217,6 +221,7 @@ class ItemSubject:
     def tell_member(self, entry: ItemConflict, ruling: Ruling | None, _voided: Voided = NOTHING_VOIDED) -> None:
         key, answer = _describe_answer(self.tx, entry, ruling)
         data = describe_interest(self.meeting, self.record, entry) | answer | {"title": called_item(self.record)}
+        data |= {"parts": len(parts)} if (parts := list_part_entries(self.tx, entry)) else {}
         notify_about_body(self.tx, "item-ruled", self.meeting.body, entry.declared_by, key, data=data)
 
     def tell_recorded(self, entry: ItemConflict) -> None:

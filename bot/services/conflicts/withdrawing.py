@@ -13,6 +13,9 @@ from bot.services.conflicts.ruling import check_can_rule
 from bot.services.conflicts.subjects import Subject, load_subject
 from bot.services.decisions.matter_interests import record_ruling, request_rulings
 from bot.services.matters.interests import find_entry, find_interest, get_interest_id, list_entries
+from bot.services.matters.shared_interests import (
+    list_part_matters,
+)
 from bot.services.people.presiding import choose_ruler
 from storage.facts import Act, Conflict, InError, ItemConflict
 from storage.queries.inbox import service_result
@@ -112,9 +115,14 @@ def _is_own(entry: Conflict | ItemConflict, person: str) -> bool:
 
 
 def find_open_entry(tx: Transaction, entry: Conflict | ItemConflict) -> Conflict | ItemConflict | None:
-    """Return an entry of the same interest that can still be ruled on, preferring the latest vote's."""
-    matter = load_subject(tx, entry, lock=False).record.matter
-    entries = reversed(list_entries(tx, matter, get_interest_id(entry)))
+    """Return an entry of the same interest that can still be ruled on, preferring the latest vote's.
+
+    The matter in which it was declared comes first, so an interest in a heading is withdrawn from all its parts.
+    """
+    interest = get_interest_id(entry)
+    sources = (find_entry(tx, interest) or entry, entry)
+    matters = dict.fromkeys(load_subject(tx, source, lock=False).record.matter for source in sources)
+    entries = (other for matter in matters for other in reversed(list_entries(tx, matter, interest)))
     return next((other for other in entries if load_subject(tx, other, lock=False).check_open(other) is None), None)
 
 
@@ -122,6 +130,11 @@ def _withdraw(tx: Transaction, subject: Subject[Any], entry: Conflict | ItemConf
     entry = _mark(tx, subject, entry, InError.AGREED)
     subject.apply_ruling(entry, Ruling.TAKE_PART)
     subject.tell_member(entry, Ruling.TAKE_PART)
+    interest = get_interest_id(entry)
+    for matter in list_part_matters(tx, subject.record.matter):
+        for shared in list_entries(tx, matter, interest):
+            if load_subject(tx, shared, lock=False).check_open(shared) is None:
+                tx.mark_in_error(shared, InError.AGREED)
     record_ruling(tx, subject.record, entry, Ruling.TAKE_PART)
     return InterestWithdrawal(state=InError.AGREED)
 

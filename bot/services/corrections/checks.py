@@ -14,6 +14,7 @@ from bot.services.corrections.applying import list_taken_order
 from bot.services.corrections.interests import find_seat, list_declared
 from bot.services.corrections.options import list_attendance, list_business, list_open_items
 from bot.services.corrections.timeline import load_timeline
+from bot.services.matters.headings import add_related
 from bot.services.meetings.tabling import is_fully_named
 from bot.services.people.confidence import is_item_hidden
 from bot.services.people.stays import ARRIVED
@@ -92,7 +93,8 @@ def _check_chair(tx: Transaction, meeting: MeetingFacts, change: ChairChange) ->
 
 
 def _check_interest(tx: Transaction, meeting: MeetingFacts, change: InterestChange) -> _Errors:
-    item = tx.item(change.item) if change.item in load_timeline(tx, meeting).items else None
+    taken = add_related(tx.items(meeting.meeting.id), load_timeline(tx, meeting).items)
+    item = tx.item(change.item) if change.item in taken else None
     if (
         item is None
         or item.kind not in (ItemKind.MATTER, ItemKind.RATIFICATION)

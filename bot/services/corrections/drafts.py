@@ -13,6 +13,7 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.corrections.applying import preview_corrections
 from bot.services.corrections.checks import UNCHANGED, check_change
 from bot.services.corrections.objections import list_objections
+from bot.services.corrections.sub_items import include_parts
 from bot.services.corrections.waiting import enter_corrections, fingerprint, get_subject, list_waiting
 from bot.services.minutes.corrections import WORDS_LIMIT
 from bot.services.minutes.minutes import approved_already
@@ -121,7 +122,7 @@ def draft_change(tx: Transaction, command: DraftChange) -> Drafted | Refusal | F
     meeting = load_for_correction(tx, command.meeting)
     if isinstance(meeting, Refusal):
         return meeting
-    change = _clean(command.change)
+    change = include_parts(tx, meeting, _clean(command.change))
     return store_draft(tx, meeting, change, check_change(tx, meeting, change))
 
 

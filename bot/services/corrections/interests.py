@@ -2,11 +2,21 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Ruling
 from bot.services.corrections.timeline import find_chair, list_history
-from bot.services.matters.interests import get_interest_id
+from bot.services.matters.entries import copy_fields
+from bot.services.matters.headings import (
+    find_scope,
+    list_governed_motions,
+    list_parts,
+)
+from bot.services.matters.interests import find_interest, get_interest_id
+from bot.services.matters.shared_interests import (
+    list_ruled_matters,
+)
 from bot.services.record.outcomes import list_motions
 from storage.facts import Conflict, ItemConflict
 from storage.facts.interests import InError, MatterRuling
@@ -23,7 +33,7 @@ if TYPE_CHECKING:
 
 def list_declared(tx: Transaction, item: AgendaItem, person: str) -> list[Conflict | ItemConflict]:
     """Return a person's entries on an item and its motions, apart from any that were withdrawn."""
-    on_motions = (entry for motion in list_motions(tx, item) for entry in tx.conflicts(motion.id))
+    on_motions = (entry for motion in list_motions(tx, item) for entry in tx.conflicts(motion.id) if not entry.part)
     entries: list[Conflict | ItemConflict] = [*tx.item_conflicts(item.meeting, item.id), *on_motions]
     return [entry for entry in entries if entry.declared_by == person and entry.in_error is not InError.AGREED]
 
@@ -37,23 +47,64 @@ def find_seat(tx: Transaction, meeting: MeetingFacts, person: str) -> str:
 def correct_interest(
     tx: Transaction, meeting: MeetingFacts, timeline: Timeline, change: InterestChange, correction: RecordCorrection
 ) -> None:
-    """Give the item and its motions this interest and ruling from their start. New words replace the old entry."""
+    """Give the item, its parts and their motions this interest and ruling. New words replace the old entry."""
     item = tx.item(change.item)
     if item is None:
         raise LookupError(change.item)
-    at, entries = timeline.find_start(item.id), list_declared(tx, item, change.person)
-    reached = next((moment for moment, name in timeline.moments if name == item.id), at)
-    chair = None if meeting.terms.conflicts.members_decide else find_chair(tx, item.meeting, item.id, reached)
+    included = {item.id, *(part.id for part in list_parts(tx.items(item.meeting), item.id))}
+    first = next((name for name in timeline.items if name in included), item.id)
+    at, entries = timeline.find_start(first), list_declared(tx, item, change.person)
+    reached = next((moment for moment, name in timeline.moments if name == first), at)
+    chair = None if meeting.terms.conflicts.members_decide else find_chair(tx, item.meeting, first, reached)
     ruler = chair or change.person
     if change.ruling is None or change.nature:
         _rule(tx, meeting, item, entries, None, by=ruler, at=at)
         entries = [] if change.ruling is None else [_add_to_item(tx, meeting, item, change, at)]
-    for motion in list_motions(tx, item) if entries and change.ruling else ():
-        if not any(isinstance(entry, Conflict) and entry.decision == motion.id for entry in entries):
-            entries.append(_add_to_motion(tx, meeting, motion, entries[0], at))
+    if entries and change.ruling:
+        _add_copies(tx, meeting, item, entries, at)
     _rule(tx, meeting, item, entries, change.ruling, by=ruler, at=at)
     data = {"item": item.id, "correction": correction.id, "person": change.person, "ruling": change.ruling}
     tx.log(item.body, "slack:item-conflict:corrected", {**data, "nature": change.nature and tx.text(change.nature)})
+
+
+def _add_copies(
+    tx: Transaction, meeting: MeetingFacts, item: AgendaItem, entries: list[Conflict | ItemConflict], at: datetime
+) -> None:
+    """Enter the interest on each of the item's parts, and each motion that it governs, where it is missing."""
+    source = entries[0]
+    interests = {get_interest_id(entry) for entry in entries}
+    for part in list_parts(tx.items(item.meeting), item.id):
+        if interests.isdisjoint(map(get_interest_id, tx.item_conflicts(item.meeting, part.id))):
+            interest = find_interest(tx, item.matter, source)
+            fields = copy_fields(tx, interest, is_confidential=part.confidential is not None)
+            tx.add_item_conflict(
+                ItemConflict(**fields, body=item.body, meeting=item.meeting, item=part.id, seat=source.seat)
+            )
+    covering = _list_covering(tx, item)
+    for motion in list_governed_motions(tx, item):
+        if interests.isdisjoint(map(get_interest_id, tx.conflicts(motion.id))):
+            entry = _copy_to_motion(tx, meeting, motion, source, at)
+            tx.add_conflict(replace(entry, part=item.id if motion.id in covering else None))
+
+
+def _list_covering(tx: Transaction, item: AgendaItem) -> set[str]:
+    """Return the IDs of the motions under an item's headings."""
+    return {motion.id for heading in find_scope(tx, item).headings for motion in list_motions(tx, heading)}
+
+
+def _list_ruled_entries(
+    tx: Transaction, item: AgendaItem, interests: set[str], ruling: Ruling
+) -> list[Conflict | ItemConflict]:
+    """Return the entries that a ruling on an item changes. It never lifts a bar that is its heading's own."""
+    entries: list[Conflict | ItemConflict] = []
+    for business in (item, *list_parts(tx.items(item.meeting), item.id)):
+        entries += tx.item_conflicts(item.meeting, business.id)
+    covering = _list_covering(tx, item)
+    for motion in list_governed_motions(tx, item):
+        entries += (
+            entry for entry in tx.conflicts(motion.id) if motion.id not in covering or entry.part or ruling.recuses
+        )
+    return [entry for entry in entries if get_interest_id(entry) in interests and entry.in_error is not InError.AGREED]
 
 
 def _add_to_item(
@@ -75,10 +126,10 @@ def _add_to_item(
     return entry
 
 
-def _add_to_motion(
+def _copy_to_motion(
     tx: Transaction, meeting: MeetingFacts, motion: Decision, source: Conflict | ItemConflict, at: datetime
 ) -> Conflict:
-    entry = Conflict(
+    return Conflict(
         team=tx.team,
         id=tx.new_id(),
         decision=motion.id,
@@ -91,8 +142,6 @@ def _add_to_motion(
         raised_by=source.raised_by,
         interest=get_interest_id(source),
     )
-    tx.add_conflict(entry)
-    return entry
 
 
 def _rule(
@@ -107,11 +156,16 @@ def _rule(
 ) -> None:
     """Store a ruling or, with None, that the interest was recorded in error. One given since still applies later."""
     given = ruling or Ruling.TAKE_PART
-    for entry in entries:
+    interests = {get_interest_id(entry) for entry in entries}
+    for entry in _list_ruled_entries(tx, item, interests, given):
         (tx.rule_conflict if isinstance(entry, Conflict) else tx.rule_item_conflict)(entry.id, given, by, at)
         tx.mark_in_error(entry, None if ruling else InError.AGREED)
     closed = meeting.sitting.closed_at or at
-    ruled_since = {later.interest for later in tx.matter_rulings(item.matter) if later.ruled_at > closed}
-    for interest in sorted({get_interest_id(entry) for entry in entries} - (ruled_since if ruling else set())):
-        about = {"team": tx.team, "id": tx.new_id(), "body": item.body, "matter": item.matter}
-        tx.add_matter_ruling(MatterRuling(**about, interest=interest, ruling=given, ruled_by=by, ruled_at=at))
+    for interest in sorted(interests):
+        for matter in list_ruled_matters(tx, item.matter, interest):
+            if ruling and any(
+                later.interest == interest and later.ruled_at > closed for later in tx.matter_rulings(matter)
+            ):
+                continue
+            about = {"team": tx.team, "id": tx.new_id(), "body": item.body, "matter": matter}
+            tx.add_matter_ruling(MatterRuling(**about, interest=interest, ruling=given, ruled_by=by, ruled_at=at))

@@ -15,7 +15,13 @@ from bot.services.decisions.casting_vote import EndTie, end_due_tie
 from bot.services.decisions.ruling_effects import carry_out_ruling, rule_after_close, too_late_to_rule
 from bot.services.decisions.successors import can_bar_seat
 from bot.services.matters.entries import choose_seat, copy_fields
-from bot.services.matters.interests import get_interest_id, list_interests
+from bot.services.matters.interests import get_interest_id
+from bot.services.matters.shared_interests import (
+    list_decision_interests,
+    list_heading_matters,
+    list_part_matters,
+    list_ruled_matters,
+)
 from bot.services.people.on_decision import seats_of
 from bot.services.people.presiding import Presiding, presiding_over
 from bot.services.people.ruling_requests import forward_requests
@@ -41,23 +47,33 @@ def record_ruling(
     by: str = "",
 ) -> None:
     """Store a ruling, by default the actor's, and apply it wherever the matter is open or waits for it."""
-    matter, body, interest = occasion.matter, occasion.body, get_interest_id(entry)
-    matter_ruling = MatterRuling(
-        team=tx.team,
-        id=tx.new_id(),
-        body=body,
-        matter=matter,
-        interest=interest,
-        ruling=ruling,
-        ruled_by=by or tx.act.person,
-        ruled_at=tx.now(),
-        reason=reason,
-    )
-    tx.add_matter_ruling(matter_ruling)
+    interest = get_interest_id(entry)
+    matters = list_ruled_matters(tx, occasion.matter, interest)
+    for matter in matters:
+        matter_ruling = MatterRuling(
+            team=tx.team,
+            id=tx.new_id(),
+            body=occasion.body,
+            matter=matter,
+            interest=interest,
+            ruling=ruling,
+            ruled_by=by or tx.act.person,
+            ruled_at=tx.now(),
+            reason=reason,
+        )
+        tx.add_matter_ruling(matter_ruling)
     if reason:
         data = {"conflict": entry.id, "interest": interest, "ruling": ruling.value, "reason": tx.text(reason)}
-        tx.log(body, "slack:conflict:ruling-changed", data)
-    _apply_to_open_occasions(tx, matter)
+        tx.log(occasion.body, "slack:conflict:ruling-changed", data)
+    related = _apply_to_related(tx, occasion.matter)
+    for matter in matters:
+        _apply_to_closed_votes(tx, matter, entry, ruling)
+    for matter in related:
+        request_rulings(tx, matter)
+
+
+def _apply_to_closed_votes(tx: Transaction, matter: str, entry: Conflict | ItemConflict, ruling: Ruling) -> None:
+    interest = get_interest_id(entry)
     for decision in _lock_decisions(tx, matter, DecisionState.CLOSED):
         for conflict in tx.conflicts(decision.id):
             if get_interest_id(conflict) == interest and too_late_to_rule(tx, decision, conflict, tx.now()) is None:
@@ -65,7 +81,6 @@ def record_ruling(
                     tx.mark_in_error(conflict, InError.AGREED)
                 rule_after_close(tx, decision, conflict, ruling, tx.now())
         end_due_tie(tx, EndTie(act=tx.act, decision=decision.id))  # The ruling may take the casting vote away.
-    request_rulings(tx, matter)
 
 
 def join_matters(tx: Transaction, source: str, target: str) -> None:
@@ -77,8 +92,19 @@ def join_matters(tx: Transaction, source: str, target: str) -> None:
 
 def apply_interests(tx: Transaction, matter: str) -> None:
     """Bring every vote and agenda item of a matter that is not over up to date with its interests."""
-    _apply_to_open_occasions(tx, matter)
-    request_rulings(tx, matter)
+    for related in _apply_to_related(tx, matter):
+        request_rulings(tx, related)
+
+
+def _apply_to_related(tx: Transaction, matter: str) -> list[str]:
+    """Update and return a matter, its parts and its headings. Items go first, because a motion reads its parts."""
+    matters = [matter, *list_part_matters(tx, matter), *list_heading_matters(tx, matter)]
+    for related in matters:
+        for item in tx.matter_items(related):
+            apply_to_item(tx, item, announce=False)
+    for related in matters:
+        _apply_to_open_votes(tx, related)
+    return matters
 
 
 def request_rulings(tx: Transaction, matter: str) -> None:
@@ -89,9 +115,7 @@ def request_rulings(tx: Transaction, matter: str) -> None:
         forward_awaited(tx, decisions)
 
 
-def _apply_to_open_occasions(tx: Transaction, matter: str) -> None:
-    for item in tx.matter_items(matter):
-        apply_to_item(tx, item, announce=False)
+def _apply_to_open_votes(tx: Transaction, matter: str) -> None:
     for decision in _lock_decisions(tx, matter, DecisionState.OPEN):
         if decision.closes_at is None or tx.now() < decision.closes_at:
             apply_to_decision(tx, decision)
@@ -108,7 +132,7 @@ def _lock_decisions(tx: Transaction, matter: str, state: DecisionState) -> list[
 
 def apply_to_decision(tx: Transaction, decision: Decision) -> None:
     """Give an open decision an entry for each interest in its matter, with the ruling that applies now."""
-    interests = list_interests(tx, decision.matter)
+    interests = list_decision_interests(tx, decision)
     entries = {get_interest_id(conflict): conflict for conflict in tx.conflicts(decision.id)} if interests else {}
     added = []
     # Rulings go first, because they affect who can rule on the other interests.
@@ -144,7 +168,11 @@ def _add_to_decision(tx: Transaction, decision: Decision, interest: MatterIntere
         return None
     fields = copy_fields(tx, interest, is_confidential=decision.confidential is not None)
     conflict = Conflict(
-        **fields, decision=decision.id, seat=seat, bars_seat=can_bar_seat(tx, decision, seat, interest.declared_by)
+        **fields,
+        decision=decision.id,
+        part=interest.part,
+        seat=seat,
+        bars_seat=can_bar_seat(tx, decision, seat, interest.declared_by),
     )
     if interest.ruling is None and not is_alone:
         store_declaration(tx, decision, conflict, presiding_over(tx, decision, terms, conflict))

@@ -19,7 +19,7 @@ from bot.services.duties.meetings import LAST
 from bot.services.duties.reading_ahead import find_matter, list_occasion_ids
 from bot.services.people.address_checks import list_confirmers, list_waiting
 from bot.services.people.at_meeting import load_meeting
-from bot.services.people.item_rulings import is_open_to_ruling
+from bot.services.people.item_rulings import needs_own_request
 from bot.services.people.presiding import list_item_rulers
 from bot.services.people.recusals import list_unanswered_at
 from bot.services.people.unconfirmed_alternates import doubted
@@ -158,7 +158,7 @@ def _rulings(here: BodyThatDay, meeting: Meeting) -> Iterator[Duty]:
     items = {item.id: item for item in here.tx.items(meeting.id)}
     for conflict in waiting:
         item = items[conflict.item]
-        if item.state is ItemState.NOT_TAKEN or not is_open_to_ruling(here.tx, facts, item, conflict):
+        if item.state is ItemState.NOT_TAKEN or not needs_own_request(here.tx, facts, item, conflict):
             continue
         if not (rulers := list_item_rulers(here.tx, facts, conflict)):
             continue

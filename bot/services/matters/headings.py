@@ -10,7 +10,7 @@ from storage.facts import ItemState
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable
 
-    from storage.facts import AgendaItem, Tabled
+    from storage.facts import AgendaItem, Decision, Tabled
     from storage.transaction import Transaction
 
 
@@ -52,3 +52,31 @@ def list_parts(items: Iterable[AgendaItem], heading: str) -> list[AgendaItem]:
     while deeper := {part.id for part in parts if part.heading in included} - included:
         included |= deeper
     return [part for part in parts if part.id in included and part.state is not ItemState.NOT_TAKEN]
+
+
+def add_related(items: Collection[AgendaItem], ids: Iterable[str]) -> set[str]:
+    """Return these items' IDs with those of their headings and parts on the same agenda."""
+    headings = {item.id: item.heading or "" for item in items}
+    included = set(ids)
+    for heading in included.intersection(headings.values()):
+        included.update(part.id for part in list_parts(items, heading))
+    while above := {headings.get(item, "") for item in included}.intersection(headings) - included:
+        included |= above
+    return included
+
+
+def has_business_ahead(tx: Transaction, item: AgendaItem) -> bool:
+    """Return whether an item has yet to be taken. A heading is not over until its parts are."""
+    parts = list_parts(tx.items(item.meeting), item.id) if item.state is ItemState.DONE else []
+    return any(business.state in (ItemState.PROPOSED, ItemState.ACCEPTED) for business in (item, *parts))
+
+
+def list_governed_motions(tx: Transaction, item: AgendaItem) -> list[Decision]:
+    """Return the motions that an item's safeguards apply to: its own, its parts', and a heading's that cover it."""
+    included = {item.id, *(part.id for part in list_parts(tx.items(item.meeting), item.id))}
+    motions = (
+        tx.decision(tabled.decision)
+        for tabled in tx.tabled_at(item.meeting)
+        if included.intersection((tabled.item, *(tabled.covers or "").split()))
+    )
+    return [motion for motion in motions if motion is not None]

@@ -5,13 +5,13 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
-from storage.facts import InError
+from storage.facts import Conflict, InError
 
 if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.rules.facts.record import Ruling
-    from storage.facts import Conflict, ItemConflict, MatterRuling
+    from storage.facts import ItemConflict, MatterRuling
     from storage.transaction import Transaction
 
 
@@ -35,6 +35,8 @@ class MatterInterest:
     reason: str = ""
     """Why an earlier ruling was changed to this one."""
     in_error: InError | None = None
+    part: str | None = None
+    """The ID of the sub-item that it belongs to, if a motion under the heading has only borrowed it."""
 
     @property
     def recuses(self) -> bool:
@@ -46,8 +48,9 @@ def list_interests(tx: Transaction, matter: str) -> tuple[MatterInterest, ...]:
     entries = tx.matter_conflicts(matter)
     if not entries:
         return ()
-    declarations = sorted((entry for entry in entries if entry.interest is None), key=lambda entry: entry.declared_at)
-    interests = {entry.id: _as_interest(entry) for entry in declarations}
+    interests: dict[str, MatterInterest] = {}
+    for entry in sorted(entries, key=_rank_as_source):
+        interests.setdefault(get_interest_id(entry), _as_interest(entry))
     # A ruling from before revision 0063 is stored only with the occasion on which it was given.
     for entry in entries:
         interest = interests[get_interest_id(entry)]
@@ -59,7 +62,16 @@ def list_interests(tx: Transaction, matter: str) -> tuple[MatterInterest, ...]:
         interest = interests[withdrawn]
         # An earlier vote can still turn out to need a ruling. If that bars the member, the interest applies again.
         interests[withdrawn] = replace(interest, in_error=None if interest.recuses else InError.AGREED)
-    return tuple(interests.values())
+    return tuple(sorted(interests.values(), key=lambda interest: interest.declared_at))
+
+
+def _rank_as_source(entry: Conflict | ItemConflict) -> tuple[bool, bool]:
+    """Put a declaration before its copies. One that was made under a heading or a part is in another matter."""
+    return entry.interest is not None, _get_part(entry) is None
+
+
+def _get_part(entry: Conflict | ItemConflict) -> str | None:
+    return entry.part if isinstance(entry, Conflict) else None
 
 
 def list_ruled_out(tx: Transaction, matter: str) -> frozenset[str]:
@@ -104,7 +116,7 @@ def _with_ruling(interest: MatterInterest, ruled: Conflict | ItemConflict | Matt
 
 def _as_interest(entry: Conflict | ItemConflict) -> MatterInterest:
     return MatterInterest(
-        id=entry.id,
+        id=get_interest_id(entry),
         seat=entry.seat,
         declared_by=entry.declared_by,
         kind=entry.kind,
@@ -112,4 +124,5 @@ def _as_interest(entry: Conflict | ItemConflict) -> MatterInterest:
         declared_at=entry.declared_at,
         raised_by=entry.raised_by,
         in_error=entry.in_error,
+        part=_get_part(entry),
     )

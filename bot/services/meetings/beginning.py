@@ -13,6 +13,7 @@ from bot.services.agenda.standing import complete_welcome
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.decisions.ratification import settle_answered_items
+from bot.services.matters.headings import list_parts
 from bot.services.meetings.attendance import Noted, note, noted, own_place
 from bot.services.meetings.hand_over import check_hand_over, list_earlier_item_chairs
 from bot.services.people.at_meeting import (
@@ -32,6 +33,7 @@ from bot.services.people.meeting_hours import dispersed, not_its_time
 from bot.services.people.officer_seats import map_opening_officers
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.short_notice import find_lack_of_consent
+from bot.services.record.outcomes import list_motions
 from bot.services.record.roll import take_roll
 from storage.facts import Act, PresenceState, SittingState
 from storage.facts.around_meetings import Chairing
@@ -115,8 +117,18 @@ def _record_meeting_chair(tx: Transaction, meeting: MeetingFacts) -> MeetingFact
 
 
 def _chair_current_item(tx: Transaction, meeting: MeetingFacts, seat: str) -> MeetingFacts:
-    _record_chair(tx, meeting, seat, meeting.sitting.item)
-    return replace(meeting, item_chairs={**meeting.item_chairs, meeting.sitting.item: seat})
+    """Record who chairs the item and its remaining parts, or only the item if a part's interest is the reason."""
+    item = tx.item(meeting.sitting.item)
+    parts = unsettled(tuple(list_parts(tx.items(meeting.meeting.id), meeting.sitting.item)))
+    if item is not None and item.motion_covers:
+        if meeting.sitting.presiding not in take_roll(tx, meeting, replace(item, motion_covers=None)).ruled_out:
+            parts = ()
+        if not open_at(tx, item.meeting):  # The new chair is asked what the motion covers.
+            tx.update_item(item.id, motion_covers=None)
+    chaired = [meeting.sitting.item, *(part.id for part in parts if not list_motions(tx, part))]
+    for item_id in chaired:
+        _record_chair(tx, meeting, seat, item_id)
+    return replace(meeting, item_chairs={**meeting.item_chairs, **dict.fromkeys(chaired, seat)})
 
 
 def _record_chair(tx: Transaction, meeting: MeetingFacts, seat: str, item: str | None) -> None:

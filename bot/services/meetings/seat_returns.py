@@ -6,7 +6,9 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Ruling
-from bot.services.matters.interests import list_interests
+from bot.services.matters.shared_interests import (
+    list_item_interests,
+)
 from bot.services.meetings.attendance import note
 from bot.services.people.at_meeting import open_at
 from bot.services.record.outcomes import ended
@@ -28,7 +30,7 @@ def return_seats(tx: Transaction, meeting: MeetingFacts, item: str) -> MeetingFa
     if not displaced or open_at(tx, meeting.meeting.id):
         return meeting
     following = tx.item(item) if item else None
-    interests = list_interests(tx, following.matter) if following else ()
+    interests = list_item_interests(tx, following) if following else ()
     still_replaced = {interest.declared_by for interest in interests if interest.ruling is Ruling.SEND_ALTERNATE}
     for seat, member in displaced.items():
         if member not in still_replaced and not _has_casting_vote(tx, meeting, seat):

@@ -9,7 +9,7 @@ from bot.services.common.messages import is_decided_alone, notify, notify_about_
 from bot.services.matters.interests import awaits_answer, get_interest_id
 from bot.services.people.at_meeting import load_meeting, open_at
 from bot.services.people.confidence import item_told
-from bot.services.people.item_rulings import is_open_to_ruling
+from bot.services.people.item_rulings import list_part_entries, needs_own_request
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.presiding import list_item_rulers, list_vote_rulers
 from storage.facts import AgendaItem, Conflict, Decision, DecisionState, InError, ItemConflict
@@ -42,7 +42,7 @@ def _is_taking_rulings(tx: Transaction, decision: Decision) -> bool:
 def _forward_on_item(tx: Transaction, entry: ItemConflict, on_votes: set[tuple[str, str]]) -> None:
     """`on_votes` holds (interest, person) for the requests on open votes, whose answer also settles the item."""
     item, meeting = tx.item(entry.item), load_meeting(tx, entry.meeting, lock=False)
-    if item is None or meeting is None or not is_open_to_ruling(tx, meeting, item, entry):
+    if item is None or meeting is None or not needs_own_request(tx, meeting, item, entry):
         return
     for person in list_item_rulers(tx, meeting, entry):
         if (get_interest_id(entry), person) not in on_votes:
@@ -83,7 +83,14 @@ def describe_item_request(
 ) -> dict[str, object]:
     """Return the data of a request about an item, without anything that this person may not read."""
     shown = item_told(tx, item, person)
-    return describe_interest(meeting, item, entry) | ({} if shown is item else {"title": shown.title, "nature": "…"})
+    data = describe_interest(meeting, item, entry) | _describe_parts(tx, entry)
+    return data | ({} if shown is item else {"title": shown.title, "nature": "…"})
+
+
+def _describe_parts(tx: Transaction, entry: ItemConflict) -> dict[str, object]:
+    """Return the data that tells a message's reader how many sub-items an interest and its ruling also apply to."""
+    parts = list_part_entries(tx, entry)
+    return {"parts": len(parts), "parts_differ": any(own.ruling != entry.ruling for _, own in parts)} if parts else {}
 
 
 def describe_interest(meeting: MeetingFacts, item: AgendaItem, entry: ItemConflict) -> dict[str, object]:

@@ -11,7 +11,10 @@ from bot.services.agenda.items import is_withdrawn, not_in_notice
 from bot.services.agenda.summons import Summoned, map_summoned
 from bot.services.common.visibility import WITHHELD
 from bot.services.conflicts.items_ahead import DECIDED
-from bot.services.matters.interests import get_interest_id, list_interests
+from bot.services.matters.interests import get_interest_id
+from bot.services.matters.shared_interests import (
+    list_item_interests,
+)
 from bot.services.meetings.quorum import find_lost_quorum, out_of_reach_now, quorum_on, quorum_on_item
 from bot.services.people.room import is_agreed
 from bot.services.read_models.decision import Via
@@ -417,7 +420,7 @@ def _describe_recusals(tx: Transaction, meeting: MeetingFacts, item: AgendaItem)
     fields: dict[str, Any] = {"chair": meeting.item_chairs.get(item.id, "")}
     # A ruling on a later occasion must not change the minutes of a closed meeting.
     closed = meeting.sitting.state is SittingState.CLOSED
-    interests = tx.item_conflicts(meeting.meeting.id, item.id) if closed else list_interests(tx, item.matter)
+    interests = tx.item_conflicts(meeting.meeting.id, item.id) if closed else list_item_interests(tx, item)
     if meeting.sitting.state is SittingState.SITTING and (unconfirmed := find_unconfirmed_at(tx, meeting, item)):
         fields |= {"unconfirmed": tuple(sorted(unconfirmed)), "quorum": quorum_on_item(tx, meeting, item)}
     if not interests:

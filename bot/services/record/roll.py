@@ -14,7 +14,9 @@ from bot.rules.conduct.meetings import may_take_chair
 from bot.rules.decision.franchise import build_roll
 from bot.rules.facts.record import EDITION, Channel
 from bot.services.common.cover import lasts, list_accepted_cover
-from bot.services.matters.interests import list_interests
+from bot.services.matters.shared_interests import (
+    list_item_interests,
+)
 from bot.services.people.addresses import find_unconfirmed
 from bot.services.people.at_meeting import put_there
 from bot.services.people.meeting_cover import list_ended_since
@@ -109,12 +111,12 @@ def take_roll(
 ) -> MeetingRoll:
     """Take the roll for an agenda item or, without one, for the meeting as a whole.
 
-    The interests are those of the item's matter, with their current rulings, unless `interests` gives others.
+    The interests are those in the item's scope, with their current rulings, unless `interests` gives others.
     Likewise, `unconfirmed` replaces the deputies whose address keeps them out of a confidential item.
     """
     item_id, closed_at = item.id if item else "", meeting.sitting.closed_at
     if interests is None:
-        interests = list_interests(tx, item.matter) if item else ()
+        interests = list_item_interests(tx, item) if item else ()
     stand_ins = put_there(
         tx, meeting.terms, meeting.meeting.id, meeting.holders, closed_at, item=item_id, answers=meeting.nominee_answers
     )

@@ -12,7 +12,10 @@ from bot.rules.days.local_times import day_of, ends
 from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Capacity, CastingEnd, Choice, Ruling
 from bot.services.common.permissions import not_met
-from bot.services.matters.interests import get_interest_id, list_interests
+from bot.services.matters.interests import get_interest_id
+from bot.services.matters.shared_interests import (
+    list_decision_interests,
+)
 from bot.services.people.addresses import is_unconfirmed_on
 from bot.services.people.at_meeting import days_off
 from bot.services.people.elected_officers import map_officers_for_vote
@@ -117,7 +120,7 @@ def _is_ruled_out(tx: Transaction, facts: DecisionFacts, candidate: Presider) ->
     return any(
         interest.declared_by == candidate.person
         or (interest.declared_by == member and interest.ruling is not Ruling.SEND_ALTERNATE)
-        for interest in list_interests(tx, facts.decision.matter)
+        for interest in list_decision_interests(tx, facts.decision)
         if interest.recuses
     )
 
@@ -156,7 +159,7 @@ def has_new_interest(tx: Transaction, facts: DecisionFacts, person: str) -> bool
     counted = {get_interest_id(conflict) for conflict in facts.conflicts}
     return any(
         interest.declared_by == person and interest.ruling is None and interest.id not in counted
-        for interest in list_interests(tx, facts.decision.matter)
+        for interest in list_decision_interests(tx, facts.decision)
         if interest.declared_at >= facts.decision.opened_at
     )
 
@@ -194,7 +197,7 @@ def is_tie_in_doubt(tx: Transaction, facts: DecisionFacts) -> bool:
     return any(
         interest.declared_by in voters
         or (interest.declared_by in senders and interest.ruling is not Ruling.SEND_ALTERNATE)
-        for interest in list_interests(tx, facts.decision.matter)
+        for interest in list_decision_interests(tx, facts.decision)
         if interest.declared_by not in facts.ruled.people
         if interest.recuses or (interest.ruling is None and interest.id not in counted)
     )

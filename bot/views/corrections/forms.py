@@ -10,6 +10,7 @@ from bot.rules.terms.interests import KINDS
 from bot.services.common.fields import REASON_LIMIT, TEXT_LIMIT, TITLE_LIMIT
 from bot.services.decisions.decision_types import find_listed_type
 from bot.services.decisions.funding import sum_written
+from bot.services.matters.headings import add_related
 from bot.services.meetings.attendance import guest_key
 from bot.services.minutes.corrections import WORDS_LIMIT
 from bot.services.people.stays import ARRIVED
@@ -318,7 +319,7 @@ class ChangeForm:
 
 def list_declarable(brief: MeetingBrief, options: Options) -> list[str]:
     """Return the items that were taken, in which an interest can be declared, and that the reader may see."""
-    taken = set(options.items) - get_correcting(brief).hidden
+    taken = add_related([row.item for row in brief.items], options.items) - get_correcting(brief).hidden
     return [row.item.id for row in brief.items if row.item.kind in DECLARABLE and row.item.id in taken]
 
 

@@ -35,6 +35,7 @@ def ruling_asked(about: object, data: Data, words: Words) -> Message:
     recorded = _describe_recording(queued, recording, words) if queued.get("ruling") == ruling else ""
     member, own_words, meeting = _name_person(data, "person", words), _get_titles(data), _name_meeting(data, words)
     choices = (*RULINGS, SEND_ALTERNATE) if data.get("alternates") is True else RULINGS
+    parts = _describe_parts(data, words)
     request = Request(
         conflict=conflict,
         title=words.called(own(text_of(data, "title"), TITLE)),
@@ -55,10 +56,17 @@ def ruling_asked(about: object, data: Data, words: Words) -> Message:
         rulers=words.listing(map(person, current.rulers), of_choices=True) if current and current.rulers else "",
         choices=[button(action, words.say(key, **own_words), conflict) for action, key in choices],
         is_recorded=bool(recorded),
-        notes=[] if ruling else [words.say(effect, who=member)],
+        notes=parts if ruling else [words.say(effect, who=member), *parts],
+        change_for_part=button("ruling.change-part", words.say("ruling-for-part"), conflict) if parts else None,
         is_for_directors=is_for_directors,
     )
     return render_request(request, words)
+
+
+def _describe_parts(data: Data, words: Words) -> list[str]:
+    if not data.get("parts"):
+        return []
+    return [words.say("ruling-on-parts.differ" if data.get("parts_differ") else "ruling-on-parts", count=data["parts"])]
 
 
 def ruled(_brief: object, data: Data, words: Words) -> Message | None:
@@ -77,7 +85,7 @@ def ruled(_brief: object, data: Data, words: Words) -> Message | None:
     else:
         return None
     title, footer = own(text_of(data, "title"), TITLE), _name_meeting(data, words)
-    blocks = [section(strong(outcome), title, effect)]
+    blocks = [section(strong(outcome), title, effect, *([] if withdrawal else _describe_parts(data, words)))]
     if data.get("can_withdraw"):
         blocks.append(actions("in-error", render_ask_button(text_of(data, "conflict"), words)))
     return message([outcome, title, footer, effect], blocks, footer=footer)

@@ -31,7 +31,12 @@ def list_declarations(part_one: Sequence[tuple[int, ItemBrief]], brief: MeetingB
 
     It says that there were no interests, or no others, only if the item was taken.
     """
-    parts = [part for number, item in part_one for part in describe_interests(number, item, brief, words)]
+    parts: list[Part] = [
+        Para(runs=runs(_describe(number, entries, item, brief, words), words))
+        for number, item in part_one
+        for entries in _group_entries(item)
+        if not _is_minuted_elsewhere(entries, item, brief)
+    ]
     scope = "part-one" if len(part_one) < len(brief.agenda) else "all"
     sentences = []
     if any(item.item.kind is ItemKind.DECLARATIONS and item.item.state is ItemState.DONE for _, item in part_one):
@@ -43,6 +48,22 @@ def list_declarations(part_one: Sequence[tuple[int, ItemBrief]], brief: MeetingB
     if names := [name_person(who, brief, words) for who in silent]:
         sentences.append(words.say("minute-no-declaration", names=words.listing(names)))
     return [*parts, Para(runs=runs(" ".join(sentences), words))] if sentences else parts
+
+
+def _is_minuted_elsewhere(entries: Sequence[Entry], item: ItemBrief, brief: MeetingBrief) -> bool:
+    """Return whether the entries only repeat what was declared, and ruled, on the item's heading or on a part."""
+    sources = (_find_source(entry, item, brief) for entry in entries)
+    return all(source is not None and source.confidential is None for source in sources)
+
+
+def _find_source(entry: Entry, item: ItemBrief, brief: MeetingBrief) -> ItemBrief | None:
+    """Return the heading or part from which an entry has its interest and ruling, if there is one."""
+    source = entry.part if isinstance(entry, Conflict) and entry.part else item.item.heading
+    for other in brief.items:
+        rulings = ((get_interest_id(own), own.ruling) for own in other.declared)
+        if other.item.id == source and (get_interest_id(entry), entry.ruling) in rulings:
+            return other
+    return None
 
 
 def _ended_before_declarations(brief: MeetingBrief) -> bool:
@@ -94,7 +115,10 @@ def _find_recording(entry: Entry, item: ItemBrief, brief: MeetingBrief) -> str |
 
 
 def _is_as_happened(entry: Entry, item: ItemBrief, brief: MeetingBrief) -> bool:
-    return _find_recording(entry, item, brief) == item.item.id
+    if _find_recording(entry, item, brief) == item.item.id:
+        return True
+    source = _find_source(entry, item, brief)
+    return source is not None and source is not item and _is_as_happened(entry, source, brief)
 
 
 def _is_after_the_vote(entries: Sequence[Entry], item: ItemBrief) -> bool:

@@ -57,16 +57,16 @@ def change_button(conflict: str, words: Words) -> Block:
     return actions("change-ruling", button("ruling.change", words.say("title-change-ruling"), conflict))
 
 
-def render_form(current: RulingToChange | None, words: Words) -> Block:
+def render_form(current: RulingToChange | None, words: Words, *, is_for_part: bool = False) -> Block:
     """Render the form for changing the ruling on a member's interest, or say that there is none to change."""
-    if current is None:
+    if current is None or (is_for_part and not current.parts):
         return pages.page(words, "change-ruling", [words.say("change-ruling-none")])
     own_words = body_words(current.terms)
     may_send = current.is_member and can_deputies_vote(current.terms)
     choices = [
         (ruling.value, words.say(key, **own_words), "")
         for ruling, key in _LABELS.items()
-        if ruling is not current.ruling and (may_send or ruling is not Ruling.SEND_ALTERNATE)
+        if (is_for_part or ruling is not current.ruling) and (may_send or ruling is not Ruling.SEND_ALTERNATE)
     ]
     ruling = words.say(f"declared-{current.ruling}", **own_words)
     intro = words.say("change-ruling-intro", member=person(current.person), ruling=ruling)
@@ -76,4 +76,7 @@ def render_form(current: RulingToChange | None, words: Words) -> Block:
         form.picked(Field(name="ruling", label=words.say("change-ruling-which")), choices),
         form.typed(question("reason", "change-ruling-reason", words), lines=True, most=TEXT_LIMIT),
     ]
+    if is_for_part:
+        field = Field(name="part", label=words.say("ruling-for-part.which"), hint=words.say("ruling-for-part.hint"))
+        blocks.insert(1, form.chosen(field, ((entry, own(name, TITLE_LIMIT)) for entry, name in current.parts)))
     return form.sheet("ruling.change", "change-ruling", blocks, words, about=current.conflict)

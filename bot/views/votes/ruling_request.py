@@ -63,6 +63,7 @@ class Request:
     deadline: str = ""
     details: Block | None = None
     change_later: Block | None = None
+    change_for_part: Block | None = None
     is_recorded: bool = False
     """Someone entered what happened in the room, which has the effect of the ruling."""
     is_for_directors: bool = False
@@ -126,7 +127,10 @@ def _render_follow_up(request: Request, words: Words) -> list[Part]:
     if not request.is_open:
         return [request.change_later or ""]
     others = (choice for choice in request.choices if not choice["action_id"].endswith(f".{request.ruling}"))
-    return [*request.notes, actions("ruling", select_menu(words.say("title-change-ruling"), *others))]
+    return [
+        *request.notes,
+        actions("ruling", select_menu(words.say("title-change-ruling"), *others), request.change_for_part),
+    ]
 
 
 def conflict_ruling(brief: DecisionBrief, data: Data, words: Words) -> Message | None:

@@ -1,0 +1,20 @@
+## Interests in a heading and its sub-items
+
+ruling-on-parts = { $count ->
+    [one] The ruling also applies to its sub-item.
+   *[other] The ruling also applies to its { $count } sub-items.
+}
+    .differ = The ruling also applies to its sub-items, except where it has been changed.
+ruling-for-part = Change for a sub-item
+    .which = Sub-item
+    .hint = The ruling on the rest of the item stays as it is.
+
+## A motion under a heading
+
+motion-covers = Which sub-items does this motion cover?
+    .hint = Their interests, proxy votes and confidentiality apply to it.
+finding-covers-unanswered = Choose the sub-items that this motion covers
+minute-not-covered = { $count ->
+    [one] The motion did not cover item { $numbers }.
+   *[other] The motion did not cover items { $numbers }.
+}
