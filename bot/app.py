@@ -27,7 +27,7 @@ from bot.delivery.slack_client import CountingClient
 from bot.handlers.core.context import HandlerContext
 from bot.handlers.core.stored_minutes import store_outstanding_minutes
 from bot.handlers.listeners import create_bolt_app
-from bot.jobs import sweep
+from bot.jobs import store_outstanding_headings, sweep
 from bot.portal.routes import PortalRoutes
 from bot.proxies import open_session
 from bot.scheduler import Scheduler, list_jobs
@@ -116,6 +116,7 @@ class Quorate:
         self.clock.by = self.store.time
         self._on_stop(CLOSE_SECONDS, self.store.stop)
         await store_outstanding_minutes(self.store)
+        await store_outstanding_headings(self.store)
         self._connect()
         self._on_stop(CLOSE_SECONDS, self._session.close)
         words().say("help")  # Load the message catalogue now, so that the first request does not wait for it.

@@ -16,6 +16,7 @@ from typing import TypeVar
 import structlog
 
 from bot.services.agenda.coming import CheckAgendas, check_agendas
+from bot.services.agenda.earlier_headings import StoreEarlierHeadings, has_unstored_headings, store_earlier_headings
 from bot.services.agenda.guests import SettleGuests, settle_guests
 from bot.services.alternates.applied_mandates import BeginMandates
 from bot.services.alternates.standing_deputies import ask_about_standing
@@ -135,6 +136,14 @@ async def ask_to_check_members(store: Store) -> None:
             query = CheckMembers(act=_system_act(body.team), body=body.id)
             if await store.read(needs_asking, query):
                 await _run_step(store, ask_to_check, query)
+
+
+async def store_outstanding_headings(store: Store) -> None:
+    """After an upgrade, give sub-items their headings' safeguards. This runs before any request is taken."""
+    for body in await store.bodies():
+        command = StoreEarlierHeadings(act=_system_act(body.team), body=body.id)
+        if await store.read(has_unstored_headings, command):
+            await _run_step(store, store_earlier_headings, command)
 
 
 async def fingerprint_earlier_rows(store: Store) -> None:

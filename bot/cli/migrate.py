@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import make_url
 
 from bot.handlers.core.stored_minutes import store_outstanding_minutes
+from bot.jobs import store_outstanding_headings
 from storage.store import open_store
 
 if TYPE_CHECKING:
@@ -30,7 +31,7 @@ def migrate(database: str, role: str) -> None:
         if is_new:
             _remove_if_empty(file)
         raise
-    asyncio.run(_store_minutes(store))
+    asyncio.run(_finish_upgrade(store))
 
 
 def _remove_if_empty(file: Path) -> None:
@@ -45,9 +46,10 @@ def _remove_if_empty(file: Path) -> None:
             Path(f"{file}{suffix}").unlink(missing_ok=True)
 
 
-async def _store_minutes(store: Store) -> None:
+async def _finish_upgrade(store: Store) -> None:
     await store.start()
     try:
         await store_outstanding_minutes(store, strict=True)
+        await store_outstanding_headings(store)
     finally:
         await store.stop()

@@ -32,6 +32,7 @@ from bot.cli.restore_files import (
 from bot.cli.restore_report import describe_outcome
 from bot.delivery.trouble import in_plain_words, is_disk_full
 from bot.handlers.core.stored_minutes import store_outstanding_minutes
+from bot.jobs import store_outstanding_headings
 from bot.services.restore.comparison import has_gaps, is_older_copy, plan_from_earlier, plan_restore
 from storage.snapshot import Snapshot, connect_read_only, open_snapshot, read_sqlite
 from storage.store import open_store
@@ -214,4 +215,5 @@ async def _apply(database: str, steps: list[Step], *, store_minutes: bool = Fals
     async with open_existing_store(database) as store:
         if store_minutes:
             await store_outstanding_minutes(store)
+            await store_outstanding_headings(store)
         return await store.run_together(steps)

@@ -238,6 +238,8 @@ class AgendaItem:
     """The ID of the item that it is a part of. Read it through `find_scope`."""
     motion_covers: str | None = None
     """The IDs of the parts that a motion under it covers, separated by spaces, until that motion is decided."""
+    inherits_confidentiality: bool | None = None
+    """Whether it is confidential only because its heading is."""
 
     @property
     def titles(self) -> tuple[str, ...]:

@@ -112,6 +112,7 @@ class AgendaItems(Row, table=True):
     on_summons: bool | None = None
     heading: str | None = None
     motion_covers: str | None = None
+    inherits_confidentiality: bool | None = None
     __table_args__ = (
         _reference_meeting(),
         owned("bodies", "body"),

@@ -23,6 +23,7 @@ from bot.services.agenda.declarations import ask_to_declare
 from bot.services.agenda.items import is_late, is_other_business, set_title
 from bot.services.agenda.order import place_item
 from bot.services.agenda.other_business import can_raise, find_waiting_item, take_raised_item
+from bot.services.agenda.sub_items import store_added_heading, store_headings
 from bot.services.agenda.typed_items import add_linked_item, find_item_links
 from bot.services.common.fields import (
     ITEM_TITLE_LIMIT,
@@ -157,6 +158,7 @@ def add_item(tx: Transaction, command: AddItem) -> ItemAdded | Refusal | FieldEr
         item = _enter_item(tx, meeting, command, links, line.label, late=is_raised or is_late(meeting, tx.now()))
     if is_raised:
         meeting = take_raised_item(tx, meeting, item)
+        store_headings(tx, item.meeting)
     update_agendas(tx, meeting.body.id, revived=meeting.meeting.id)
     if needs_agreement := item.late and not is_raised:
         ask_setters(tx, meeting, item.id)
@@ -183,6 +185,7 @@ def _enter_item(
         tx, meeting, tx.now(), links, apart, late=late, confidential=command.confidential or None, **typed
     )
     tx.log(meeting.body.id, "slack:agenda:item-added", {"item": item.id, "late": late, "title": tx.text(item.title)})
+    store_added_heading(tx, item)
     return item
 
 
@@ -250,6 +253,7 @@ def _finalise_agenda(tx: Transaction, meeting: MeetingFacts, now: datetime) -> N
     for item in proposed(tx, meeting):
         tx.update_item(item.id, state=ItemState.ACCEPTED)
         place_item(tx, item)
+    store_headings(tx, meeting.meeting.id)
     for item in tx.items(meeting.meeting.id):
         if item.proposed_title and item.state is ItemState.ACCEPTED:
             set_title(tx, item, item.proposed_title)

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Channel
 from bot.rules.parsing.agendas import Standing, find_standing
+from bot.services.agenda.carried_parts import carry_heading, rejoin_headings
 from bot.services.agenda.from_below import answer_below, take_from_below
 from bot.services.agenda.invitations import carry_invitations
 from bot.services.agenda.items import enter_item, is_automatic, is_withdrawn, lies_ahead, names_matters
@@ -90,6 +91,8 @@ def update_agendas(tx: Transaction, body_id: str, *, revived: str = "") -> bool:
     # Another transaction may have made the same changes before this one got the locks.
     for move in list(_plan_moves(tx, Schedule(tx, body, revived))):
         _apply_move(tx, move)
+    for entry in schedule.list_open():
+        rejoin_headings(tx, entry.meeting.id)
     answer_below(tx, body)
     return True
 
@@ -170,6 +173,7 @@ def _apply_move(tx: Transaction, move: Move) -> None:
     if successor is not None and (meeting := load_meeting(tx, successor.meeting)) is not None:
         for earlier in move.remove or filter(None, [move.source]):
             carry_invitations(tx, earlier, meeting, successor)
+            carry_heading(tx, earlier, successor)
     for item in move.remove:
         if (meeting := load_meeting(tx, item.meeting)) is not None:
             _remove_item(tx, meeting, item)

@@ -1,22 +1,23 @@
 """The number that each agenda item has on every screen, message and paper.
 
 An item keeps the number that was typed for it. The others are numbered around those, or from 1 if none was typed.
+A bullet or a letter takes its number from its stored heading, wherever it is moved to.
 """
 
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import lru_cache
 from itertools import count, pairwise, product
 from string import ascii_lowercase, ascii_uppercase
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
-from bot.rules.parsing.agendas import ROMAN, SUB_ITEM, find_standing
+from bot.rules.parsing.agendas import ROMAN, SUB_ITEM
 from storage.facts import ItemKind, ItemState
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Sequence
+    from collections.abc import Collection, Iterable, Mapping, Sequence
 
     from storage.facts import AgendaItem
 
@@ -37,7 +38,9 @@ class Label:
     cited: str
     """What follows the word "item". A letter is given with the number above it: "3", "3.1" or "3(a)"."""
     is_heading: bool = False
-    """The next item is one of its sub-items."""
+    """It has sub-items on this agenda."""
+    heading: str | None = None
+    """The ID of its heading on this agenda. If none is stored, as on an old agenda, its number says which."""
 
     @property
     def alone(self) -> str:
@@ -45,15 +48,100 @@ class Label:
         return self.shown if self.cited in self.shown else self.cited
 
 
+class _Row(NamedTuple):
+    """What an item's label depends on."""
+
+    id: str
+    typed: str | None
+    heading: str | None
+    is_listed: bool
+
+
 def label_items(items: Iterable[AgendaItem]) -> dict[str, Label]:
     """Return the label of each item that is on the agenda, by ID. `items` are all of one meeting's, in order."""
-    listed = [item for item in items if item.state not in (ItemState.PROPOSED, ItemState.NOT_TAKEN)]
-    labels = label_in_order(
-        tuple(
-            item.label or ("" if item.kind is ItemKind.MATTER or find_standing(item.title) else None) for item in listed
-        )
-    )
-    return {item.id: label for item, label in zip(listed, labels, strict=True)}
+    unlisted = (ItemState.PROPOSED, ItemState.NOT_TAKEN)
+    rows = tuple(_Row(item.id, _get_typed(item), item.heading, item.state not in unlisted) for item in items)
+    return dict(_label_rows(rows))
+
+
+def _get_typed(item: AgendaItem) -> str | None:
+    is_placed = bool(item.title) and item.kind not in (ItemKind.RATIFICATION, ItemKind.NOTING)
+    return item.label or ("" if item.kind is ItemKind.MATTER or is_placed else None)
+
+
+@lru_cache(maxsize=256)
+def _label_rows(rows: tuple[_Row, ...]) -> dict[str, Label]:
+    listed = {row.id: row for row in rows if row.is_listed}
+    stored = {row.id: row.heading for row in rows}
+    above = {ident: [heading for heading in list_headings(ident, stored) if heading in listed] for ident in listed}
+    in_sequence = _select_in_sequence(list(listed.values()), above)
+    labels = dict(zip(in_sequence, label_in_order(tuple(in_sequence.values())), strict=True))
+    for ident in sorted(listed, key=lambda ident: len(above[ident])):
+        if ident not in labels:
+            labels[ident] = _label_under(labels[above[ident][0]], listed[ident].typed or "", labels.values())
+
+    headings = {ident: next(iter(above[ident]), None) for ident in listed}
+    with_parts = set(headings.values())
+    numbers = {labels[ident].cited: ident for ident in reversed(listed)}
+    previous = None
+    for ident, row in listed.items():
+        numbers[labels[ident].cited] = ident  # Of two with one number, the nearest above is meant.
+        named = None if row.heading else find_by_number(labels[ident].cited, numbers)
+        if named and ident not in list_headings(named, headings):
+            headings[ident] = named
+            if named == previous:
+                with_parts.add(named)
+        previous = ident
+    return {ident: replace(labels[ident], is_heading=ident in with_parts, heading=headings[ident]) for ident in listed}
+
+
+def _select_in_sequence(rows: Sequence[_Row], above: Mapping[str, Sequence[str]]) -> dict[str, str | None]:
+    """Return the typed numbers that can be read from top to bottom, by ID. The rest depend on a stored heading."""
+    numbers = [row.typed for row in rows]
+    selected: dict[str, str | None] = {}
+    open_headings: Sequence[str] = ()
+    for row in rows:
+        if not (row.heading and is_relative(row.typed, numbers)):
+            selected[row.id] = row.typed
+        elif not above[row.id]:
+            selected[row.id] = ""  # Its heading has gone, and it must not seem to be under another.
+        elif row.typed != SUB_ITEM and row.heading in open_headings and row.heading in selected:
+            selected[row.id] = row.typed
+        else:
+            continue
+        open_headings = (row.id, *above[row.id])
+    return selected
+
+
+def _label_under(heading: Label, typed: str, others: Iterable[Label]) -> Label:
+    if typed == SUB_ITEM:
+        taken = {label.cited for label in others}
+        cited = next(part for n in count(1) if (part := f"{heading.cited}.{n}") not in taken)
+    else:
+        cited = f"{heading.cited}({strip_marks(typed)})"
+    return Label(cited, cited)
+
+
+def list_headings(item: str, headings: Mapping[str, str | None]) -> list[str]:
+    """Return the IDs of an item's headings, nearest first, given each item's own."""
+    chain = [item]
+    while (heading := headings.get(chain[-1])) and heading not in chain:
+        chain.append(heading)
+    return chain[1:]
+
+
+def is_relative(number: str | None, typed: Iterable[str | None]) -> bool:
+    """Return whether a number means nothing without its heading's, as "a)" does, on an agenda with these numbers."""
+    style = _get_style(strip_marks(number or ""))
+    if not style:
+        return number == SUB_ITEM
+    return style.islower() or style != _find_main_style([strip_marks(n) for n in typed if n and n != SUB_ITEM])
+
+
+def find_by_number(cited: str, numbers: Mapping[str, str]) -> str | None:
+    """Return the ID of the item that a number is directly under. `numbers` has each item's ID by its cited number."""
+    stems = (cited[:end] + zero for end in range(len(cited) - 1, 0, -1) for zero in ("", ".0"))
+    return next((numbers[stem] for stem in stems if stem in numbers and is_part_of(cited, stem)), None)
 
 
 @lru_cache(maxsize=256)
@@ -68,7 +156,9 @@ def label_in_order(typed: tuple[str | None, ...]) -> tuple[Label, ...]:
 
 
 def is_part_of(cited: str, heading: str) -> bool:
-    """Return whether a number belongs under another, as 3.1, 3a and 3(a) do under 3."""
+    """Return whether a number belongs under another, as 3.1, 3a and 3(a) do under 3 or 3.0."""
+    if cited != heading:
+        heading = heading.removesuffix(".0")
     rest = cited.removeprefix(heading)
     return rest != cited and re.match(r"[.(]|[a-z]$" if heading[-1:].isdigit() else r"[.(]|\d", rest) is not None
 

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.parsing.agendas import SUB_ITEM, AgendaLine
 from bot.services.agenda.items import is_automatic, is_other_business
+from bot.services.agenda.labels import is_relative, label_items, list_headings
 from bot.services.agenda.order import is_listed
 from bot.services.common.visibility import Shown, can_see
 from bot.services.people.at_meeting import load_meeting, roles_at
@@ -47,13 +48,22 @@ def find_last_agenda(tx: Transaction, query: LastAgendaQuery) -> tuple[AgendaLin
 def _list_lines(tx: Transaction, meeting: str) -> tuple[AgendaLine, ...]:
     sitting = tx.sitting(meeting)
     began_at = sitting.began_at if sitting else None
-    lines, has_heading = [], False
-    for item in (item for item in tx.items(meeting) if began_at is None or item.proposed_at <= began_at):
-        if item.label != SUB_ITEM:
-            has_heading = _is_reusable(item)
-        if _is_reusable(item):
-            label = item.label if item.label and has_heading else ""
-            lines.append(AgendaLine(label, "" if item.kind is ItemKind.MINUTES else item.title))
+    items = tx.items(meeting)
+    labels, numbers = label_items(items), [item.label for item in items]
+    headings = {ident: label.heading for ident, label in labels.items()}
+    copied = [item for item in items if _is_reusable(item) and (began_at is None or item.proposed_at <= began_at)]
+    places = {item.id: item.place for item in copied}
+
+    def rank(item: AgendaItem) -> list[int]:
+        """Each part follows its heading, because only that shows whose a bullet or a letter is."""
+        return [places[ident] for ident in (*reversed(list_headings(item.id, headings)), item.id) if ident in places]
+
+    lines = []
+    for item in sorted(copied, key=rank):
+        heading = item.heading or headings[item.id]
+        is_stray = heading is not None and heading not in places and is_relative(item.label, numbers)
+        label = "" if is_stray else item.label or ""
+        lines.append(AgendaLine(label, "" if item.kind is ItemKind.MINUTES else item.title))
     return tuple(lines)
 
 
@@ -61,7 +71,7 @@ def _is_reusable(item: AgendaItem) -> bool:
     if not is_listed(item) or item.confidential is not None or is_other_business(item):
         return False
     if item.kind is ItemKind.MATTER:
-        return bool(item.label) or not is_automatic(item)
+        return item.label not in (None, SUB_ITEM) or not is_automatic(item)
     if item.kind is ItemKind.MINUTES:
         return bool(item.label or item.title)
     return bool(item.title) and not item.decision

@@ -13,9 +13,10 @@ from typing import TYPE_CHECKING
 from bot.rules.parsing.agendas import AgendaLine, read_agenda
 from bot.services.agenda.agenda import ItemAdded
 from bot.services.agenda.coming import update_agendas
-from bot.services.agenda.labels import Label, is_part_of, label_items
-from bot.services.agenda.order import store_order
+from bot.services.agenda.labels import Label, get_sort_key, is_part_of, label_items, list_headings
+from bot.services.agenda.order import list_with_parts, store_order
 from bot.services.agenda.pasted import check_lines
+from bot.services.agenda.sub_items import set_heading, store_headings
 from bot.services.agenda.typed_items import add_linked_item, find_line_links
 from bot.services.common.fields import (
     ITEM_TITLE_LIMIT,
@@ -57,14 +58,11 @@ class AddMissingItem:
 
 def map_main_items(labels: Mapping[str, Label]) -> dict[str, list[str]]:
     """Return the IDs of each main item's sub-items, by its ID."""
-    main: dict[str, list[str]] = {}
-    heading = ""
-    for ident, label in labels.items():
-        if heading and is_part_of(label.cited, labels[heading].cited):
-            main[heading].append(ident)
-        else:
-            heading = ident
-            main[heading] = []
+    headings = {ident: label.heading for ident, label in labels.items()}
+    main: dict[str, list[str]] = {ident: [] for ident, heading in headings.items() if heading is None}
+    for ident in labels:
+        if above := list_headings(ident, headings):
+            main[above[-1]].append(ident)
     return main
 
 
@@ -80,9 +78,11 @@ def add_missing_item(tx: Transaction, command: AddMissingItem) -> ItemAdded | Re
     parts = map_main_items(labels).get(after.id)
     if parts is None or was_observed(meeting.meeting, meeting.sitting, tx.now()):
         return refuse_unknown("step-changed")
+    after = next(item for item in items if item.id == after.id)
+    last = list_with_parts(items, after)[-1].id
     title, reason = clean_text(command.title), clean_text(command.confidential, lines=True)
     line = next(iter(read_agenda(title)), AgendaLine("", ""))
-    if command.is_sub_item and line.label and not _is_number_under(line.label, after, [after.id, *parts][-1], items):
+    if command.is_sub_item and line.label and not _is_number_under(line.label, after, last, items):
         line = AgendaLine("", title)
     errors = {
         "title": check_words(line.title, name="title", limit=ITEM_TITLE_LIMIT) or check_lines([line], items),
@@ -92,11 +92,16 @@ def add_missing_item(tx: Transaction, command: AddMissingItem) -> ItemAdded | Re
         return error
 
     confidential = after.confidential if command.is_sub_item else reason or None
-    number = _number_sub_item(labels[after.id], [labels[part] for part in parts]) if command.is_sub_item else None
+    siblings = [labels[part] for part in parts if labels[part].heading == after.id]
+    number = _number_sub_item(labels[after.id], siblings) if command.is_sub_item else None
     links, apart = find_line_links(tx, meeting, line.title), {other.matter for other in items}
     fields = {"title": line.title, "label": line.label or number, "confidential": confidential}
     item = add_linked_item(tx, meeting, tx.now(), links, apart, **fields)
-    _insert(tx, item, [after.id, *parts][-1], labels)
+    _insert(tx, item, last, labels)
+    if command.is_sub_item:
+        tx.update_item(item.id, inherits_confidentiality=confidential is not None or None)
+        set_heading(tx, item, after)
+    store_headings(tx, item.meeting)
     tx.log(meeting.body.id, "slack:agenda:item-added", {"item": item.id, "late": False, "title": tx.text(item.title)})
     update_agendas(tx, meeting.body.id, revived=item.meeting)
     return ItemAdded(item=item.id, meeting=item.meeting, title=line.title, late=False)
@@ -105,13 +110,14 @@ def add_missing_item(tx: Transaction, command: AddMissingItem) -> ItemAdded | Re
 def _is_number_under(number: str, heading: AgendaItem, last: str, items: Sequence[AgendaItem]) -> bool:
     """Return whether a number that follows the item `last` is a part of `heading`. A planning reference is not."""
     position = [item.id for item in items].index(last) + 1
-    labels = label_items([*items[:position], replace(heading, id="", label=number), *items[position:]])
+    labels = label_items([*items[:position], replace(heading, id="", label=number, heading=None), *items[position:]])
     return is_part_of(labels[""].cited, labels[heading.id].cited)
 
 
 def _number_sub_item(heading: Label, parts: list[Label]) -> str:
     """Continue the numbering of an item's parts, as in 3.3 or c), or start it."""
-    alike = [part.shown for part in parts if not any(is_part_of(part.cited, other.cited) for other in parts)]
+    numbered = [part for part in parts if is_part_of(part.cited, heading.cited)]
+    alike = [part.shown for part in sorted(numbered, key=lambda part: get_sort_key(part.cited))]
     last = _LAST_PART.search(alike[-1]) if alike else None
     if last is None:
         return f"{heading.cited}.{len(alike) + 1}"

@@ -7,11 +7,11 @@ from typing import TYPE_CHECKING
 
 from bot.rules.parsing.agendas import SUB_ITEM, Standing, find_standing
 from bot.services.agenda.appointment_motions import find_office_named
-from bot.services.agenda.labels import get_sort_key, is_part_of, label_items, strip_marks
+from bot.services.agenda.labels import get_sort_key, is_part_of, label_items, list_headings, strip_marks
 from storage.facts import ItemKind, ItemState, SittingState, StandingItem
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Collection, Sequence
 
     from storage.facts import AgendaItem
     from storage.transaction import Transaction
@@ -35,17 +35,15 @@ def place_item(tx: Transaction, item: AgendaItem) -> None:
     sitting, items = tx.sitting(item.meeting), list(tx.items(item.meeting))
     item = next(other for other in items if other.id == item.id)
     is_open = sitting is None or sitting.state in (SittingState.CALLED, SittingState.SITTING)
-    if not is_listed(item) or (item.confidential is not None and not (sitting and sitting.began_at)):
-        items = _release_bullets(tx, items, item)
-        item = next(other for other in items if other.id == item.id)
+    if is_open and _find_heading_beside(items, item) is not None:
+        gather_parts(tx, item.meeting, {item.id})
+        return
     if is_open and item.label and _get_group(item) == 0 and _place_by_number(tx, items, item):
         return
     if sitting is not None and sitting.state is not SittingState.CALLED:
         if sitting.state is SittingState.SITTING and item.state is ItemState.ACCEPTED and item.confidential is None:
             _place_before_other_business(tx, items, item)
         return
-    if item.label and _get_group(item) == 1 and (label := label_items(items)[item.id]).alone != item.label:
-        tx.update_item(item.id, label=label.alone)  # A letter alone means nothing away from its heading.
     others = sorted((other for other in items if other.id != item.id), key=_get_group)
     position = sum(_get_group(other) <= _get_group(item) for other in others)
     opening = [index + 1 for index, other in enumerate(others[:position]) if _is_opening_item(other)]
@@ -57,12 +55,48 @@ def place_item(tx: Transaction, item: AgendaItem) -> None:
     store_order(tx, [*others[:position], item, *others[position:]])
 
 
-def _release_bullets(tx: Transaction, items: Sequence[AgendaItem], item: AgendaItem) -> list[AgendaItem]:
-    """Make main items of the bullets that would fall under the wrong item when this one leaves its place."""
-    bullets = takewhile(_is_bullet, items[items.index(item) + 1 :])
-    for bullet in [item] if _is_bullet(item) else bullets:
-        tx.update_item(bullet.id, label=None)
-    return list(tx.items(item.meeting))
+def gather_parts(tx: Transaction, meeting: str, parts: Collection[str]) -> None:
+    """Put the sub-items with these IDs under their headings, unless one is in Part I and the other in Part II."""
+    sitting = tx.sitting(meeting) if parts else None
+    if sitting is None or sitting.state not in (SittingState.CALLED, SittingState.SITTING):
+        return
+    items = list(tx.items(meeting))
+    headings = {item.id: item.heading for item in items}
+    moving = (item for item in items if item.id in parts)
+    for part in sorted(moving, key=lambda item: len(list_headings(item.id, headings))):
+        heading = _find_heading_beside(items, part)
+        if heading is None or part in list_with_parts(items, heading):
+            continue
+        block = list_with_parts(items, part)
+        items = [item for item in items if item not in block]
+        family = list_with_parts(items, heading)
+        later = (item for item in family if item.heading == heading.id and _is_numbered_after(item, part))
+        position = min(map(items.index, later), default=items.index(heading) + len(family))
+        items[position:position] = block
+    store_order(tx, items)
+
+
+def _is_numbered_after(item: AgendaItem, other: AgendaItem) -> bool:
+    first, second = strip_marks(other.label or ""), strip_marks(item.label or "")
+    if first.isalpha() and second.isalpha():
+        return first < second
+    return () < get_sort_key(first) < get_sort_key(second)
+
+
+def _find_heading_beside(items: Sequence[AgendaItem], item: AgendaItem) -> AgendaItem | None:
+    """Return a listed item's nearest heading in its own part of the agenda."""
+    if not (item.heading and is_listed(item)):
+        return None
+    beside = {other.id: other for other in list_part(items, item)}
+    above = list_headings(item.id, {other.id: other.heading for other in items})
+    return next((beside[heading] for heading in above if heading in beside), None)
+
+
+def list_with_parts(items: Sequence[AgendaItem], item: AgendaItem) -> list[AgendaItem]:
+    """Return an item and the sub-items that directly follow it, which move with it."""
+    headings = {other.id: other.heading for other in items}
+    following = list_part(items[items.index(item) + 1 :], item)
+    return [item, *takewhile(lambda other: item.id in list_headings(other.id, headings), following)]
 
 
 def _is_bullet(item: AgendaItem) -> bool:
@@ -72,7 +106,7 @@ def _is_bullet(item: AgendaItem) -> bool:
 def _place_by_number(tx: Transaction, items: Sequence[AgendaItem], item: AgendaItem) -> bool:
     """Put an item where its typed number belongs, if the agenda's numbers say where that is."""
     others = [other for other in items if other.id != item.id]
-    _fix_heading_number(tx, others, item)
+    fix_heading_number(tx, others, item)
     others = [other for other in tx.items(item.meeting) if other.id != item.id]
     position = _find_numbered_place(others, item)
     if position is not None:
@@ -80,11 +114,11 @@ def _place_by_number(tx: Transaction, items: Sequence[AgendaItem], item: AgendaI
     return position is not None
 
 
-def _fix_heading_number(tx: Transaction, others: Sequence[AgendaItem], item: AgendaItem) -> None:
+def fix_heading_number(tx: Transaction, others: Sequence[AgendaItem], item: AgendaItem) -> None:
     """If 3.1 is added under an item that Quorate numbered 3, that item must stay 3."""
     labels, number = label_items(others), strip_marks(item.label or "")
     for other in others:
-        is_business = other.kind is ItemKind.MATTER and other.id in labels
+        is_business = other.kind is ItemKind.MATTER and other.id in labels and other.id != item.id
         if is_business and not other.label and is_part_of(number, labels[other.id].cited):
             tx.update_item(other.id, label=labels[other.id].shown)
 
@@ -109,7 +143,7 @@ def arrange_lines(tx: Transaction, meeting: str, pasted: Sequence[str]) -> None:
     numbers = {strip_marks(line.label) for line in lines if line.label}
     for line in lines:
         if line.label and not any(is_part_of(strip_marks(line.label), number) for number in numbers):
-            _fix_heading_number(tx, [item for item in tx.items(meeting) if item.id not in pasted], line)
+            fix_heading_number(tx, [item for item in tx.items(meeting) if item.id not in pasted], line)
     items = sorted((item for item in tx.items(meeting) if item.id not in pasted), key=_get_group)
     others = [item for item in items if _get_group(item) == 0]
     is_numbered = any(item.label and not _is_bullet(item) for item in others)
@@ -205,13 +239,26 @@ def _place_before_other_business(tx: Transaction, items: Sequence[AgendaItem], i
 
 
 def move_within_part(tx: Transaction, item: AgendaItem, index: int) -> bool:
-    """Move an item to a zero-based position in its part. Return whether the order changed."""
+    """Move an item, with its sub-items, to a zero-based position in its part. Return whether the order changed.
+
+    It goes on past another heading's sub-items, so that it never seems to be one of them.
+    """
     items = sorted(tx.items(item.meeting), key=_get_group)
-    part = list_part(items, item)
+    part, block = list_part(items, item), list_with_parts(items, item)
+    others = [other for other in part if other not in block]
+    own_headings = list_headings(item.id, {other.id: other.heading for other in items})
+    headings = {other.heading for other in others}.difference(own_headings)
+    families = (list_with_parts(others, other) for other in others if other.id in headings)
+    inside = {member.id for family in families for member in family[1:]}
+    gaps = [*(at for at, other in enumerate(others) if other.id not in inside), len(others)]
+    position = part.index(item)
+    if index > position:
+        position = next((gap for gap in gaps if gap > max(position, index - len(block))), len(others))
+    elif index < position:
+        position = max((gap for gap in gaps if gap <= index), default=0)
     start = items.index(part[0])
-    others = [other for other in items if other.id != item.id]
-    position = start + min(max(index, 0), len(part) - 1)
-    return store_order(tx, [*others[:position], item, *others[position:]])
+    items[start : start + len(part)] = [*others[:position], *block, *others[position:]]
+    return store_order(tx, items)
 
 
 def store_order(tx: Transaction, items: Sequence[AgendaItem]) -> bool:

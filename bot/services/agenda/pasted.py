@@ -11,6 +11,7 @@ from bot.services.agenda.coming import takes_other_business
 from bot.services.agenda.items import enter_item, is_automatic, lies_ahead
 from bot.services.agenda.leftovers import has_title
 from bot.services.agenda.order import arrange_lines, is_listed
+from bot.services.agenda.sub_items import store_pasted_headings
 from bot.services.agenda.typed_items import add_linked_item, find_line_links
 from bot.services.common.fields import ITEM_TITLE_LIMIT, check_words, clean_text
 from storage.facts import ItemKind, ItemState, StandingItem
@@ -66,6 +67,7 @@ def enter_lines(
             added.append(_add_line(tx, meeting, line, links[at], [*added, *numbered], late=late))
             in_order.append(added[-1])
     arrange_lines(tx, meeting.meeting.id, [item.id for item in in_order if is_listed(item)])
+    store_pasted_headings(tx, meeting.meeting.id, [item.id for item in in_order])
     return added
 
 
@@ -74,8 +76,7 @@ def _add_line(
 ) -> AgendaItem:
     """Add a line's item. It is separate business from the `others`, even if one of them has the same title."""
     apart = {item.matter for item in others}
-    # Late items join the agenda one by one, so a bullet could fall under the wrong one.
-    label = None if late and line.label == SUB_ITEM else line.label or None
+    label = line.label or None
     return add_linked_item(
         tx, meeting, tx.now(), links, apart, title=line.title, label=label, late=late, is_placed=False
     )

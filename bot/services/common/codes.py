@@ -79,6 +79,8 @@ AT_MEETINGS: Mapping[str, str] = {
     "papers-too-many": "The item has no room for more papers.",
     "agenda-not-agreed": "Those who set the agenda have not agreed to it, so it cannot go out.",
     "not-editing-agenda": "Only the secretary and those who set the agenda or run the meeting can edit it.",
+    "heading-confidential": "A sub-item can't be made open while its heading is confidential.",
+    "heading-fixed": "A new number would move a sub-item between two headings that both have safeguards. Facts: none.",
     "item-hidden": "The item is confidential, and this person may not read it.",
     "item-gone": "The item has been removed or dealt with.",
     "item-required": "Declarations, minutes, ratifications and notings cannot be renamed or removed.",

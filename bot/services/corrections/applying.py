@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Choice
+from bot.services.agenda.deferred_parts import pass_on_deferral
 from bot.services.agenda.items import AFTER_A_VOTE
 from bot.services.agenda.order import is_listed
 from bot.services.common.currency import get_currency
@@ -143,7 +144,7 @@ def _apply_change(
         case InterestChange():
             correct_interest(tx, meeting, timeline, change, correction)
         case ItemChange():
-            tx.update_item(change.item, state=change.state)
+            _correct_outcome(tx, change)
         case OrderChange():
             order = [item for item in list_taken_order(tx, meeting) if item != change.item]
             order.insert(order.index(change.after) + 1 if change.after in order else 0, change.item)
@@ -236,6 +237,12 @@ def _is_met(tx: Transaction, decision: Decision, denial: Denial) -> bool:
     if denial.said is Denies.AGREEING:
         return is_present and is_opposed
     return not is_present or decision.state is DecisionState.WITHDRAWN
+
+
+def _correct_outcome(tx: Transaction, change: ItemChange) -> None:
+    if (item := tx.item(change.item)) is not None:
+        tx.update_item(item.id, state=change.state)
+        pass_on_deferral(tx, item, change.state)
 
 
 def _update_item(tx: Transaction, earlier: Decision) -> None:

@@ -22,6 +22,7 @@ from bot.services.agenda.outside_minutes import (
 )
 from bot.services.agenda.paper_changes import replace_links
 from bot.services.agenda.pasted import MAX_ITEMS, check_lines, clean_agenda, enter_lines
+from bot.services.agenda.sub_items import can_renumber, follow_new_number
 from bot.services.common.fields import ITEM_TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
@@ -155,6 +156,8 @@ def edit_item(tx: Transaction, command: EditItem) -> AgendaEdited | Refusal | Fi
     numbers = _list_numbers(tx, item)
     if command.position is not None and command.position not in numbers:
         errors["position"] = _build_error("position-unknown")
+    if "label" in details and not can_renumber(tx, item, clean_text(command.label or "") or None):
+        errors["label"] = errors["label"] or _build_error("heading-fixed")
     if title is not None:
         errors["title"] = _check_title(meeting, item, title)
     if (error := wrong_fields(errors)) is not None:
@@ -163,11 +166,14 @@ def edit_item(tx: Transaction, command: EditItem) -> AgendaEdited | Refusal | Fi
     if links.questions is not None:
         return links.questions
 
+    before = tx.items(item.meeting)
     is_changed = command.position is not None and _move_and_log(tx, item, numbers.index(command.position))
     if details:
         tx.update_item(item.id, **details)
         logged = {**details, **({"papers": tx.text(str(details["papers"]))} if details.get("papers") else {})}
         tx.log(item.body, "slack:agenda:item-edited", {"item": item.id, **logged})
+    if "label" in details:
+        follow_new_number(tx, item.id, before)
     if "papers" in details:
         replace_links(tx, meeting, item, str(details["papers"]))
     waits = title is not None and rename(tx, meeting, item, title, links)

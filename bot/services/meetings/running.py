@@ -10,6 +10,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.conduct.meetings import may_close_meeting
 from bot.rules.facts.findings import Finding, Refusal, Result, Waiting
 from bot.services.agenda.coming import prepared, update_agendas
+from bot.services.agenda.deferred_parts import pass_on_deferral
 from bot.services.agenda.drafts import save_meeting_drafts
 from bot.services.agenda.from_below import answer_below
 from bot.services.agenda.items import AFTER_A_VOTE, note_outcome
@@ -164,6 +165,7 @@ def settle_item(tx: Transaction, command: SettleItem) -> ItemSettled | Refusal |
     if until != (item.deferred_until or ""):
         tx.update_item(item.id, deferred_until=until or None)
         tx.log(meeting.body.id, "slack:agenda:item-deferred-until", {"item": item.id, "until": until})
+    pass_on_deferral(tx, item)
     save_meeting_drafts(tx, meeting)
     following = find_following(tx.items(meeting.meeting.id), item)
     meeting = return_seats(tx, change(tx, meeting, item=following), following)

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result
 from bot.services.agenda.items import AFTER_A_VOTE, is_automatic, note_outcome
-from bot.services.agenda.labels import is_part_of, label_items
+from bot.services.agenda.labels import label_items, list_headings
 from bot.services.agenda.order import is_listed
 from bot.services.people.at_meeting import change, unsettled
 from bot.services.people.confidence import is_item_hidden
@@ -74,10 +74,8 @@ def sort_unfinished(tx: Transaction, meeting: MeetingFacts, person: str) -> Unfi
 
 def _list_reached_headings(tx: Transaction, meeting: str, blank: set[str]) -> set[str]:
     """Return the items that have something entered under one of their sub-items."""
-    labels = label_items(tx.items(meeting))
-    taken = [label.cited for item, label in labels.items() if item not in blank]
-    headings = ((item, label.cited) for item, label in labels.items() if label.is_heading)
-    return {item for item, heading in headings if any(is_part_of(part, heading) for part in taken)}
+    headings = {item: label.heading for item, label in label_items(tx.items(meeting)).items()}
+    return {heading for item in headings if item not in blank for heading in list_headings(item, headings)}
 
 
 def _is_ordinary(tx: Transaction, item: AgendaItem) -> bool:

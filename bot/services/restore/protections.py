@@ -52,7 +52,7 @@ def read_protections(act: Act, replaced: Snapshot) -> Protections:
     team = act.team
     invitations = {row["invitation"]: row for row in replaced.rows("invitationchanges", team=team)}
     people = replaced.rows("people", "id", team=team, kind=PersonKind.DEACTIVATED)
-    items = replaced.rows("agendaitems", "id", "confidential", team=team)
+    items = replaced.rows("agendaitems", "id", "confidential", "inherits_confidentiality", team=team)
     return Protections(
         act=act,
         stopped_feeds=tuple(row for row in replaced.rows("feeds", team=team) if row["ended_at"]),
@@ -142,9 +142,13 @@ def _hide_from_public(tx: Transaction, command: Protections) -> list[tuple[str, 
 
 def _hide_from_outsiders(tx: Transaction, command: Protections) -> list[tuple[str, str, str]]:
     applied = []
-    for row in command.confidential_items:
+    # Headings go first, so that a part that only followed its heading does so again.
+    for row in sorted(command.confidential_items, key=lambda row: bool(row.get("inherits_confidentiality"))):
         item = tx.item(row["id"])
-        if item is not None and item.confidential is None and (facts := load_meeting(tx, item.meeting)) is not None:
+        if item is None:
+            continue
+        lacks_own = item.inherits_confidentiality and not row.get("inherits_confidentiality")
+        if (item.confidential is None or lacks_own) and (facts := load_meeting(tx, item.meeting)) is not None:
             set_confidentiality(tx, facts, item, row["confidential"])
             applied.append((item.body, "item", item.id))
     for row in command.ended_contacts:

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from bot.services.agenda.missing_items import map_main_items
 from bot.services.common.fields import ITEM_TITLE_LIMIT, REASON_LIMIT
 from bot.views.components import form
-from bot.views.components.blocks import OPTIONS, Block, context, paragraph, rich
+from bot.views.components.blocks import OPTIONS, Block, paragraph, rich
 from bot.views.components.form import question
 from bot.views.console.screen import number_item
 from storage.facts import StandingItem
@@ -37,7 +37,6 @@ def render_sub_item(brief: MeetingBrief, words: Words) -> Block:
     entry = brief.current
     blocks = [rich(paragraph(number_item(entry, brief, words), bold=True))] if entry else []
     blocks.append(_ask_title(words))
-    blocks += [context(words.say("write-up-own-interests"))] if entry and entry.declared else []
     return form.sheet("console.sub-item", "item", blocks, words, about=brief.sitting.item)
 
 

@@ -22,7 +22,7 @@ from bot.views.components.blocks import (
 )
 from bot.views.components.shortened import in_pieces
 from bot.views.decisions.wording import reason_kept
-from bot.views.meetings.items import add_number, numbered_title
+from bot.views.meetings.items import add_number, item_title, numbered_title
 from bot.views.meetings.who_is_there import who
 
 if TYPE_CHECKING:
@@ -71,7 +71,12 @@ def render_rows(
     for entry in entries[start : start + ITEMS_ON_PAGE]:
         title = numbered_title(entry, brief, words)
         part = "part-one" if entry.item.confidential is None else "part-two"
-        lines = [strong(title), *describe(entry), describe_new_title(entry, words)]
+        lines = [
+            strong(title),
+            _describe_removed_heading(entry, brief, words),
+            *describe(entry),
+            describe_new_title(entry, words),
+        ]
         # A section shows a web address as plain text, so lines with links go in a block of their own.
         links = [line for line in lines if any(kind == "link" for kind, _ in pieces(line))]
         rows = groups[part if is_listed(entry.item) else "awaiting"]
@@ -89,6 +94,11 @@ def render_rows(
         if 0 <= first < len(entries)
     ]
     return [*bounded(blocks, MAX_ROWS, words.say("agenda-rows-cut")), *([actions("pages", *turns)] if turns else [])]
+
+
+def _describe_removed_heading(entry: ItemBrief, brief: MeetingBrief, words: Words) -> str:
+    heading = next((other for other in brief.left_off if other.item.id == entry.item.heading), None)
+    return words.say("sub-item-of-removed", title=item_title(heading, words)) if heading else ""
 
 
 def list_arrangements(entry: ItemBrief, brief: MeetingBrief, words: Words) -> list[str]:

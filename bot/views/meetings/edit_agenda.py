@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.parsing.links import PAPERS_LIMIT
-from bot.services.agenda.order import is_listed, list_part
+from bot.services.agenda.order import is_listed, list_part, list_with_parts
 from bot.services.agenda.outside_minutes import is_typed_minutes
 from bot.services.common.fields import ITEM_TITLE_LIMIT, REASON_LIMIT
 from bot.services.common.visibility import WITHHELD
@@ -123,7 +123,7 @@ def _render_menu(entry: ItemBrief, brief: MeetingBrief, words: Words) -> Block |
     choices = {
         "edit-item": True,
         "move-up": item != part[0],
-        "move-down": item != part[-1],
+        "move-down": part[-1] not in list_with_parts(part, item),
         "part-two" if item.confidential is None else "part-one": may_mark,
         "remove": is_own or is_typed_minutes(entry.minutes_of),
     }
@@ -178,20 +178,28 @@ def edit_item(brief: MeetingBrief, entry: ItemBrief, words: Words) -> Block:
     return form.sheet("agenda.edit-item", "edit-item", blocks, words, about=item.id)
 
 
+def _warn_of_parts(brief: MeetingBrief, entry: ItemBrief, key: str, words: Words) -> str:
+    label = brief.labels.get(entry.item.id)
+    return words.say(key) if label and label.is_heading else ""
+
+
 def move_to_part_two(brief: MeetingBrief, entry: ItemBrief, words: Words) -> Block:
     """Render the form that asks why an item should move to the confidential Part II."""
+    parts = _warn_of_parts(brief, entry, "sub-items-to-part-two", words)
     reason = form.typed(question("reason", "agenda-reason", words), most=REASON_LIMIT)
-    blocks = [section(strong(listed_title(entry, brief, words))), reason]
+    blocks = [section(strong(listed_title(entry, brief, words)), parts), reason]
     return form.sheet("agenda.part-two", "part-two", blocks, words, about=entry.item.id)
 
 
 def move_to_part_one(brief: MeetingBrief, entry: ItemBrief, words: Words) -> Block:
     """Render the confirmation for moving an item to Part I. Once read, it can't be made confidential again."""
-    blocks = [section(strong(listed_title(entry, brief, words)), words.say("agenda-part-one-warning"))]
+    parts = _warn_of_parts(brief, entry, "sub-items-to-part-one", words)
+    blocks = [section(strong(listed_title(entry, brief, words)), words.say("agenda-part-one-warning"), parts)]
     return form.sheet("agenda.part-one", "part-one", blocks, words, about=entry.item.id)
 
 
 def remove_item(brief: MeetingBrief, entry: ItemBrief, words: Words) -> Block:
     """Render the confirmation for removing an item from the agenda."""
-    blocks = [section(strong(listed_title(entry, brief, words)), words.say("agenda-remove-warning"))]
+    parts = _warn_of_parts(brief, entry, "sub-items-stay", words)
+    blocks = [section(strong(listed_title(entry, brief, words)), words.say("agenda-remove-warning"), parts)]
     return form.sheet("agenda.remove", "remove-item", blocks, words, about=entry.item.id)

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.parsing.agendas import find_standing
+from bot.services.agenda.labels import is_part_of
 from bot.services.common.fields import ITEM_TITLE_LIMIT
 from bot.services.common.visibility import Shown
 from bot.services.record.decision_status import MayAct
@@ -57,7 +58,16 @@ def item_title(one: ItemBrief, words: Words, most: int = ITEM_TITLE_LIMIT) -> st
 
 def numbered_title(entry: ItemBrief, brief: MeetingBrief, words: Words, *, is_alone: bool = False) -> str:
     """Return an item's title after its number, as in "3.1 Payments". One that is not on the agenda has no number."""
-    return add_number(item_title(entry, words), entry, brief, is_alone=is_alone)
+    return add_number(_name_heading(item_title(entry, words), entry, brief, words), entry, brief, is_alone=is_alone)
+
+
+def _name_heading(title: str, entry: ItemBrief, brief: MeetingBrief, words: Words) -> str:
+    """Say which item a sub-item is part of, if its number no longer shows that."""
+    labels = brief.labels if entry.item.heading and Shown.AGENDA in brief.shown else {}
+    label = labels.get(entry.item.id)
+    if label is None or label.heading is None or is_part_of(label.cited, labels[label.heading].cited):
+        return title
+    return words.say("sub-item-of", title=title, number=labels[label.heading].cited)
 
 
 def listed_title(entry: ItemBrief, brief: MeetingBrief, words: Words) -> str:

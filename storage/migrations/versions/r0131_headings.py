@@ -14,5 +14,6 @@ depends_on = None
 def upgrade() -> None:
     op.add_column("agendaitems", sa.Column("heading", sa.String(), nullable=True))
     op.add_column("agendaitems", sa.Column("motion_covers", sa.String(), nullable=True))
+    op.add_column("agendaitems", sa.Column("inherits_confidentiality", sa.Boolean(), nullable=True))
     op.add_column("tableddecisions", sa.Column("covers", sa.String(), nullable=True))
     op.add_column("conflicts", sa.Column("part", sa.String(), nullable=True))

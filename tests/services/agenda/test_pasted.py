@@ -306,7 +306,7 @@ async def test_a_list_that_is_bulleted_or_indented_throughout_has_no_sub_items(w
 
 @pytest.mark.parametrize(
     ("moved", "expected"),
-    [("4", ["4. Pay", f"5. {OTHER}", "6. Staff"]), ("4.1", ["4. Staff", f"5. {OTHER}", "6. Pay"])],
+    [("4", [f"4. {OTHER}", "5. Staff", "5.1 Pay"]), ("4.1", ["4. Staff", f"5. {OTHER}", "4.1 Pay"])],
 )
 async def test_a_bullet_does_not_fall_under_another_item_after_a_move_to_part_two(world, moved, expected):
     meeting = await called(world, matters="Hall\nStaff\n- Pay")

@@ -1,0 +1,153 @@
+"""Store which heading each sub-item is under. A number suggests it once, and safeguards then follow what is stored."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from bot.services.agenda.confidences import inherit_confidentiality
+from bot.services.agenda.item_interests import apply_to_item
+from bot.services.agenda.labels import find_by_number, is_part_of, is_relative, label_items, strip_marks
+from bot.services.agenda.order import fix_heading_number, gather_parts, is_listed
+from bot.services.matters.headings import find_scope, list_parts
+from bot.services.matters.interests import list_interests
+from storage.facts import ItemState
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Sequence
+
+    from storage.facts import AgendaItem
+    from storage.transaction import Transaction
+
+
+def set_heading(tx: Transaction, item: AgendaItem, heading: AgendaItem | None) -> None:
+    """Make an item a part of `heading`, or a main item. It and its own parts take the heading's safeguards.
+
+    Nothing else changes `AgendaItem.heading`.
+    """
+    ident = heading.id if heading else None
+    if ident == item.heading or item.id in _map_lineage(tx, heading):
+        return
+    tx.update_item(item.id, heading=ident)
+    tx.log(item.body, "slack:agenda:item-edited", {"item": item.id, "heading": ident})
+    inherit_confidentiality(tx, item.id, ident)
+    if any(list_interests(tx, above.matter) for above in _map_lineage(tx, heading).values()):
+        for part in (tx.item(item.id) or item, *list_parts(tx.items(item.meeting), item.id)):
+            apply_to_item(tx, part, announce=False)
+
+
+def list_unstored(items: Sequence[AgendaItem]) -> list[tuple[AgendaItem, AgendaItem]]:
+    """Return each item that has no stored heading although its number puts it under one, with that heading."""
+    by_id, labels = {item.id: item for item in items}, label_items(items)
+    numbers = {label.cited: ident for ident, label in labels.items()}
+    headings = {ident: label.heading for ident, label in labels.items()}
+    for item in items:
+        if item.state is ItemState.PROPOSED and item.label:
+            number = strip_marks(item.label)
+            headings[item.id] = find_by_number(number, numbers)
+            numbers.setdefault(number, item.id)
+    return [(item, by_id[heading]) for item in items if not item.heading and (heading := headings.get(item.id))]
+
+
+def store_headings(tx: Transaction, meeting: str) -> None:
+    """Give a heading to each item whose number has newly put it under one. Call this after adding or numbering one."""
+    for item, heading in list_unstored(tx.items(meeting)):
+        set_heading(tx, item, heading)
+
+
+def store_added_heading(tx: Transaction, item: AgendaItem) -> None:
+    """Give a new item the heading that its typed number names, and put it there."""
+    if item.label:
+        fix_heading_number(tx, [other for other in tx.items(item.meeting) if other.id != item.id], item)
+    store_headings(tx, item.meeting)
+    gather_parts(tx, item.meeting, {item.id})
+
+
+def store_pasted_headings(tx: Transaction, meeting: str, pasted: Sequence[str]) -> None:
+    """Give the items with these IDs the headings that their lines showed. They are in the order of those lines."""
+    by_id = {item.id: item for item in tx.items(meeting)}
+    lines = [replace(by_id[ident], heading=None, state=ItemState.ACCEPTED) for ident in pasted]
+    for ident, label in label_items(lines).items():
+        item = by_id[ident]
+        if label.heading:
+            _change_heading(tx, item, by_id[label.heading])
+        elif item.heading and (item.label or item.heading in pasted):
+            _change_heading(tx, item, _find_named_heading(tx, item))
+    store_headings(tx, meeting)
+    # Part I is already in the order of the lines.
+    gather_parts(tx, meeting, {item.id for item in tx.items(meeting) if item.confidential and item.id in pasted})
+
+
+def can_renumber(tx: Transaction, item: AgendaItem, number: str | None) -> bool:
+    """Return False if the number names another heading with safeguards, while the item must keep its present one."""
+    if not item.heading:
+        return True
+    present, named = tx.item(item.heading), _find_named_heading(tx, replace(item, label=number))
+    return not (_loses_safeguards(tx, item, present, named) and _loses_safeguards(tx, item, named, present))
+
+
+def follow_new_number(tx: Transaction, item_id: str, before: Sequence[AgendaItem]) -> None:
+    """Renumber an item's parts to match it, and give it the heading that it now names. `before` is the old agenda."""
+    item = tx.item(item_id)
+    if item is None:
+        return
+    fix_heading_number(tx, before, item)
+    _change_heading(tx, item, _find_named_heading(tx, item))
+    _renumber_parts(tx, item, before)
+    store_headings(tx, item.meeting)
+
+
+def _renumber_parts(tx: Transaction, heading: AgendaItem, before: Sequence[AgendaItem]) -> None:
+    old, new = label_items(before).get(heading.id), label_items(tx.items(heading.meeting)).get(heading.id)
+    if old is None or new is None or not heading.label:
+        return
+    for part in list_parts(before, heading.id):
+        if part.label and part.label.startswith(old.cited) and is_part_of(strip_marks(part.label), old.cited):
+            number = new.cited + part.label.removeprefix(old.cited)
+            tx.update_item(part.id, label=number)
+            tx.log(part.body, "slack:agenda:item-edited", {"item": part.id, "label": number})
+
+
+def _find_named_heading(tx: Transaction, item: AgendaItem) -> AgendaItem | None:
+    """Return the heading that an item's number names, whichever is stored. A letter or a bullet names no new one."""
+    items = tx.items(item.meeting)
+    present = next((other for other in items if other.id == item.heading and is_listed(other)), None)
+    if present is not None and is_relative(item.label, [other.label for other in items]):
+        return present
+    unstored = list_unstored([replace(item, heading=None) if other.id == item.id else other for other in items])
+    return next((heading for part, heading in unstored if part.id == item.id), None)
+
+
+def _change_heading(tx: Transaction, item: AgendaItem, heading: AgendaItem | None) -> None:
+    """Follow what someone typed, unless the item would leave a safeguard behind."""
+    present = tx.item(item.heading) if item.heading else None
+    if heading is None and present is not None and present.meeting != item.meeting:
+        return
+    if not _loses_safeguards(tx, item, present, heading):
+        set_heading(tx, item, heading)
+    elif heading is not None and heading.confidential is not None:
+        inherit_confidentiality(tx, item.id, heading.id)
+
+
+def _loses_safeguards(tx: Transaction, item: AgendaItem, old: AgendaItem | None, new: AgendaItem | None) -> bool:
+    """An earlier meeting's heading doesn't count, because the item brought its interests and confidentiality along."""
+    if old is None:
+        return False
+    kept = _map_lineage(tx, new)
+    left = (heading for heading in _map_lineage(tx, old).values() if heading.id not in kept)
+    return _has_safeguards(tx, (heading for heading in left if heading.meeting == item.meeting))
+
+
+def _has_safeguards(tx: Transaction, items: Iterable[AgendaItem]) -> bool:
+    return any(
+        item.confidential is not None
+        or list_interests(tx, item.matter)
+        or any(instruction.item == item.id for instruction in tx.proxy_instructions(item.meeting))
+        for item in items
+    )
+
+
+def _map_lineage(tx: Transaction, item: AgendaItem | None) -> dict[str, AgendaItem]:
+    """Return an item and its headings as they are now, by ID."""
+    item = tx.item(item.id) if item else None
+    return {} if item is None else {above.id: above for above in (item, *find_scope(tx, item).headings)}

@@ -1,0 +1,26 @@
+## Sub-items and their headings
+
+sub-item-of = { $title } (rhan o eitem { $number })
+sub-item-of-removed = Rhan o eitem a ddilëwyd: { $title }
+sub-items-to-part-two = Bydd ei his-eitemau’n symud i Ran II gyda hi.
+sub-items-to-part-one = Bydd ei his-eitemau’n symud i Ran I hefyd, heblaw am unrhyw rai a wnaed yn gyfrinachol ar wahân.
+sub-items-stay = Bydd ei his-eitemau’n aros, gyda’r un buddiannau, pleidleisiau procsi a chyfrinachedd.
+finding-heading-confidential = Ni all yr eitem hon symud i Ran I, am fod ei phennawd yn gyfrinachol
+    .next = Symudwch y pennawd i Ran I yn gyntaf.
+finding-heading-fixed = Ychwanegwch hon fel eitem newydd o dan y pennawd arall. Mae gan ei phennawd presennol fuddiannau neu bleidleisiau procsi, neu mae’n gyfrinachol
+
+## Whether the notice covered a sub-item that was added later
+
+part-notice-ask = A oedd yr hysbysiad yn cwmpasu’r is-eitem hon?
+    .why = Cafodd ei hychwanegu ar ôl anfon yr hysbysiad. Dim ond busnes yn yr hysbysiad y gellir ei benderfynu{ $cited }.
+part-notice-answer = Ateb
+    .yes = Oedd
+    .all = Oedd, pob is-eitem
+    .no = Nac oedd
+    .was = Roedd yn yr hysbysiad
+    .was-not = Nid yn yr hysbysiad
+part-notice-not-listed = Gellir trafod yr eitem hon ond nid ei phenderfynu, am nad oedd yr hysbysiad yn ei chwmpasu{ $cited }.
+    .slip = Os yw hynny’n anghywir, dewiswch Roedd yn yr hysbysiad o’r ddewislen.
+part-notice-row = Nid oedd yn yr hysbysiad, felly i’w thrafod yn unig
+finding-part-notice-unknown = Ychwanegwyd yr is-eitem hon yn ddiweddarach, felly dim ond os oedd hysbysiad ei phennawd yn ei chwmpasu y gellir penderfynu hyn
+    .next = Os oedd, agorwch yr eitem yn Cynnal y cyfarfod a dewiswch Roedd yn yr hysbysiad o’r ddewislen.

@@ -1,0 +1,26 @@
+## Sub-items and their headings
+
+sub-item-of = { $title } (part of item { $number })
+sub-item-of-removed = Part of a removed item: { $title }
+sub-items-to-part-two = Its sub-items move to Part II with it.
+sub-items-to-part-one = Its sub-items move to Part I too, except any that were made confidential separately.
+sub-items-stay = Its sub-items stay, with the same interests, proxy votes and confidentiality.
+finding-heading-confidential = This item can’t move to Part I, because its heading is confidential
+    .next = Move the heading to Part I first.
+finding-heading-fixed = Add this as a new item under the other heading. Its present heading has interests or proxy votes, or is confidential
+
+## Whether the notice covered a sub-item that was added later
+
+part-notice-ask = Did the notice cover this sub-item?
+    .why = It was added after the notice was sent. Only business in the notice can be decided{ $cited }.
+part-notice-answer = Answer
+    .yes = Yes
+    .all = Yes, all sub-items
+    .no = No
+    .was = Covered by the notice
+    .was-not = Not in the notice
+part-notice-not-listed = This item can be discussed but not decided, because the notice did not cover it{ $cited }.
+    .slip = If that is wrong, choose Covered by the notice from the menu.
+part-notice-row = Not in the notice, so for discussion only
+finding-part-notice-unknown = This sub-item was added later, so this can be decided only if its heading’s notice covered it
+    .next = If it did, open the item in Run meeting and choose Covered by the notice from the menu.
