@@ -6,8 +6,9 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.services.common.messages import refresh_result, send_confidential_copies
-from bot.services.common.permissions import check_permission
+from bot.services.common.permissions import check_permission, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
+from bot.services.people.confidence import decision_told
 from bot.services.people.on_decision import offices
 from storage.facts import Act, DecisionState
 from storage.queries.inbox import service_result
@@ -31,13 +32,15 @@ class Disclosed:
 
 
 def disclose(tx: Transaction, command: Disclose) -> Disclosed | Refusal:
-    """Make a confidential decision public, and refresh its messages. Only its opener or the chair may do this."""
+    """Make a confidential decision and its papers public. Its opener or the chair may, if they can read it."""
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:
         return refuse_unknown("no-such-decision")
     terms = tx.terms_on(decision)
     roles = offices(tx, decision, terms, command.act.person)
     finding = check_permission("disclosure", roles, decision=decision, terms=terms, now=tx.now())
+    if finding is None and decision_told(tx, decision) is not decision:
+        finding = not_met(terms, "item-hidden", "conflicts")
     if finding is not None:
         return refuse(tx, "disclosure", finding, decision)
     if decision.confidential is not None:

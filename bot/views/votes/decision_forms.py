@@ -139,7 +139,12 @@ def withdraw(brief: DecisionBrief, words: Words) -> Block:
 
 def disclose(brief: DecisionBrief, words: Words) -> Block:
     """Ask before ending a decision's confidentiality."""
-    check = Check("disclose", (get_title(brief, words), words.say("check-disclose")))
+    lines = [get_title(brief, words), words.say("check-disclose")]
+    if brief.upload_count:
+        lines.append(words.say("check-disclose.papers"))
+    if brief.papers:
+        lines.append(words.say("check-disclose.links"))
+    check = Check("disclose", tuple(lines))
     return render_check("decision.disclose", check, words, about=brief.id)
 
 

@@ -113,8 +113,8 @@ def _offer_title(brief: DecisionBrief, reader: ReaderBrief, words: Words) -> lis
 
 
 def _offer_disclosure(brief: DecisionBrief, reader: ReaderBrief, words: Words) -> list[Block]:
-    """Return the button that ends a decision's confidentiality, if the reader is the chair or opened it."""
-    can_disclose = brief.confidential is not None and _is_chair_or_opener(brief, reader)
+    """Return the button that ends a decision's confidentiality, for a chair or opener who can read it."""
+    can_disclose = brief.confidential is not None and not brief.withheld and _is_chair_or_opener(brief, reader)
     return [_make_button(brief, "decision.disclose", "button-disclose", words)] if can_disclose else []
 
 
