@@ -68,3 +68,14 @@ OBJECTION_ANSWERS = {"gone": ("agreeing", "nothing"), "unnamed": ("absent", "not
 RATIFICATION_VOTES = frozenset(
     {"against", "abstained", "no-vote", "refused-agreed", "refused-against", "refused-abstained"}
 )
+
+VOTE_EVENTS = frozenset(
+    {
+        "slack:ballot:cast",
+        "slack:ballot:recorded",
+        "slack:proxy:given",
+        "slack:proxy:voted",
+        "clock:decision:closed",
+        "slack:decision:recounted",
+    }
+)

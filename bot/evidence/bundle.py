@@ -12,9 +12,9 @@ from typing import TYPE_CHECKING
 from zipfile import ZIP_DEFLATED, ZIP_STORED, ZipFile
 
 from bot.evidence.one_file import verifier
+from bot.evidence.verifier.texts import WITHHELD_FIELD, find_vote_marks
 from bot.rules.parsing.currencies import STERLING
 from bot.services.bodies.interviews import list_cases
-from bot.services.decisions.closing import RECOUNTED
 from bot.services.record.rules_input import build_record, load_facts, serialize_record
 from storage.facts import Act, DecisionState
 from storage.proof import phrases
@@ -24,18 +24,7 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 ALL = 1_000_000
-_MARK = re.compile(rb'"([0-9a-f]{64})"')
-CHOICES = frozenset(
-    {
-        "slack:ballot:cast",
-        "slack:ballot:recorded",
-        "slack:proxy:given",
-        "slack:proxy:voted",
-        "clock:decision:closed",
-        RECOUNTED,
-    }
-)
-"""The events that commit to how someone voted. Their texts are exported only for closed, non-secret votes."""
+_MARK = re.compile(r'"([0-9a-f]{64})"')
 _CHECKPOINTS = "# How many entries the log had, the hash that stands for them (RFC 6962), its four words, and when.\n"
 
 
@@ -101,13 +90,16 @@ def _write_bundle(tx: Transaction, body: Body, file: ZipFile) -> None:
     with file.open("events.jsonl", "w", force_zip64=True) as log:
         for kind, decision, entry in tx.written(body.id):
             log.write(entry + b"\n")
-            people.add(json.loads(entry)["actor"]["user"])
-            if kind not in CHOICES or decision in shown:
-                marks += [mark.decode() for mark in _MARK.findall(entry)]
+            event = json.loads(entry)
+            people.add(event["actor"]["user"])
+            withheld = {event["data"].get(WITHHELD_FIELD)}
+            if decision not in shown:
+                withheld.update(find_vote_marks(event["data"]))
+            marks += [mark for mark in _MARK.findall(entry.decode()) if mark not in withheld]
             if kind == "clock:decision:closed" and b'"record":' in entry:
                 logged.add(str(decision))
             if ":paper:" in kind:
-                papers.append(json.loads(entry))
+                papers.append(event)
     texts = ({"commitment": mark, "salt": salt, "words": words} for mark, salt, words in tx.texts_behind(marks))
     _write_lines(file, "texts.jsonl", texts)
     _write_lines(file, "electorates.jsonl", _list_electorates(tx, decisions, people))

@@ -30,7 +30,7 @@ from storage.tables.ledger import MINUTES_STORED
 
 ENDING_CODES = frozenset({"terms", "succeeded", "term-over", "moved", "never-began"})
 """The values of `appointments.ended_why` that nobody typed."""
-_NOT_PROSE = frozenset({"choice", "instruction", "record", "tree"})
+_NOT_PROSE = frozenset({"choice", "instruction", "record", "secret_vote", "tree"})
 """Fields of an event that commit to a vote, a decision's count or a packed document."""
 _REMEMBERED = "slack:person:remembered"
 _COVER_ENDED = "slack:cover:ended-by-officer"

@@ -308,6 +308,9 @@ class Decisions:
         vote, known["ratified"] = data.get("vote"), data.get("ratified")
         if not data.get("ratified"):
             return
+        if "secret_vote" in data:
+            self.skipped.setdefault(SECRET, []).append(str(known["ref"]))
+            return
         if vote is None or "record" not in known:
             self.skipped.setdefault(NO_ATTENDANCE if vote is None else NO_RECORD, []).append(str(known["ref"]))
             return

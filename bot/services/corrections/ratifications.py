@@ -12,8 +12,9 @@ from bot.services.meetings.ratification_hands import list_hands
 from bot.services.record.confirmation_requests import request_confirmations
 from bot.services.record.meeting_entries import is_waiting, list_entries, read_held_answer
 from bot.services.record.proxy_doubts import list_awaited_on_answer
+from bot.services.record.ratification_log import build_vote_fields
 from bot.services.record.ratification_roll import asked_at, cast_free_proxies, load_as_held
-from bot.services.record.ratification_votes import judged_there, on_record
+from bot.services.record.ratification_votes import judged_there
 from bot.services.record.rules_input import load_facts
 from storage.facts import ItemKind, ItemState, Ratification
 from storage.facts.record_corrections import HowDecided, MissingVote
@@ -192,7 +193,7 @@ def _store_answer(tx: Transaction, question: Question, answer: Ratification | No
         tx.log(decision.body, VOIDED, data, decision=decision.id)
     if answer is not None and question.waiting is None:
         tx.add_ratification(answer)
-        data |= {"ratified": answer.ratified, "note": None, "vote": on_record(answer.vote)}
+        data |= {"ratified": answer.ratified, "note": None, **build_vote_fields(tx, decision, answer.vote)}
         tx.log(decision.body, "slack:ratification:recorded", data, decision=decision.id)
     if question.item is not None:
         state = ItemState.DEFERRED if answer is None else ItemState.DONE

@@ -22,12 +22,13 @@ from bot.services.record.disputes import disputed, is_stopped
 from bot.services.record.entries import hold_entry
 from bot.services.record.meeting_entries import has_waiting_refusal, read_held_answer
 from bot.services.record.outcomes import outcome_now
+from bot.services.record.ratification_log import build_vote_fields
 from bot.services.record.ratification_meetings import (
     is_meeting_over,
     list_prompted,
 )
 from bot.services.record.ratification_roll import find_awaited_nominee
-from bot.services.record.ratification_votes import hangs, on_record
+from bot.services.record.ratification_votes import hangs
 from bot.services.record.rules_input import load_facts
 from storage.facts import ItemKind, ItemState, Ratification
 from storage.facts.meeting_entries import EntryKind, MeetingEntry
@@ -53,7 +54,7 @@ def record_answer(tx: Transaction, decision: Decision, meeting: Meeting, answer:
     was_stopped = is_stopped(tx, load_facts(tx, decision))
     tx.add_ratification(answer)
     data = {"meeting": meeting.id, "ratified": answer.ratified}
-    details = {"note": tx.text(answer.note) if answer.note else None, "vote": on_record(answer.vote)}
+    details = {"note": tx.text(answer.note) if answer.note else None, **build_vote_fields(tx, decision, answer.vote)}
     action = "awaits-ruling" if answer.waits else "recorded"
     tx.log(decision.body, f"slack:ratification:{action}", {**data, **details}, decision=decision.id)
     tx.checkpoint(decision.body)

@@ -20,6 +20,7 @@ from bot.services.record.entries import ENTRY_EVENTS
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.frozen import electorate_digest, text_digest
 from bot.services.record.outcomes import outcome_at_close, outcome_now
+from bot.services.record.ratification_log import read_logged_vote
 from bot.services.record.ratification_votes import judged_there, on_record
 from bot.services.record.restored import DEADLINE_MOVED
 from bot.services.record.rules_input import load_facts
@@ -309,7 +310,7 @@ def _check_ratification(tx: Transaction, facts: DecisionFacts, logged: list[Mapp
     """Check that the meeting's answer matches the log, and follows from its attendance and votes."""
     answer = facts.ratification
     entries = [(RATIFIED[event["type"]], event["data"]) for event in logged]
-    expected = [(waits, data["meeting"], data["ratified"], data.get("vote")) for waits, data in entries]
+    expected = [(waits, data["meeting"], data["ratified"], read_logged_vote(tx, data)) for waits, data in entries]
     stored = tx.meeting_answers(facts.decision.id)
     if expected != [(row.waits, row.meeting, row.ratified, on_record(row.vote)) for row in stored]:
         yield "its ratification is not what the log says"

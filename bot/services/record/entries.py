@@ -11,7 +11,7 @@ from bot.services.common.write_ups import add_to_batch
 from bot.services.record.confirmation_requests import request_confirmations
 from bot.services.record.outcomes import is_unconfirmed, opened_again, outcome_now
 from bot.services.record.proxy_doubts import list_awaited_on_motion
-from bot.services.record.ratification_votes import on_record
+from bot.services.record.ratification_log import build_vote_fields
 from bot.services.record.rules_input import load_facts
 from bot.services.record.second_person import (
     Doubt,
@@ -118,9 +118,10 @@ def _store_entry(tx: Transaction, meeting: MeetingFacts, entry: MeetingEntry) ->
     tx.add_meeting_entry(entry)
     tx.update_sitting(entry.meeting, has_entries=True)
     data = {"entry": entry.id, "meeting": entry.meeting, "kind": entry.kind.value, "about": entry.about}
-    details = {"note": tx.text(entry.note) if entry.note else None, "vote": on_record(entry.vote)}
-    details |= {"nominee": entry.nominee} if entry.nominee else {}
     decision = entry.about if entry.is_ratification else None
+    details = build_vote_fields(tx, tx.decision(decision) if decision else None, entry.vote)
+    details["note"] = tx.text(entry.note) if entry.note else None
+    details |= {"nominee": entry.nominee} if entry.nominee else {}
     tx.log(
         meeting.body.id, "slack:write-up:to-confirm", {**data, **details, "by": entry.recorded_by}, decision=decision
     )

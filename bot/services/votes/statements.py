@@ -198,7 +198,7 @@ def state(tx: Transaction, decision: Decision, statement: Statement) -> Stated:
     facts = {"statement": statement.id, "seat": statement.seat, "capacity": statement.capacity.value}
     logged_text = tx.text(statement.words) if statement.words else None
     data = {**facts, "kind": statement.kind.value, "organisation": statement.organisation}
-    choice = statement.choice.value if statement.choice else None
+    choice = tx.text(statement.choice.value) if statement.choice else None
     tx.log(
         decision.body, "slack:statement:made", {**data, "choice": choice, "words": logged_text}, decision=decision.id
     )
