@@ -316,7 +316,9 @@ async def test_every_queued_message_and_one_sent_message_of_each_kind_can_be_ren
         elif stored.kind not in GUEST_KINDS:
             facts, language = await load_message_data(reader.store, stored)
             message = render(stored.kind, facts, stored.data, tongues(language), again=bool(stored.sent_ts))
-            if key in queued and message is None:
+            if stored.redraw and stored.sent_ts and stored.decision and facts is None:
+                assert message is None, "someone who can no longer see a decision keeps the message that they have"
+            elif key in queued and message is None:
                 assert stored.kind in ("reminder", "conflict-ruling"), "only a request can be out of date"
             elif key in queued:
                 assert message.text, key

@@ -8,7 +8,7 @@ import pytest
 
 from bot.views.messages import AT_MEETINGS
 from tests.storage.raw import execute
-from tests.storage.released.kept import EACH, upgraded
+from tests.storage.released.kept import EACH, before, upgraded
 
 
 @pytest.mark.parametrize("release", EACH, ids="-".join)
@@ -21,4 +21,5 @@ def test_each_message_about_a_meeting_is_given_its_id(release, tmp_path):
     assert [kind for kind, _, meeting, *_ in about_meetings if meeting not in meetings] == []
     for _, data, meeting, sent_ts, sent_hash, taken in rows:
         assert json.loads(data).get("meeting_id") in (None, "", meeting)
-        assert bool(sent_hash) == bool(sent_ts and taken), "Its first edit is sent, and it is never posted again."
+        if release in before("0111"):  # That migration added the hash.
+            assert bool(sent_hash) == bool(sent_ts and taken), "Its first edit is sent, and it is never posted again."

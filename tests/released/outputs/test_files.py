@@ -1,4 +1,4 @@
-"""Exported tables and file names are those of 0.2.0 and 0.3.0, or of 0.1 with `QUORATE_COMPAT=0.1`."""
+"""Exported tables and file names are those of 0.2.0 and later releases, or of 0.1 with `QUORATE_COMPAT=0.1`."""
 
 from __future__ import annotations
 
@@ -125,6 +125,14 @@ def test_commands_write_the_files_of_the_release(database, tmp_path, release):
         line: [remove_new_codes(SET_ASIDE.sub("", row), codes) for row in remove_new_sheet(rows, release)]
         for line, rows in today.items()
     } == released
+
+
+def test_the_vocabulary_is_exactly_that_of_0_4_0(briefs):
+    assert record_vocabulary(briefs) == read_samples("0.4.0", "vocabulary")
+
+
+def test_the_files_are_exactly_those_of_0_4_0(database, tmp_path):
+    assert record_files(tmp_path, database) == read_samples("0.4.0", "files")
 
 
 def test_cases_that_0_1_could_not_tell_apart_get_its_values(briefs, monkeypatch):

@@ -20,8 +20,15 @@ async def adopt(world):
     return (await world.adopt(**named, **people, terms=terms, fill=fill, meetings=())).body
 
 
-async def call_meeting(world):
-    return await called(world, by=SECRETARY, kind="ordinary", matters="Election of Chair")
+async def begin(world):
+    """Call the meeting, and return the arguments for `finish`."""
+    with world.within(body := await adopt(world)):
+        return body, await called(world, by=SECRETARY, kind="ordinary", matters="Election of Chair")
+
+
+async def finish(world, body, meeting):
+    with world.within(body):
+        await elect_chair(world, meeting)
 
 
 async def elect_chair(world, meeting):

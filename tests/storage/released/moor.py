@@ -30,6 +30,20 @@ AGENDA = f"""\
 """
 
 
+async def begin(world):
+    """Play 24 November, and return the arguments for `finish`."""
+    with world.within(body := await adopt(world)):
+        additional, ordinary = await call_meetings(world)
+        return body, additional, ordinary, await start_votes(world)
+
+
+async def finish(world, body, additional, ordinary, by_phone):
+    """Play 3 December."""
+    with world.within(body):
+        await hold_meeting(world, additional)
+        await prepare_meeting(world, ordinary, by_phone)
+
+
 async def adopt(world):
     return (await world.adopt(key="moor", name="Moor Cluster", channel="C0MOOR", meetings=())).body
 

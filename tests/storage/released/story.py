@@ -59,11 +59,7 @@ class Told(World):
 
 async def play(world):
     """Play the whole story on a migrated, empty database."""
-    await founding.found(world)
-    await workspaces.install(world)
-    await founding.settle_in(world)
-    await founding.change_terms(world)
-    await voting.name_others(world)
+    await set_up(world)
     clinic, room = await voting.decide(world)
     partners = await meeting.partners(world)
     group = await meeting.call_group(world)
@@ -75,11 +71,8 @@ async def play(world):
         first, second = await valley.prepare_meetings(world)
     with world.within(harbour_body := await harbour.adopt(world)):
         ramp, next_year = await harbour.start_vote(world)
-    with world.within(moor_body := await moor.adopt(world)):
-        additional, ordinary = await moor.call_meetings(world)
-        by_phone = await moor.start_votes(world)
-    with world.within(council_body := await council.adopt(world)):
-        election = await council.call_meeting(world)
+    moor_business = await moor.begin(world)
+    election = await council.begin(world)
 
     await world.goes_to(TOMORROW)
     await founding.confirm(world)
@@ -105,11 +98,8 @@ async def play(world):
     with world.within(harbour_body):
         await harbour.write_up_meeting(world, ramp)
         await harbour.prepare_meeting(world)
-    with world.within(moor_body):
-        await moor.hold_meeting(world, additional)
-        await moor.prepare_meeting(world, ordinary, by_phone)
-    with world.within(council_body):
-        await council.elect_chair(world, election)
+    await moor.finish(world, *moor_business)
+    await council.finish(world, *election)
 
     with world.within(valley_body):
         await world.goes_to(valley.SECOND_MEETING)
@@ -120,6 +110,14 @@ async def play(world):
         await valley.remind_voters(world, put_again)
     await meeting.group_sits(world, group)
     await stop(world)
+
+
+async def set_up(world):
+    await founding.found(world)
+    await workspaces.install(world)
+    await founding.settle_in(world)
+    await founding.change_terms(world)
+    await voting.name_others(world)
 
 
 async def hold_cluster_meeting(world, held, room, clinic):
