@@ -8,11 +8,13 @@ from bot.services.bodies.known_people import LanguageQuery, language_of
 from bot.services.bodies.languages import ChannelLanguageQuery, channel_language
 from bot.services.common.write_ups import RECEIPT
 from bot.services.corrections.notices import ABOUT_CORRECTIONS
+from bot.services.people import proxy_vote_receipts
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.people.seated import Seated, SeatedQuery, seated
 from bot.services.read_models.correcting import CorrectingQuery, read_correcting
 from bot.services.read_models.decision import DecisionBrief
 from bot.services.read_models.meeting import MeetingBrief, meeting_brief
+from bot.services.read_models.own_proxy_votes import LodgedVotesQuery, read_lodged_votes
 from bot.services.read_models.register import BriefQuery, brief
 from bot.services.read_models.ruling_request import REQUEST_KINDS, ItemRequest, RequestQuery, read_ruling_request
 from bot.services.read_models.write_up_receipt import ReceiptQuery, read_receipt
@@ -29,7 +31,9 @@ if TYPE_CHECKING:
 
 About = DecisionBrief | MeetingBrief | Seated | ItemRequest
 """The subjects that a message can have, apart from a daily digest."""
-KINDS_WITH_OWN_READER = frozenset({*REQUEST_KINDS, *ABOUT_CORRECTIONS, RECEIPT, WRITE_UP_REQUEST})
+KINDS_WITH_OWN_READER = frozenset(
+    {*REQUEST_KINDS, *ABOUT_CORRECTIONS, RECEIPT, WRITE_UP_REQUEST, proxy_vote_receipts.RECEIPT}
+)
 """The kinds of message that need more than the brief of their decision or meeting."""
 
 
@@ -59,16 +63,8 @@ async def load_message_data(
             act=act, decision=parcel.decision, reader=person or None, outlook=with_forecast, names=by_name, owed=owed
         )
         about = await store.read(brief, query)
-    elif parcel.kind == RECEIPT:
-        about = await store.read(read_receipt, _ask_about_receipt(act, parcel, owed=owed))
-    elif parcel.kind in ABOUT_CORRECTIONS:
-        about = await store.read(read_correcting, _ask_about_corrections(act, parcel, person, owed=owed))
-    elif parcel.kind in AT_MEETINGS:
-        meeting = str(parcel.data["meeting"])
-        meeting_query = MeetingQuery(act=act, meeting=meeting, reader=person or None, owed=owed)
-        about = await store.read(
-            read_write_up_request if parcel.kind == WRITE_UP_REQUEST else meeting_brief, meeting_query
-        )
+    elif parcel.kind in AT_MEETINGS or parcel.kind in ABOUT_CORRECTIONS:
+        about = await _read_meeting(store, act, parcel, owed=owed)
     elif parcel.kind in KINDS_NEEDING_NAMES:
         about = await store.read(seated, SeatedQuery(act=act, body=parcel.body))
     if person:
@@ -83,10 +79,26 @@ def has_subject(parcel: OutboxMessage) -> bool:
     return bool(parcel.decision) or parcel.kind in AT_MEETINGS or parcel.kind in REQUEST_KINDS
 
 
+async def _read_meeting(store: Store, act: Act, parcel: OutboxMessage, *, owed: bool) -> MeetingBrief | None:
+    if parcel.kind == RECEIPT:
+        return await store.read(read_receipt, _ask_about_receipt(act, parcel, owed=owed))
+    if parcel.kind == proxy_vote_receipts.RECEIPT:
+        return await store.read(read_lodged_votes, _ask_about_proxy(act, parcel, owed=owed))
+    if parcel.kind in ABOUT_CORRECTIONS:
+        return await store.read(read_correcting, _ask_about_corrections(act, parcel, act.person, owed=owed))
+    query = MeetingQuery(act=act, meeting=str(parcel.data["meeting"]), reader=act.person or None, owed=owed)
+    return await store.read(read_write_up_request if parcel.kind == WRITE_UP_REQUEST else meeting_brief, query)
+
+
 def _ask_about_receipt(act: Act, parcel: OutboxMessage, *, owed: bool) -> ReceiptQuery:
     meeting, batch = str(parcel.data["meeting"]), str(parcel.data["batch"])
     entries = tuple(str(parcel.data.get("entries", "")).split())
     return ReceiptQuery(act=act, meeting=meeting, batch=batch, entries=entries, reader=act.person, owed=owed)
+
+
+def _ask_about_proxy(act: Act, parcel: OutboxMessage, *, owed: bool) -> LodgedVotesQuery:
+    mandate = str(parcel.data.get("mandate", ""))
+    return LodgedVotesQuery(act=act, meeting=str(parcel.data["meeting"]), mandate=mandate, reader=act.person, owed=owed)
 
 
 def _ask_about_corrections(act: Act, parcel: OutboxMessage, person: str, *, owed: bool) -> CorrectingQuery:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum
@@ -130,11 +131,13 @@ class LodgedProxy:
     set_aside_by: str | None = None
     """Who said that the motion asks a different question from its agenda item. The proxy is then ended."""
     unconfirmed_from: str | None = None
-    """If an officer lodged it and the member's word may be needed, what stood before: a `Choice`, or `NO_VOTE`."""
+    """If the member's word may be needed, what stands without it: a `Choice`, `NO_VOTE` or `ASSUMED`."""
 
 
 FREE, NO_VOTE = "free", "none"
 """Besides a `Choice`, what a proxy can be on an agenda item: its holder decides, or it casts no vote."""
+ASSUMED = "assumed"
+"""No vote stands without the member's word, because their For was not given on the business as it now is."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -159,3 +162,5 @@ class ProxyInstruction:
     """How and when it reached that officer."""
     needs_confirmation: bool = False
     """A result that depends on it waits for the member."""
+    titles: Mapping[str, str] | None = None
+    """The titles that the item and its parts had when it was lodged, by ID. None before 0.5.0."""

@@ -57,7 +57,7 @@ NOT_PERSONAL = {
         *("matterquestions.form", "meetingentries.note", "movings.reason", "notedrafts.shown", "notedrafts.typed"),
         *("notedrafts.saved", "notedrafts.motion_text", "notedrafts.motion_cost", "notedrafts.hands"),
         *("petitions.title", "petitions.form", "proposals.title", "proposals.text", "proposals.reason"),
-        *("proposals.form", "ratifications.note", "recordcorrections.preview"),
+        *("proposals.form", "proxyinstructions.titles", "ratifications.note", "recordcorrections.preview"),
         *("sentups.title", "sentups.words", "sentups.attention", "sentups.concern", "sentups.own"),
         *("sittings.matters", "sittings.place", "sittings.financial_log", "sittings.reason"),
         *("sittings.name", "sittings.opening_words"),

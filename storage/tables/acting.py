@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from datetime import date, datetime
 
 from sqlalchemy import Index, UniqueConstraint
 
 from bot.rules.facts.record import Choice
-from storage.columns import Instant, Words
+from storage.columns import Document, Instant, Words
 from storage.facts.acting import MandateKind, OfferState
 from storage.tables.base import Row, column, flag, holds, number, owned, where
 
@@ -99,4 +100,5 @@ class ProxyInstructions(Row, table=True):
     received: str | None
     received_on: date | None
     needs_confirmation: bool
+    titles: Mapping[str, str] | None = column(Document(), nullable=True)
     __table_args__ = (owned("meetings", "meeting"), UniqueConstraint("team", "id"), Index(None, "team", "meeting"))

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from bot.services.agenda.items import set_title
 from bot.services.people.at_meeting import load_meeting, tell_at
 from bot.text import words
 from tests.outside.pages import find_huw, run
-from tests.outside.phone import Phone
+from tests.outside.phone import HUW, Phone
 from tests.stories.console import Console
-from tests.stories.workspace import CHANNEL, open_prepared_workspace
+from tests.stories.workspace import CHANNEL, open_prepared_workspace, text_of
 
 
 async def test_a_proxy_vote_is_lodged_and_changed_on_the_page(tmp_path):
@@ -29,6 +30,11 @@ async def test_a_proxy_vote_is_lodged_and_changed_on_the_page(tmp_path):
         await phone.press("Ask proxy", {"Physio": "Abstain"})
         rows = await run(workspace, lambda tx: tx.proxy_instructions(meeting))
         assert [row.answer for row in rows] == ["against", "abstain"]
+        await run(workspace, lambda tx: set_title(tx, tx.item(rows[0].item), "Podiatry"))
+        assert "Podiatry" not in text_of(await workspace.emailed(HUW, "renamed or removed"))
+        page = await phone.open(f"meeting/{meeting}")
+        assert "Physio: Abstain" in page.text
+        assert "New title: Podiatry" in page.text
 
 
 async def test_a_meetings_page_opens_for_a_member_who_was_asked_about_a_correction(tmp_path):

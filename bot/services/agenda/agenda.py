@@ -50,6 +50,7 @@ from bot.services.people.at_meeting import (
 )
 from bot.services.people.confidence import item_told
 from bot.services.people.meeting_facts import MeetingFacts
+from bot.services.people.proxy_vote_receipts import tell_proxy_voters
 from bot.services.record.matter_links import Links, NewBusiness
 from storage.facts import Act, Agreement, Consent, ItemKind, ItemState
 from storage.queries.inbox import service_result
@@ -297,6 +298,7 @@ def leave_off(tx: Transaction, house: MeetingFacts, item: AgendaItem) -> LeftOut
     tx.update_item(item.id, state=ItemState.NOT_TAKEN, settled_at=tx.now(), left_off_by=tx.act.person)
     place_item(tx, item)
     tx.log(house.body.id, "slack:agenda:item-left-out", {"item": item.id})
+    tell_proxy_voters(tx, item)
 
     if item.state is ItemState.ACCEPTED:
         note_edit(tx, house)

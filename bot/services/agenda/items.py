@@ -18,6 +18,7 @@ from bot.services.common.visibility import WITHHELD
 from bot.services.people.at_meeting import days_off, out_of_phase
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import is_agenda_past
+from bot.services.people.proxy_vote_receipts import tell_proxy_voters
 from bot.services.people.ruling_requests import forward_requests
 from storage.facts import AgendaItem, ItemKind, ItemState
 
@@ -94,6 +95,8 @@ def set_title(tx: Transaction, item: AgendaItem, title: str) -> None:
         item.id, title=title, former_titles=former or None, proposed_title=None, notified_at=None, on_summons=None
     )
     tx.log(item.body, "slack:agenda:item-renamed", {"item": item.id, "title": tx.text(title)})
+    if item.kind is ItemKind.MATTER and title != item.title:
+        tell_proxy_voters(tx, item)
 
 
 def is_automatic(item: AgendaItem) -> bool:

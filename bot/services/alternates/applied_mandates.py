@@ -14,6 +14,7 @@ from bot.services.common.cover import MEETING_LENGTH, lasts, list_cover_at, list
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify
 from bot.services.interests.suggestions import suggest_to_alternate
+from bot.services.matters.headings import find_motion_scope
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.in_body import may_sit
 from bot.services.people.meeting_cover import list_ended_since
@@ -82,7 +83,9 @@ def _reseat(tx: Transaction, decision: Decision, mandates: Iterable[Mandate]) ->
 
 def _instruct(tx: Transaction, decision: Decision, mandates: Iterable[Mandate]) -> list[Mandate]:
     tabled = tx.tabled(decision.id) if decision.channel is Channel.MEETING else None
-    return list(mandates) if tabled is None else apply_instructions(tx, mandates, tabled.meeting, tabled.item)
+    if tabled is None:
+        return list(mandates)
+    return apply_instructions(tx, mandates, tabled.meeting, find_motion_scope(tx, tabled))
 
 
 def _has_member_come(tx: Transaction, decision: Decision, mandate: Mandate) -> bool:
@@ -374,7 +377,7 @@ def _add_doubts(
     """Mark a proxy on a motion with what its member may have to confirm."""
     if (mandate := tx.mandate(proxy.mandate or "")) is not None:
         instructions = load_instructions(tx, mandate, tabled.meeting)
-        proxy = replace(proxy, unconfirmed_from=instructions.find_unconfirmed_from(tabled.item))
+        proxy = replace(proxy, unconfirmed_from=instructions.find_unconfirmed_from(find_motion_scope(tx, tabled)))
     if not set_aside or proxy.instruction is None:
         return proxy
     data = {"proxy": proxy.id, "grantor": proxy.grantor}

@@ -20,9 +20,10 @@ from storage.facts import ItemKind, ItemState, Ratification
 from storage.facts.record_corrections import HowDecided, MissingVote
 
 if TYPE_CHECKING:
+    from collections.abc import Iterator
     from datetime import datetime
 
-    from bot.rules.facts.record import MeetingVote
+    from bot.rules.facts.record import MeetingVote, Proxy
     from bot.services.corrections.business import Edits
     from bot.services.people.meeting_facts import MeetingFacts
     from bot.services.record.ratification_votes import MeetingAsked
@@ -100,7 +101,9 @@ def recount_ratification(tx: Transaction, before: Question, after: Question, edi
     start = earlier.vote if earlier is not None and earlier.vote is not None else before.asked.vote
     known = before.choices if how is HowDecided.COUNTED and find_how(earlier) is how else {}
     choices = known | edits.votes if how is HowDecided.COUNTED else {}
-    vote = _enter_votes(_follow_roll(start, before.asked.vote, after.asked.vote), after, how, choices)
+    proxies = tuple(_follow_proxies(start, before.asked.vote, after.asked.vote, edits))
+    vote = replace(_follow_roll(start, before.asked.vote, after.asked.vote), proxies=proxies)
+    vote = _enter_votes(vote, after, how, choices)
     listed = {(voter.seat, voter.person) for hand in before.hands for voter in hand.voters}
     missing = tuple(
         MissingVote(decision=after.decision.id, seat=voter.seat, person=voter.person, is_proxy=bool(voter.proxy))
@@ -142,10 +145,21 @@ def find_how(answer: Ratification | None) -> HowDecided:
     return HowDecided.AGREED if answer.ratified else HowDecided.REFUSED
 
 
+def _follow_proxies(vote: MeetingVote, before: MeetingVote, after: MeetingVote, edits: Edits) -> Iterator[Proxy]:
+    """Keep each instruction as it was counted, unless the correction changes its proxy. An item's heading can change."""
+    stored = {proxy.grantor: proxy.instruction for proxy in vote.proxies}
+    lodged = {mandate.seat for mandate in edits.proxies}
+    for proxy in after.proxies:
+        if proxy.instruction is None or proxy.grantor in lodged or proxy not in before.proxies:
+            yield proxy
+        elif proxy.grantor in stored:
+            yield replace(proxy, instruction=stored[proxy.grantor])
+
+
 def _follow_roll(vote: MeetingVote, before: MeetingVote, after: MeetingVote) -> MeetingVote:
     """Change a stored vote only as the correction changed the roll, so that nothing else since then gets in."""
     order = list(dict.fromkeys((*after.present, *vote.present, *vote.recused, *after.recused)))
-    changes: dict[str, Any] = {"proxies": after.proxies, "had_quorum": after.had_quorum}
+    changes: dict[str, Any] = {"had_quorum": after.had_quorum}
     for name in ("present", "acting", "doubled", "vacant", "recused", "unruled"):
         stored, old, new = (set(getattr(source, name)) for source in (vote, before, after))
         if old != new:

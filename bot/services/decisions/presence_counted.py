@@ -14,13 +14,16 @@ from bot.rules.facts.record import MeetingVote
 from bot.rules.forecast.ratified import count_proxy_votes
 from bot.services.common.messages import notify, refresh_notification
 from bot.services.common.write_ups import add_to_batch, find_held_batch, queue_receipts
+from bot.services.matters.headings import find_scope
 from bot.services.people.attendance import load_attendance_list
+from bot.services.people.proxy_instructions import find_motion_vote, map_instructions
 from bot.services.people.unconfirmed_alternates import unsent
 from bot.services.record.confirmers import list_awaited_givers
 from bot.services.record.disputes import matters
 from bot.services.record.objection_endings import is_minuted
 from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.ratification_roll import asked_at, load_as_held
+from bot.services.record.ratification_votes import find_ratification_item
 from bot.services.record.rules_input import apply_denials, load_facts
 from storage.facts import DecisionState, OfferState, PresenceState, StepKind
 from storage.facts.around_meetings import VOTE_CLAIMS, Claim, Denial, Denies
@@ -78,7 +81,10 @@ class Counted:
     held_at: str
     """When the meeting was, in ISO form."""
     answer: str = ""
-    """For a ratification, how the member voted, or `refused` if it was refused with no votes recorded."""
+    """For a ratification, how the member voted, or `refused` if it was refused with no votes recorded.
+
+    For a proxy vote, the `origin` of its `AppliedVote`.
+    """
     about: str = ""
     """The deduplication key for a notice that covers several decisions. If empty, it covers only this one."""
     other_answers: tuple[str, ...] = ()
@@ -208,8 +214,15 @@ def _list_ratifiers(tx: Transaction, facts: DecisionFacts, meeting: Meeting, ans
                 by=answer.recorded_by,
                 how=Counts.BY_PROXY,
                 held_at=meeting.held_at.isoformat(),
-                answer="ratification",
+                answer=_find_origin(tx, facts.decision, meeting, asked.holders[seat]) or "ratification",
             )
+
+
+def _find_origin(tx: Transaction, decision: Decision, meeting: Meeting, member: str) -> str:
+    """Return `heading` if that is where a member gave their proxy vote on a ratification."""
+    item = find_ratification_item(tx, decision, meeting)
+    instructions = map_instructions(tx, meeting.id).get(member) if item and item.heading else None
+    return instructions.find_vote(find_scope(tx, item)).origin if item and instructions else ""
 
 
 def _list_departed(tx: Transaction, meeting: Meeting, at: datetime | None) -> Iterator[Counted]:
@@ -274,12 +287,15 @@ def _list_counted(tx: Transaction, facts: DecisionFacts) -> Iterator[Counted]:
             how = Counts.PROXIED if seat in facts.presence_unsure else Counts.SILENT
             yield build(seat=seat, person=person, by=by, how=how)
     yield from (leaver for leaver in _list_departed(tx, meeting, decision.closed_at) if leaver.person not in voted)
-    for proxy in _list_absent_proxies(facts):
+    for proxy in list_absent_proxies(facts):
         how = Counts.SET_ASIDE if proxy.set_aside_by else Counts.BY_PROXY
-        yield build(seat=proxy.grantor, person=proxy.lodged_by, by=proxy.set_aside_by or decision.opened_by, how=how)
+        by = proxy.set_aside_by or decision.opened_by
+        yield build(
+            seat=proxy.grantor, person=proxy.lodged_by, by=by, how=how, answer=find_motion_vote(tx, proxy).origin
+        )
 
 
-def _list_absent_proxies(facts: DecisionFacts) -> Iterator[LodgedProxy]:
+def list_absent_proxies(facts: DecisionFacts) -> Iterator[LodgedProxy]:
     """Yield the proxies on a motion whose absent member may not know what they were used for, or that they weren't."""
     there = facts.room.there if facts.room else {}
     for seat, proxy in {proxy.grantor: proxy for proxy in facts.proxies}.items():

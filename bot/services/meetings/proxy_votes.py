@@ -12,13 +12,13 @@ from bot.services.alternates.mandate_answers import presume_accepted
 from bot.services.alternates.mandate_messages import list_cut_short
 from bot.services.common.cover import list_meeting_cover
 from bot.services.common.fields import FieldErrors
-from bot.services.conflicts.items_ahead import DECIDED
+from bot.services.matters.headings import Scope, find_motion_scope, find_scope
 from bot.services.matters.interests import list_ruled_out
 from bot.services.people.confidence import is_item_hidden
 from bot.services.people.meeting_hours import was_observed
 from bot.services.people.proxy_instructions import REST, Instructions, load_instructions
+from bot.services.people.proxy_items import is_votable, map_titles
 from bot.services.people.proxy_vote_receipts import send_receipt
-from bot.services.record.outcomes import list_motions
 from storage.facts import (
     DecisionState,
     ItemKind,
@@ -79,20 +79,33 @@ def list_open_items(tx: Transaction, meeting: MeetingFacts, member: str) -> list
     is_own = member == tx.act.person
     if is_own and not can_instruct(tx, meeting):
         return []
+    decided = set() if is_own else list_decided_items(tx, meeting)
+    taken = list_scopes_put(tx, meeting, DecisionState.OPEN, DecisionState.CLOSED) if is_own else []
+    closed = {item.id for scope in taken for item in (scope.item, *scope.headings)}
     return [
         item
         for item in tx.items(meeting.meeting.id)
-        if item.kind in DECIDED and not item.standing
-        if item.state in (ItemState.PROPOSED, ItemState.ACCEPTED) or (not is_own and was_put(tx, item))
+        if is_votable(item) and item.id not in closed
+        if item.state in (ItemState.PROPOSED, ItemState.ACCEPTED) or item.id in decided
         if not is_item_hidden(tx, item.id, tx.act.person) and member not in list_ruled_out(tx, item.matter)
-        if not is_own or all(motion.state is DecisionState.WITHDRAWN for motion in list_motions(tx, item))
     ]
 
 
-def was_put(tx: Transaction, item: AgendaItem) -> bool:
-    if item.kind is ItemKind.RATIFICATION:
-        return item.state is ItemState.DONE
-    return any(motion.state is DecisionState.CLOSED for motion in list_motions(tx, item))
+def list_scopes_put(tx: Transaction, meeting: MeetingFacts, *states: DecisionState) -> list[Scope]:
+    """Return the scope of each ratification that was answered, and of each motion in one of these states."""
+    ratifications = (item for item in tx.items(meeting.meeting.id) if item.kind is ItemKind.RATIFICATION)
+    scopes = [find_scope(tx, item) for item in ratifications if item.state is ItemState.DONE]
+    for tabled in tx.tabled_at(meeting.meeting.id):
+        motion = tx.decision(tabled.decision)
+        if motion is not None and motion.state in states:
+            scopes.append(find_motion_scope(tx, tabled))
+    return scopes
+
+
+def list_decided_items(tx: Transaction, meeting: MeetingFacts) -> set[str]:
+    """Return the items whose proxy votes apply to something that has been decided."""
+    scopes = list_scopes_put(tx, meeting, DecisionState.CLOSED)
+    return {item.id for scope in scopes for item in (scope.item, *scope.headings, *scope.parts)}
 
 
 def check_items(
@@ -116,13 +129,17 @@ def lodge_own_votes(
     current = load_instructions(tx, mandate, meeting.meeting.id)
     if mandate.recorded_by and may_be_free(meeting.terms, by=mandate.seat).met:
         answers = {**answers, REST: FREE}
+    # Giving the same vote again confirms it for an item that has changed.
+    outdated = {item for item, row in current.current.items() if row.titles != map_titles(current.agenda, item)}
+    if outdated:
+        outdated &= {item.id for item in list_open_items(tx, meeting, mandate.given_by)}
     for item, answer in answers.items():
-        if answer != current.own.get(item, "") or item in current.recorded:
+        if answer != current.own.get(item, "") or item in current.recorded or item in outdated:
             store_instruction(tx, meeting, build_instruction(tx, meeting, mandate, item, answer))
     stored = load_instructions(tx, mandate, meeting.meeting.id)
     # A proxy that would cut a longer one short still waits for its holder, so that the member can be warned first.
     if stored.answers and mandate.state is OfferState.OFFERED and not list_cut_short(tx, mandate):
-        stored = Instructions(presume_accepted(tx, meeting.body, mandate), stored.rows)
+        stored = replace(stored, mandate=presume_accepted(tx, meeting.body, mandate))
     if stored.rows:
         send_receipt(tx, meeting, stored)
     return ProxyVotesLodged(count=len(stored.answers.keys() - {REST}))
@@ -155,6 +172,8 @@ def copy_instructions(tx: Transaction, earlier: Instructions, mandate: Mandate) 
 
 def store_instruction(tx: Transaction, meeting: MeetingFacts, row: ProxyInstruction) -> None:
     """Store and log an instruction. Like a ballot, its choice is logged as a commitment."""
+    if row.titles is None:
+        row = replace(row, titles=map_titles({item.id: item for item in tx.items(row.meeting)}, row.item))
     tx.add_proxy_instruction(row)
     data: dict[str, object] = {"meeting": row.meeting, "mandate": row.mandate, "item": row.item, "of": row.person}
     data["instruction"] = tx.text(row.answer) if row.answer else None

@@ -8,6 +8,7 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.conduct.acting import may_be_free
 from bot.rules.facts.findings import Finding, Refusal
+from bot.services.agenda.order import is_listed
 from bot.services.alternates.applied_mandates import renew_proxy
 from bot.services.alternates.mandate_answers import end, presume_accepted
 from bot.services.alternates.mandate_spans import Span
@@ -19,6 +20,7 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.decisions.meeting_denials import list_business
 from bot.services.decisions.presence_counted import list_counted_at
 from bot.services.decisions.presence_denied import Deny, deny
+from bot.services.matters.headings import find_motion_scope, find_scope
 from bot.services.meetings.apologies import sent_apologies
 from bot.services.meetings.attendance import note, noted
 from bot.services.meetings.proxy_votes import (
@@ -29,12 +31,13 @@ from bot.services.meetings.proxy_votes import (
     copy_instructions,
     find_proxy,
     has_begun,
+    list_decided_items,
     store_instruction,
-    was_put,
 )
 from bot.services.people.at_meeting import change, load_meeting, open_at, refuse_at, tell_at, unfit_at
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.proxy_instructions import REST, Instructions, load_instructions
+from bot.services.people.proxy_items import is_votable, list_with_headings
 from bot.services.people.proxy_vote_receipts import end_receipt, send_receipt
 from bot.services.record.rules_input import load_facts
 from storage.facts import (
@@ -46,7 +49,7 @@ from storage.facts import (
     ReceivedBy,
     SittingState,
 )
-from storage.facts.acting import FREE, ProxyInstruction
+from storage.facts.acting import FREE, NO_VOTE, ProxyInstruction
 from storage.facts.around_meetings import Denies
 
 if TYPE_CHECKING:
@@ -253,7 +256,8 @@ def _store_recorded(
     for item, answer in answers.items():
         if answer != recorded.get(item, ""):
             row = replace(template, id=tx.new_id(), item=item, answer=answer, recorded_by=tx.act.person)
-            has_own = item in before.own or mandate.instruction is not None
+            has_own = any(ident in before.own for ident in list_with_headings(before.agenda, item))
+            has_own = has_own or mandate.instruction is not None
             store_instruction(tx, meeting, replace(row, needs_confirmation=bool(answer) and (is_doubtful or has_own)))
     after = load_instructions(tx, mandate, meeting.meeting.id)
     _update_open_motions(tx, meeting, before, after)
@@ -264,7 +268,8 @@ def _update_open_motions(tx: Transaction, meeting: MeetingFacts, before: Instruc
     for listed in open_at(tx, meeting.meeting.id):
         motion, tabled = tx.lock_decision(listed.id, exclusive=True), tx.tabled(listed.id)
         is_applied = any(proxy.mandate == after.mandate.id for proxy in tx.proxies(listed.id))
-        if motion and tabled and (not is_applied or before.get_answer(tabled.item) != after.get_answer(tabled.item)):
+        scope = find_motion_scope(tx, tabled) if tabled else None
+        if motion and scope and (not is_applied or before.find_vote(scope).answer != after.find_vote(scope).answer):
             renew_proxy(tx, motion, after.mandate)
 
 
@@ -280,9 +285,8 @@ def disown_proxy_votes(tx: Transaction, command: DisownProxyVotes) -> ProxyVotes
         return refuse_at(tx, "objection", not_met(meeting.terms, "no-recorded-vote", "membership"), meeting)
     if meeting.sitting.has_approved_minutes:
         return refuse_at(tx, "objection", _build_error("proxy-in-minutes"), meeting)
-    is_used = _object_where_counted(tx, meeting, before.recorded.keys())
-    for item in before.recorded.keys() - (_list_taken(tx, meeting) if is_used else set()):
-        store_instruction(tx, meeting, build_instruction(tx, meeting, mandate, item, before.own.get(item, "")))
+    is_used = _object_where_counted(tx, meeting, before)
+    _take_back(tx, meeting, before, list_decided_items(tx, meeting) if is_used else set())
     after = load_instructions(tx, mandate, command.meeting)
     _update_open_motions(tx, meeting, before, after)
     for officer in sorted({row.recorded_by or "" for row in before.recorded.values()}):
@@ -293,19 +297,33 @@ def disown_proxy_votes(tx: Transaction, command: DisownProxyVotes) -> ProxyVotes
     return ProxyVotesLodged(count=len(after.own.keys() - {REST}))
 
 
-def _list_taken(tx: Transaction, meeting: MeetingFacts) -> set[str]:
-    """Return the items whose instructions are part of the record, and so are disputed rather than taken back."""
-    return {item.id for item in tx.items(meeting.meeting.id) if was_put(tx, item)}
+def _take_back(tx: Transaction, meeting: MeetingFacts, instructions: Instructions, decided: Collection[str]) -> None:
+    """Restore the member's own answers. Those on `decided` items are part of the record, and are disputed instead."""
+    own = instructions.keep(lambda row: row.recorded_by is None)
+
+    def restore(item: str, row: ProxyInstruction | None, default: str) -> None:
+        restored = build_instruction(tx, meeting, instructions.mandate, item, row.answer if row else default)
+        store_instruction(tx, meeting, replace(restored, titles=row.titles if row else None))
+
+    for item in instructions.recorded:
+        if item not in decided:
+            restore(item, own.current.get(item), "")
+    # A disputed vote on a heading must not reach the parts that are still to be taken.
+    left = load_instructions(tx, instructions.mandate, meeting.meeting.id)
+    for part in filter(is_votable, left.agenda.values()):
+        if part.id not in decided and (row := left.find_row(part.id)) is not None and row.recorded_by:
+            restore(part.id, own.find_row(part.id), instructions.mandate.instruction or NO_VOTE)
 
 
-def _object_where_counted(tx: Transaction, meeting: MeetingFacts, items: Collection[str]) -> bool:
-    """Object to the actor's proxy vote on each closed decision under these items. Return whether there are any."""
+def _object_where_counted(tx: Transaction, meeting: MeetingFacts, instructions: Instructions) -> bool:
+    """Object to each closed decision that counted what an officer lodged. Return whether there are any."""
     ident, is_used = meeting.meeting.id, False
-    item_of = {item.decision: item.id for item in tx.items(ident)}
-    item_of |= {tabled.decision: tabled.item for tabled in tx.tabled_at(ident)}
+    scopes = {item.decision: find_scope(tx, item) for item in tx.items(ident) if item.decision and is_listed(item)}
+    scopes |= {tabled.decision: find_motion_scope(tx, tabled) for tabled in tx.tabled_at(ident)}
     for decision in filter(None, map(tx.decision, list_business(tx, ident))):
         counted = list_counted_at(tx, load_facts(tx, decision), ident, tx.act.person)
-        if (REST in items or item_of.get(decision.id) in items) and any(row.how.is_of_proxy for row in counted):
+        is_lodged = any(row.recorded_by for row in instructions.find_vote(scopes.get(decision.id)).rows)
+        if (REST in instructions.recorded or is_lodged) and any(row.how.is_of_proxy for row in counted):
             deny(tx, Deny(act=tx.act, decision=decision.id, said=Denies.AGREEING))
             is_used = True
     return is_used

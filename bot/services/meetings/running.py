@@ -25,6 +25,7 @@ from bot.services.common.roles import Phase
 from bot.services.common.write_ups import release_batches, reuse_summary
 from bot.services.decisions.casting_vote import review_ties
 from bot.services.decisions.signature import bring_vetoes_forward
+from bot.services.decisions.unused_proxy_votes import tell_unused
 from bot.services.matters.interests import list_interests
 from bot.services.meetings.attendance import note
 from bot.services.meetings.quorum import find_lost_quorum
@@ -296,6 +297,7 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
     tx.log(meeting.body.id, "slack:meeting:closed", data)
     bring_vetoes_forward(tx, meeting.body.id, meeting.meeting.id)
     reuse_summary(tx, meeting.meeting.id, meeting.body.channel, f"meeting-over:{meeting.meeting.id}")
+    tell_unused(tx, meeting.meeting)
     release_batches(tx, meeting.meeting.id)
     review_ties(tx, meeting.meeting.id)
     tx.checkpoint(meeting.body.id)

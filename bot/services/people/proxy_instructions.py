@@ -2,23 +2,30 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
+from functools import cached_property
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Choice
+from bot.services.common.cover import list_meeting_cover
+from bot.services.matters.headings import find_motion_scope
+from bot.services.people.proxy_items import get_voted_title, is_votable, list_with_headings, match_to_agenda
 from storage.facts import MandateKind
-from storage.facts.acting import FREE, NO_VOTE
+from storage.facts.acting import ASSUMED, FREE, NO_VOTE
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Callable, Iterable, Mapping
     from datetime import date
 
-    from storage.facts import LodgedProxy, Mandate
+    from bot.services.matters.headings import Scope
+    from storage.facts import AgendaItem, LodgedProxy, Mandate, Meeting
     from storage.facts.acting import ProxyInstruction
     from storage.transaction import Transaction
 
 REST = ""
 """In place of an item's ID, all the business that has no instruction of its own."""
+PRECEDENCE = (Choice.AGAINST.value, NO_VOTE, Choice.ABSTAIN.value, Choice.FOR.value)
+"""If a member's votes on the items that one motion covers differ, the first of these counts."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -31,12 +38,31 @@ class Lodging:
     day: date
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AppliedVote:
+    """How a proxy votes on one motion or ratification."""
+
+    answer: str
+    """A `Choice`, `FREE` or `NO_VOTE`."""
+    rows: tuple[ProxyInstruction, ...] = ()
+    """The instructions that give this answer."""
+    origin: str = ""
+    """`heading` or `parts`, if it was not given on the item itself."""
+    is_assumed: bool = False
+    """It is a For, but some of the business has been added or renamed since, or was given no vote."""
+
+    @property
+    def items(self) -> set[str]:
+        return {row.item for row in self.rows}
+
+
+@dataclass(frozen=True)
 class Instructions:
     """One proxy's instructions for one meeting. What an officer lodges applies until the member next answers."""
 
     mandate: Mandate
     rows: tuple[ProxyInstruction, ...]
+    agenda: Mapping[str, AgendaItem] = field(default_factory=dict)
 
     @property
     def own(self) -> dict[str, str]:
@@ -50,9 +76,27 @@ class Instructions:
         latest = {row.item: row for row in self.rows}
         return {item: row for item, row in latest.items() if row.recorded_by and row.answer}
 
+    @cached_property
+    def current(self) -> dict[str, ProxyInstruction]:
+        """The instructions that apply, by item."""
+        own = {row.item: row for row in self.rows if row.recorded_by is None}
+        return {item: row for item, row in own.items() if row.answer} | self.recorded
+
     @property
     def answers(self) -> dict[str, str]:
-        return self.own | {item: row.answer for item, row in self.recorded.items()}
+        return {item: row.answer for item, row in self.current.items()}
+
+    @property
+    def voted_items(self) -> list[str]:
+        """The items that have a For, Against or Abstain of their own."""
+        return [item for item, row in self.current.items() if read_choice(row.answer)]
+
+    @property
+    def rest(self) -> str:
+        """The answer on all other business. A proxy that an officer lodged covers only what they entered."""
+        if REST in self.current:
+            return self.current[REST].answer
+        return NO_VOTE if self.mandate.recorded_by else self.mandate.instruction or FREE
 
     @property
     def is_removed(self) -> bool:
@@ -62,18 +106,56 @@ class Instructions:
     @property
     def confirmed(self) -> Instructions:
         """The instructions without those that a result could not rest on until the member confirms them."""
-        return Instructions(self.mandate, tuple(row for row in self.rows if not row.needs_confirmation))
+        return self.keep(lambda row: not row.needs_confirmation)
 
-    def get_answer(self, item: str) -> str:
-        """Return a `Choice`, `FREE` or `NO_VOTE`. A proxy that an officer lodged covers only what they entered."""
-        answers, mandate = self.answers, self.mandate
-        default = NO_VOTE if mandate.recorded_by else mandate.instruction or FREE
-        return answers.get(item) or answers.get(REST) or default
+    def keep(self, is_wanted: Callable[[ProxyInstruction], bool]) -> Instructions:
+        return replace(self, rows=tuple(filter(is_wanted, self.rows)))
 
-    def find_unconfirmed_from(self, item: str) -> str | None:
-        """Return what stood on an item before an officer's unconfirmed change, or None if there is no such change."""
-        earlier = self.confirmed.get_answer(item)
-        return None if earlier == self.get_answer(item) else read_choice(earlier) or NO_VOTE
+    def find_row(self, item: str) -> ProxyInstruction | None:
+        """Return the instruction on an item, or else on its nearest heading that has one."""
+        return next(filter(None, map(self.current.get, list_with_headings(self.agenda, item))), None)
+
+    def has_vote_on(self, item: str) -> bool:
+        """Return whether a For, Against or Abstain was given on an item, or on a heading that then included it."""
+        row = self.find_row(item)
+        return row is not None and read_choice(row.answer) is not None and item in (row.titles or {})
+
+    def find_vote(self, scope: Scope | None) -> AppliedVote:
+        """Return how the proxy votes on an item and the parts that are covered or, without one, on other business."""
+        items = [scope.item, *filter(is_votable, scope.parts)] if scope else []
+        rows = {item.id: row for item in items if (row := self.find_row(item.id))}
+        if scope is None or not rows:
+            return AppliedVote(answer=self.rest, rows=(self.current[REST],) if REST in self.current else ())
+        answers = {row.answer for row in rows.values()}
+        headings = {item.heading for item in items}
+        has_gap = any(item.id not in rows and item.id not in headings for item in items)
+        if has_gap and read_choice(self.rest):
+            answers.add(self.rest)
+            has_gap = False
+        answer = min(answers, key=PRECEDENCE.index)
+        is_changed = any(self._has_changed(item, row) for item, row in rows.items())
+        used = {item: row for item, row in rows.items() if row.answer == answer}
+        origin = "parts"
+        if scope.item.id in used:
+            origin = "" if scope.item.id in self.current else "heading"
+        is_assumed = answer == Choice.FOR and (has_gap or is_changed)
+        return AppliedVote(answer=answer, rows=tuple(used.values()), origin=origin, is_assumed=is_assumed)
+
+    def find_unconfirmed_from(self, scope: Scope | None) -> str | None:
+        """Return what stands without the member's confirmation, or None if the vote needs none."""
+        vote = self.find_vote(scope)
+        earlier = self.confirmed.find_vote(scope)
+        if earlier.answer != vote.answer:
+            return read_choice(earlier.answer) or (ASSUMED if vote.is_assumed else NO_VOTE)
+        return ASSUMED if vote.is_assumed or earlier.is_assumed else None
+
+    def _has_changed(self, item: str, row: ProxyInstruction) -> bool:
+        """Return whether an item, or a heading through which it takes this vote, was added or renamed afterwards."""
+        path = list_with_headings(self.agenda, item)
+        titles = row.titles or {}
+        return any(
+            titles.get(ident) != get_voted_title(self.agenda[ident]) for ident in path[: path.index(row.item) + 1]
+        )
 
 
 def read_choice(answer: str | None) -> Choice | None:
@@ -81,16 +163,51 @@ def read_choice(answer: str | None) -> Choice | None:
 
 
 def load_instructions(tx: Transaction, mandate: Mandate, meeting: str) -> Instructions:
-    return Instructions(mandate, tuple(row for row in tx.proxy_instructions(meeting) if row.mandate == mandate.id))
+    rows = [row for row in tx.proxy_instructions(meeting) if row.mandate == mandate.id]
+    agenda = {item.id: item for item in tx.items(meeting)} if rows else {}
+    return Instructions(mandate, match_to_agenda(rows, agenda), agenda)
 
 
-def apply_instructions(tx: Transaction, mandates: Iterable[Mandate], meeting: str, item: str) -> list[Mandate]:
+def map_instructions(tx: Transaction, meeting: str) -> dict[str, Instructions]:
+    """Return each member's latest instructions for a meeting, even if their proxy has ended."""
+    latest = {row.person: row.mandate for row in tx.proxy_instructions(meeting)}
+    mandates = filter(None, map(tx.mandate, latest.values()))
+    return {mandate.given_by: load_instructions(tx, mandate, meeting) for mandate in mandates}
+
+
+def list_live_instructions(tx: Transaction, meeting: Meeting) -> list[Instructions]:
+    """Return the instructions of each member whose proxy for a meeting has not ended."""
+    instructed = {row.mandate for row in tx.proxy_instructions(meeting.id)}
+    cover = list_meeting_cover(tx, meeting, MandateKind.PROXY, with_requests=True) if instructed else []
+    return [load_instructions(tx, mandate, meeting.id) for mandate in cover if mandate.id in instructed]
+
+
+def list_voted_items(tx: Transaction, meeting: Meeting) -> set[str]:
+    """Return the items on which any live proxy has an instruction of their own."""
+    return {item for instructions in list_live_instructions(tx, meeting) for item in instructions.current} - {REST}
+
+
+def find_motion_vote(tx: Transaction, proxy: LodgedProxy) -> AppliedVote:
+    """Return the instructions from which a proxy on a motion got its vote, ignoring any that were given since."""
+    stored = AppliedVote(answer=proxy.instruction or FREE)
+    tabled = tx.tabled(proxy.decision)
+    mandate = tx.mandate(proxy.mandate or "")
+    if tabled is None or mandate is None:
+        return stored
+    instructions = load_instructions(tx, mandate, tabled.meeting).keep(lambda row: row.at <= proxy.lodged_at)
+    vote = instructions.find_vote(find_motion_scope(tx, tabled))
+    return vote if vote.answer == stored.answer else stored
+
+
+def apply_instructions(
+    tx: Transaction, mandates: Iterable[Mandate], meeting: str, scope: Scope | None
+) -> list[Mandate]:
     """Return the mandates as they are on one item: each proxy with its instruction there, unless it casts no vote."""
     applied = []
     for mandate in mandates:
         if mandate.kind is not MandateKind.PROXY:
             applied.append(mandate)
-        elif (answer := load_instructions(tx, mandate, meeting).get_answer(item)) != NO_VOTE:
+        elif (answer := load_instructions(tx, mandate, meeting).find_vote(scope).answer) != NO_VOTE:
             applied.append(replace(mandate, instruction=read_choice(answer)))
     return applied
 

@@ -5,29 +5,46 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.services.people.at_meeting import load_meeting, retell_at
-from bot.services.people.proxy_instructions import REST
+from bot.services.people.confidence import is_item_hidden
+from bot.services.people.proxy_instructions import list_live_instructions
+from storage.facts import SittingState
 
 if TYPE_CHECKING:
     from bot.services.people.meeting_facts import MeetingFacts
     from bot.services.people.proxy_instructions import Instructions
-    from storage.facts import Mandate, OutboxMessage
+    from storage.facts import AgendaItem, Mandate, OutboxMessage
     from storage.transaction import Transaction
 
 RECEIPT = "proxy-votes"
 
 
-def send_receipt(tx: Transaction, meeting: MeetingFacts, instructions: Instructions) -> None:
-    """Show the member their proxy votes. Slack notifies no one of an edit, so an officer's change is a new message."""
+def send_receipt(
+    tx: Transaction, meeting: MeetingFacts, instructions: Instructions, *, is_agenda_changed: bool = False
+) -> None:
+    """Show the member their proxy votes. Slack notifies no one of an edit, so only their own change is one."""
     mandate, recorded = instructions.mandate, instructions.recorded.values()
     sent = _list_sent(tx, meeting.meeting.id, mandate.given_by)
-    is_new = not sent or tx.act.person != mandate.given_by
+    is_new = not sent or is_agenda_changed or tx.act.person != mandate.given_by
     if is_new and sent:
         _post(tx, meeting, mandate.given_by, len(sent) - 1, {**sent[-1].data, "state": "replaced"})
-    data: dict[str, object] = {"mandate": mandate.id, "holder": mandate.person, "rest": instructions.get_answer(REST)}
-    data["answers"] = {item: answer for item, answer in instructions.answers.items() if item != REST}
+    data: dict[str, object] = {"mandate": mandate.id, "holder": mandate.person, "rest": instructions.rest}
+    data["is_agenda_changed"] = is_agenda_changed
     if (last := max(recorded, key=lambda row: row.at, default=None)) is not None:
         data |= {"by": last.recorded_by, "received": last.received, "received_on": str(last.received_on)}
     _post(tx, meeting, mandate.given_by, len(sent) - (not is_new), data)
+
+
+def tell_proxy_voters(tx: Transaction, item: AgendaItem) -> None:
+    """Tell the members who have a vote on an item that it was renamed or removed, once for each transaction."""
+    held = tx.meeting(item.meeting)
+    for instructions in reversed(list_live_instructions(tx, held)) if held else ():
+        member = instructions.mandate.given_by
+        is_told = any(key.startswith(f"{RECEIPT}:{item.meeting}:") for key in tx.posted_to(member))
+        if is_told or not instructions.has_vote_on(item.id) or is_item_hidden(tx, item.id, member):
+            continue
+        meeting = load_meeting(tx, item.meeting, lock=False)
+        if meeting is not None and meeting.sitting.state in (SittingState.CALLED, SittingState.SITTING):
+            send_receipt(tx, meeting, instructions, is_agenda_changed=True)
 
 
 def end_receipt(tx: Transaction, meeting: str, mandate: Mandate, state: str = "ended") -> None:

@@ -23,6 +23,7 @@ from bot.services.people.looking_at_meetings import seen_at
 from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
 from bot.services.people.meeting_hours import EARLY, dispersed, has_day_passed, is_agenda_past, was_observed
 from bot.services.people.officer_seats import Elected, map_officers, map_opening_officers
+from bot.services.people.proxy_instructions import list_live_instructions
 from bot.services.people.room import THERE
 from bot.services.people.seats import held_at_meeting, judged_as_of, map_departures, seated_at, terms_on
 from bot.services.people.short_notice import ShortNotice, read_short_notice
@@ -42,7 +43,7 @@ from bot.services.record.meeting_entries import list_entries
 from bot.services.record.reopenings import find_first_reopening
 from bot.services.record.rescissions import can_rescind
 from bot.services.record.roll import take_roll
-from storage.facts import ItemKind, PresenceState, SittingState
+from storage.facts import ItemKind, ItemState, PresenceState, SittingState
 from storage.facts.meeting_entries import EntryKind, MeetingEntry
 
 if TYPE_CHECKING:
@@ -81,6 +82,26 @@ class OwnEntry:
     deputy: str = ""
     ratified: Decision | None = None
     """The decision that the meeting was asked to ratify, as the reader may see it."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OwnProxyVote:
+    """The reader's proxy vote on one item. `answer` is a `Choice` or `NO_VOTE`."""
+
+    entry: ItemBrief
+    answer: str
+    former_title: str = ""
+    """The title on which it was given, if the item has been renamed since."""
+    covers_parts: bool = False
+    is_unused: bool = False
+
+    @property
+    def is_removed(self) -> bool:
+        return self.entry.item.state is ItemState.NOT_TAKEN
+
+    @property
+    def is_changed(self) -> bool:
+        return self.is_removed or bool(self.former_title)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -148,6 +169,10 @@ class MeetingBrief:
     """Loaded only for "Correct minutes" and its messages."""
     own_entries: tuple[OwnEntry, ...] = ()
     """How the reader was recorded by others. It is loaded only for their receipt."""
+    own_proxy_votes: tuple[OwnProxyVote, ...] = ()
+    """Loaded only for the reader's receipts."""
+    proxy_voted: frozenset[str] = frozenset()
+    """The items that have a proxy vote. Empty for the channel, and once the meeting is closed."""
     appointments: tuple[MeetingEntry, ...] = ()
     """The members who were present under an appointment that was entered afterwards."""
     first_reopened_at: datetime | None = None
@@ -366,9 +391,17 @@ def _whole(tx: Transaction, house: MeetingFacts, reader: str | None) -> MeetingB
         minuted=account,
         named_until=house.named_until,
         short_notice=short_notice,
+        proxy_voted=frozenset(_list_proxy_voted(tx, house) if reader else ()),
         first_reopened_at=find_first_reopening(tx, house.sitting),
         appointments=tuple(entry for entry in list_entries(tx, house.meeting) if entry.kind is EntryKind.APPOINTMENT),
     )
+
+
+def _list_proxy_voted(tx: Transaction, meeting: MeetingFacts) -> Iterator[str]:
+    if meeting.terms.proxies is None or meeting.sitting.state is SittingState.CLOSED:
+        return
+    for instructions in list_live_instructions(tx, meeting.meeting):
+        yield from filter(instructions.has_vote_on, instructions.agenda)
 
 
 def _load_minuted(tx: Transaction, meeting: MeetingFacts, reader: str | None) -> Minuted:

@@ -9,16 +9,19 @@ from bot.services.alternates.deputy_votes import find_member_covered
 from bot.services.common.batch_reads import read_decisions, read_votes
 from bot.services.common.write_ups import list_batches
 from bot.services.decisions.presence_counted import list_counted_at, list_unexplained_absences
+from bot.services.decisions.unused_proxy_votes import UNUSED, list_unused
 from bot.services.people.confidence import decision_told
 from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.people.proxy_instructions import map_instructions
 from bot.services.read_models.meeting import OwnEntry, meeting_brief
+from bot.services.read_models.own_proxy_votes import list_own_votes
 from bot.services.record.objection_endings import read_endings
 from bot.services.record.rules_input import load_facts
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Collection, Iterator
 
-    from bot.services.read_models.meeting import MeetingBrief
+    from bot.services.read_models.meeting import MeetingBrief, OwnProxyVote
     from bot.services.record.facts import DecisionFacts
     from storage.transaction import Transaction
 
@@ -36,6 +39,8 @@ def read_receipt(tx: Transaction, query: ReceiptQuery) -> MeetingBrief | None:
     if brief is None or query.reader is None:
         return brief
     listed = query.entries or _list_released_entries(tx, query)
+    unused = {entry.removeprefix(UNUSED) for entry in listed if entry.startswith(UNUSED)}
+    listed = tuple(entry for entry in listed if not entry.startswith(UNUSED))
     decisions = {ident: decision for ident in listed if (decision := tx.decision(ident)) is not None}
     read_decisions(tx, list(decisions.values()), [query.meeting])
     read_votes(tx, decisions.values())
@@ -45,7 +50,17 @@ def read_receipt(tx: Transaction, query: ReceiptQuery) -> MeetingBrief | None:
             entries += _list_entries(tx, load_facts(tx, decisions[ident]), query.meeting, query.reader)
         else:
             entries += _list_approval(tx, brief, ident, query.reader)
-    return replace(brief, own_entries=tuple(entries))
+    return replace(brief, own_entries=tuple(entries), own_proxy_votes=_list_unused(tx, brief, unused, query.reader))
+
+
+def _list_unused(tx: Transaction, brief: MeetingBrief, items: Collection[str], person: str) -> tuple[OwnProxyVote, ...]:
+    """Return the votes that were unused at the close. A reopened or corrected meeting may have used one since."""
+    instructions = map_instructions(tx, brief.meeting.id).get(person) if items else None
+    if instructions is None:
+        return ()
+    unused = list_unused(tx, brief.meeting, instructions)
+    votes = (vote for vote in list_own_votes(tx, brief, instructions) if vote.entry.item.id in items)
+    return tuple(replace(vote, is_unused=vote.entry.item.id in unused) for vote in votes)
 
 
 def _list_released_entries(tx: Transaction, query: ReceiptQuery) -> tuple[str, ...]:

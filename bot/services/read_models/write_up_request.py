@@ -16,7 +16,9 @@ from bot.services.record.confirmation_requests import (
     map_other_entries,
 )
 from bot.services.record.confirmers import list_entry_givers
+from bot.services.record.proxy_doubts import map_unconfirmed
 from bot.services.record.spending_reports import with_cost
+from storage.facts.acting import ASSUMED
 
 if TYPE_CHECKING:
     from bot.services.people.meeting_facts import MeetingQuery
@@ -49,7 +51,10 @@ def _describe(tx: Transaction, brief: MeetingBrief, entry: MeetingEntry, reader:
         other = replace(other, present=list_partners_present(brief.terms, _map_present(tx, entry)))
         givers = list_entry_givers(tx, entry)
         own = (proxy for proxy in (entry.vote.proxies if entry.vote else ()) if givers.get(proxy.grantor) == reader)
-        return replace(other, own_proxy=next((OwnProxy(choice=proxy.instruction) for proxy in own), None))
+        if (proxy := next(own, None)) is None:
+            return other
+        doubts = {mandate.seat: was for mandate, was in map_unconfirmed(tx, decision, brief.meeting).items()}
+        return replace(other, own_proxy=OwnProxy(choice=proxy.instruction, is_assumed=doubts[proxy.grantor] == ASSUMED))
     minutes_of = tx.meeting(entry.about) if entry.is_approval else None
     return OtherEntry(entry=entry, minutes_of=minutes_of, draft=find_draft_to_approve(tx, entry))
 

@@ -19,6 +19,7 @@ from bot.services.record.reopenings import find_first_reopening
 from bot.services.record.rules_input import load_facts
 from bot.services.record.who_counts import map_newcomers
 from storage.facts import SittingState
+from storage.facts.acting import ASSUMED
 from storage.facts.meeting_entries import MeetingEntry
 
 if TYPE_CHECKING:
@@ -44,6 +45,8 @@ class OwnProxy:
 
     choice: Choice | None
     is_set_aside: bool = False
+    is_assumed: bool = False
+    """As in `AppliedVote`."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -170,7 +173,10 @@ def _list_objections(tx: Transaction, facts: DecisionFacts) -> tuple[tuple[str, 
 def _find_own_proxy(facts: DecisionFacts, person: str) -> OwnProxy | None:
     there = facts.room.there.values() if facts.room else ()
     proxy = next((proxy for proxy in reversed(facts.proxies) if proxy.lodged_by == person not in there), None)
-    return None if proxy is None else OwnProxy(choice=proxy.instruction, is_set_aside=bool(proxy.set_aside_by))
+    if proxy is None:
+        return None
+    is_assumed = proxy.unconfirmed_from == ASSUMED
+    return OwnProxy(choice=proxy.instruction, is_set_aside=bool(proxy.set_aside_by), is_assumed=is_assumed)
 
 
 def map_other_entries(tx: Transaction, meeting: str) -> dict[str, list[MeetingEntry]]:

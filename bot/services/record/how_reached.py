@@ -15,7 +15,8 @@ from typing import TYPE_CHECKING
 from bot.rules.decision.rights import ALTERNATE_OVER_LIMIT
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Channel
-from bot.services.people.proxy_instructions import REST, list_set_aside, load_instructions
+from bot.services.matters.headings import find_motion_scope
+from bot.services.people.proxy_instructions import list_set_aside, load_instructions
 from bot.services.people.recusals import list_declared_on, recusals
 from bot.services.record.called_votes import can_call_vote
 from bot.services.record.named_votes import can_name_voters, is_recorded_vote
@@ -179,7 +180,7 @@ def _list_lodgers(tx: Transaction, decision: Decision, outcome: Outcome) -> Iter
             continue
         officer = mandate.recorded_by
         if tabled is not None and (instructions := load_instructions(tx, mandate, tabled.meeting)).answers:
-            row = instructions.recorded.get(tabled.item if tabled.item in instructions.answers else REST)
-            officer = row.recorded_by if row else None
+            rows = instructions.find_vote(find_motion_scope(tx, tabled)).rows
+            officer = next((row.recorded_by for row in rows if row.recorded_by), None)
         if officer:
             yield officer

@@ -1,4 +1,4 @@
-"""Find the absent members whose word a result needs, because someone else set aside or lodged their proxy vote."""
+"""Find the absent members whose word a result needs, because their proxy vote was not used as they gave it."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from itertools import product
 from typing import TYPE_CHECKING
 
 from bot.rules.engine.decide import decide
+from bot.services.matters.headings import find_scope
 from bot.services.people.proxy_instructions import load_instructions, read_choice
 from bot.services.record.ratification_roll import load_as_held
 from bot.services.record.ratification_votes import find_ratification_item, judged_there
@@ -20,7 +21,7 @@ if TYPE_CHECKING:
 
     from bot.rules.facts.record import Choice
     from bot.services.record.facts import DecisionFacts
-    from storage.facts import Decision, Ratification
+    from storage.facts import Decision, Mandate, Meeting, Ratification
     from storage.transaction import Transaction
 
     Votes = Mapping[str, Choice | None]
@@ -57,20 +58,29 @@ def list_awaited_on_answer(tx: Transaction, decision: Decision, answer: Ratifica
     vote, meeting = answer.vote, tx.meeting(answer.meeting)
     if vote is None or meeting is None or not vote.proxies or not (answer.ratified or vote.voted):
         return {}
-    item, confirmed = find_ratification_item(tx, decision, meeting), _list_confirmed(tx, decision, meeting.id)
-    mandates = {m.seat: m for m in list_mandates(tx, load_as_held(tx, meeting)) if m.kind is MandateKind.PROXY}
-    earlier = {
-        seat: load_instructions(tx, mandate, meeting.id).find_unconfirmed_from(item.id if item else "")
-        for seat, mandate in mandates.items()
-        if seat not in confirmed
+    confirmed = _list_confirmed(tx, decision, meeting.id)
+    doubts = {
+        mandate: was for mandate, was in map_unconfirmed(tx, decision, meeting).items() if mandate.seat not in confirmed
     }
 
     def summarise(votes: Votes) -> Hashable:
         proxies = (replace(proxy, instruction=votes.get(proxy.grantor, proxy.instruction)) for proxy in vote.proxies)
         return judged_there(tx, decision, replace(vote, proxies=tuple(proxies)), ratified=True).met
 
-    seats = _list_decisive({seat: {read_choice(was)} for seat, was in earlier.items() if was}, summarise)
-    return {seat: mandates[seat].given_by for seat in seats}
+    seats = _list_decisive({mandate.seat: {read_choice(was)} for mandate, was in doubts.items()}, summarise)
+    return {mandate.seat: mandate.given_by for mandate in doubts if mandate.seat in seats}
+
+
+def map_unconfirmed(tx: Transaction, decision: Decision, meeting: Meeting) -> dict[Mandate, str]:
+    """Return the proxies whose vote on a ratification may need their member's word, with what stands without it."""
+    item = find_ratification_item(tx, decision, meeting)
+    scope = find_scope(tx, item) if item else None
+    mandates = {m.seat: m for m in list_mandates(tx, load_as_held(tx, meeting)) if m.kind is MandateKind.PROXY}
+    return {
+        mandate: earlier
+        for mandate in mandates.values()
+        if (earlier := load_instructions(tx, mandate, meeting.id).find_unconfirmed_from(scope))
+    }
 
 
 def _list_confirmed(tx: Transaction, decision: Decision, meeting: str) -> set[str]:

@@ -14,6 +14,7 @@ from bot.rules.conduct.meetings import may_take_chair
 from bot.rules.decision.franchise import build_roll
 from bot.rules.facts.record import EDITION, Channel
 from bot.services.common.cover import lasts, list_accepted_cover
+from bot.services.matters.headings import find_scope
 from bot.services.matters.shared_interests import (
     list_item_interests,
 )
@@ -123,7 +124,7 @@ def take_roll(
     if unconfirmed is None:
         unconfirmed = find_unconfirmed_at(tx, meeting, item)
     at_item = replace(meeting.at_item(item_id), put_there=stand_ins)
-    mandates = apply_instructions(tx, list_mandates(tx, meeting), meeting.meeting.id, item_id)
+    mandates = apply_instructions(tx, list_mandates(tx, meeting), meeting.meeting.id, item and find_scope(tx, item))
     return assemble_roll(at_item, interests, mandates, unconfirmed=unconfirmed)
 
 

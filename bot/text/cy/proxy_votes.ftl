@@ -53,7 +53,11 @@ ratify-proxy-secret = Mae angen pleidlais, am fod pleidleisiau’n gyfrinachol a
 record-by-proxy = Mae aelod nad yw yn y cyfarfod yn pleidleisio drwy brocsi.
 record-only-present = Dim ond aelodau sydd yn y cyfarfod a gaiff bleidleisio.
 record-nobody-present = Mae pawb yn y cyfarfod wedi pleidleisio.
-counted-by-proxy = Cafodd eich pleidlais brocsi ei chyfrif ar hyn.
+counted-by-proxy = { $answer ->
+    [heading] Cafodd eich pleidlais brocsi ar bennawd yr eitem hon ei chyfrif ar hyn.
+    [parts] Cafodd eich pleidleisiau procsi ar yr is-eitemau dan sylw eu cyfrif yn un bleidlais. Roedd yn erbyn os oedd unrhyw un ohonynt yn erbyn.
+   *[other] Cafodd eich pleidlais brocsi ei chyfrif ar hyn.
+}
 counted-set-aside = Ni fwriwyd eich pleidlais brocsi, am fod hwn wedi’i gofnodi’n gwestiwn gwahanol i’r eitem ar yr agenda.
 counted-said-proxy = Gwrthwyneboch y ffordd y defnyddiwyd eich pleidlais brocsi. Mae’r pwyllgor wedi cael gwybod.
 count-denied-proxy = Mae { $who } yn gwrthwynebu’r ffordd y defnyddiwyd eu pleidlais brocsi.
@@ -62,6 +66,7 @@ proxy-objection-counted = Nid dyna’r bleidlais a roddais ar y cwestiwn hwn
 proxy-objection-set-aside = Dylai fy mhleidlais brocsi fod wedi cyfrif
 entry-proxy-set-aside = Ni fwriwyd eich pleidlais brocsi ({ $choice }), am fod hwn wedi’i gofnodi’n gwestiwn gwahanol i’r eitem ar yr agenda. Newidiodd hynny’r canlyniad. Cadarnhewch dim ond os ydych yn derbyn hynny.
 entry-proxy-lodged = Mae’r canlyniad yn dibynnu ar y bleidlais brocsi a gofnodwyd ar eich rhan: { $choice }. Cadarnhewch dim ond os rhoddoch y bleidlais honno.
+entry-proxy-assumed = Mae’r canlyniad yn dibynnu ar eich pleidlais brocsi: { $choice }. Mae’n cynnwys eitem na roddoch bleidlais arni, neu a ychwanegwyd neu a ailenwyd wedyn. Cadarnhewch dim ond os yw eich pleidlais yn berthnasol.
 entry-proxy-free = Mae’r canlyniad yn dibynnu ar brocsi a gofnodwyd ar eich rhan. Cadarnhewch dim ond os rhoddoch ef.
 minute-proxy-set-aside = Ni fwriwyd pleidlais brocsi { $member }, am fod y cynnig yn gofyn cwestiwn gwahanol i’r eitem ar yr agenda.
 finding-proxy-needs-vote = Ni all fod consensws, am fod pleidleisiau’n gyfrinachol a bod aelod yn pleidleisio drwy brocsi
@@ -98,3 +103,27 @@ correct-wait-together = Daw’r newidiadau hyn i rym gyda’i gilydd, felly maen
 correct-your-proxy = Mae hyn yn dibynnu ar sut y cofnodwyd eich pleidlais brocsi. Gwiriwch eich derbynneb, a chytunwch dim ond os dyna oedd eich dymuniad. Fel arall, y cyfarfod nesaf fydd yn penderfynu.
 proxy-votes-no-quorum = Nid yw pleidleisiau procsi yn cyfrif tuag at y cworwm.
 proxy-votes-over = Mae’r cyfarfod drosodd. Os gohiriwyd eitem i gyfarfod arall, nid yw eich pleidlais yn mynd gyda hi.
+proxy-votes-heading = Mae’r bleidlais hon hefyd yn cyfrif ar bob is-eitem sydd heb ei phleidlais ei hun.
+proxy-votes-as-heading = Yr un fath â’i phennawd
+proxy-votes-changed = Gwiriwch eich pleidleisiau procsi. Mae eitem wedi’i hailenwi neu ei thynnu.
+proxy-votes-not-recorded = Nid yw’r cyfarfod hwn wedi’i gofnodi. Os cafodd ei gynnal, bydd eich pleidleisiau’n cyfrif pan gaiff ei gofnodi.
+proxy-votes-item-removed = Nid yw’r eitem hon ar yr agenda mwyach. Nid yw eich pleidlais yn symud i eitem arall na chyfarfod arall.
+proxy-votes-item-renamed = Teitl newydd: { $title }
+proxy-votes-stands = { $choice ->
+    [for] Os bydd canlyniad yn dibynnu ar y bleidlais hon, gofynnir i chi ei chadarnhau.
+   *[other] Mae eich pleidlais yn dal i gyfrif.
+}
+proxy-votes-remove-warning = Mae pleidlais brocsi ar yr eitem hon, ac ni fydd yn symud i eitem arall. Caiff yr aelod wybod.
+proxy-votes-unused-lead = { $count ->
+    [one] Ni ddefnyddiwyd un o’ch pleidleisiau procsi yn y cyfarfod ({ $date }).
+   *[other] Ni ddefnyddiwyd { $count } o’ch pleidleisiau procsi yn y cyfarfod ({ $date }).
+}
+proxy-votes-unused = { $count ->
+    [one] Ni ddefnyddiwyd y bleidlais brocsi hon. Os dylai fod wedi cyfrif, dywedwch wrth yr ysgrifennydd.
+   *[other] Ni ddefnyddiwyd y pleidleisiau procsi hyn. Os dylai unrhyw un fod wedi cyfrif, dywedwch wrth yr ysgrifennydd.
+}
+proxy-votes-used-since = { $count ->
+    [one] Mae’r cofnod wedi newid, ac mae bellach yn cynnwys y bleidlais brocsi hon.
+   *[other] Mae’r cofnod wedi newid, ac mae bellach yn cynnwys y pleidleisiau procsi hyn.
+}
+proxy-votes-more = { $count } yn rhagor

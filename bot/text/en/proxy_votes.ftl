@@ -53,7 +53,11 @@ ratify-proxy-secret = A vote is needed, because voting is secret and a member is
 record-by-proxy = A member who is not at the meeting votes by proxy.
 record-only-present = Only members who are at the meeting can vote.
 record-nobody-present = Everyone at the meeting has voted.
-counted-by-proxy = Your proxy vote was counted on this.
+counted-by-proxy = { $answer ->
+    [heading] Your proxy vote on this item’s heading was counted on this.
+    [parts] Your proxy votes on the sub-items that this covers were counted as one vote. It was Against if any of them was.
+   *[other] Your proxy vote was counted on this.
+}
 counted-set-aside = Your proxy vote was not cast, because this was recorded as a different question from the agenda item.
 counted-said-proxy = You objected to how your proxy vote was used. The committee has been told.
 count-denied-proxy = { $who } objects to how their proxy vote was used.
@@ -62,6 +66,7 @@ proxy-objection-counted = That is not the vote I gave on this question
 proxy-objection-set-aside = My proxy vote should have counted
 entry-proxy-set-aside = Your proxy vote ({ $choice }) was not cast, because this was recorded as a different question from the agenda item. That changed the result. Confirm only if you accept that.
 entry-proxy-lodged = The result depends on the proxy vote that was lodged for you: { $choice }. Confirm only if you gave that vote.
+entry-proxy-assumed = The result depends on your proxy vote: { $choice }. It covers an item that you gave no vote on, or that was added or renamed afterwards. Confirm only if your vote applies.
 entry-proxy-free = The result depends on a proxy that was lodged for you. Confirm only if you gave it.
 minute-proxy-set-aside = The proxy vote of { $member } was not cast, because the motion asked a different question from the agenda item.
 finding-proxy-needs-vote = There can be no consensus, because voting is secret and a member is voting by proxy
@@ -98,3 +103,27 @@ correct-wait-together = These changes take effect together, so they all wait.
 correct-your-proxy = This depends on how your proxy vote was recorded. Check your receipt, and agree only if that is what you wanted. Otherwise the next meeting decides.
 proxy-votes-no-quorum = Proxies don’t count towards the quorum.
 proxy-votes-over = The meeting is over. If an item was deferred to another meeting, your vote does not go with it.
+proxy-votes-heading = This vote also counts on each sub-item that has no vote of its own.
+proxy-votes-as-heading = Same as its heading
+proxy-votes-changed = Check your proxy votes. An item has been renamed or removed.
+proxy-votes-not-recorded = This meeting has not been recorded. If it was held, your votes count when it is written up.
+proxy-votes-item-removed = This item is no longer on the agenda. Your vote does not move to another item or meeting.
+proxy-votes-item-renamed = New title: { $title }
+proxy-votes-stands = { $choice ->
+    [for] If a result depends on this vote, you’ll be asked to confirm it.
+   *[other] Your vote still counts.
+}
+proxy-votes-remove-warning = This item has a proxy vote, which will not move to another item. The member will be told.
+proxy-votes-unused-lead = { $count ->
+    [one] A proxy vote of yours was not used at the meeting on { $date }.
+   *[other] { $count } of your proxy votes were not used at the meeting on { $date }.
+}
+proxy-votes-unused = { $count ->
+    [one] This proxy vote was not used. If it should have counted, tell the secretary.
+   *[other] These proxy votes were not used. If any should have counted, tell the secretary.
+}
+proxy-votes-used-since = { $count ->
+    [one] The record has changed, and now includes this proxy vote.
+   *[other] The record has changed, and now includes these proxy votes.
+}
+proxy-votes-more = And { $count } more

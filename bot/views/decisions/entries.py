@@ -119,7 +119,11 @@ def describe_own_proxy(proxy: OwnProxy | None, words: Words) -> list[Block]:
     """Tell an absent member what they are confirming. No notification shows this kind of block."""
     if proxy is None:
         return []
-    key = "set-aside" if proxy.is_set_aside else "lodged" if proxy.choice else "free"
+    key = "lodged" if proxy.choice else "free"
+    if proxy.is_set_aside:
+        key = "set-aside"
+    elif proxy.is_assumed:
+        key = "assumed"
     choice = words.say(f"choice-{proxy.choice}") if proxy.choice else ""
     return [rich(paragraph(words.say(f"entry-proxy-{key}", choice=choice)))]
 

@@ -51,6 +51,7 @@ from bot.views.meetings.meeting import (
     render_opening_words,
 )
 from bot.views.meetings.papers import count_uploads, describe_added, describe_changes, offer_uploads, papers_lines
+from bot.views.meetings.proxy_votes import warn_of_votes
 from bot.views.meetings.recalled import recalled
 from bot.views.meetings.who_is_there import who
 
@@ -178,7 +179,7 @@ def agenda_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
         return render_message(brief, words, words.say("agenda-agreed-by-you"), facts, title=title)
     renamed = [item for item in brief.items if item.item.proposed_title and item.item.state == "accepted"]
     facts += [line for item in renamed for line in (strong(item_title(item, words)), describe_new_title(item, words))]
-    buttons = [*_render_agenda_buttons(brief, words), *([_render_leave_out(late, words)] if late else [])]
+    buttons = [*_render_agenda_buttons(brief, words), *([_render_leave_out(late, brief, words)] if late else [])]
     headline = words.say("headline-late-items", count=1) if late else words.say("headline-agree-agenda")
     return render_message(brief, words, headline, facts, buttons, title=title)
 
@@ -192,8 +193,9 @@ def _render_agenda_buttons(brief: MeetingBrief, words: Words) -> list[Block]:
     return [primary(agree), button("agenda.show", words.say("button-agenda"), brief.meeting.id)]
 
 
-def _render_leave_out(late: ItemBrief, words: Words) -> Block:
-    return row_button("agenda.leave-out", "button-leave-out", late.item.id, item_title(late, words), words)
+def _render_leave_out(late: ItemBrief, brief: MeetingBrief, words: Words) -> Block:
+    leave_out = row_button("agenda.leave-out", "button-leave-out", late.item.id, item_title(late, words), words)
+    return warn_of_votes(leave_out, late, brief, words)
 
 
 def _ask_about_late_items(brief: MeetingBrief, first: str, words: Words) -> Message:
@@ -211,7 +213,11 @@ def _ask_about_late_items(brief: MeetingBrief, first: str, words: Words) -> Mess
     headline, shown = words.say("headline-late-items", count=len(waiting)), waiting[:MAX_LATE_ITEMS]
     blocks = render_message(brief, words, headline).blocks
     blocks += [
-        section(strong(item_title(item, words)), _name_proposer(item, words), accessory=_render_leave_out(item, words))
+        section(
+            strong(item_title(item, words)),
+            _name_proposer(item, words),
+            accessory=_render_leave_out(item, brief, words),
+        )
         for item in shown
     ]
     blocks += [rich(paragraph(words.say("cut-agenda")))] if len(waiting) > MAX_LATE_ITEMS else []

@@ -202,4 +202,6 @@ def remove_item(brief: MeetingBrief, entry: ItemBrief, words: Words) -> Block:
     """Render the confirmation for removing an item from the agenda."""
     parts = _warn_of_parts(brief, entry, "sub-items-stay", words)
     blocks = [section(strong(listed_title(entry, brief, words)), words.say("agenda-remove-warning"), parts)]
+    if entry.item.id in brief.proxy_voted:
+        blocks.append(section(words.say("proxy-votes-remove-warning")))
     return form.sheet("agenda.remove", "remove-item", blocks, words, about=entry.item.id)

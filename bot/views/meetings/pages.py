@@ -44,7 +44,7 @@ from bot.views.meetings.meeting import (
 )
 from bot.views.meetings.moving import offer_change
 from bot.views.meetings.papers import offer_update, offer_uploads, papers_buttons, papers_lines
-from bot.views.meetings.proxy_votes import offer_recording
+from bot.views.meetings.proxy_votes import offer_recording, warn_of_votes
 from bot.views.meetings.recalled import recalled
 from bot.views.meetings.who_is_there import presence
 
@@ -212,5 +212,8 @@ def waiting(brief: MeetingBrief, words: Words) -> list[Block]:
     if reader is None or not (reader.sets_agenda or (not seats and _may_agree(brief))):
         return blocks
     agree = button("agenda.agree", words.say("button-next-agenda"), brief.meeting.id)
-    leave_out = [button("agenda.leave-out", words.say("button-leave-out"), entry.item.id) for entry in late[:1]]
-    return [*blocks, actions("late", agree, *(leave_out if len(late) == 1 else []))]
+    leave_out = button("agenda.leave-out", words.say("button-leave-out"), late[0].item.id)
+    return [
+        *blocks,
+        actions("late", agree, warn_of_votes(leave_out, late[0], brief, words) if len(late) == 1 else None),
+    ]

@@ -6,6 +6,7 @@ from datetime import date
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Choice
+from bot.services.common.fields import ITEM_TITLE_LIMIT
 from bot.services.meetings.proxy_votes import ITEM_FIELD
 from bot.services.people.proxy_instructions import REST
 from bot.text import cut, holder_of, own, person, plainly
@@ -19,22 +20,23 @@ from bot.views.components.blocks import (
     button,
     context,
     get_options,
+    paragraph,
     rich,
 )
 from bot.views.components.cover import MAX_NAME_LENGTH
 from bot.views.components.form import Field, question
 from bot.views.components.message_data import text_of
 from bot.views.meetings.apologies import render_about_meeting
-from bot.views.meetings.items import listed_title, menu_title
+from bot.views.meetings.items import item_title, listed_title, menu_title
 from bot.views.meetings.meeting import heading
 from bot.views.votes.statement_forms import ask_how_received
 from storage.facts.acting import FREE, NO_VOTE
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
+    from collections.abc import Collection, Mapping, Sequence
 
     from bot.services.read_models.items import ItemBrief
-    from bot.services.read_models.meeting import MeetingBrief
+    from bot.services.read_models.meeting import MeetingBrief, OwnProxyVote
     from bot.services.read_models.proxy_votes import ProxyVotesForm
     from bot.text import Words
     from bot.views.components.message_data import Data
@@ -45,6 +47,8 @@ BLANK = "blank"
 LATER_ITEMS = "later-items"
 MAX_ITEMS, MAX_TITLE = 80, 120
 """A modal holds 100 blocks."""
+MAX_UNUSED = 15
+"""A receipt must keep room for the votes that its reader can object to."""
 
 
 def ask_votes(
@@ -55,20 +59,26 @@ def ask_votes(
     words: Words,
     *,
     numbers: Mapping[str, str] | None = None,
+    inherited: Collection[str] = (),
 ) -> list[Block]:
     """Render a field for each item, with `others` after the votes. One that `answers` lacks has no preset.
 
-    Slack keeps a choice within one `scope`. The items for which a modal has no room share one field.
+    Slack keeps a choice within one `scope`. The items for which a modal has no room share one field. `inherited` has
+    the headings whose vote a blank sub-item is said to take.
     """
     choices = [*((choice.value, words.say(f"choice-{choice}")) for choice in Choice), *others.items()]
+    headings = {entry.item.heading for entry in items}
     blocks = []
     for entry in items[:MAX_ITEMS]:
-        ident, cost = entry.item.id, entry.about.amount_pence if entry.about else None
+        ident = entry.item.id
         label = cut(plainly(menu_title(entry, numbers or {}, words)), MAX_TITLE)
-        is_decided = entry.item.state == "done" or any(not put.is_open for put in entry.put)
-        hint = words.say("proxy-votes-decided") if is_decided else words.money(cost) if cost else ""
+        hint = _build_hint(entry, words, is_heading=ident in headings)
         field = Field(name=f"{ITEM_FIELD}{ident}", label=label, hint=hint, action=f"vote~{scope}")
-        blocks.append(form.chosen(field, choices, entered=(answers[ident] or BLANK) if ident in answers else ""))
+        labels = dict(choices)
+        if entry.item.heading in inherited:
+            labels[BLANK] = words.say("proxy-votes-as-heading")
+        entered = (answers[ident] or BLANK) if ident in answers else ""
+        blocks.append(form.chosen(field, list(labels.items()), entered=entered))
     votes = [(value, label) for value, label in choices if value != BLANK]
     if later := items[MAX_ITEMS : MAX_ITEMS + form.MAX_CHOICES // len(votes)]:
         options = [
@@ -81,6 +91,15 @@ def ask_votes(
     if len(items) > MAX_ITEMS + len(later):
         blocks.append(context(words.say("proxy-votes-too-many", count=MAX_ITEMS + len(later))))
     return blocks
+
+
+def _build_hint(entry: ItemBrief, words: Words, *, is_heading: bool) -> str:
+    hints = [words.say("proxy-votes-heading")] if is_heading else []
+    if entry.item.state == "done" or any(not put.is_open for put in entry.put):
+        hints.append(words.say("proxy-votes-decided"))
+    elif entry.about and entry.about.amount_pence:
+        hints.append(words.money(entry.about.amount_pence))
+    return " ".join(hints)
 
 
 def read_votes(entered: Mapping[str, str], blocks: Sequence[Block] = ()) -> dict[str, str]:
@@ -172,16 +191,9 @@ def render_receipt(brief: MeetingBrief, data: Data, words: Words) -> Message:
     """Show a member their proxy votes. The notification has no item and no choice."""
     if state := text_of(data, "state"):
         return render_about_meeting(brief, words, words.say(f"proxy-votes-{state}"), [])
-    holder, recorder, answers = _name(brief, text_of(data, "holder")), text_of(data, "by"), data.get("answers")
-    votes = [
-        words.say(
-            "colon",
-            label=own(listed_title(entry, brief, words), MAX_TITLE),
-            said=_name_answer(answers[entry.item.id], words),
-        )
-        for entry in brief.items
-        if isinstance(answers, dict) and entry.item.id in answers
-    ]
+    holder, recorder = _name(brief, text_of(data, "holder")), text_of(data, "by")
+    changed_first = sorted(brief.own_proxy_votes, key=lambda vote: not vote.is_changed)
+    votes = [_describe_lodged(vote, brief, words) for vote in changed_first]
     rest = text_of(data, "rest")
     notes = [words.say(f"proxy-votes-rest-{rest if rest in (FREE, NO_VOTE) else 'set'}", who=holder)]
     if brief.sitting.state == "closed":
@@ -193,9 +205,50 @@ def render_receipt(brief: MeetingBrief, data: Data, words: Words) -> Message:
         notes.insert(
             0, words.say("proxy-votes-received", how=words.say(f"received-{text_of(data, 'received')}"), day=day)
         )
+    if data.get("is_agenda_changed") and any(vote.is_changed for vote in brief.own_proxy_votes):
+        lead = words.say("proxy-votes-changed")
+        notes += [words.say("proxy-votes-not-recorded")] if brief.missed else []
     row = _list_receipt_buttons(brief, is_recorded=bool(recorder), words=words)
     blocks = [*([rich(bullets(votes))] if votes else []), *([actions("proxyvotes", *row)] if row else [])]
     return render_about_meeting(brief, words, lead, notes, *blocks)
+
+
+def _describe_lodged(vote: OwnProxyVote, brief: MeetingBrief, words: Words) -> str:
+    lines = [_name_vote(vote, brief, words)]
+    if vote.is_removed:
+        lines.append(words.say("proxy-votes-item-removed"))
+    elif vote.former_title:
+        lines.append(words.say("proxy-votes-item-renamed", title=item_title(vote.entry, words)))
+        if brief.sitting.state != "closed" and vote.answer != NO_VOTE:
+            lines.append(words.say("proxy-votes-stands", choice=vote.answer))
+    if vote.covers_parts:
+        lines.append(words.say("proxy-votes-heading"))
+    return "\n".join(lines)
+
+
+def _name_vote(vote: OwnProxyVote, brief: MeetingBrief, words: Words) -> str:
+    """Give a vote with the title that its item had when it was lodged."""
+    title = own(vote.former_title, ITEM_TITLE_LIMIT) or own(listed_title(vote.entry, brief, words), MAX_TITLE)
+    return words.say("colon", label=title, said=_name_answer(vote.answer, words))
+
+
+def render_unused(brief: MeetingBrief, words: Words) -> list[Block]:
+    """List, for the meeting's receipt, the reader's proxy votes that were unused when it closed."""
+    blocks = []
+    for key, is_unused in (("proxy-votes-unused", True), ("proxy-votes-used-since", False)):
+        votes = [_name_vote(vote, brief, words) for vote in brief.own_proxy_votes if vote.is_unused is is_unused]
+        if votes:
+            more = [words.say("proxy-votes-more", count=len(votes) - MAX_UNUSED)] if len(votes) > MAX_UNUSED else []
+            blocks.append(rich(paragraph(words.say(key, count=len(votes))), bullets([*votes[:MAX_UNUSED], *more])))
+    return blocks
+
+
+def warn_of_votes(leave_out: Block, entry: ItemBrief, brief: MeetingBrief, words: Words) -> Block:
+    """Make a Leave out button ask first if its item has a proxy vote."""
+    if entry.item.id not in brief.proxy_voted:
+        return leave_out
+    label = words.say("button-leave-out")
+    return asking_first(leave_out, label, words.say("proxy-votes-remove-warning"), label, words.say("close-form"))
 
 
 def _name_answer(answer: str, words: Words) -> str:

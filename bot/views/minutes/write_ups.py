@@ -14,6 +14,7 @@ from bot.views.decisions.entries import describe_cost_answer
 from bot.views.decisions.layout import MAX_NAME, compose, join_facts
 from bot.views.decisions.status import name_status
 from bot.views.meetings.meeting import render_message
+from bot.views.meetings.proxy_votes import render_unused
 from bot.views.minutes.drafted import render_summary
 from bot.views.votes.presence_denied import OF_PROXY
 
@@ -73,9 +74,10 @@ def render_summary_replaced(brief: MeetingBrief, _data: Data, words: Words) -> M
 def render_receipt(brief: MeetingBrief, _data: Data, words: Words) -> Message | None:
     """List how the reader was recorded on each entry. The notification names no motion and no vote."""
     rows, approvals = _list_rows(brief), _render_approvals(brief, words)
-    if not rows and not approvals:
+    unused = render_unused(brief, words)
+    if not (rows or approvals or unused):
         return render_message(brief, words, words.say("correct-receipt-over")) if brief.is_corrected else None
-    room = ROOM_FOR_ROWS - sum(map(weight, approvals))
+    room = ROOM_FOR_ROWS - sum(map(weight, (*approvals, *unused)))
     blocks = [_render_row(brief, row, words, MAX_WORDING) for row in rows]
     if sum(map(weight, blocks)) > room:  # A row that was cut off could not be objected to.
         room -= sum(weight(_render_row(brief, row, words, 0, is_short=True)) for row in rows)
@@ -87,7 +89,9 @@ def render_receipt(brief: MeetingBrief, _data: Data, words: Words) -> Message | 
         words.past(brief.meeting.held_at, brief.meeting.zone),
     )
     lead = words.say("counted-by", who=who, date=date) if recorders else words.say("receipt-check", date=date)
-    return compose(lead, own(brief.body.name, MAX_NAME), *approvals, *blocks)
+    if not (rows or approvals) and (count := sum(vote.is_unused for vote in brief.own_proxy_votes)):
+        lead = words.say("proxy-votes-unused-lead", count=count, date=date)
+    return compose(lead, own(brief.body.name, MAX_NAME), *approvals, *blocks, *unused)
 
 
 def _name(brief: MeetingBrief, ident: str) -> str:

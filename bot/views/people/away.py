@@ -238,7 +238,11 @@ def _ask_item_votes(away: AwayBrief, words: Words, entered: Mapping[str, str]) -
         intro = words.say("proxy-votes-typed", choice=words.say(f"choice-{typed}"))
     blank = words.say("proxy-votes-as-above" if has_default else "proxy-votes-free")
     others = {NO_VOTE: words.say("proxy-votes-none"), BLANK: blank}
-    return [context(intro), *ask_votes(away.votable, answers, others, away.chosen.id, words, numbers=away.item_numbers)]
+    inherited = {*given, *(entry.item.id for entry in away.votable)}
+    fields = ask_votes(
+        away.votable, answers, others, away.chosen.id, words, numbers=away.item_numbers, inherited=inherited
+    )
+    return [context(intro), *fields]
 
 
 def _ask_chair(away: AwayBrief, words: Words) -> list[Block]:

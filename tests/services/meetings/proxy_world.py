@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 
+from bot.services.agenda.items import enter_item, set_title
 from bot.services.common.fields import FieldErrors
 from bot.services.corrections.late_proxies import lodge_and_recount
 from bot.services.meetings.absences import ReportAbsence, report_absence
@@ -13,6 +14,8 @@ from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.meetings.recorded_proxy_votes import (
     RecordProxyVotes,
 )
+from bot.services.people.at_meeting import load_meeting
+from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.record.confirmers import list_confirmers
 from bot.services.record.rules_input import load_facts
 from storage.facts import ItemKind, ReceivedBy
@@ -82,3 +85,36 @@ async def plan_ratification(world, **proposal):
 
 async def ask_to_ratify(world, decision, **facts):
     return await world.do(ratify, Ratify, SECRETARY, decision=decision, ratified=True, declared="All asked.", **facts)
+
+
+async def write(world, work):
+    await world.do(lambda tx, _: work(tx), MeetingQuery, SECRETARY, meeting="")
+
+
+async def add_under(world, meeting, heading, title):
+    """Add an agreed item under a heading, or under none, and return its ID."""
+
+    def enter(tx):
+        item = enter_item(tx, load_meeting(tx, meeting), tx.now(), title=title)
+        tx.update_item(item.id, heading=heading)
+
+    await write(world, enter)
+    return next(item.id for item in await matters(world, meeting) if item.title == title)
+
+
+async def plan_parts(world):
+    """Call an ordinary meeting with a heading and two parts."""
+    meeting = await called(world, kind="ordinary")
+    heading = await add_under(world, meeting, None, "Physio")
+    return meeting, heading, *[await add_under(world, meeting, heading, title) for title in ("Rooms", "Staff")]
+
+
+async def rename(world, titles):
+    """Rename items in one transaction, as a pasted agenda does."""
+
+    def set_titles(tx):
+        for item, title in titles.items():
+            set_title(tx, tx.item(item), title)
+            tx.update_item(item, renamed_at=tx.now())
+
+    await write(world, set_titles)

@@ -8,7 +8,7 @@ import pytest
 
 from bot.rules.facts.findings import Finding
 from bot.services.read_models.items import ItemBrief
-from bot.services.read_models.meeting import OtherEntry, OwnEntry
+from bot.services.read_models.meeting import OtherEntry, OwnEntry, OwnProxyVote
 from bot.services.read_models.meetings import NamedMeeting
 from bot.slack_simulator.blocks.surfaces import check_message, check_view
 from bot.views.console.forms import render_agenda
@@ -72,11 +72,16 @@ def messages(own):
             drawn = draw(made, DATA, SAY)
             if drawn is not None:
                 yield f"{kind} ({state})", drawn
-    answers = {entry.item.id: "against" for entry in called(own).items[1:3]}
-    lodged = {"holder": "U0GP", "rest": "free", "answers": answers}
-    yield "proxy-votes (own)", AT_MEETINGS["proxy-votes"](called(own), lodged, SAY)
+    votes = tuple(OwnProxyVote(entry=entry, answer="against") for entry in called(own).items[1:3])
+    voted = dataclasses.replace(called(own), own_proxy_votes=votes)
+    lodged = {"holder": "U0GP", "rest": "free"}
+    yield "proxy-votes (own)", AT_MEETINGS["proxy-votes"](voted, lodged, SAY)
+    votes = (dataclasses.replace(votes[1], former_title=own, is_unused=True),)
+    renamed = dataclasses.replace(voted, own_proxy_votes=votes)
+    yield "proxy-votes (renamed)", AT_MEETINGS["proxy-votes"](renamed, {**lodged, "is_agenda_changed": True}, SAY)
+    yield "write-up-receipt (unused proxy vote)", AT_MEETINGS["write-up-receipt"](renamed, DATA, SAY)
     lodged |= {"by": "U0LEAD", "received": "e-mail", "received_on": "2026-11-24", "rest": "none"}
-    yield "proxy-votes (lodged by an officer)", AT_MEETINGS["proxy-votes"](called(own), lodged, SAY)
+    yield "proxy-votes (lodged by an officer)", AT_MEETINGS["proxy-votes"](voted, lodged, SAY)
     written_up = brief(own)
     entry = OwnEntry(decision=written_up.items[2].put[0].decision.id, by="U0LEAD", how="voted", choice="for")
     entries = (entry, dataclasses.replace(entry, for_seat="gp", objection="vote"))

@@ -1,0 +1,75 @@
+"""Match a proxy vote to the agenda, which may have changed since the vote was lodged."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from bot.services.matters.headings import list_parts
+from storage.facts import ItemKind, ItemState
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Mapping
+
+    from storage.facts import AgendaItem
+    from storage.facts.acting import ProxyInstruction
+
+    Agenda = Mapping[str, AgendaItem]
+
+
+def is_votable(item: AgendaItem) -> bool:
+    return item.kind in (ItemKind.MATTER, ItemKind.RATIFICATION) and not item.standing
+
+
+def get_voted_title(item: AgendaItem) -> str:
+    """Return the words that say what a vote is on. A ratification has none, because its decision can't change."""
+    return "" if item.kind is ItemKind.RATIFICATION else item.title
+
+
+def map_titles(agenda: Agenda, item: str) -> dict[str, str]:
+    """Return what a vote that is lodged now is given on: the titles of an item and its parts, by ID."""
+    items = [agenda[item], *list_parts(agenda.values(), item)] if item in agenda else []
+    return {listed.id: get_voted_title(listed) for listed in items}
+
+
+def list_with_headings(agenda: Agenda, item: str) -> list[str]:
+    """Return an item's ID, and then those of its headings on the same agenda, nearest first."""
+    path = [item]
+    while item in agenda and (item := agenda[item].heading or "") in agenda and item not in path:
+        path.append(item)
+    return path
+
+
+def match_to_agenda(rows: Iterable[ProxyInstruction], agenda: Agenda) -> tuple[ProxyInstruction, ...]:
+    """Return the instructions with their titles filled in, and with the IDs that their items now have."""
+    returned = _map_returned(agenda)
+    matched = []
+    for row in rows:
+        titles = _recall_titles(agenda, row) if row.titles is None else row.titles
+        titles = {returned.get(item, item): title for item, title in titles.items()}
+        matched.append(replace(row, item=returned.get(row.item, row.item), titles=titles))
+    return tuple(matched)
+
+
+def _map_returned(agenda: Agenda) -> dict[str, str]:
+    """Map each item that Quorate moved away to the one that it brought back, as it does for a late write-up."""
+    moved = [item for item in agenda.values() if item.state is ItemState.NOT_TAKEN and not item.left_off_by]
+    automatic = sorted((item for item in agenda.values() if not item.proposed_by), key=lambda item: item.proposed_at)
+    return {
+        item.id: later.id
+        for item in moved
+        for later in automatic
+        if (later.kind, later.matter) == (item.kind, item.matter) and later.proposed_at > item.proposed_at
+        if item.kind is ItemKind.MATTER or later.decision == item.decision
+    }
+
+
+def _recall_titles(agenda: Agenda, row: ProxyInstruction) -> dict[str, str]:
+    """Work out the titles from dates, for a vote that was lodged before 0.5.0."""
+    titles = {}
+    for ident, title in map_titles(agenda, row.item).items():
+        item = agenda[ident]
+        if item.proposed_at <= row.at:
+            is_renamed = title and item.former_titles and item.renamed_at and item.renamed_at > row.at
+            titles[ident] = item.titles[1] if is_renamed else title
+    return titles

@@ -1,0 +1,69 @@
+"""Read a member's own proxy votes for their receipts, with what has since happened to each item."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING
+
+from bot.services.common.visibility import Shown
+from bot.services.matters.headings import list_parts
+from bot.services.people.confidence import decision_told, item_told
+from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.people.proxy_instructions import load_instructions
+from bot.services.people.proxy_items import get_voted_title
+from bot.services.read_models.items import ItemBrief
+from bot.services.read_models.meeting import OwnProxyVote, meeting_brief
+from storage.facts import ItemKind
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from bot.services.people.proxy_instructions import Instructions
+    from bot.services.read_models.meeting import MeetingBrief
+    from storage.facts import AgendaItem
+    from storage.transaction import Transaction
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LodgedVotesQuery(MeetingQuery):
+    mandate: str
+
+
+def read_lodged_votes(tx: Transaction, query: LodgedVotesQuery) -> MeetingBrief | None:
+    """Return the meeting as its reader may see it, with the votes on their proxy."""
+    brief = meeting_brief(tx, query)
+    mandate = tx.mandate(query.mandate)
+    if brief is None or mandate is None or mandate.given_by != query.reader:
+        return brief
+    return replace(
+        brief, own_proxy_votes=tuple(list_own_votes(tx, brief, load_instructions(tx, mandate, query.meeting)))
+    )
+
+
+def list_own_votes(tx: Transaction, brief: MeetingBrief, instructions: Instructions) -> Iterator[OwnProxyVote]:
+    """Yield each vote in the order of the agenda. A part that has its heading's vote is listed only if it changed."""
+    if Shown.AGENDA not in brief.shown:
+        return
+    shown = {entry.item.id: entry for entry in brief.items}
+    for item in instructions.agenda.values():
+        row = instructions.find_row(item.id)
+        title = (row.titles or {}).get(item.id) if row else None
+        if row is None or title is None:
+            continue
+        entry = shown.get(item.id) or _describe_moved(tx, item, instructions.mandate.given_by)
+        is_renamed = title != get_voted_title(item) and not entry.is_withheld
+        parts = list_parts(instructions.agenda.values(), item.id)
+        vote = OwnProxyVote(
+            entry=entry,
+            answer=row.answer,
+            former_title=title if is_renamed else "",
+            covers_parts=any(instructions.find_row(part.id) is row for part in parts),
+        )
+        if row.item == item.id or vote.is_changed:
+            yield vote
+
+
+def _describe_moved(tx: Transaction, item: AgendaItem, reader: str) -> ItemBrief:
+    """Describe an item that Quorate took off the agenda, which the meeting's brief leaves out."""
+    about = tx.decision(item.decision) if item.kind is ItemKind.RATIFICATION else None
+    return ItemBrief(item=item_told(tx, item, reader), put=(), about=about and decision_told(tx, about, reader))
