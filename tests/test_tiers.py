@@ -5,25 +5,24 @@ import re
 import shlex
 import subprocess
 import sys
-from pathlib import Path
 
 import pytest
 
 from tests import tiers
 from tests.databases import postgres_url
+from tests.small_suites import ROOT, read_make_command, write_suite
 from tests.tiers import (
     COLLECTED,
     QUICK,
-    QUICK_FOLDERS,
-    QUICK_STORIES,
+    QUICK_PATHS,
+    QUICK_TESTS,
     SLOWEST,
     get_function_id,
     get_tier,
     list_never_in_ci,
 )
 
-ROOT = Path(__file__).parent.parent
-STORY_FILE, STORY = QUICK_STORIES["ratification"].split("::")
+STORY_FILE, STORY = QUICK_TESTS["ratification"].split("::")
 MAIN_STORY = STORY.removeprefix("test_")
 FILES = {
     "pytest.ini": "[pytest]\ntestpaths = tests",
@@ -68,12 +67,6 @@ def test_of_an_id_in_another_file(): pass
 """
 
 
-def write_suite(folder, files):
-    for name, text in files.items():
-        (folder / name).parent.mkdir(parents=True, exist_ok=True)
-        (folder / name).write_text(text)
-
-
 def run_pytest(folder, *arguments):
     command = [sys.executable, "-m", "pytest", "-p", "tests.tiers", "--verbosity=-1", *arguments]
     environment = os.environ | {"PYTHONPATH": str(ROOT), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
@@ -90,9 +83,7 @@ def collect(folder, *arguments):
 
 def get_make_arguments(target):
     """Return the arguments by which a make target selects its tests."""
-    environment = {"PATH": os.environ["PATH"]}  # without the variables of a make that is running this test
-    script = subprocess.check_output(["make", "--dry-run", target], cwd=ROOT, env=environment, text=True)
-    return shlex.split(re.sub(r"-n \d+|--dist \w+", "", script.rpartition("-m pytest")[2]))
+    return shlex.split(re.sub(r"-n \d+|--dist \w+|-o \S+", "", read_make_command(target)))
 
 
 @pytest.fixture
@@ -111,9 +102,9 @@ def test_every_file_of_tests_is_collected(collected):
     assert {item.path for item in collected} == set(ROOT.glob("tests/**/test_*.py"))
 
 
-def test_each_quick_story_exists_and_is_quick(collected):
+def test_each_named_quick_test_exists_and_is_quick(collected):
     quick = {get_function_id(item) for item in collected if get_tier(item) == QUICK}
-    assert [subject for subject, story in QUICK_STORIES.items() if story not in quick] == []
+    assert [subject for subject, story in QUICK_TESTS.items() if story not in quick] == []
 
 
 def test_a_long_test_without_a_smaller_run_is_reported(tmp_path):
@@ -155,7 +146,7 @@ def test_ci_runs_every_tier_but_the_long_one():
 
 
 def test_the_rule_names_only_paths_that_exist():
-    assert [name for name in (*QUICK_FOLDERS, *SLOWEST) if not (ROOT / name).exists()] == []
+    assert [name for name in (*QUICK_PATHS, *SLOWEST) if not (ROOT / name).exists()] == []
 
 
 def test_a_quick_test_cannot_use_postgresql(monkeypatch):

@@ -4,7 +4,7 @@ The first line that applies to a test decides its tier:
 
 1. `long`: it has the `long` marker, which means a larger run of something that CI already runs.
 2. `e2e`: it has the `e2e`, `browser` or `postgres` marker.
-3. `quick`: it is in one of the `QUICK_FOLDERS`, or is one of the `QUICK_STORIES`.
+3. `quick`: it is in one of the `QUICK_PATHS`, or is one of the `QUICK_TESTS`.
 4. `e2e`: every other test.
 
 CI runs the quick and e2e tiers.
@@ -19,8 +19,21 @@ import pytest
 
 QUICK, E2E, LONG = TIERS = ("quick", "e2e", "long")
 E2E_MARKERS = frozenset({"e2e", "browser", "postgres"})
-QUICK_FOLDERS = ("tests/rules", "tests/text", "tests/views", "tests/docs")
-QUICK_STORIES = {
+ROOT = Path(__file__).parent.parent
+QUICK_PATHS = (
+    "tests/rules",
+    "tests/text",
+    "tests/views",
+    "tests/docs",
+    "tests/services/alternates",
+    "tests/services/conflicts",
+    "tests/services/secrecy",
+    "tests/services/votes",
+    "tests/services/duties/test_reminding.py",
+    *(path.relative_to(ROOT).as_posix() for path in ROOT.glob("tests/services/meetings/test_ratif*.py")),
+    "tests/test_architecture.py",
+)
+QUICK_TESTS = {
     "conflicts": "tests/stories/deciding/test_deciding.py"
     "::test_a_conflict_that_nobody_ruled_on_holds_the_result_back_until_the_lead_rules",
     "alternates": "tests/stories/test_acting.py"
@@ -31,6 +44,7 @@ QUICK_STORIES = {
     "unanimity": "tests/stories/deciding/test_unanimity.py::test_a_motion_is_carried_only_if_both_partners_agree",
     "reminders": "tests/stories/over_time/test_reminders.py::test_reminders_come_once_a_day_and_end_with_what_is_done",
     "ratification": "tests/stories/test_story.py::test_a_remote_financial_decision_from_opening_to_ratification",
+    "the reference model": "tests/model/test_sequences.py::test_quorate_agrees_with_the_model",
 }
 
 SERVICES_ON_POSTGRES_IN_CI = False
@@ -83,7 +97,7 @@ def get_tier(item: pytest.Item) -> str:
     markers = {marker.name for marker in item.iter_markers()}
     if "long" in markers:
         return LONG
-    is_quick = any(_is_in(item, folder) for folder in QUICK_FOLDERS) or get_function_id(item) in QUICK_STORIES.values()
+    is_quick = any(_is_in(item, path) for path in QUICK_PATHS) or get_function_id(item) in QUICK_TESTS.values()
     return QUICK if is_quick and not markers & E2E_MARKERS else E2E
 
 
@@ -127,7 +141,7 @@ def pytest_ignore_collect(collection_path, config):
     """Save the quick tier from importing the files in which it has no test."""
     if config.option.tier != [QUICK] or _get_named_paths(config):
         return None
-    paths = (config.rootpath / name.partition("::")[0] for name in (*QUICK_FOLDERS, *QUICK_STORIES.values()))
+    paths = (config.rootpath / name.partition("::")[0] for name in (*QUICK_PATHS, *QUICK_TESTS.values()))
     is_needed = any(path.is_relative_to(collection_path) or collection_path.is_relative_to(path) for path in paths)
     return None if is_needed else True
 

@@ -11,7 +11,6 @@ from tests.model.machine import run_sequences
 from tests.model.replay import Failure, parse, replay, shrink
 from tests.money_checks import CAN_START
 
-pytestmark = pytest.mark.e2e
 SEQUENCES = 26
 
 
