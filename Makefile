@@ -4,7 +4,10 @@ VENV := .venv
 BIN := $(VENV)/bin
 # Cache bytecode even if the environment turns that off. Packages are compiled on first import, not when installed.
 export PYTHONDONTWRITEBYTECODE :=
-PYTEST = $(BIN)/python -m pytest --dist worksteal
+# The seconds that one test may take. Its worker is then ended, because an event loop could swallow an exception.
+TIME_LIMIT = 1800
+test-long test-all coverage: TIME_LIMIT = 21600
+PYTEST = $(BIN)/python -m pytest --dist worksteal -o faulthandler_timeout=$(TIME_LIMIT) -o faulthandler_exit_on_timeout=true
 # Each worker collects every test and builds its own databases, so more pay off only in the slower tiers, where tests wait.
 QUICK_WORKERS = 2
 WORKERS = 4

@@ -1,4 +1,4 @@
-"""Wait for a condition by polling, with a timeout that is long enough for a busy machine."""
+"""Wait for a condition by polling, with a timeout that is long enough for a busy machine, and limit other loops."""
 
 from __future__ import annotations
 
@@ -13,7 +13,22 @@ from storage.database import server_connection, sqlite, sqlite_file
 
 TIMEOUT_SECONDS = 60.0
 """A test that has waited this long fails."""
+LONG_TIMEOUT_SECONDS = 10 * TIMEOUT_SECONDS
+"""The same, for a long job such as checking new terms or emptying the outbox."""
 STEP_SECONDS = 0.02
+MAX_TURNS = 300
+"""Several times the length of the longest agenda or series of forms."""
+
+
+class LoopLimit:
+    """Fail a loop that repeats a step until the product moves on, if the product never does."""
+
+    def __init__(self) -> None:
+        self._turns = 0
+
+    def count_turn(self) -> None:
+        self._turns += 1
+        assert self._turns <= MAX_TURNS, f"The loop did not end in {MAX_TURNS} turns."
 
 
 async def until(look: Callable[[], Any], what: str, seconds: float = TIMEOUT_SECONDS) -> Any:
