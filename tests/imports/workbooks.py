@@ -9,6 +9,7 @@ from openpyxl import Workbook
 from bot.imports.earlier import lines_in
 from bot.imports.earlier_layout import is_wanted
 from bot.imports.files import read_workbook
+from tests.waiting import LoopLimit
 
 
 def save(sheets, change=lambda _book: None) -> bytes:
@@ -26,7 +27,9 @@ def save(sheets, change=lambda _book: None) -> bytes:
 def read(sheets, change=lambda _book: None, **answers):
     """Read a workbook, giving each kind of question the answer of that name. Return the lines and the kinds asked."""
     book, replies, kinds = read_workbook(save(sheets, change), is_wanted), {}, []
+    limit = LoopLimit()
     while True:
+        limit.count_turn()
         lines = lines_in(book, replies)
         questions = [question for question in lines.review.questions if question.key not in replies]
         if not questions:

@@ -12,6 +12,7 @@ from bot.interview.steps import add_document, find_open_step, render_step, start
 from bot.interview.terms import build_terms
 from bot.rules.terms.reading import read_terms
 from bot.text import words
+from tests.waiting import LoopLimit
 
 EN = words()
 PLAIN = {
@@ -77,7 +78,9 @@ def tick_rules_in_use(answers):
 def answer_topics(interview, answers, wording=EN):
     """Answer every open step before the examples."""
     answers = tick_rules_in_use(answers)
+    limit = LoopLimit()
     while (name := find_open_step(interview)) and not name.startswith(("examples", "leftovers", "sentence", "summary")):
+        limit.count_turn()
         interview = submit(interview, name, wording, **answers)
         assert isinstance(interview, Interview), (name, interview)
     return interview
@@ -93,7 +96,9 @@ def judge(terms, example):
 
 def finish(interview, answers, wording=EN, mark="left", source="covered"):
     """Finish an interview, agreeing with every example and giving all sources, and all other sentences, one mark."""
+    limit = LoopLimit()
     while name := find_open_step(interview := answer_topics(interview, answers, wording)):
+        limit.count_turn()
         given = {f"example-{case.key}": "yes" if case.outcome else "no" for case in list_examples(interview.answers)}
         for field in render_step(interview, name, wording).fields:
             if field.name.startswith("mark-"):

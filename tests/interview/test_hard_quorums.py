@@ -19,6 +19,7 @@ from tests.interview.secretary import (
     terms_for,
     terms_of,
 )
+from tests.waiting import LoopLimit
 
 MARKET = {"members": "Chair, Grower x5, Buyer x3", "vice_chair_role": "no-vice-chair", "quorum_number": "4"}
 MARKET |= {"quorum_groups": "grower-1,buyer-1"}
@@ -100,7 +101,9 @@ def test_a_rule_that_cannot_be_expressed_is_put_to_the_chair_and_the_approver_an
     warning = "Quorate will say Yes, but the committee’s rule says No."
     assert warning in " ".join(render_step(interview, "examples-vote", EN).lines)
     assert "covered" not in dict(fields(interview, "leftovers-1")[f"mark-{interview.keys[0]}"].options)
+    limit = LoopLimit()
     while (name := find_open_step(interview)) is not None:
+        limit.count_turn()
         examples = {f"example-{case.key}": "yes" if case.outcome else "no" for case in list_examples(interview.answers)}
         interview = submit(interview, name, **examples, **{f"mark-{interview.keys[0]}": "left"})
     for_the_chair, sentence = list_left_to_people(terms_of(interview))

@@ -31,6 +31,7 @@ from tests.interview.secretary import (
     tick_rules_in_use,
 )
 from tests.tiers import in_long_tier
+from tests.waiting import LoopLimit
 
 HALL = PLAIN | {"papers": "5 working days"}
 LATE = "2.5 No vote may be taken after ten o'clock at night."
@@ -161,7 +162,9 @@ def test_a_new_version_asks_only_about_what_changed():
     assert find_open_step(revise(interview, interview.documents)) is None
     revised = revise(interview, [read_text(DOCUMENT.replace("five members", "six members").replace("2.", "3."))])
     asked = []
+    limit = LoopLimit()
     while name := find_open_step(revised):
+        limit.count_turn()
         asked.append(name)
         examples = list_examples(revised.answers) if name.startswith("examples") else ()
         given = {f"example-{case.key}": "yes" if case.outcome else "no" for case in examples}
@@ -235,7 +238,9 @@ def test_the_cases_notice_a_later_change():
 )
 def test_an_answer_that_cannot_work_is_refused_at_its_field(answers, field):
     interview = begin()
+    limit = LoopLimit()
     while isinstance(interview, Interview):
+        limit.count_turn()
         assert find_open_step(interview) in {*TOPICS, "optional"}
         interview = submit(interview, find_open_step(interview), **tick_rules_in_use(PLAIN | answers))
     assert list(interview) == [field]

@@ -9,6 +9,7 @@ from bot.interview.unfinished import build_unfinished_terms
 from bot.rules.editing.edit import Written, edit_rule, list_questions, list_unset
 from bot.rules.terms.reading import read_terms
 from tests.interview.secretary import DOCUMENT, EN, PLAIN, answer_topics, begin, submit, tick_rules_in_use
+from tests.waiting import LoopLimit
 
 RICH = PLAIN | {
     "quorum_groups": "treasurer",
@@ -31,7 +32,9 @@ LAST_STEPS = {"members": "chair", "quorum": "quorum", "majority": "tie", "intere
 def list_stages(answers, text):
     interview, answers = begin(text), tick_rules_in_use(answers)
     yield interview
+    limit = LoopLimit()
     while not (step := find_open_step(interview)).startswith("examples"):
+        limit.count_turn()
         yield (interview := submit(interview, step, **answers))
 
 

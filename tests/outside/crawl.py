@@ -11,6 +11,7 @@ from bot.portal.page import Page, list_controls
 from bot.portal.presses import CONFIRM, CONTINUE, SUBMIT
 from bot.portal.screen import WebContext
 from tests.outside.phone import Item, Phone, Shown
+from tests.waiting import LoopLimit
 
 SIGNPOSTS = {
     *((False, name) for name in ("decision.needed", "agenda.show", "home.go settings", "committee.open")),
@@ -103,7 +104,9 @@ class Crawl:
             name, before, button = queue.popleft()
             count = len(self.watch.services)
             after = await phone.press(button, fill_in(before) if name.startswith("form:") else None, before)
+            limit = LoopLimit()
             while name.startswith("form:") and button.attributes["value"] == CONTINUE:
+                limit.count_turn()
                 before = after
                 button = next(item for item in after.buttons if item.attributes["value"] in {CONTINUE, SUBMIT})
                 visit(after, name)

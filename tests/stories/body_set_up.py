@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import asyncio
 from pathlib import Path
 
 import pytest
 
 from tests.stories.forms import submit_pages
 from tests.stories.workspace import open_prepared_workspace
+from tests.waiting import LONG_TIMEOUT_SECONDS
 
 GENERAL = "C0GENERAL"
 OWN = Path(__file__).parent.parent / "rules" / "example" / "allotments.yaml"
@@ -37,8 +39,9 @@ def shown(workspace, user):
 
 async def send_for_activation(workspace, user):
     """Submit the review page once the terms have finished being checked."""
-    while "still being checked" in shown(workspace, user)[1]:
-        await workspace.slack.submit(user, {})
+    async with asyncio.timeout(LONG_TIMEOUT_SECONDS):
+        while "still being checked" in shown(workspace, user)[1]:
+            await workspace.slack.submit(user, {})
     assert (await workspace.slack.submit(user, {})).result == "clear"
 
 

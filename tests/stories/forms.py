@@ -6,6 +6,7 @@ from bot.views.bodies.paging import read_page as find_page
 from storage.facts import Act
 from tests.services.world import Query
 from tests.views.reading import read
+from tests.waiting import LoopLimit
 
 
 def list_fields(workspace, user):
@@ -62,7 +63,9 @@ async def read_store(workspace, query):
 async def submit_pages(workspace, user, values):
     """Submit each remaining page of a set-up step with its share of `values`. Stop at a page that has errors."""
     left = dict(values)
+    limit = LoopLimit()
     while True:
+        limit.count_turn()
         page = find_page(workspace.slack.view(user))
         on_page = {name: left.pop(name) for name in list_fields(workspace, user) if name in left}
         outcome = await submit(workspace, user, **on_page)

@@ -8,6 +8,7 @@ from tests.stories.body_set_up import GENERAL
 from tests.stories.forms import read_store, submit
 from tests.stories.hall import make_runner
 from tests.stories.your_rules import get_form
+from tests.waiting import LoopLimit
 
 USER = "U0SECRETARY"
 
@@ -44,5 +45,7 @@ async def resume(workspace):
 async def name_people(workspace, seats):
     """Go from the people step to the review."""
     assert (await workspace.slack.submit(USER, seats)).errors == {}
+    limit = LoopLimit()
     while get_form(workspace) != "setup.review":
+        limit.count_turn()
         assert (await submit(workspace, USER)).errors == {}

@@ -19,6 +19,7 @@ from tests.stories.test_second_person import answer_examples
 from tests.stories.workspace import CHANNEL
 from tests.stories.your_rules import get_form, read_draft, read_terms
 from tests.views.reading import read
+from tests.waiting import LoopLimit
 
 __all__ = ["workspace"]
 
@@ -45,7 +46,9 @@ async def reach_last_form(workspace, interview, channel=CHANNEL):
     await workspace.answer(CHAIR, CHANGE, "setup.activate")
     checks = list_checks(interview, EN)
     answers = {f"example-{index}": "yes" if check.outcome else "no" for index, check in enumerate(checks)}
+    limit = LoopLimit()
     while workspace.slack.view(CHAIR)["callback_id"] == "setup.examples":
+        limit.count_turn()
         await workspace.slack.submit(CHAIR, {name: answers[name] for name in list_fields(workspace, CHAIR)})
     return read_page(workspace, CHAIR)
 

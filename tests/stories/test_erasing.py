@@ -16,6 +16,7 @@ from tests.stories.sent_forms import each_sent_twice
 from tests.stories.workspace import CHANNEL, open_prepared_workspace, open_workspace
 from tests.tiers import in_long_tier
 from tests.traces import find_traces
+from tests.waiting import LONG_TIMEOUT_SECONDS
 
 SECRETARY, LEAVER, REASON = "U0SECRETARY", "U0DENTAL", "Asked for"
 WORDS, INTEREST = "wound-care clinic", "a yak farm"
@@ -48,8 +49,9 @@ def find_in_slack(workspace, *texts):
 
 async def wait_for_delivery(workspace):
     store = workspace.demo.bot.store
-    while (await store.backlog(await store.now()))[0]:  # noqa: ASYNC110 - the outbox has no event for this
-        await asyncio.sleep(0.1)
+    async with asyncio.timeout(LONG_TIMEOUT_SECONDS):
+        while (await store.backlog(await store.now()))[0]:  # noqa: ASYNC110 - the outbox has no event for this
+            await asyncio.sleep(0.1)
 
 
 async def erase_in_slack(workspace, **values):

@@ -6,6 +6,7 @@ from bot.rules.terms.reading import read_terms
 from tests.stories.body_set_up import GENERAL, workspace
 from tests.stories.forms import list_fields, read_page, submit
 from tests.stories.your_rules import USER, get_form, read_draft
+from tests.waiting import LoopLimit
 
 __all__ = ["workspace"]
 
@@ -22,7 +23,9 @@ async def test_a_school_answers_one_question_and_ticks_who_else_votes(workspace)
     world.join(world.channels[GENERAL], world.app.bot_user)
     await workspace.slack.command(USER, GENERAL, "/quorate setup")
     await submit(workspace, USER, source="school", name="Blaenau", key="blaenau")
+    limit = LoopLimit()
     while get_form(workspace) != "setup.people":
+        limit.count_turn()
         assert not (await submit(workspace, USER)).errors
     assert "Governor 1" not in str(list_fields(workspace, USER))
     await submit(workspace, USER, roster=GOVERNORS)

@@ -16,6 +16,7 @@ from tests.stories.console import Console
 from tests.stories.forms import list_fields, read_page, read_store, submit, wait_for_confirmation
 from tests.stories.hall import CHAIR, REQUEST, SECRETARY, ask_chair, call_meeting_now, make_runner, read_document
 from tests.stories.workspace import open_prepared_workspace
+from tests.waiting import LoopLimit
 
 __all__ = ["workspace"]
 
@@ -23,7 +24,9 @@ __all__ = ["workspace"]
 async def answer_examples(workspace, judge=read_document):
     """Answer every page of examples, and return their questions."""
     questions = []
+    limit = LoopLimit()
     while shown(workspace, CHAIR)[0] == "setup.examples":
+        limit.count_turn()
         _, blocks = shown(workspace, CHAIR)
         assert "initial_option" not in blocks
         assert "Quorate’s answer:" not in blocks
@@ -164,7 +167,9 @@ async def test_the_web_page_asks_the_same_examples(tmp_path):
         await phone.sign_in(email=email)
         await phone.press("Review")
         page = await phone.press("Approve")
+        limit = LoopLimit()
         while questions := {item.group for item in page.items if item.attributes.get("type") == "radio"}:
+            limit.count_turn()
             assert await find_hall(workspace) is None
             page = await phone.press("Continue", {text: "Yes" if read_document(text) else "No" for text in questions})
         assert "“2.1 The quorum is five members.”" in page.text

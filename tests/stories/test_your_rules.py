@@ -40,6 +40,7 @@ from tests.stories.your_rules import (
     send_change,
 )
 from tests.views.reading import buttons, read
+from tests.waiting import LoopLimit
 
 __all__ = ["workspace"]
 
@@ -57,7 +58,9 @@ async def start(workspace, source, details=None):
     world.join(world.channels[GENERAL], world.app.bot_user)
     await workspace.slack.command(USER, GENERAL, "/quorate setup")
     assert not (await submit(workspace, USER, source=source, name="Blaenau", key="blaenau")).errors
+    limit = LoopLimit()
     while get_form(workspace) == "setup.blanks":
+        limit.count_turn()
         fields = list_fields(workspace, USER)
         asked += len(fields)
         given = {name: value for name, value in (details or {}).items() if name in fields}
@@ -68,7 +71,9 @@ async def start(workspace, source, details=None):
 async def finish(workspace, seats):
     await submit(workspace, USER)
     assert not (await workspace.slack.submit(USER, seats)).errors
+    limit = LoopLimit()
     while get_form(workspace) != "setup.review":
+        limit.count_turn()
         assert not (await submit(workspace, USER)).errors
     await send_for_activation(workspace, USER)
     await workspace.answer(CHAIR, "Approve the rules", "setup.activate")
@@ -348,7 +353,9 @@ async def test_a_held_result_is_never_shown_as_carried(workspace):
     await workspace.slack.command(CHAIR, CHANNEL, "/quorate urgent")
     await submit(workspace, CHAIR, title="New roof", text="That we mend the roof.", amount="700", reason="It leaks.")
     assert "only when someone else confirms" in read_page(workspace, CHAIR)
+    limit = LoopLimit()
     while workspace.slack.view(CHAIR):
+        limit.count_turn()
         assert not (await submit(workspace, CHAIR)).errors
     card = "\n".join(read((await workspace.said("New roof"))["blocks"]))
     assert "Do not spend yet. Mair Hopkin to confirm" in card

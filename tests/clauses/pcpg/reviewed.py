@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import asyncio
 from datetime import date
 
 from tests.clauses.pcpg.called import CHAIR, VICE
 from tests.clauses.rows import clause
+from tests.waiting import LONG_TIMEOUT_SECONDS
 
 
 @clause("3")
@@ -66,8 +68,9 @@ async def the_terms_are_reviewed_each_year(room):
     """The Chair reviews the terms annually. Changes need a second person's approval, and don't affect open decisions."""
     await _assert_reminded(room, CHAIR, "Review the terms of reference", "8")
     await room.changes_details(CHAIR, "2027-12-01", **{"fill.quorum": "8"})
-    while "still being checked" in room.window(CHAIR):
-        await room.sends(CHAIR)
+    async with asyncio.timeout(LONG_TIMEOUT_SECONDS):
+        while "still being checked" in room.window(CHAIR):
+            await room.sends(CHAIR)
     await room.sends(CHAIR)
     await room.taps("SECRETARY", "setup.activate", on="Approve the new rules for")
     await room.said("new terms of reference from")

@@ -32,6 +32,7 @@ from tests.services.meeting_world import HELD, LEAD, SEVEN, add, called, close, 
 from tests.services.meetings.test_everybody_heard import CHAIR, GROUP, GROUP_FILL, gives_proxy, sits
 from tests.services.world import COLLEAGUE, FILL, OTHER, PEOPLE, SEATS, SECRETARY, refused, terms_data
 from tests.views.meetings.consoles import read_screen
+from tests.waiting import LoopLimit
 
 EN = words("en")
 VICE = GROUP["county-director"]
@@ -40,7 +41,9 @@ VICE = GROUP["county-director"]
 async def reach_item(world, meeting, by=LEAD):
     """Finish the standing items, and return the first matter, which is then being taken."""
     item = (await matters(world, meeting))[0].id
+    limit = LoopLimit()
     while (current := (await look(world, meeting)).sitting.item) != item:
+        limit.count_turn()
         await world.do(settle_item, SettleItem, by, item=current, outcome=ItemState.DONE, note="Asked.")
     return item
 

@@ -25,6 +25,7 @@ from storage.facts import ItemKind, ItemState, PresenceState
 from tests.services.deciding import with_casting_vote
 from tests.services.meeting_world import HELD, LEAD, called, close, here, look, put
 from tests.services.world import ATTENDING, COLLEAGUE, PEOPLE, SEATS, SECRETARY
+from tests.waiting import LoopLimit
 
 BUDGET = 100_000
 SECRET = "Okapi"
@@ -91,7 +92,9 @@ class Player:
         await self.prepare()
         await self.start()
         played, has_turned = self.played, False
+        limit = LoopLimit()
         while (item := (brief := await look(self.world, played.meeting, SECRETARY)).current) is not None:
+            limit.count_turn()
             number = next(number for number, entry in brief.agenda if entry is item)
             await self.take(number, item.item)
             if item.item.title and item.item.kind is ItemKind.MATTER and not has_turned:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import asyncio
+
 import pytest
 from playwright.async_api import expect
 
@@ -11,6 +13,7 @@ from bot.terms.reading import read_terms_data
 from storage.facts import Act
 from tests.stories.steps import MESSAGES
 from tests.stories.window import PICTURES
+from tests.waiting import LONG_TIMEOUT_SECONDS
 
 pytestmark = pytest.mark.browser
 GENERAL = "C0GENERAL"
@@ -44,8 +47,9 @@ async def test_a_secretary_sets_a_body_up_and_the_chair_activates_it(demo, visit
     await window.fill(**{"since.all": "2026-04-14"})
     await window.send()
     await expect(window.dialog).to_contain_text("Everyone: since 14 Apr")
-    while "still being checked" in await window.dialog.inner_text():
-        await window.send()
+    async with asyncio.timeout(LONG_TIMEOUT_SECONDS):
+        while "still being checked" in await window.dialog.inner_text():
+            await window.send()
     await expect(window.dialog).to_contain_text("Nothing takes effect until")
     await window.picture("bodies-review")
     await window.send()

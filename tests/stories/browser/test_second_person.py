@@ -10,12 +10,15 @@ from tests.stories.body_set_up import GENERAL
 from tests.stories.forms import list_fields
 from tests.stories.hall import CHAIR, REQUEST, SECRETARY, ask_chair, call_meeting_now, make_runner, read_document
 from tests.stories.steps import MESSAGES
+from tests.waiting import LoopLimit
 
 pytestmark = pytest.mark.browser
 
 
 async def _answer_examples(window, demo, judge):
+    limit = LoopLimit()
     while demo.slack.view(CHAIR)["callback_id"] == "setup.examples":
+        limit.count_turn()
         fields = list_fields(demo, CHAIR).items()
         await window.fill(**{name: "Yes" if judge(block["label"]["text"]) else "No" for name, block in fields})
         await window.send()

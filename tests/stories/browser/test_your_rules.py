@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import asyncio
+
 import pytest
 
 from tests.stories.acts import MESSAGES, OPEN, Step, play
+from tests.waiting import LONG_TIMEOUT_SECONDS
 
 pytestmark = pytest.mark.browser
 SECRETARY, LEAD = "Mair Hopkin", "Carys Llewellyn"
@@ -33,8 +36,9 @@ async def test_a_rule_is_added_on_the_page_and_then_holds_each_chairs_action(dem
     )
     window = await visit()
     await play(window, steps)
-    while "still being checked" in await window.dialog.inner_text():
-        await window.send()
+    async with asyncio.timeout(LONG_TIMEOUT_SECONDS):
+        while "still being checked" in await window.dialog.inner_text():
+            await window.send()
     asked = {"who": SECRETARY, "at": MESSAGES}
     steps = (
         Step(who=SECRETARY, at=OPEN, sends=True, sees=("Sent for approval.",)),

@@ -7,6 +7,7 @@ import re
 from playwright.async_api import Locator, expect
 
 from tests.stories.window import Window
+from tests.waiting import LoopLimit
 
 COST = "1,800"
 SUBJECTS = (
@@ -46,7 +47,9 @@ class Visitor(Window):
         await expect(self.page.locator("#guide-next")).not_to_contain_text(re.compile("Act as|Go there"))
 
     async def follow_steps(self) -> None:
+        limit = LoopLimit()
         while not await self.page.locator("#guide-tours").is_visible():
+            limit.count_turn()
             await self.follow_step()
         await self._close_window_if_told()
 

@@ -16,6 +16,7 @@ from tests.databases import sqlite_url
 from tests.stories.forms import read_store, wait_for_confirmation
 from tests.stories.meetings.running import GP, LEAD, SECRETARY, THERE, called, console, day, workspace
 from tests.stories.workspace import CHANNEL, open_workspace
+from tests.waiting import LoopLimit
 
 __all__ = ["workspace"]
 
@@ -354,7 +355,9 @@ async def test_a_cost_in_the_motion_is_asked_about_on_the_same_screen(workspace,
     await chair.next_item()
     await chair.fill_in("console.defer")
     await chair.go_to("Any other business")
+    limit = LoopLimit()
     while chair.submit_label != "Close meeting":
+        limit.count_turn()
         await chair.next_item()
     assert "All items taken" in chair.text
     assert "1 decision" in chair.text

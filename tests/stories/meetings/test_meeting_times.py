@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from tests.stories.meetings.running import SECRETARY, THERE, begun, called, console, day, workspace
+from tests.waiting import LoopLimit
 
 __all__ = ["workspace"]
 
@@ -16,7 +17,9 @@ async def test_a_write_up_has_the_times_that_the_secretary_enters_and_corrects(w
     await workspace.move(to=f"{day(workspace, 12)}T10:00:00+00:00")
     screen = console(workspace, SECRETARY)
     await screen.start("lead", *THERE)
+    limit = LoopLimit()
     while screen.submit_label != "Close meeting":
+        limit.count_turn()
         await screen.next_item()
     assert read_presets(screen) == [None, None]
     assert "after the meeting started" in await screen.try_submit(confirmed="yes", started="19:00", ended="10:04")
