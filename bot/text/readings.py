@@ -82,6 +82,7 @@ INFERRED = frozenset(
         *("ruled-to-leave", "holder-recused", "signatory-recused", "recused-on-matter", "recused-on-agenda-item"),
         *("item-unruled", "declarations-unasked", "signed-by-decider", "signatory-voted", "signatory-named-elsewhere"),
         *("reason-needed", "plan-line-empty", "plan-not-alone", "consensus-unsaid", "partner-wrote"),
+        "part-notice-unknown",
         *("not-in-the-notice", "item-in-notice", "not-on-the-summons", "summons-unknown", "chair-not-away"),
     }
 )

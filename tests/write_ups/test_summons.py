@@ -71,7 +71,7 @@ async def test_an_item_entered_or_renamed_after_the_summons_was_due_is_in_doubt(
         assert (states["Playground"], states["Bypass"]) == ("done", "deferred")
 
 
-async def test_a_late_item_is_only_discussed_if_quorate_sent_the_summons_but_a_sub_item_follows_its_item(tmp_path):
+async def test_a_late_item_is_only_discussed_if_quorate_sent_the_summons_but_a_sub_item_is_asked_about(tmp_path):
     async def prepare(council):
         await send(council)
         await council.move_to(STARTS - timedelta(days=1))
@@ -83,15 +83,16 @@ async def test_a_late_item_is_only_discussed_if_quorate_sent_the_summons_but_a_s
         for heading, title in (("Planning", "Mill Lane"), ("Playground", "Swings"), ("Any other business", "Flag")):
             await screen.tap_row(heading, "Add sub-item")
             await screen.submit(title=title)
-        expected = {"Planning": YES, "Mill Lane": YES, "Playground": NO, "Swings": NO, "Flag": NO}
+        expected = {"Planning": YES, "Mill Lane": UNKNOWN, "Playground": NO, "Swings": NO, "Flag": NO}
         assert await read_summoned(council) == expected
         finding = await refuse_motion(council, "Playground")
         assert (finding.code, finding.clause) == ("not-on-the-summons", "Paragraph 10(2)")
         assert "Decision" not in screen.list_row_controls("Playground")
+        await try_as(council, SECRETARY, answer_summons, AnswerSummons, "Mill Lane", was_listed=True)
         await screen.add_decision("Mill Lane", "That the council object.")
         assert "That the council object." in screen.read_row("Mill Lane")[1]
         await screen.tap_row("Playground", "It was on the summons")
-        assert await read_summoned(council) == expected | {"Playground": YES, "Swings": YES}
+        assert await read_summoned(council) == expected | {"Playground": YES, "Mill Lane": YES, "Swings": UNKNOWN}
 
 
 async def test_a_clerk_who_sent_her_own_summons_answers_once_and_can_put_a_slip_right(tmp_path):

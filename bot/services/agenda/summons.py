@@ -1,23 +1,27 @@
 """Work out which items were on a meeting's summons, where the terms let it decide nothing else.
 
 Quorate knows only what was entered before the summons was due. A summons can be sent outside it, so the people who run
-the meeting are asked about anything later, and their answer always wins.
+the meeting are asked about anything later, and their answer always wins. They are asked in the same way whether a
+heading's notice covered a sub-item that was added later.
 """
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from enum import StrEnum
 from typing import TYPE_CHECKING
 
-from bot.rules.calendar.notice import check_notice
+from bot.rules.calendar.notice import check_notice, short_notice
 from bot.rules.facts.findings import Finding
 from bot.rules.parsing.agendas import Standing, find_standing
-from bot.services.agenda.items import is_in_notice, is_other_business, names_matters, not_in_notice
-from bot.services.agenda.labels import is_part_of, label_items
+from bot.rules.parsing.lists import lines_typed
+from bot.services.agenda.items import is_in_notice, is_other_business, matters_of, names_matters, not_in_notice
+from bot.services.agenda.labels import label_items, list_headings
+from bot.services.agenda.order import is_listed
 from bot.services.common.agenda_posts import list_agenda_posts
 from bot.services.common.refusals import refuse_unknown
+from bot.services.matters.headings import find_scope
 from bot.services.people.at_meeting import days_off, load_meeting, refuse_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
 from bot.services.record.outcomes import list_motions
@@ -25,7 +29,10 @@ from storage.facts import Act, DecisionState, ItemKind, StandingItem
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
+    from collections.abc import Iterable
+
     from bot.rules.facts.findings import Refusal
+    from bot.rules.schema.period_slots import NoticeForm
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.facts import AgendaItem
     from storage.transaction import Transaction
@@ -35,6 +42,8 @@ class Summoned(StrEnum):
     YES = "summoned"
     NO = "not-summoned"
     UNKNOWN = "in-doubt"
+    LATER_PART = "later-part"
+    """It can be decided, but a motion that needs notice can't rely on its heading's until someone says so."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -53,25 +62,72 @@ class SummonsAnswered:
 
 
 def map_summoned(tx: Transaction, meeting: MeetingFacts) -> dict[str, Summoned]:
-    """Say of each item of business on the agenda, by ID, whether it was summoned. It is empty without such a rule."""
+    """Say of each item of business on the agenda, by ID, whether it was summoned.
+
+    Without such a rule, it has only the sub-items that depend on their heading's notice.
+    """
     if meeting.terms.meetings.summons is None:
-        return {}
+        return _map_later_parts(tx, meeting)
     items = {item.id: item for item in tx.items(meeting.meeting.id)}
     posts = map(datetime.fromisoformat, list_agenda_posts(meeting.sitting))
     was_sent = names_matters(meeting) or any(_is_in_time(meeting, posted) for posted in posts)
     summoned: dict[str, Summoned] = {}
-    headings: list[tuple[str, AgendaItem]] = []
-    for ident, label in label_items(items.values()).items():
-        item = items[ident]
-        headings = [(cited, heading) for cited, heading in headings if is_part_of(label.cited, cited)]
-        if item.kind is ItemKind.MATTER:
-            otherwise = Summoned.NO if was_sent else Summoned.UNKNOWN
-            if headings:
-                heading = headings[-1][1]
-                otherwise = Summoned.NO if _is_catch_all(heading) else summoned.get(heading.id, otherwise)
-            summoned[ident] = _judge_item(meeting, item) or otherwise
-        headings.append((label.cited, item))
+    headings = {ident: label.heading for ident, label in label_items(items.values()).items()}
+    for ident in sorted(headings, key=lambda ident: len(list_headings(ident, headings))):
+        if items[ident].kind is not ItemKind.MATTER:
+            continue
+        heading = items.get(headings[ident] or "")
+        if heading is not None and heading.id in summoned:
+            is_in_doubt = summoned[heading.id] is not Summoned.NO
+        else:
+            is_in_doubt = not was_sent and not (heading and _is_catch_all(heading))
+        summoned[ident] = _judge_item(meeting, items[ident]) or (Summoned.UNKNOWN if is_in_doubt else Summoned.NO)
     return summoned
+
+
+def _map_later_parts(tx: Transaction, meeting: MeetingFacts) -> dict[str, Summoned]:
+    is_limited = names_matters(meeting)
+    if not is_limited and all(kind.notice is None for kind in meeting.terms.classes.values()):
+        return {}
+    items = {item.id: item for item in tx.items(meeting.meeting.id) if is_listed(item)}
+    headings = {item.id: item.heading for item in items.values()}
+    times = _map_notice_times(meeting, items.values())
+    answers: dict[bool | None, Summoned] = {True: Summoned.YES}
+    if is_limited:
+        answers |= {False: Summoned.NO, None: Summoned.UNKNOWN}
+    later = {}
+    for item in items.values():
+        earlier = [times[above] for above in list_headings(item.id, headings) if above in times]
+        if item.kind is ItemKind.MATTER and earlier and (item.id not in times or min(earlier) < times[item.id]):
+            later[item.id] = answers.get(item.on_summons, Summoned.LATER_PART)
+    return later
+
+
+def _map_notice_times(meeting: MeetingFacts, items: Iterable[AgendaItem]) -> dict[str, datetime]:
+    """Return when members first heard of each item, by ID. "Any other business" is notice of nothing."""
+    named = {*matters_of(meeting.sitting.matters), *lines_typed(meeting.sitting.matters)}
+    business = (item for item in items if not _is_catch_all(item))
+    if names_matters(meeting):
+        business = (item for item in business if item.title in named)
+    times = {item.id: meeting.sitting.called_at if item.title in named else item.notified_at for item in business}
+    return {ident: time for ident, time in times.items() if time is not None}
+
+
+def check_motion_notice(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, rule: NoticeForm) -> Finding | None:
+    """Return why members had too little notice of an item for a motion that needs it, or None."""
+    terms, held_at = meeting.terms, meeting.meeting.held_at
+    off = days_off(terms, held_at)
+    given = meeting.sitting.called_at if is_in_notice(item.title, meeting.sitting.matters) else item.notified_at
+    error = short_notice(terms, rule, given, held_at, off)
+    if error is None or item.on_summons is False:
+        return error
+    headings = (heading for heading in find_scope(tx, item).headings if heading.meeting == item.meeting)
+    given = min(_map_notice_times(meeting, filter(is_listed, headings)).values(), default=None)
+    if short_notice(terms, rule, given, held_at, off) is not None:
+        return error
+    if item.on_summons:
+        return None
+    return error if terms.meetings.summons else replace(error, code="part-notice-unknown", facts={})
 
 
 def _judge_item(meeting: MeetingFacts, item: AgendaItem) -> Summoned | None:
@@ -101,13 +157,23 @@ def check_business_notified(tx: Transaction, meeting: MeetingFacts, item: Agenda
     """Return a finding if an item can only be discussed, because the summons or the notice did not name it."""
     rule = meeting.terms.meetings.summons
     if rule is None:
-        return not_in_notice(meeting, item)
+        return _check_named_in_notice(tx, meeting, item)
     summoned = map_summoned(tx, meeting).get(item.id)
     if summoned is Summoned.YES:
         return None
     if summoned is Summoned.UNKNOWN:
         return Finding(code="summons-unknown", clause=rule.clause, met=False, reading=rule.reading)
     return Finding(code="not-on-the-summons", clause=rule.clause, met=False, reading=rule.reading)
+
+
+def _check_named_in_notice(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> Finding | None:
+    finding = not_in_notice(meeting, item)
+    if finding is None:
+        return None
+    summoned = _map_later_parts(tx, meeting).get(item.id)
+    if summoned is Summoned.UNKNOWN:
+        return replace(finding, code="part-notice-unknown", facts={})
+    return None if summoned is Summoned.YES else finding
 
 
 def answer_summons(tx: Transaction, command: AnswerSummons) -> SummonsAnswered | Refusal:

@@ -335,6 +335,7 @@ MEETING_TIMES: Mapping[str, str] = {
     "matter-too-long": "A line of an agenda is too long. Facts: length, limit, over, title (how the matter begins).",
     "matters-too-many": "The agenda would have too many items. Facts: most, over.",
     "not-on-the-summons": "The meeting can decide only business on its summons, and this item was not on it.",
+    "part-notice-unknown": "No one has said whether a heading's notice covered a sub-item that was added later.",
     "summons-unknown": "The item was entered after the summons was due, and no one has said whether it was on it.",
     "not-in-the-notice": "The meeting can decide only items in its notice, and this was added later. Facts: title.",
     "meeting-has-answered": (

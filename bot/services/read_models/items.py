@@ -401,7 +401,7 @@ def items_of(tx: Transaction, house: MeetingFacts) -> tuple[ItemBrief, ...]:
             _describe_item(tx, item, put.get(item.id, [])),
             invited=tuple(guest.person for guest in guests if guest.item == item.id),
             declared=tuple(entry for entry in declared if entry.item == item.id),
-            unnamed=not_in_notice(house, item) if item.kind is ItemKind.MATTER and not summoned else None,
+            unnamed=not_in_notice(house, item) if item.kind is ItemKind.MATTER and item.id not in summoned else None,
             summoned=summoned.get(item.id),
             asks=received[item.id].asks.value if item.id in received else "",
             report=received.get(item.id),

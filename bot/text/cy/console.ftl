@@ -201,7 +201,6 @@ write-up-no-interests = Dim buddiant arall
     .none = Dim wedi’u datgan
 write-up-recorded = Cofnodwyd y penderfyniad.
 write-up-after = Ar ôl pa eitem?
-write-up-own-interests = Nid yw buddiannau yn yr eitem hon yn berthnasol i’w his-eitemau. Cofnodwch unrhyw rai sy’n berthnasol.
 write-up-done = Wedi gorffen
 write-up-back = Yn ôl i’r agenda
 write-up-notes = Nodiadau

@@ -23,4 +23,5 @@ part-notice-not-listed = Gellir trafod yr eitem hon ond nid ei phenderfynu, am n
     .slip = Os yw hynny’n anghywir, dewiswch Roedd yn yr hysbysiad o’r ddewislen.
 part-notice-row = Nid oedd yn yr hysbysiad, felly i’w thrafod yn unig
 finding-part-notice-unknown = Ychwanegwyd yr is-eitem hon yn ddiweddarach, felly dim ond os oedd hysbysiad ei phennawd yn ei chwmpasu y gellir penderfynu hyn
-    .next = Os oedd, agorwch yr eitem yn Cynnal y cyfarfod a dewiswch Roedd yn yr hysbysiad o’r ddewislen.
+    .next = Agorwch yr eitem yn Cynnal y cyfarfod, a nodwch a oedd.
+    .field = Os oedd hysbysiad y pennawd yn cwmpasu’r is-eitem hon, dewiswch Roedd yn yr hysbysiad o’r ddewislen yn Cynnal y cyfarfod. Mae angen rhybudd o’r cynnig hwn

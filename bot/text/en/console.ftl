@@ -204,7 +204,6 @@ write-up-no-interests = No other interests
     .none = None declared
 write-up-recorded = Decision recorded.
 write-up-after = After which item?
-write-up-own-interests = Interests in this item don’t apply to its sub-items. Record any that do.
 write-up-done = Done
 write-up-back = Back to agenda
 write-up-notes = Notes

@@ -23,4 +23,5 @@ part-notice-not-listed = This item can be discussed but not decided, because the
     .slip = If that is wrong, choose Covered by the notice from the menu.
 part-notice-row = Not in the notice, so for discussion only
 finding-part-notice-unknown = This sub-item was added later, so this can be decided only if its heading’s notice covered it
-    .next = If it did, open the item in Run meeting and choose Covered by the notice from the menu.
+    .next = Open the item in Run meeting, and say whether it did.
+    .field = If the heading’s notice covered this sub-item, choose Covered by the notice from the menu in Run meeting. This motion needs notice

@@ -285,7 +285,9 @@ def _render_controls(console: Console, middle: Middle, entered: Entered, words: 
     options = [
         button("console.declare", words.say("button-declare-interest"), meeting) if item is not None else None,
         *middle.menu,
-        summons.offer_correction(item, words) if is_free and not console.is_hidden else None,
+        summons.offer_correction(item, words, summons.get_message_prefix(brief))
+        if is_free and not console.is_hidden
+        else None,
         None if is_alone else button("console.agenda", words.say("take-item" if is_free else "title-agenda"), meeting),
         back if brief.is_recorded_afterwards and is_free and not is_alone else None,
         button("console.defer", words.say("console-defer"), console.step.item)

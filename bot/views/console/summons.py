@@ -1,4 +1,4 @@
-"""What "Run meeting" shows for an item that was not on the summons, or that may not have been."""
+"""What "Run meeting" shows for an item that was not on the summons or in the notice, or that may not have been."""
 
 from __future__ import annotations
 
@@ -16,6 +16,7 @@ from storage.facts import DecisionState
 if TYPE_CHECKING:
     from bot.services.console.reading import Console
     from bot.services.read_models.items import ItemBrief
+    from bot.services.read_models.meeting import MeetingBrief
     from bot.text import Words
     from bot.views.console.parts import Entered
 
@@ -23,19 +24,25 @@ QUESTION = "summons"
 """The block ID of the buttons that answer whether an item was on the summons."""
 
 
+def get_message_prefix(brief: MeetingBrief) -> str:
+    """Only a committee whose terms have a summons is asked about one."""
+    return "summons" if brief.terms.meetings.summons else "part-notice"
+
+
 def render_unsummoned(console: Console, entered: Entered, words: Words) -> Middle:
     """Render the step for such an item. It can be noted or deferred without answering anything."""
-    item, rule = get_item(console), console.meeting.terms.meetings.summons
-    cited = words.cited(rule.clause if rule else "")
+    item, brief = get_item(console), console.meeting
+    rule = brief.terms.meetings.summons or brief.terms.meetings.kinds[brief.meeting.kind]
+    cited, prefix = words.cited(rule.clause), get_message_prefix(brief)
     if item.summoned is Summoned.UNKNOWN:
         blocks = [
-            section(strong(words.say("summons-ask")), words.say("summons-ask.why", cited=cited)),
+            section(strong(words.say(f"{prefix}-ask")), words.say(f"{prefix}-ask.why", cited=cited)),
             _render_answers(console, words),
         ]
         details = []
     else:
-        blocks = [section(strong(words.say("summons-not-listed", cited=cited)))]
-        details = [words.say("summons-not-listed.slip")]
+        blocks = [section(strong(words.say(f"{prefix}-not-listed", cited=cited)))]
+        details = [words.say(f"{prefix}-not-listed.slip")]
     is_deferring = entered.values.get("next") == DEFER or entered.values.get("unfinished") == "deferred"
     choices = list_choices("summons-outcome", ("done", "deferred"), words)
     field = Field(name="unfinished", label=words.say("summons-outcome"))
@@ -44,23 +51,23 @@ def render_unsummoned(console: Console, entered: Entered, words: Words) -> Middl
 
 
 def _render_answers(console: Console, words: Words) -> Block:
-    item = console.step.item
+    item, prefix = console.step.item, get_message_prefix(console.meeting)
     doubtful = sum(entry.summoned is Summoned.UNKNOWN for entry in console.meeting.items)
     return actions(
         QUESTION,
-        button("summons.yes", words.say("summons-answer.yes"), item),
-        button("summons.all", words.say("summons-answer.all"), item) if doubtful > 1 else None,
-        button("summons.no", words.say("summons-answer.no"), item),
+        button("summons.yes", words.say(f"{prefix}-answer.yes"), item),
+        button("summons.all", words.say(f"{prefix}-answer.all"), item) if doubtful > 1 else None,
+        button("summons.no", words.say(f"{prefix}-answer.no"), item),
     )
 
 
-def offer_correction(item: ItemBrief | None, words: Words) -> Block | None:
+def offer_correction(item: ItemBrief | None, words: Words, prefix: str = "summons") -> Block | None:
     """Return the menu option that reverses what Quorate has for an item, if that is still possible."""
     if item is None or item.is_withheld:
         return None
-    if item.summoned is Summoned.NO:
-        return button("summons.yes", words.say("summons-answer.was"), item.item.id)
+    if item.summoned in (Summoned.NO, Summoned.LATER_PART):
+        return button("summons.yes", words.say(f"{prefix}-answer.was"), item.item.id)
     has_motion = any(motion.decision.state is not DecisionState.WITHDRAWN for motion in item.put)
     if item.summoned is Summoned.YES and not has_motion:
-        return button("summons.no", words.say("summons-answer.was-not"), item.item.id)
+        return button("summons.no", words.say(f"{prefix}-answer.was-not"), item.item.id)
     return None

@@ -26,6 +26,7 @@ from bot.views.components.blocks import (
 from bot.views.console import business
 from bot.views.console.position import Mode, Position
 from bot.views.console.screen import LONG_MENU, NOTICE, frame_screen, number_item
+from bot.views.console.summons import get_message_prefix
 from bot.views.decisions.status import name_status
 from bot.views.meetings import left_rules
 from bot.views.meetings.items import declared_on, describe_outcome
@@ -159,7 +160,8 @@ def _list_choices(entry: ItemBrief, brief: MeetingBrief) -> tuple[list[tuple[str
     if item.kind is ItemKind.MATTER:
         defer = [] if entry.decided or item.state is ItemState.REFERRED else [("console.put-off", "write-up-defer")]
         if entry.summoned is Summoned.NO:
-            return [opening, action, *defer], [("summons.yes", "summons-answer.was"), interest, *sub_item]
+            was_listed = ("summons.yes", f"{get_message_prefix(brief)}-answer.was")
+            return [opening, action, *defer], [was_listed, interest, *sub_item]
         return [("console.decide", "write-up-decision"), action, *defer], [opening, interest, *sub_item]
     if item.kind is ItemKind.STANDING and item.standing != StandingItem.CONFIRMATION:
         return [opening, action], sub_item
@@ -176,7 +178,7 @@ def _describe_entries(entry: ItemBrief, console: Console, words: Words) -> list[
     ]
     return [
         words.say("console-part-two") if item.confidential is not None else "",
-        words.say("summons-row") if entry.summoned is Summoned.NO else "",
+        words.say(f"{get_message_prefix(brief)}-row") if entry.summoned is Summoned.NO else "",
         declared_on(entry, brief, words),
         *_shorten(decisions, words),
         words.say("write-up-unput") if item.id in console.unput_motions else "",

@@ -1,0 +1,342 @@
+"""A sub-item keeps its heading, and takes its confidentiality, notice and deferral."""
+
+from __future__ import annotations
+
+from dataclasses import fields
+from datetime import timedelta
+
+import pytest
+
+from bot.rules.facts.record import Ruling
+from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
+from bot.services.agenda.summons import AnswerSummons, answer_summons
+from bot.services.console.opening_items import OpenItem
+from bot.services.console.undoing import undo_deferral
+from bot.services.meetings.agenda_editing import EditItem, MoveItem, RemoveItem, edit_item, move_item, remove_item
+from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.running import SettleItem, settle_item
+from bot.services.restore.protections import Protections, keep_protections
+from bot.views.meetings.agenda_lines import add_last_agenda
+from bot.views.papers.agenda import agenda
+from bot.views.papers.minutes import minutes
+from storage.facts import ItemState
+from storage.facts.record_corrections import ItemChange
+from tests.services.agenda.test_pasted import EN, OTHER, add_in_write_up, finish, paste, titles, write_up
+from tests.services.corrections.correcting import correct
+from tests.services.meeting_world import HELD, LEAD, SEVEN, add, agree, attended, called, close, gathered, look, put
+from tests.services.meetings.proxy_world import lodge
+from tests.services.running.own_terms import where
+from tests.services.world import PEOPLE, SECRETARY, refused, terms_data
+from tests.storage.released.moor import rule_out
+from tests.views.papers.reading import lines
+
+NUMBERED = "3. Staff\n3.1 Pay\n3.2 Grievance\n4. Hall\n4.1 Roof"
+LETTERED = "3. Staff\na) Pay\nb) Grievance\n4. Hall\na) Roof"
+BULLETED = "Staff\n- Pay\n- Grievance\nHall\n- Roof"
+STYLES = [NUMBERED, LETTERED, BULLETED, "3.0 Staff\n3.1 Pay\n3.2 Grievance\n4.0 Hall\n4.1 Roof"]
+DEEP = "3. Staff\n3.1 Pay\na) Nurses\n- Nights\n3.2 Grievance\n4. Hall"
+HEADINGS = {"Pay": "Staff", "Grievance": "Staff", "Roof": "Hall"}
+
+
+async def read_items(world, meeting):
+    items = await world.look(lambda tx: tx.items(meeting))
+    return {item.title: item for item in items if item.title and item.state is not ItemState.NOT_TAKEN}
+
+
+async def find(world, meeting, title):
+    return (await read_items(world, meeting))[title].id
+
+
+async def read_headings(world, meeting):
+    parts = [item for item in (await read_items(world, meeting)).values() if item.heading]
+    return await world.look(lambda tx: {part.title: tx.item(part.heading).title for part in parts})
+
+
+async def list_confidential(world, meeting):
+    return [title for title, item in (await read_items(world, meeting)).items() if item.confidential]
+
+
+async def list_deferred(world, meeting):
+    return [title for title, item in (await read_items(world, meeting)).items() if item.state is ItemState.DEFERRED]
+
+
+async def act_on(world, meeting, title, service, command, *, by=SECRETARY, **facts):
+    world.now += timedelta(minutes=1)
+    return await world.do(service, command, by, item=await find(world, meeting, title), **facts)
+
+
+async def mark(world, meeting, title, reason="Personal", by=SECRETARY):
+    return await act_on(world, meeting, title, keep_confidential, KeepConfidential, by=by, reason=reason)
+
+
+async def renumber(world, meeting, title, label):
+    return await act_on(world, meeting, title, edit_item, EditItem, label=label)
+
+
+async def defer(world, meeting, title, **facts):
+    await act_on(world, meeting, title, settle_item, SettleItem, outcome=ItemState.DEFERRED, **facts)
+
+
+async def send(world, meeting):
+    for seat in ("lead", "development-manager"):
+        await agree(world, meeting, seat)
+
+
+async def carry(world, meeting, title):
+    motion = (await put(world, meeting, item=await find(world, meeting, title), title=f"{title} motion")).decision
+    await world.votes(motion, dict.fromkeys(("lead", *SEVEN)))
+    await close(world, motion)
+    return motion
+
+
+async def find_next(world):
+    return await world.look(lambda tx: tx.meetings(world.body, after=HELD)[0].id)
+
+
+async def list_rulings(world, meeting, title):
+    item = await find(world, meeting, title)
+    return [entry.ruling for entry in await world.look(lambda tx: tx.item_conflicts(meeting, item))]
+
+
+@pytest.mark.parametrize("text", STYLES)
+@pytest.mark.parametrize("route", ["notice", "paste", "late", "last agenda"])
+async def test_every_route_stores_the_headings(world, route, text):
+    meeting = await called(world, matters=text if route in ("notice", "last agenda") else "Budget")
+    if route == "late":
+        await send(world, meeting)
+    if route == "last agenda":
+        await move(world, meeting, "Grievance", 1)
+        meeting = await called(world, date="2027-01-14", matters="")
+        text = add_last_agenda("", await world.ask(find_last_agenda, LastAgendaQuery, SECRETARY, meeting=meeting), EN)
+    if route != "notice":
+        world.now += timedelta(minutes=1)
+        await paste(world, meeting, text)
+    assert await read_headings(world, meeting) == HEADINGS
+    await send(world, meeting)
+    assert await read_headings(world, meeting) == HEADINGS
+    assert "part of" not in " ".join(await titles(world, meeting))
+
+
+async def move(world, meeting, title, places):
+    await world.do(move_item, MoveItem, SECRETARY, item=await find(world, meeting, title), by=places)
+
+
+@pytest.mark.parametrize("text", STYLES)
+async def test_parts_go_to_part_two_and_back_with_their_heading(world, text):
+    meeting = await called(world, matters=text)
+    await mark(world, meeting, "Staff")
+    assert list(await read_items(world, meeting)) == ["Hall", "Roof", "Staff", "Pay", "Grievance"]
+    assert "Grievance" not in repr(await look(world, meeting))
+    assert "Grievance" not in " ".join(lines(agenda(await look(world, meeting), EN)))
+    refused(await mark(world, meeting, "Pay", ""), "heading-confidential")
+    await mark(world, meeting, "Staff", "")
+    assert await list_confidential(world, meeting) == []
+    assert "Staff Pay Grievance" in " ".join(await read_items(world, meeting))
+    assert "part of" not in " ".join(await titles(world, meeting))
+
+
+@pytest.mark.parametrize("order", [("Pay", "Staff"), ("Staff", "Pay")])
+async def test_a_parts_own_confidentiality_survives_the_headings_at_any_depth(world, order):
+    meeting = await called(world, matters=DEEP)
+    for title in order:
+        await mark(world, meeting, title)
+    assert await list_confidential(world, meeting) == ["Staff", "Pay", "Nurses", "Nights", "Grievance"]
+    await mark(world, meeting, "Staff", "")
+    assert await list_confidential(world, meeting) == ["Pay", "Nurses", "Nights"]
+
+
+@pytest.mark.parametrize("is_late", [False, True])
+async def test_a_part_that_joins_a_confidential_heading_is_confidential_at_once(world, is_late):
+    meeting = await called(world, matters="Staff\nHall")
+    await mark(world, meeting, "Staff")
+    assert (await titles(world, meeting))[-1] == "5. Staff"
+    if is_late:
+        await send(world, meeting)
+    world.now += timedelta(minutes=1)
+    await paste(world, meeting, "5.2 Grievance")
+    await add(world, meeting, title="5.1 Pay")
+    await renumber(world, meeting, "Hall", "5.3")
+    assert set(await list_confidential(world, meeting)) == {"Staff", "Pay", "Grievance", "Hall"}
+    await send(world, meeting)
+    assert (await titles(world, meeting))[-4:] == ["5. Staff", "5.1 Pay", "5.2 Grievance", "5.3 Hall"]
+
+
+async def test_a_part_added_in_a_write_up_follows_its_heading_out_of_part_two(world):
+    meeting = await write_up(world, BULLETED)
+    await mark(world, meeting, "Staff")
+    await add_in_write_up(world, meeting, "3", "Leave", is_sub_item=True)
+    await add_in_write_up(world, meeting, "4", "3.4 Cover")
+    assert await list_confidential(world, meeting) == ["Staff", "Pay", "Grievance", "Leave", "Cover"]
+    await mark(world, meeting, "Staff", "")
+    assert await list_confidential(world, meeting) == []
+
+
+async def test_a_heading_made_confidential_afterwards_hides_its_parts_decisions_and_later_copies(world):
+    meeting = await gathered(world, matters=NUMBERED)
+    motion = await carry(world, meeting, "Grievance")
+    await finish(world, meeting)
+    await mark(world, meeting, "Staff")
+    assert await world.look(lambda tx: tx.decision(motion).confidential) == "Personal"
+    assert "Grievance" not in " ".join(lines(minutes(await look(world, meeting), EN)))
+    assert await list_confidential(world, await find_next(world)) == ["Pay"]
+
+
+async def test_someone_who_is_ruled_out_of_a_part_cannot_open_it_through_its_heading(world):
+    meeting = await called(world, matters=NUMBERED)
+    await add(world, meeting, "gp", "5. Leases")
+    await paste(world, meeting, "5.1 Surgery")
+    await mark(world, meeting, "Leases")
+    await rule_out(world, "gp", await find(world, meeting, "Surgery"))
+    refused(await mark(world, meeting, "Leases", "", by=PEOPLE["gp"]), "item-hidden")
+
+
+async def test_a_restore_keeps_which_parts_have_their_own_confidentiality(world):
+    meeting = await called(world, matters=NUMBERED)
+    rows = [
+        {"id": await find(world, meeting, title), "confidential": "Personal", "inherits_confidentiality": inherits}
+        for title, inherits in (("Pay", True), ("Staff", None), ("Grievance", None))
+    ]
+    nothing = {field.name: {} for field in fields(Protections) if field.name != "act"}
+    await world.do(keep_protections, Protections, SECRETARY, **nothing | {"confidential_items": rows})
+    await mark(world, meeting, "Staff", "")
+    assert await list_confidential(world, meeting) == ["Grievance"]
+
+
+@pytest.mark.parametrize("safeguard", ["ruling", "proxy", "confidential"])
+@pytest.mark.parametrize("number", ["7.", "4.2", ""])
+async def test_renumbering_never_takes_a_part_from_a_heading_with_a_safeguard(world, safeguard, number):
+    meeting = await called(world, matters=NUMBERED)
+    heading = await find(world, meeting, "Staff")
+    if safeguard == "ruling":
+        await rule_out(world, "gp", heading)
+    elif safeguard == "proxy":
+        await lodge(world, meeting, {heading: "against"})
+    else:
+        await mark(world, meeting, "Staff")
+    await renumber(world, meeting, "Grievance", number)
+    assert await read_headings(world, meeting) == HEADINGS
+    assert any(title.endswith("Grievance (part of item 3)") for title in await titles(world, meeting))
+    await mark(world, meeting, "Hall")
+    assert (await renumber(world, meeting, "Pay", "4.3")).errors["label"].code == "heading-fixed"
+
+
+async def test_a_new_number_is_obeyed_if_nothing_is_lost(world):
+    meeting = await called(world, matters=NUMBERED)
+    for title, number in (("Pay", "7."), ("Grievance", "4.2"), ("Hall", "9.")):
+        await renumber(world, meeting, title, number)
+    assert await read_headings(world, meeting) == {"Grievance": "Hall", "Roof": "Hall"}
+    assert {"7. Pay", "9.1 Roof", "9.2 Grievance"} <= set(await titles(world, meeting))
+
+
+@pytest.mark.parametrize(
+    ("text", "title", "places", "expected"),
+    [
+        (BULLETED, "Staff", 1, "3. Hall, 3.1 Roof, 4. Staff, 4.1 Pay, 4.2 Grievance"),
+        (BULLETED, "Hall", -1, "3. Hall, 3.1 Roof, 4. Staff, 4.1 Pay, 4.2 Grievance"),
+        (BULLETED, "Pay", 1, "3. Staff, 3.1 Grievance, 3.2 Pay, 4. Hall, 4.1 Roof"),
+        (BULLETED, "Grievance", 1, "3. Staff, 3.1 Pay, 4. Hall, 4.1 Roof, 3.2 Grievance"),
+        (LETTERED, "Grievance", 1, "3. Staff, a) Pay, 4. Hall, a) Roof, 3(b) Grievance"),
+        (LETTERED, "Roof", -1, "3. Staff, a) Pay, b) Grievance, 4(a) Roof, 4. Hall"),
+    ],
+)
+async def test_after_a_move_each_number_still_shows_its_heading(world, text, title, places, expected):
+    meeting = await called(world, matters=text)
+    await move(world, meeting, title, places)
+    assert ", ".join((await titles(world, meeting))[2:-1]) == expected
+    assert await read_headings(world, meeting) == HEADINGS
+
+
+@pytest.mark.parametrize("text", [LETTERED, BULLETED])
+async def test_the_parts_of_a_removed_heading_stay_confidential_and_join_no_other(world, text):
+    meeting = await called(world, matters=text)
+    await mark(world, meeting, "Hall")
+    await act_on(world, meeting, "Hall", remove_item, RemoveItem)
+    assert (await titles(world, meeting))[-2:] == [f"4. {OTHER}", "5. Roof"]
+    assert await list_confidential(world, meeting) == ["Roof"]
+    await mark(world, meeting, "Roof", "")
+    assert await list_confidential(world, meeting) == []
+    assert await read_headings(world, meeting) == HEADINGS
+
+
+async def test_a_deferred_heading_takes_its_undecided_parts_to_the_next_agenda(world):
+    meeting = await gathered(world, matters=DEEP)
+    await carry(world, meeting, "Grievance")
+    await mark(world, meeting, "Staff")
+    await defer(world, meeting, "Staff")
+    assert await list_deferred(world, meeting) == ["Staff", "Pay", "Nurses", "Nights"]
+    await finish(world, meeting, "4")
+    following = await find_next(world)
+    assert (await titles(world, following))[-4:] == ["5. Staff", "5.1 Pay", "5.1.1 Nurses", "5.1.1.1 Nights"]
+    assert len(await list_confidential(world, following)) == 4
+    await mark(world, following, "Staff", "")
+    assert await list_confidential(world, following) == []
+
+
+async def test_undoing_a_deferral_brings_back_only_the_parts_that_it_deferred(world):
+    meeting = await gathered(world, matters=NUMBERED)
+    await defer(world, meeting, "Pay")
+    await defer(world, meeting, "Staff", until="2028-06-01")
+    assert list(await read_items(world, await find_next(world))) == ["Pay"]
+    await act_on(world, meeting, "Staff", undo_deferral, OpenItem)
+    assert await list_deferred(world, meeting) == ["Pay"]
+
+
+async def test_a_correction_defers_a_headings_parts(world):
+    meeting = await gathered(world, matters=NUMBERED)
+    await finish(world, meeting, "3", "3.1")
+    heading = await find(world, meeting, "Staff")
+    for state, deferred in ((ItemState.DEFERRED, ["Staff", "Grievance"]), (ItemState.DONE, [])):
+        await correct(world, meeting, ItemChange(item=heading, state=state))
+        assert await list_deferred(world, meeting) == deferred
+
+
+async def test_a_part_that_is_deferred_alone_keeps_its_safeguards_under_a_new_heading(world):
+    meeting = await gathered(world, matters=NUMBERED)
+    await rule_out(world, "gp", await find(world, meeting, "Staff"))
+    await mark(world, meeting, "Staff")
+    await defer(world, meeting, "Pay")
+    await finish(world, meeting, "3", "3.2", "4", "4.1")
+    following = await find_next(world)
+    assert await read_headings(world, following) == {"Pay": "Staff"}
+    await paste(world, following, "8. Finance")
+    await renumber(world, following, "Pay", "8.1")
+    assert await read_headings(world, following) == {"Pay": "Finance"}
+    for reason in ("Tenders", ""):
+        await mark(world, following, "Finance", reason)
+    assert await list_confidential(world, following) == ["Pay"]
+    assert await list_rulings(world, following, "Pay") == [Ruling.WITHDRAW]
+
+
+async def add_parts_late(world, *, is_limited):
+    kinds = {name: {**kind, "names_matters": is_limited} for name, kind in terms_data()["meetings"]["kinds"].items()}
+    await where(world, ordinary={"notice": {"clause": "7", "days": 5}}, meetings={"kinds": kinds})
+    meeting = await called(world, matters=f"{NUMBERED}\n6. AOB")
+    world.now = HELD - timedelta(days=1)
+    await paste(world, meeting, "3.3 Leave\n5. Parking\n5.1 Permits\n6.1 Flag")
+    await send(world, meeting)
+    world.now = HELD
+    await world.do(begin, Begin, LEAD, meeting=meeting)
+    await attended(world, meeting)
+    return meeting
+
+
+@pytest.mark.parametrize(("is_limited", "code"), [(True, "not-in-the-notice"), (False, "matter-notice-short")])
+async def test_the_recorder_says_whether_a_headings_notice_covered_a_later_part(world, is_limited, code):
+    meeting = await add_parts_late(world, is_limited=is_limited)
+
+    async def find_refusal(title):
+        answer = await put(world, meeting, item=await find(world, meeting, title))
+        return (answer.finding if is_limited else answer.errors["class"]).code
+
+    await carry(world, meeting, "Pay")
+    for title in ("Permits", "Flag"):
+        refused(await act_on(world, meeting, title, answer_summons, AnswerSummons, was_listed=True), "step-changed")
+        assert await find_refusal(title) == code
+    unnamed = {entry.item.title for entry in (await look(world, meeting)).items if entry.unnamed}
+    assert unnamed == ({"Parking", "Permits", "Flag"} if is_limited else set())
+    assert await find_refusal("Leave") == "part-notice-unknown"
+    await act_on(world, meeting, "Leave", answer_summons, AnswerSummons, was_listed=False)
+    assert await find_refusal("Leave") == code
+    await act_on(world, meeting, "Leave", answer_summons, AnswerSummons, was_listed=True)
+    await carry(world, meeting, "Leave")
