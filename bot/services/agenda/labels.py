@@ -157,8 +157,7 @@ def label_in_order(typed: tuple[str | None, ...]) -> tuple[Label, ...]:
 
 def is_part_of(cited: str, heading: str) -> bool:
     """Return whether a number belongs under another, as 3.1, 3a and 3(a) do under 3 or 3.0."""
-    if cited != heading:
-        heading = heading.removesuffix(".0")
+    cited, heading = cited.removesuffix(".0"), heading.removesuffix(".0")
     rest = cited.removeprefix(heading)
     return rest != cited and re.match(r"[.(]|[a-z]$" if heading[-1:].isdigit() else r"[.(]|\d", rest) is not None
 

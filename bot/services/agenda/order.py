@@ -65,8 +65,8 @@ def gather_parts(tx: Transaction, meeting: str, parts: Collection[str]) -> None:
     moving = (item for item in items if item.id in parts)
     for part in sorted(moving, key=lambda item: len(list_headings(item.id, headings))):
         heading = _find_heading_beside(items, part)
-        if heading is None or part in list_with_parts(items, heading):
-            continue
+        if heading is None or part in list_with_parts(items, heading)[:-1]:
+            continue  # The last one may have only just arrived, so its number still places it.
         block = list_with_parts(items, part)
         items = [item for item in items if item not in block]
         family = list_with_parts(items, heading)

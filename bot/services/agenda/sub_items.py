@@ -11,7 +11,7 @@ from bot.services.agenda.labels import find_by_number, is_part_of, is_relative, 
 from bot.services.agenda.order import fix_heading_number, gather_parts, is_listed
 from bot.services.matters.headings import find_scope, list_parts
 from bot.services.matters.interests import list_interests
-from storage.facts import ItemState
+from storage.facts import ItemKind, ItemState
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
@@ -39,19 +39,22 @@ def set_heading(tx: Transaction, item: AgendaItem, heading: AgendaItem | None) -
 def list_unstored(items: Sequence[AgendaItem]) -> list[tuple[AgendaItem, AgendaItem]]:
     """Return each item that has no stored heading although its number puts it under one, with that heading."""
     by_id, labels = {item.id: item for item in items}, label_items(items)
-    numbers = {label.cited: ident for ident, label in labels.items()}
+    named = (item for item in items if item.id in labels and (item.label or item.kind is ItemKind.MATTER))
+    numbers = {labels[item.id].cited: item.id for item in named}
     headings = {ident: label.heading for ident, label in labels.items()}
     for item in items:
         if item.state is ItemState.PROPOSED and item.label:
             number = strip_marks(item.label)
             headings[item.id] = find_by_number(number, numbers)
-            numbers.setdefault(number, item.id)
+            numbers[number] = item.id
     return [(item, by_id[heading]) for item in items if not item.heading and (heading := headings.get(item.id))]
 
 
 def store_headings(tx: Transaction, meeting: str) -> None:
     """Give a heading to each item whose number has newly put it under one. Call this after adding or numbering one."""
     for item, heading in list_unstored(tx.items(meeting)):
+        if not heading.label:
+            fix_heading_number(tx, tx.items(meeting), item)
         set_heading(tx, item, heading)
 
 

@@ -162,6 +162,14 @@ async def test_a_part_that_joins_a_confidential_heading_is_confidential_at_once(
     assert (await titles(world, meeting))[-4:] == ["5. Staff", "5.1 Pay", "5.2 Grievance", "5.3 Hall"]
 
 
+async def test_a_late_part_keeps_the_number_of_the_heading_that_it_named(world):
+    meeting = await called(world, matters="Staff\nHall")
+    await send(world, meeting)
+    await paste(world, meeting, "3.1 Pay")
+    await send(world, meeting)
+    assert (await titles(world, meeting))[2:5] == ["3. Staff", "3.1 Pay", "4. Hall"]
+
+
 async def test_a_part_added_in_a_write_up_follows_its_heading_out_of_part_two(world):
     meeting = await write_up(world, BULLETED)
     await mark(world, meeting, "Staff")
@@ -198,7 +206,7 @@ async def test_a_restore_keeps_which_parts_have_their_own_confidentiality(world)
         for title, inherits in (("Pay", True), ("Staff", None), ("Grievance", None))
     ]
     nothing = {field.name: {} for field in fields(Protections) if field.name != "act"}
-    await world.do(keep_protections, Protections, SECRETARY, **nothing | {"confidential_items": rows})
+    await world.do(keep_protections, Protections, SECRETARY, request="", **nothing | {"confidential_items": rows})
     await mark(world, meeting, "Staff", "")
     assert await list_confidential(world, meeting) == ["Grievance"]
 
