@@ -1,16 +1,16 @@
-"""Find the next agenda, and link a newly typed item to the unfinished matter that has the same title."""
+"""Find the next agenda, and enter an item that continues an unfinished matter."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Result
-from bot.services.agenda.items import enter_item, is_withdrawn, lies_ahead, names_matters
+from bot.services.agenda.items import enter_item, is_automatic, is_withdrawn, lies_ahead, names_matters
 from bot.services.agenda.order import place_item
 from bot.services.agenda.schedule import Schedule
 from bot.services.people.at_meeting import load_meeting
 from bot.services.record.dispute_stage import goes_to_dispute
 from bot.services.record.outcomes import led_to
+from bot.services.record.waiting_matters import COMES_BACK
 from storage.facts import ItemKind, ItemState
 
 if TYPE_CHECKING:
@@ -23,7 +23,6 @@ if TYPE_CHECKING:
 
 CARRIED = frozenset({ItemState.DEFERRED, ItemState.REFERRED, ItemState.ACCEPTED, ItemState.PROPOSED})
 """The states of an item that is not settled, and so moves to the next agenda."""
-_COMES_BACK = (Result.REFERRED, Result.DEFERRED, Result.DISPUTED)
 
 
 def next_agenda(tx: Transaction, house: MeetingFacts) -> MeetingFacts | None:
@@ -55,17 +54,11 @@ def bring(
     label: str | None = None,
     is_placed: bool = True,
 ) -> AgendaItem:
-    """Enter an item that someone proposes, in `matter` if that is given.
-
-    Otherwise it continues an unfinished item with the same title, unless that is in one of the `different` matters.
-    """
-
-    def is_same(item: AgendaItem) -> bool:
-        if matter:
-            return item.matter == matter
-        return has_title(item, title) and item.matter not in different
-
-    namesake = find_namesake(tx, house, is_same)
+    """Enter an item that someone proposes, in `matter` if that is given. Otherwise it starts a matter of its own."""
+    del different  # Accepted for callers of earlier releases, in which a title could join matters.
+    earlier = find_namesake(tx, house, lambda item: item.matter == matter) if matter else None
+    if earlier is not None and confidential is None:
+        confidential = get_carried_confidentiality(earlier, house.meeting.id)
     return enter_item(
         tx,
         house,
@@ -74,12 +67,17 @@ def bring(
         words=words,
         papers=papers,
         late=late,
-        decision="" if namesake is None else last_tried(tx, namesake),
+        decision="" if earlier is None else last_tried(tx, earlier),
         confidential=confidential,
-        matter=matter if namesake is None else namesake.matter,
+        matter=matter,
         label=label,
         is_placed=is_placed,
     )
+
+
+def get_carried_confidentiality(earlier: AgendaItem, meeting: str) -> str | None:
+    """Return why business that returns to this meeting is confidential, or None if it is open or is not returning."""
+    return earlier.confidential if earlier.meeting != meeting or is_automatic(earlier) else None
 
 
 def has_title(item: AgendaItem, title: str) -> bool:
@@ -101,7 +99,7 @@ def find_namesake(tx: Transaction, house: MeetingFacts, is_same: Callable[[Agend
     for item in reversed({item.matter: item for item in namesakes}.values()):
         is_ahead = schedule.by_id[item.meeting].ended_at is None
         is_waiting = item.state in CARRIED and (not is_ahead or item.matter != item.id or not lies_ahead(item))
-        if is_waiting or item.meeting == house.meeting.id or led_to(tx, item) in _COMES_BACK:
+        if is_waiting or item.meeting == house.meeting.id or led_to(tx, item) in COMES_BACK:
             return item
     return None
 

@@ -94,9 +94,9 @@ def add_missing_item(tx: Transaction, command: AddMissingItem) -> ItemAdded | Re
     confidential = after.confidential if command.is_sub_item else reason or None
     siblings = [labels[part] for part in parts if labels[part].heading == after.id]
     number = _number_sub_item(labels[after.id], siblings) if command.is_sub_item else None
-    links, apart = find_line_links(tx, meeting, line.title), {other.matter for other in items}
+    links = find_line_links(tx, meeting, line.title, after.id if command.is_sub_item else "")
     fields = {"title": line.title, "label": line.label or number, "confidential": confidential}
-    item = add_linked_item(tx, meeting, tx.now(), links, apart, **fields)
+    item = add_linked_item(tx, meeting, tx.now(), links, **fields)
     _insert(tx, item, last, labels)
     if command.is_sub_item:
         tx.update_item(item.id, inherits_confidentiality=confidential is not None or None)

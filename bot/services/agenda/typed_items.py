@@ -24,12 +24,9 @@ if TYPE_CHECKING:
 def add_linked_item(
     tx: Transaction, meeting: MeetingFacts, now: datetime, links: Links, apart: Collection[str] = (), **fields: Any
 ) -> AgendaItem:
-    """Enter an item in the matter that `links` gives it. `fields` are passed to `bring`.
-
-    Its title alone does not join it to the matters in `apart`.
-    """
-    denied = {doubt.earlier.id for doubt in links.doubts if doubt.denied}
-    item = bring(tx, meeting, now, matter=links.matter, different={*denied, *apart}, **fields)
+    """Enter an item in the matter that `links` gives it. `fields` are passed to `bring`."""
+    del apart  # Accepted for callers of 0.4.0, in which a title could join matters.
+    item = bring(tx, meeting, now, matter=links.matter, **fields)
     record_links(tx, meeting.body, links, item, tx.act.person)
     return item
 
@@ -39,15 +36,17 @@ def find_links_unasked(tx: Transaction, meeting: MeetingFacts, title: str, words
     return find_item_links(tx, NewBusiness(body=meeting.body.id, person=tx.act.person, wording=Wording(title, words)))
 
 
-def find_line_links(tx: Transaction, meeting: MeetingFacts, title: str) -> Links:
+def find_line_links(tx: Transaction, meeting: MeetingFacts, title: str, heading: str = "") -> Links:
     """Return the links of a line of an agenda, whose title may be one that comes up at every meeting."""
-    new = NewBusiness(body=meeting.body.id, person=tx.act.person, wording=Wording(title), may_recur=True)
+    new = NewBusiness(
+        body=meeting.body.id, person=tx.act.person, wording=Wording(title), may_recur=True, heading=heading
+    )
     return find_item_links(tx, new)
 
 
 def find_item_links(tx: Transaction, new: NewBusiness) -> Links:
     """Link an item to at most one matter, preferring one with interests. The Chair is asked about any others."""
-    links = find_links(tx, new)
+    links = find_links(tx, replace(new, is_item=True))
     same = sorted(links.same, key=lambda earlier: not earlier.interests)
     others = (Doubt(earlier=earlier, denied=False, conflicted=False) for earlier in same[1:])
     return replace(links, same=tuple(same[:1]), doubts=(*links.doubts, *others))

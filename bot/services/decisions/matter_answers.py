@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.services.agenda.coming import update_agendas
+from bot.services.agenda.resuming import resume_matter
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.decisions.chairs_action import ActionHeld, hold_action
@@ -15,7 +16,7 @@ from bot.services.decisions.proposal import as_typed
 from bot.services.record.matter_links import DIFFERENT
 from bot.services.record.matter_questions import list_reviewers, send_question
 from bot.services.record.similar_matters import find_occasion
-from storage.facts import Act
+from storage.facts import Act, AgendaItem
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -61,6 +62,8 @@ def answer_matter_question(tx: Transaction, command: AnswerMatterQuestion) -> Ma
         outcome = "refused" if question.same else _take_action(tx, body, question, earlier.matter)
         send_question(tx, body, question, question.typed_by, outcome=outcome)
     elif later is not None and question.same and not is_linked:
+        if isinstance(later, AgendaItem):
+            resume_matter(tx, later, earlier.matter)
         join_matters(tx, later.matter, earlier.matter)
         update_agendas(tx, body.id)
     if question.conflicted and later is not None:

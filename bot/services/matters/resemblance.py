@@ -179,6 +179,14 @@ class Wording:
         pairs = product(self._titles, other._titles)
         return any(mine.spellings == theirs.spellings and mine.words for mine, theirs in pairs)
 
+    def is_namesake_of(self, other: Wording) -> bool:
+        """Return whether the titles are the same, apart from words such as "the"."""
+        pairs = product(self._titles, other._titles)
+        return any(
+            mine.words and [word.spelling for word in mine.words] == [word.spelling for word in theirs.words]
+            for mine, theirs in pairs
+        )
+
     def is_identical(self, other: Wording) -> bool:
         """Return whether the titles, or texts that name a subject, differ only in case and punctuation."""
         pairs = product(self._texts, other._texts)

@@ -6,8 +6,8 @@ from typing import TYPE_CHECKING
 
 from bot.services.agenda.coming import update_agendas
 from bot.services.agenda.items import is_late, set_title
-from bot.services.agenda.leftovers import find_namesake, has_title, last_tried
 from bot.services.agenda.order import is_listed
+from bot.services.agenda.resuming import resume_matter
 from bot.services.agenda.typed_items import find_item_links
 from bot.services.decisions.matter_interests import join_matters
 from bot.services.matters.resemblance import Wording
@@ -52,23 +52,14 @@ def rename(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, title: str,
     else:
         set_title(tx, item, title)
     if item.kind is ItemKind.MATTER:
-        _link_matter(tx, meeting, item, title, links)
+        _link_matter(tx, meeting, item, links)
     return waits
 
 
-def _link_matter(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, title: str, links: Links) -> None:
-    """Join the item's matter to the one that its new title continues, so that it has the history of both."""
-    different = {item.matter, *(doubt.earlier.id for doubt in links.doubts if doubt.denied)}
-
-    def is_same(other: AgendaItem) -> bool:
-        if links.matter:
-            return other.matter == links.matter
-        return has_title(other, title) and other.matter not in different
-
-    namesake = find_namesake(tx, meeting, is_same)
+def _link_matter(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, links: Links) -> None:
+    """Join the item's matter to the one that it is said to continue, so that it has the history of both."""
     record_links(tx, meeting.body, links, item, tx.act.person)
-    if namesake is not None and not item.decision:
-        tx.update_item(item.id, decision=last_tried(tx, namesake))
-    if target := (namesake.matter if namesake else links.matter):
-        join_matters(tx, item.matter, target)
+    if links.matter:
+        resume_matter(tx, item, links.matter)
+        join_matters(tx, item.matter, links.matter)
         update_agendas(tx, item.body)

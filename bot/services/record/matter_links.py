@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass, field, replace
-from functools import partial
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
 from bot.services.common.currency import describe_currency, get_currency
 from bot.services.common.fields import FieldErrors
+from bot.services.matters.headings import find_scope, list_parts
+from bot.services.matters.interests import list_interests
 from bot.services.matters.resemblance import Wording
 from bot.services.record.disputes import is_in_force
 from bot.services.record.entries import awaits_confirmation_to_stand
@@ -27,13 +28,13 @@ from bot.services.record.similar_matters import (
 )
 from bot.services.record.spending_reports import is_open_spending_vote
 from bot.services.record.withdrawn_actions import check_action_withdrawal, find_correctable
-from storage.facts import DecisionState
+from storage.facts import DecisionState, ItemState
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Iterable, Mapping
 
     from bot.services.record.similar_matters import EarlierMatter, Occasion
-    from storage.facts import Decision
+    from storage.facts import AgendaItem, Decision
     from storage.transaction import Transaction
 
 FIELD_PREFIX = "same."
@@ -43,6 +44,7 @@ RESCINDS = "rescinds"
 """An answer. It also names the question of which decision is rescinded, whose answer is an ID or `DIFFERENT`."""
 MAX_OFFERED = 50
 """How many of the newest decisions that question looks through, besides those whose reference is in the text."""
+_AHEAD = (ItemState.PROPOSED, ItemState.ACCEPTED)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -65,6 +67,14 @@ class NewBusiness:
     """Whether its title is a line of an agenda, such as "Payments", under which each meeting may take new business."""
     pence: int | None = 0
     """The cost of a motion, or None if it has one that was not stated."""
+    is_item: bool = False
+    """Whether it is an agenda item. That decides nothing, so a question can wait for a motion under it."""
+    heading: str = ""
+    """For a new sub-item, the ID of its heading."""
+
+    @property
+    def is_motion(self) -> bool:
+        return self.may_recur and not self.is_item
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -134,11 +144,13 @@ def ask_what_is_rescinded(tx: Transaction, new: NewBusiness) -> FieldErrors | No
 def _match_matters(tx: Transaction, new: NewBusiness) -> Links:
     same, doubts, questions, replaces, rescinds = [], [], {}, "", False
     decider = new.person if new.is_chairs_action else ""
-    ignore = partial(_shares_only_heading, tx, new)
-    for earlier in find_earlier_matters(tx, new.body, new.wording, decider=decider, named=new.answers, ignore=ignore):
+    candidates = _list_candidates(tx, new, decider)
+    due_back = [earlier.id for earlier in candidates if earlier.is_due_back]
+    for earlier in candidates:
         conflicted = earlier.conflicts(decider)
         # Someone with an interest in a confidential matter already knows of it, so they are asked by its reference.
-        may_answer = conflicted or can_read(tx, earlier.occasion, new.person)
+        knows_of_it = conflicted or (new.is_motion and earlier.is_namesake and earlier.conflicts(new.person))
+        may_answer = knows_of_it or can_read(tx, earlier.occasion, new.person)
         answer = new.answers.get(earlier.id) if may_answer else None
         may_decide = new.can_replace and not earlier.rules_out(decider)
         mistaken = find_correctable(tx, earlier.decisions, decider) if decider and may_decide else None
@@ -157,8 +169,9 @@ def _match_matters(tx: Transaction, new: NewBusiness) -> Links:
         elif answer == DIFFERENT:
             doubts.append(Doubt(earlier=earlier, denied=True, conflicted=conflicted))
         elif new.can_ask and may_answer:
-            questions[FIELD_PREFIX + earlier.id] = _build_question(tx, earlier.occasion, new, carried, vote)
-        elif not new.can_ask and _is_obvious(earlier, new):
+            question = _build_question(tx, earlier.occasion, new, carried, vote)
+            questions[FIELD_PREFIX + earlier.id] = _preset_same(question) if due_back == [earlier.id] else question
+        elif not new.can_ask and _is_obvious(tx, earlier, new):
             same.append(earlier)
         elif earlier.resembles:
             doubts.append(Doubt(earlier=earlier, denied=False, conflicted=conflicted))
@@ -166,12 +179,60 @@ def _match_matters(tx: Transaction, new: NewBusiness) -> Links:
     return Links(same=tuple(same), replaces=replaces, rescinds=rescinds, doubts=tuple(doubts), questions=unanswered)
 
 
+def _list_candidates(tx: Transaction, new: NewBusiness, decider: str) -> list[EarlierMatter]:
+    """Return the earlier matters to ask about. A motion can't avoid its item's questions by having its own title."""
+    items = [item for item in tx.matter_items(new.matter) if item.state in _AHEAD] if new.matter else []
+    headings = _list_headings(tx, new, items)
+    parts = [part for item in items for part in list_parts(tx.items(item.meeting), item.id)]
+    family = {item.matter for item in (*headings, *parts)}  # Their safeguards apply without a link.
+    own = new.matter or next((heading.matter for heading in headings), "")
+    known = {interest.id for interest in list_interests(tx, own)} if own and not decider else set()
+
+    def find(typed: NewBusiness) -> list[EarlierMatter]:
+        def ignore(earlier: EarlierMatter) -> bool:
+            return earlier.id in family or _shares_only_heading(tx, typed, earlier)
+
+        return find_earlier_matters(
+            tx, new.body, typed.wording, decider=decider, named=new.answers, ignore=ignore, own=new.matter, known=known
+        )
+
+    candidates = {earlier.id: earlier for earlier in find(new)}
+    for item in (*items, *headings) if new.is_motion else ():
+        matches = (
+            earlier for wording in _list_other_wordings(new, item) for earlier in find(replace(new, wording=wording))
+        )
+        for earlier in matches:
+            says_more = earlier.is_namesake or (item in items and earlier.id not in candidates)
+            if says_more and earlier.has_safeguards and not _list_denials(tx, {new.matter, item.matter}, earlier):
+                candidates[earlier.id] = earlier
+    return list(candidates.values())
+
+
+def _list_headings(tx: Transaction, new: NewBusiness, items: list[AgendaItem]) -> list[AgendaItem]:
+    if new.heading and (heading := tx.item(new.heading)) is not None:
+        return [heading, *find_scope(tx, heading).headings]
+    return [above for item in items for above in find_scope(tx, item).headings]
+
+
+def _list_other_wordings(motion: NewBusiness, item: AgendaItem) -> list[Wording]:
+    """Return a motion's wording under each title that an item has had, and the item's summary."""
+    wordings = [Wording(title, motion.wording.text) for title in item.titles if title != motion.wording.title]
+    return [*wordings, Wording(item.title, item.words)] if item.words else wordings
+
+
+def _preset_same(question: Finding) -> Finding:
+    """Preset "the same matter", unless that answer would also say that this is further spending."""
+    if question.facts.get("pence") or question.facts.get("vote"):
+        return question
+    return replace(question, facts={**question.facts, "preset": SAME})
+
+
 def _shares_only_heading(tx: Transaction, new: NewBusiness, earlier: EarlierMatter) -> bool:
     """Return whether all that connects new business with a matter that was dealt with is a recurring heading.
 
     A line of an agenda decides nothing, so the question is left for any motion under it.
     """
-    if not new.may_recur or not was_dealt_with(tx, earlier):
+    if not new.may_recur or earlier.is_due_back or not was_dealt_with(tx, earlier):
         return False
     wording, known = new.wording, list_matter_wordings(tx, earlier)
     if not wording.text:
@@ -205,25 +266,36 @@ def _find_open_vote(tx: Transaction, earlier: EarlierMatter) -> Decision | None:
     return next((decision for decision in earlier.decisions if is_open_spending_vote(tx, decision)), None)
 
 
-def _is_obvious(earlier: EarlierMatter, new: NewBusiness) -> bool:
-    """Return whether to link a matter without asking anyone, where there is no form to ask in."""
-    has_ruling = any(interest.ruling is not None for interest in earlier.interests)
-    return earlier.identical and (has_ruling or new.is_chairs_action)
+def _is_obvious(tx: Transaction, earlier: EarlierMatter, new: NewBusiness) -> bool:
+    """Return whether to link a decision unasked, so that a caller without a form can't avoid a ruling or an attempt."""
+    if new.is_item or not earlier.identical:
+        return False
+    if new.is_chairs_action or any(interest.ruling is not None for interest in earlier.interests):
+        return True
+    if not (new.is_motion and earlier.is_due_back) or _list_denials(tx, [new.matter], earlier):
+        return False
+    titles = {title.casefold() for item in tx.matter_items(earlier.id) for title in item.titles}
+    return any(item.title.casefold() in titles for item in tx.matter_items(new.matter))
 
 
 def _was_denied(tx: Transaction, new: NewBusiness, earlier: EarlierMatter) -> bool:
     """Return whether the question was answered "No" on an earlier occasion of this matter, under the same title."""
-    if not new.matter:
-        return False
-    occasions: tuple[Occasion, ...] = (*tx.matter_items(new.matter), *tx.matter_decisions(new.matter))
-    return any(
-        (question.denied or question.same is False)
-        and (about := find_occasion(tx, question.earlier)) is not None
-        and about.matter == earlier.id
+    denials = _list_denials(tx, [new.matter], earlier) if new.matter else []
+    return any(new.wording.has_title_of(get_wording(occasion)) for occasion in denials)
+
+
+def _list_denials(tx: Transaction, matters: Iterable[str], earlier: EarlierMatter) -> list[Occasion]:
+    """Return the occasions of these matters on which someone said that they are not the earlier one."""
+    occasions: list[Occasion] = []
+    for matter in matters:
+        occasions += [*tx.matter_items(matter), *tx.matter_decisions(matter)]
+    return [
+        occasion
         for occasion in occasions
-        if new.wording.has_title_of(get_wording(occasion))
-        for question in tx.matter_questions(new.body, occasion.id)
-    )
+        for question in tx.matter_questions(occasion.body, occasion.id)
+        if question.denied or question.same is False
+        if (about := find_occasion(tx, question.earlier)) is not None and about.matter == earlier.id
+    ]
 
 
 def find_in_force(tx: Transaction, decisions: tuple[Decision, ...]) -> Decision | None:

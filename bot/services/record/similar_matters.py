@@ -14,6 +14,7 @@ from bot.services.matters.resemblance import Wording
 from bot.services.people.confidence import decision_told, item_told
 from bot.services.record.outcomes import ended, outcome_now
 from bot.services.record.rules_input import load_facts
+from bot.services.record.waiting_matters import is_waiting, was_listed_beside
 from storage.facts import AgendaItem, Decision, DecisionState, ItemKind, ItemState
 
 if TYPE_CHECKING:
@@ -41,6 +42,15 @@ class EarlierMatter:
     interests: tuple[MatterInterest, ...]
     decisions: tuple[Decision, ...]
     """Oldest first."""
+    is_namesake: bool = False
+    """Whether it has had the title of the new business."""
+    is_due_back: bool = False
+    """Whether it is a namesake that was referred, deferred or not reached."""
+
+    @property
+    def has_safeguards(self) -> bool:
+        """Whether a ruling, a referral or a deferral depends on the answer."""
+        return bool(self.interests) or self.is_due_back
 
     def rules_out(self, person: str) -> bool:
         return any(interest.declared_by == person and interest.recuses for interest in self.interests)
@@ -64,11 +74,14 @@ def find_earlier_matters(
     decider: str = "",
     named: Collection[str] = (),
     ignore: Callable[[EarlierMatter], bool] = lambda _: False,
+    own: str = "",
+    known: Collection[str] = (),
 ) -> list[EarlierMatter]:
     """Return the matters of the last twelve months to ask about, closest first.
 
     `decider` is the person who takes a chair's action. The matters in `named` are returned whatever their wording.
-    Those that `ignore` accepts are left out before the closest are chosen.
+    Those that `ignore` accepts are left out before the closest are chosen. `own` is the matter that the new business
+    is already in, and `known` has the IDs of the interests that apply to it whatever the answer.
     """
     matters = []
     for matter_id, occasions in _list_recent_occasions(tx, body).items():
@@ -78,18 +91,22 @@ def find_earlier_matters(
         interests = list_interests(tx, matter_id)
         if not (similar or interests or matter_id in named):
             continue
+        wordings = [other for occasion in similar for other in _list_wordings(occasion)]
+        is_namesake = any(map(wording.is_namesake_of, wordings))
         matter = EarlierMatter(
             id=matter_id,
             occasion=(similar or occasions)[-1],
             resembles=bool(similar),
-            identical=any(wording.is_identical(known) for occasion in similar for known in _list_wordings(occasion)),
+            identical=any(map(wording.is_identical, wordings)),
             interests=interests,
             decisions=tx.matter_decisions(matter_id),
+            is_namesake=is_namesake,
+            is_due_back=is_namesake and not was_listed_beside(tx, matter_id, own) and is_waiting(tx, matter_id),
         )
-        if matter_id in named or (_is_worth_asking(tx, matter, decider) and not ignore(matter)):
+        if matter_id in named or (_is_worth_asking(tx, matter, decider, known) and not ignore(matter)):
             matters.append(matter)
     matters.sort(key=lambda matter: (matter.identical, get_start(matter.occasion), matter.id), reverse=True)
-    surplus = [matter.id for matter in matters if not matter.interests][MAX_WITHOUT_INTERESTS:]
+    surplus = [matter.id for matter in matters if not matter.has_safeguards][MAX_WITHOUT_INTERESTS:]
     return [matter for matter in matters if matter.id in named or matter.id not in surplus]
 
 
@@ -115,10 +132,12 @@ def _list_recent_occasions(tx: Transaction, body: str) -> dict[str, list[Occasio
     return by_matter
 
 
-def _is_worth_asking(tx: Transaction, matter: EarlierMatter, decider: str) -> bool:
+def _is_worth_asking(tx: Transaction, matter: EarlierMatter, decider: str, known: Collection[str]) -> bool:
     if not matter.resembles:
         return matter.rules_out(decider) and not _is_finished(tx, matter)
-    if matter.interests or any(decision.said_money for decision in matter.decisions):
+    if matter.is_due_back or any(interest.id not in known for interest in matter.interests):
+        return True
+    if any(decision.said_money for decision in matter.decisions):
         return True
     put = [decision for decision in matter.decisions if decision.current_state is not DecisionState.WITHDRAWN]
     if decider and put:  # Members are told when chair's action follows any vote of theirs on the matter.

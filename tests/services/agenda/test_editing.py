@@ -26,6 +26,7 @@ from bot.views.meetings.items import item_title
 from storage.facts import ItemKind, ItemState
 from tests.services.agenda.test_leftovers import extraordinary, refused_once
 from tests.services.conflicts.test_item_conflicts import declare, rule
+from tests.services.matters.questions import confirm_same
 from tests.services.meeting_world import (
     DEVELOPMENT_MANAGER,
     HELD,
@@ -229,6 +230,7 @@ async def test_a_ruling_follows_an_item_that_is_renamed_removed_and_added_again(
     await edit(world, item, title="Miscellaneous")
     await remove(world, item)
     await world.do(add_items, AddItems, SECRETARY, meeting=meeting, titles=FLU)
+    await confirm_same(world)
     again = (await agenda(world, meeting))[FLU]
     assert next(entry.recused for entry in (await look(world, meeting)).items if entry.item.id == again) == (
         "pharmacy",

@@ -15,6 +15,7 @@ from bot.text import words
 from bot.views.meetings.pages import agenda as render_agenda
 from storage.facts import ItemKind, ItemState
 from tests.services.duties.owing import named, owed
+from tests.services.matters.questions import confirm_same
 from tests.services.meeting_world import HELD, LEAD, add, agree, attended, called, close, gathered, here, look, put
 from tests.services.meetings.test_meeting_others import CHIEF, COUNCIL, FINANCE, not_agreed, partners
 from tests.services.meetings.test_meetings import CHAIR, group
@@ -141,6 +142,7 @@ async def test_a_notice_that_names_what_was_not_agreed_makes_it_the_second_attem
     first, second, _ = await refused_once(world)
     await world.do(close_meeting, CloseMeeting, CHIEF, meeting=first)
     extra = await extraordinary(world, "Falls pilot")
+    await confirm_same(world)
     assert await matters_of(world, second) == {}
     item = (await matters_of(world, extra))["Falls pilot"].id
     assert (await not_agreed(world, extra, item, MEETING.replace(day=7))).result == "disputed"

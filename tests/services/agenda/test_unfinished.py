@@ -22,6 +22,7 @@ from tests.services.agenda.test_leftovers import extraordinary, refused_once
 from tests.services.agenda.test_next_agenda import list_items
 from tests.services.alternates.test_acting_here import acts
 from tests.services.duties.owing import named, owed
+from tests.services.matters.questions import confirm_same
 from tests.services.meeting_world import HELD, add, agree, close, here, put
 from tests.services.meetings.test_meeting_others import CHIEF, COUNCIL, FINANCE, not_agreed, partners
 from tests.services.world import COLLEAGUE, MEETING, Query, refused
@@ -81,6 +82,8 @@ async def test_two_failures_at_one_meeting_are_one_attempt(world, is_retyped):
     again = (
         (await add(world, first, FINANCE, title="falls pilot")).item if is_retyped else await link(world, first, item)
     )
+    if is_retyped:
+        await confirm_same(world)
     assert await vote_on(world, first, again, AGAINST, FOR) == "referred"
     await finish(world, first)
     (referred,) = await list_business(world, second)
@@ -126,6 +129,7 @@ async def test_a_retyped_title_continues_a_deferred_item_on_which_no_vote_was_ta
     await world.do(settle_item, SettleItem, CHIEF, item=item, outcome=ItemState.DEFERRED)
     await finish(world, first)
     extra = await extraordinary(world, "Falls pilot")
+    await confirm_same(world)
     assert [noticed.matter for noticed in await list_business(world, extra)] == [item]
     assert await list_titles(world, second) == []
     for person in (CHIEF, COUNCIL):

@@ -226,11 +226,11 @@ async def test_a_confidential_matter_is_not_named_to_someone_excluded_from_it(wo
     assert (entry.seat, entry.ruling) == ("dental", Ruling.WITHDRAW)
 
 
-async def test_a_notice_links_an_identical_line_and_asks_the_chair_about_a_similar_one(world):
+async def test_a_notice_asks_the_chair_about_an_identical_line_and_a_similar_one(world):
     first = await open_with_ruling(world)
     meeting = await called(world, matters="Dental van\nPurchase of a dental van\nFlu clinics")
-    assert [item.matter == first for item in await matters(world, meeting)] == [True, False, False]
-    assert await list_asked(world) == [LEAD]
+    assert [item.matter == first for item in await matters(world, meeting)] == [False, False, False]
+    assert await list_asked(world) == [LEAD, LEAD]
 
 
 async def test_a_chair_who_is_ruled_out_is_not_the_one_asked(world):

@@ -1,0 +1,13 @@
+"""Answer the question that a reviewer was sent about two matters."""
+
+from __future__ import annotations
+
+from bot.services.decisions.matter_answers import AnswerMatterQuestion, MatterQuestionAnswered, answer_matter_question
+
+
+async def confirm_same(world) -> None:
+    """Have the person who was last asked press *Same matter*."""
+    message = (await world.parcels("matter-question"))[-1]
+    question = message["data"]["question"]
+    answer = await world.do(answer_matter_question, AnswerMatterQuestion, message["to"], question=question, same=True)
+    assert isinstance(answer, MatterQuestionAnswered), answer
