@@ -10,6 +10,7 @@ import aiohttp
 
 from bot.services.common.write_ups import find_held_batch
 from bot.slack_simulator.errors import DeskError
+from tests.stories.agenda_check import submit_and_accept
 from tests.stories.console import Console
 from tests.stories.forms import read_store, submit_pages
 from tests.stories.workspace import Workspace, shown
@@ -87,7 +88,7 @@ class Room:
 
     async def sends(self, who: str, **values: Any) -> str:
         """Submit the open form, assert that it was accepted, and return the text of any modal left open."""
-        outcome = await self.slack.submit(f"U0{who}", values)
+        outcome = await submit_and_accept(self.slack, f"U0{who}", values)
         assert not outcome.errors, outcome.errors
         return self.window(who)
 

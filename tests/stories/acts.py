@@ -16,6 +16,7 @@ if TYPE_CHECKING:
     from tests.stories.window import Window
 
 MESSAGES, HOME = "Quorate – Messages", "Quorate – Home"
+AGENDA_CHECK = "Which of your lines"
 OPEN = "the open window"
 
 
@@ -76,6 +77,7 @@ async def _perform_step(window: Window, step: Step) -> None:
         await expect(window.dialog.locator("[data-role=submit]")).to_be_visible()
         await window.fill(**step.fills)
         await window.send()
+        await _accept_agenda_check(window, step)
     if step.sees:
         await window.sees(*step.sees)
     await _check_shown(window, step)
@@ -84,6 +86,14 @@ async def _perform_step(window: Window, step: Step) -> None:
     if step.told:
         await _go(window, MESSAGES)
         await window.sees(*step.told)
+
+
+async def _accept_agenda_check(window: Window, step: Step) -> None:
+    """Accept the presets for a pasted agenda, unless the step expects to see them."""
+    if AGENDA_CHECK not in step.shows and (step.fills.keys() & {"matters", "titles"} or step.taps.endswith("use-last")):
+        await window.answered()
+        if await window.dialog.get_by_text(AGENDA_CHECK).count():
+            await window.send()
 
 
 async def _go(window: Window, place: str) -> None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from bot.views.components.blocks import get_options
+from tests.stories.agenda_check import submit_and_accept
 from tests.views.reading import read
 
 
@@ -15,6 +16,7 @@ class Console:
     """
 
     uses_agenda = False
+    accepts_agenda_check = True
 
     def __init__(self, slack, user: str, channel: str) -> None:
         self.slack, self.user, self.channel = slack, user, channel
@@ -113,7 +115,10 @@ class Console:
         for name, wanted in values.items():
             await self.choose(name, wanted)
         self.taps += 1
-        outcome = await self.slack.submit(self.user, {})
+        if self.accepts_agenda_check:
+            outcome = await submit_and_accept(self.slack, self.user, {})
+        else:
+            outcome = await self.slack.submit(self.user, {})
         await self.go_item_by_item()
         return "\n".join(outcome.errors.values())
 

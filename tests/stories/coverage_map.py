@@ -39,7 +39,7 @@ _STORIES = {
     "test_an_agenda_is_edited_on_the_page": """
         agenda.edit agenda.add-items agenda.add-items+ agenda.move-up agenda.move-down agenda.edit-item agenda.edit-item+
         agenda.part-two agenda.part-two+ agenda.part-one agenda.part-one+ agenda.remove agenda.remove+ agenda.send
-        agenda.heading agenda.heading+ agenda.earlier-items agenda.later-items
+        agenda.heading agenda.heading+ agenda.earlier-items agenda.later-items agenda.check-earlier agenda.check-later
     """,
     "test_every_act_around_a_decision_is_done_on_the_page": """
         /again /agree /attest /authorised /authority /block /casting /concern /decisions /extend /money /move-on

@@ -17,15 +17,16 @@ from bot.handlers.core.meeting_answers import (
 )
 from bot.handlers.core.naming import build_ephemeral
 from bot.handlers.core.typed_words import with_words
-from bot.handlers.meetings.edit_agenda import render_editor
-from bot.rules.facts.findings import Refusal
+from bot.handlers.meetings.agenda_check import ask_about_lines, read_line_answers, render_check
+from bot.handlers.meetings.edit_agenda import read_added_items, render_editor
+from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
 from bot.services.meetings.attendance import NoteSelf, note_self
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.calling import CallingQuery, CallMeeting, MeetingCalled, call_meeting, calling
 from bot.services.meetings.consent import AnswerShortNotice, answer_short_notice
 from bot.services.meetings.dates import DatesQuery, find_where_to_enter, where_to_call
-from bot.services.meetings.drafts import DraftMeeting, draft_meeting
+from bot.services.meetings.drafts import DraftMeeting, draft_meeting, get_drafted_answers
 from bot.services.meetings.moving import MoveMeeting, MovingQuery, move_meeting, moving
 from bot.services.meetings.recorded_apologies import RecordApologies, list_possible_absentees, record_apologies
 from bot.services.meetings.running import TakeItem, take_item
@@ -33,6 +34,7 @@ from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.meetings.venue import VenueChanged
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.petitions.meeting_requests import AskingQuery, MeetingAsked, where_to_ask
+from bot.services.petitions.single_requests import RequestQuery, find_request
 from bot.services.read_models.meeting import MeetingBrief
 from bot.services.read_models.meetings import MeetingsQuery, meetings_listed
 from bot.views.components import pages
@@ -40,6 +42,7 @@ from bot.views.components.blocks import Message
 from bot.views.meetings import forms as meeting_forms
 from bot.views.meetings import moving as views
 from bot.views.meetings import pages as meeting_pages
+from bot.views.meetings.agenda_check import keep_check
 from bot.views.meetings.agenda_lines import add_last_agenda
 from bot.views.meetings.apologies import render_apologies_form
 from bot.views.votes import petitions
@@ -100,15 +103,20 @@ async def redraw_call(desk: HandlerContext, tap: Interaction) -> Answer:
     )
     brief = await desk.read(calling, query)
     if brief is not None:
-        await desk.update_modal(tap, meeting_forms.calling(brief, await desk.words(tap), typed, request))
+        view = meeting_forms.calling(brief, await desk.words(tap), typed, request)
+        await desk.update_modal(tap, view if tap.name == "call.body" else keep_check(view, tap.view))
     return None
 
 
-async def call(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Call a meeting from the submitted form, or send a secretary's draft to those who may call it."""
+async def _read_call(desk: HandlerContext, tap: Interaction) -> CallMeeting:
     body, _, request = tap.value.partition(" ")
     body = tap.entered("body") or body
-    command = (DraftMeeting if not request and await _is_draft(desk, tap, body) else CallMeeting)(
+    answers = read_line_answers(tap)
+    if request and not answers.version:
+        draft = await desk.read(find_request, RequestQuery(act=tap.act, proposal=request))
+        if not isinstance(draft, Finding):
+            answers = get_drafted_answers(draft) or answers
+    return (DraftMeeting if not request and await _is_draft(desk, tap, body) else CallMeeting)(
         act=tap.act,
         body=body,
         proposal=request,
@@ -122,10 +130,28 @@ async def call(desk: HandlerContext, tap: Interaction) -> Answer:
         consent=_get_consent(tap),
         notice_date=tap.entered("notice_date"),
         notice_time=tap.entered("notice_time"),
+        line_answers=answers,
     )
+
+
+async def turn_check_page(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Show another page of the check of a pasted agenda, in Call a meeting or Add items."""
+    form = replace(tap, value=str(tap.view.get("private_metadata", "")))
+    is_call = tap.view.get("callback_id") == "meeting.call"
+    command = await _read_call(desk, form) if is_call else read_added_items(form)
+    if view := await render_check(desk, form, command, tap.value.partition(" ")[0]):
+        await desk.update_modal(tap, view)
+    return None
+
+
+async def call(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Call a meeting from the submitted form, or send a secretary's draft to those who may call it."""
+    command = await _read_call(desk, tap)
     result = await (
         desk.run(draft_meeting, command) if isinstance(command, DraftMeeting) else desk.run(call_meeting, command)
     )
+    if check := await ask_about_lines(desk, tap, command, result):
+        return check
     if isinstance(result, Refusal):
         return await keep_refused_form(desk, replace(tap, value=command.body), result)
     if isinstance(result, MeetingAsked):
@@ -133,7 +159,7 @@ async def call(desk: HandlerContext, tap: Interaction) -> Answer:
     if isinstance(result, MeetingCalled) and result.is_past:
         view = await render_editor(desk, tap, await read_meeting_brief(desk, tap, result.meeting))
         return {"response_action": "update", "view": view}
-    return await respond_to_meeting_form(desk, replace(tap, value=body), result, "meeting-called-done")
+    return await respond_to_meeting_form(desk, replace(tap, value=command.body), result, "meeting-called-done")
 
 
 async def _is_draft(desk: HandlerContext, tap: Interaction, body: str) -> bool:
@@ -293,6 +319,8 @@ ACTIONS = {
     "call.date": redraw_call,
     "call.time": redraw_call,
     "call.use-last": redraw_call,
+    "agenda.check-earlier": turn_check_page,
+    "agenda.check-later": turn_check_page,
     "meeting.stand-down": make_meeting_handler(meeting_forms.stand_down),
     "meeting.agree-stand-down": agree_stand_down,
     "meeting.here": note_me,

@@ -17,6 +17,7 @@ from bot.handlers.core.meeting_answers import (
     respond_to_meeting_form,
 )
 from bot.handlers.core.slack_people import fetch_person_if_unknown
+from bot.handlers.meetings.agenda_check import ask_about_lines, read_line_answers
 from bot.rules.facts.findings import Refusal
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
@@ -158,13 +159,27 @@ async def save_heading(desk: HandlerContext, tap: Interaction) -> Answer:
     return await _respond(desk, tap, await desk.run(edit_heading, command), "agenda-heading-saved", tap.value)
 
 
-async def add_items(desk: HandlerContext, tap: Interaction) -> Answer:
-    command = editing.AddItems(
-        act=tap.act, meeting=tap.value, titles=tap.entered("titles"), minutes_date=tap.entered("minutes_date")
+def read_added_items(tap: Interaction) -> editing.AddItems:
+    return editing.AddItems(
+        act=tap.act,
+        meeting=tap.value,
+        titles=tap.entered("titles"),
+        minutes_date=tap.entered("minutes_date"),
+        line_answers=read_line_answers(tap),
     )
+
+
+async def add_items(desk: HandlerContext, tap: Interaction) -> Answer:
+    command = read_added_items(tap)
     result = await desk.run(editing.add_items, command)
-    key = "agenda-items-late" if getattr(result, "needs_agreement", False) else "agenda-items-added"
-    return await _respond(desk, tap, result, key, tap.value)
+    key = "agenda-items-added"
+    if isinstance(result, Refusal):  # Shown on the form, so that what was pasted is not lost.
+        result = FieldErrors(errors={"": result.finding})
+    elif isinstance(result, editing.AgendaEdited) and result.needs_agreement:
+        key = "agenda-items-late"
+    elif isinstance(result, editing.AgendaEdited) and result.has_waiting_title:
+        key = "agenda-titles-wait"
+    return await ask_about_lines(desk, tap, command, result) or await _respond(desk, tap, result, key, tap.value)
 
 
 async def edit_item(desk: HandlerContext, tap: Interaction) -> Answer:

@@ -5,16 +5,24 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 from enum import StrEnum
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+    from datetime import date
 
 SUB_ITEM = "•"
 """The label of a line that has no number, and was bulleted or indented under another."""
+_CELL_GAP = " · "
+_TIME = re.compile(r"\d\s*(?:[ap]\.?m|mins?|minutes)\b", re.IGNORECASE)
 _MIN_INDENT = 2
 _WORD_SUB_BULLET = re.compile(r"^\s*o\t")
 _BULLET = re.compile(r"^[•·◦▪▫‣⁃●○■□➢➤✓✔☐*–—\ue000-\uf8ff-] +(?=\S)")
 _PART = r"(?:[a-z]|\([a-z]{1,4}\)|\((?:\d{1,2})\))"
 _NUMBER = re.compile(
     rf"""(?:(?:Item|Eitem)\ )?(?P<label>
-        (?P<serial>[A-Z]{{0,5}}/?\d{{1,4}}(?:[.-]\d{{1,4}})?/\d{{1,5}}(?:[./-]\d{{1,4}}){{0,2}}{_PART}?)[.):]?
+        (?P<serial>(?:(?P<prefix>[A-Z]{{2,5}})\ |[A-Z]{{0,5}}/?)
+            \d{{1,4}}(?:[.-]\d{{1,4}})?/\d{{1,5}}(?:[./-]\d{{1,4}}){{0,2}}{_PART}?)[.):]?
       | (?P<dotted>[A-Z]{{0,3}}\d{{1,4}}(?:\.\d{{1,3}}){{1,3}}{_PART}{{0,2}})[.):]?
       | \(?(?P<whole>\d{{1,4}})(?P<part>{_PART}{{1,2}})?[.):]?
       | \(?(?P<letters>[a-z]|[ivx]{{2,5}}|[A-Z]|[IVX]{{2,5}})[.)]
@@ -34,6 +42,27 @@ class AgendaLine:
 
     def __str__(self) -> str:
         return f"{self.label} {self.title}".strip()
+
+
+def separate_cells(text: str) -> str:
+    """Put a visible separator between the cells of each row that was copied from a table, but not after its number."""
+    return "\n".join(map(_separate_row, text.splitlines()))
+
+
+def _separate_row(row: str) -> str:
+    cells = [cell.strip() for cell in row.split("\t") if cell.strip()]
+    if not cells[1:]:
+        return row
+    indent = row[: len(row) - len(row.lstrip())]
+    number = _NUMBER.fullmatch(cells[0])
+    if len(cells[0]) == 1 or (number and number.end("label") == len(cells[0])):
+        return f"{indent}{cells[0]}\t{_CELL_GAP.join(cells[1:])}"
+    return indent + _CELL_GAP.join(cells)
+
+
+def get_subject(title: str) -> str:
+    """Return the first cell that has words, if the title came from a table's row, and otherwise the whole title."""
+    return next((cell for cell in title.split(_CELL_GAP) if re.search(r"[^\W\d_]", _TIME.sub("", cell))), title)
 
 
 def bullet_indented_lines(text: str) -> str:
@@ -99,6 +128,9 @@ def _is_number(match: re.Match[str], numbered: list[re.Match[str]]) -> bool:
     others = [other for other in numbered if other is not match]
     is_marked = match["label"][-1] in ".)" or match.start("label") > 0
     starts_lower = re.match(r"(?!to [a-z])[a-z]", match["title"] or "") is not None
+    if match["prefix"]:
+        series = [other["serial"].split()[1] for other in numbered if other["prefix"] == match["prefix"]]
+        return len(set(series)) > 1 and not all(map(_is_date, series))
     if serial := match["serial"]:
         parts = set(enumerate(serial.split("/")))
         has_series = any(parts.intersection(enumerate((other["serial"] or "").split("/"))) for other in others)
@@ -160,16 +192,28 @@ _OPENING = """
     welcome welcomes introduction introductions opening remarks attendance present absence absences absent reasons
     given consent quorum call order roll croeso chroeso cyflwyniadau absenoldeb presenoldeb
 """
-_EARLIER = """
+_MONTHS = (
+    "january jan ionawr",
+    "february feb chwefror",
+    "march mar mawrth",
+    "april apr ebrill",
+    "may mai",
+    "june jun mehefin",
+    "july jul gorffennaf",
+    "august aug awst",
+    "september sep sept medi",
+    "october oct hydref",
+    "november nov tachwedd",
+    "december dec rhagfyr",
+)
+_EARLIER = f"""
     minutes last previous held dated council parish town community full ordinary annual board governing body
     general extraordinary special agm egm g m year cyffredinol blynyddol
     sign signing signed adopt resolve that true correct accurate accuracy draft matters arising action actions log
     points not elsewhere covered otherwise review update updates those
     monday tuesday wednesday thursday friday saturday sunday st nd rd th
-    january february march april may june july august september october november december
-    jan feb mar apr jun jul aug sep sept oct nov dec
+    {" ".join(_MONTHS)}
     cofnodion diwethaf blaenorol gynhaliwyd materion yn codi n
-    ionawr chwefror mawrth ebrill mai mehefin gorffennaf awst medi hydref tachwedd rhagfyr
 """
 _INTERESTS = """
     declaration declarations declare disclosure disclosures interest interests conflict conflicts pecuniary non
@@ -201,7 +245,23 @@ def find_standing(title: str) -> Standing | None:
 
     "Minutes of the Finance Committee" and "Declarations of interest policy" are ordinary business.
     """
-    words = re.findall(r"[^\W\d_]+", title.casefold())
+    words = re.findall(r"[^\W\d_]+", get_subject(title).casefold())
     text, uncommon = " ".join(words), set(words).difference(_COMMON.split())
     named = (name for name, needed, allowed in _NAMES if uncommon <= set(allowed.split()) and re.search(needed, text))
     return next(named, None)
+
+
+def can_mean_day(title: str, day: date) -> bool:
+    """Return whether a line could be about a meeting on this day, because it gives no other day, month or year."""
+    words = set(re.findall(r"\d+|[^\W\d_]+", get_subject(title).casefold()))
+    numbers = {int(word) for word in words if word.isdecimal()}
+    months = {month for month, names in enumerate(_MONTHS, 1) if words.intersection(names.split())}
+    if day.day in numbers and day.month in months:  # It may name other meetings too.
+        years = {number for number in numbers if len(str(number)) == len(str(day.year))}
+        return not years or day.year in years
+    return numbers <= {day.day, day.month, day.year, day.year % 100} and months <= {day.month}
+
+
+def is_whole_agenda(lines: Sequence[AgendaLine]) -> bool:
+    """Return whether the lines look like an agenda, with numbers or standing items, and not a bare list of business."""
+    return len(lines) > 1 and any(line.label not in ("", SUB_ITEM) or find_standing(line.title) for line in lines)

@@ -8,10 +8,12 @@ from __future__ import annotations
 from dataclasses import dataclass
 from functools import partial
 from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
 
+from bot.rules.days.local_times import day_of
 from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Channel
-from bot.rules.parsing.agendas import Standing, find_standing
+from bot.rules.parsing.agendas import can_mean_day
 from bot.services.agenda.carried_parts import carry_heading, rejoin_headings
 from bot.services.agenda.from_below import answer_below, take_from_below
 from bot.services.agenda.invitations import carry_invitations
@@ -26,6 +28,7 @@ from bot.services.agenda.reporting import (
     was_spendable,
 )
 from bot.services.agenda.schedule import Schedule
+from bot.services.agenda.standing import is_place_for_minutes
 from bot.services.agenda.unfinished import plan_matter, plan_referral, was_to_be_confirmed
 from bot.services.people.at_meeting import change, load_meeting, unsettled
 from bot.services.people.meeting_hours import TOGETHER
@@ -249,9 +252,9 @@ def _start_agenda(tx: Transaction, meeting: MeetingFacts, now: datetime) -> None
 def _enter_minutes(tx: Transaction, meeting: MeetingFacts, earlier: Meeting, now: datetime) -> None:
     """Put an earlier meeting's minutes on the agenda, in the place that is held for them if there is one."""
     papers, kind = _get_minutes_location(tx, earlier), ItemKind.MINUTES
+    day = day_of(earlier.held_at, ZoneInfo(earlier.zone))
     for item in unsettled(tx.items(meeting.meeting.id)):
-        is_for_minutes = not item.title or find_standing(item.title) is Standing.MINUTES
-        if item.standing == StandingItem.MATTERS_ARISING and is_for_minutes and item.confidential is None:
+        if is_place_for_minutes(item) and item.confidential is None and can_mean_day(item.title, day):
             papers = "\n".join(filter(None, (papers, item.papers)))
             dates = date_links(papers, [item], None)
             tx.update_item(item.id, kind=kind, standing="", decision=earlier.id, papers=papers, link_dates=dates)

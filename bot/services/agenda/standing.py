@@ -14,9 +14,14 @@ if TYPE_CHECKING:
 
 
 def is_welcome(item: AgendaItem) -> bool:
-    """Return whether this is "Welcome and apologies", in those or other words, and not renamed as something else."""
-    is_unrenamed = not item.title or find_standing(item.title) in (Standing.APOLOGIES, Standing.WELCOME)
-    return item.standing == StandingItem.WELCOME and is_unrenamed
+    """Return whether this is "Welcome and apologies", or the line that was pasted for it, and was not renamed since."""
+    return item.standing == StandingItem.WELCOME and item.renamed_at is None
+
+
+def is_place_for_minutes(item: AgendaItem) -> bool:
+    """Return whether an item holds the place of the next minutes to approve. Matters arising alone does not."""
+    is_unrenamed = item.standing == StandingItem.MATTERS_ARISING and item.renamed_at is None
+    return is_unrenamed and find_standing(item.title) is not Standing.MATTERS_ARISING
 
 
 def complete_welcome(tx: Transaction, meeting: str) -> None:

@@ -333,6 +333,8 @@ MEETING_TIMES: Mapping[str, str] = {
     "approval-unconfirmed": "The approval of the minutes is recorded, and is to be confirmed.",
     "another-meeting": "Another meeting of the committee is in progress. Facts: held_at.",
     "matter-too-long": "A line of an agenda is too long. Facts: length, limit, over, title (how the matter begins).",
+    "agenda-unchecked": "No one has said which line of a pasted agenda each existing item is.",
+    "line-chosen-twice": "One line of a pasted agenda was chosen for two items.",
     "matters-too-many": "The agenda would have too many items. Facts: most, over.",
     "not-on-the-summons": "The meeting can decide only business on its summons, and this item was not on it.",
     "part-notice-unknown": "No one has said whether a heading's notice covered a sub-item that was added later.",

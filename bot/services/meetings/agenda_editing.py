@@ -11,7 +11,7 @@ from bot.rules.parsing.links import PAPERS_LIMIT, links_typed
 from bot.services.agenda.agenda import LeftOut, check_may_agree, leave_off
 from bot.services.agenda.agreement import ask_setters, note_edit
 from bot.services.agenda.coming import prepared, update_agendas
-from bot.services.agenda.items import is_automatic, is_in_notice, is_late, lies_ahead, names_matters
+from bot.services.agenda.items import is_automatic, is_late, lies_ahead
 from bot.services.agenda.leftovers import CARRIED
 from bot.services.agenda.order import is_listed, list_part, move_within_part
 from bot.services.agenda.outside_minutes import (
@@ -21,12 +21,13 @@ from bot.services.agenda.outside_minutes import (
     remove_outside_minutes,
 )
 from bot.services.agenda.paper_changes import replace_links
-from bot.services.agenda.pasted import MAX_ITEMS, check_lines, clean_agenda, enter_lines
+from bot.services.agenda.pasted import MAX_ITEMS, check_lines, clean_agenda
 from bot.services.agenda.sub_items import can_renumber, follow_new_number
-from bot.services.common.fields import ITEM_TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
+from bot.services.common.fields import FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
-from bot.services.meetings.agenda_renaming import find_title_links, rename
+from bot.services.meetings.agenda_check import AgendaCheck, LineAnswers, apply_answers, build_check, check_answers
+from bot.services.meetings.agenda_renaming import check_not_in_notice, check_title, find_title_links, rename
 from bot.services.people.at_meeting import change, load_meeting, refuse_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
 from bot.services.people.meeting_hours import is_agenda_past
@@ -61,6 +62,8 @@ class AddItems:
     """One per line."""
     minutes_date: str = ""
     """The day (YYYY-MM-DD) of a meeting that Quorate does not have, whose minutes are to be approved."""
+    line_answers: LineAnswers | None = None
+    """The answers to the check. If no one can be asked, a line places a standing item or one with its title."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -101,6 +104,8 @@ class AgendaEdited:
     meeting: str
     needs_agreement: bool = False
     """Whether the change waits for those who set the agenda."""
+    has_waiting_title: bool = False
+    """Whether a pasted line gave an item a title that waits for them."""
 
 
 def prepare_agenda(tx: Transaction, command: PrepareAgenda) -> AgendaEdited | Refusal:
@@ -113,24 +118,22 @@ def prepare_agenda(tx: Transaction, command: PrepareAgenda) -> AgendaEdited | Re
 
 
 def add_items(tx: Transaction, command: AddItems) -> AgendaEdited | Refusal | FieldErrors:
-    """Add an item for each line. Each is linked to earlier matters, and is late, just as if it were added alone."""
+    """Place or add an item for each line. A new one is linked to earlier matters, and is late, as if added alone."""
     meeting = load_editable(tx, command.meeting)
     if isinstance(meeting, Refusal):
         return meeting
-    lines = read_agenda(clean_agenda(command.titles))
-    if (error := check_lines(lines, tx.items(command.meeting))) is not None:
-        return FieldErrors(errors={"titles": error})
-    if command.minutes_date and (error := check_minutes_date(tx, meeting, command.minutes_date)) is not None:
-        return FieldErrors(errors={"minutes_date": error})
-    if not (lines or command.minutes_date):
-        return FieldErrors(errors={"titles": _build_error("title-empty")})
+    if (errors := _check_form(tx, meeting, command)) is not None:
+        return errors
+    with tx.rehearse() as trial:
+        errors = check_answers(trial, _prepare_check(trial, meeting, command), command.line_answers, "titles")
+    if errors is not None:
+        return errors
 
-    now = tx.now()
-    if command.minutes_date:
-        add_outside_minutes(tx, meeting, command.minutes_date)
-        note_edit(tx, meeting)
-    meeting = prepared(tx, _keep_business(tx, meeting), now)
-    added = enter_lines(tx, meeting, lines, late=is_late(meeting, now))
+    check = _prepare_check(tx, meeting, command)
+    meeting = check.meeting
+    before = tx.items(command.meeting)
+    pasted = apply_answers(tx, check, command.line_answers, late=is_late(meeting, tx.now()))
+    added = pasted.added
     for item in added:
         data = {"item": item.id, "late": item.late, "title": tx.text(item.title)}
         tx.log(meeting.body.id, "slack:agenda:item-added", data)
@@ -138,10 +141,36 @@ def add_items(tx: Transaction, command: AddItems) -> AgendaEdited | Refusal | Fi
     late = [item.id for item in added if item.late]
     for item_id in dict.fromkeys((*late[:1], *late[-1:])):
         ask_setters(tx, meeting, item_id)
-    if len(added) < len(lines):
+    if len(added) < len(check.lines) and tx.items(command.meeting) != before:
         note_edit(tx, meeting)
     update_agendas(tx, meeting.body.id, revived=meeting.meeting.id)
-    return AgendaEdited(meeting=command.meeting, needs_agreement=bool(late))
+    return AgendaEdited(meeting=command.meeting, needs_agreement=bool(late), has_waiting_title=pasted.has_waiting_title)
+
+
+def preview_added_items(tx: Transaction, command: AddItems) -> AgendaCheck | None:
+    """Return the check for these lines, or None if they would be refused. It writes, so only rehearse it."""
+    meeting = load_editable(tx, command.meeting)
+    if isinstance(meeting, Refusal) or _check_form(tx, meeting, command):
+        return None
+    return _prepare_check(tx, meeting, command)
+
+
+def _check_form(tx: Transaction, meeting: MeetingFacts, command: AddItems) -> FieldErrors | None:
+    lines = read_agenda(clean_agenda(command.titles))
+    if (error := check_lines(lines)) is not None:
+        return FieldErrors(errors={"titles": error})
+    if command.minutes_date:
+        return wrong_fields({"minutes_date": check_minutes_date(tx, meeting, command.minutes_date)})
+    return None if lines else FieldErrors(errors={"titles": _build_error("title-empty")})
+
+
+def _prepare_check(tx: Transaction, meeting: MeetingFacts, command: AddItems) -> AgendaCheck:
+    stored = {item.id for item in tx.items(command.meeting)}
+    if command.minutes_date:
+        add_outside_minutes(tx, meeting, command.minutes_date)
+        note_edit(tx, meeting)
+    meeting = prepared(tx, _keep_business(tx, meeting), tx.now())
+    return build_check(tx, meeting, read_agenda(clean_agenda(command.titles)), stored)
 
 
 def edit_item(tx: Transaction, command: EditItem) -> AgendaEdited | Refusal | FieldErrors:
@@ -169,17 +198,23 @@ def edit_item(tx: Transaction, command: EditItem) -> AgendaEdited | Refusal | Fi
     before = tx.items(item.meeting)
     is_changed = command.position is not None and _move_and_log(tx, item, numbers.index(command.position))
     if details:
-        tx.update_item(item.id, **details)
-        logged = {**details, **({"papers": tx.text(str(details["papers"]))} if details.get("papers") else {})}
-        tx.log(item.body, "slack:agenda:item-edited", {"item": item.id, **logged})
+        _store_details(tx, meeting, item, details)
     if "label" in details:
         follow_new_number(tx, item.id, before)
-    if "papers" in details:
-        replace_links(tx, meeting, item, str(details["papers"]))
     waits = title is not None and rename(tx, meeting, item, title, links)
     if is_changed or details or title is not None:
         note_edit(tx, meeting)
     return AgendaEdited(meeting=item.meeting, needs_agreement=waits)
+
+
+def _store_details(
+    tx: Transaction, meeting: MeetingFacts, item: AgendaItem, details: Mapping[str, str | int | None]
+) -> None:
+    tx.update_item(item.id, **details)
+    logged = {**details, **({"papers": tx.text(str(details["papers"]))} if details.get("papers") else {})}
+    tx.log(item.body, "slack:agenda:item-edited", {"item": item.id, **logged})
+    if "papers" in details:
+        replace_links(tx, meeting, item, str(details["papers"]))
 
 
 def move_item(tx: Transaction, command: MoveItem) -> AgendaEdited | Refusal:
@@ -283,18 +318,7 @@ def _move_and_log(tx: Transaction, item: AgendaItem, index: int) -> bool:
 def _check_title(meeting: MeetingFacts, item: AgendaItem, title: str) -> Finding | None:
     if item.kind not in OWN_KINDS:
         return not_met(meeting.terms, "item-required", "meeting")
-    # Notice is judged by the title, so an item must not gain it by being given a title that was in the notice.
-    is_borrowed = title != item.title and is_in_notice(title, meeting.sitting.matters) and title not in item.titles
-    if is_borrowed:
-        return _build_error("title-in-notice")
-    return _check_not_in_notice(meeting, item) or check_words(title, name="title", limit=ITEM_TITLE_LIMIT)
-
-
-def _check_not_in_notice(meeting: MeetingFacts, item: AgendaItem) -> Finding | None:
-    if not names_matters(meeting) or not is_in_notice(item.title, meeting.sitting.matters):
-        return None
-    kind = meeting.terms.meetings.kinds[meeting.meeting.kind]
-    return Finding(code="item-in-notice", clause=kind.clause, met=False, reading=kind.reading)
+    return check_title(meeting, item, title)
 
 
 def _check_removable(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> Finding | None:
@@ -310,7 +334,7 @@ def _check_removable(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -
     needs_setter = needs_setter and not is_agenda_past(meeting.meeting, meeting.sitting, tx.now())
     if needs_setter and check_may_agree(tx, meeting, tx.act.person) is not None:
         return not_met(meeting.terms, "removal-needs-setter", "meeting")
-    return _check_not_in_notice(meeting, item)
+    return check_not_in_notice(meeting, item)
 
 
 def _is_carried_over(tx: Transaction, item: AgendaItem) -> bool:

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.rules.facts.findings import Finding
 from bot.services.agenda.coming import update_agendas
-from bot.services.agenda.items import is_late, set_title
+from bot.services.agenda.items import is_in_notice, is_late, names_matters, set_title
 from bot.services.agenda.order import is_listed
 from bot.services.agenda.resuming import resume_matter
 from bot.services.agenda.typed_items import find_item_links
+from bot.services.common.fields import ITEM_TITLE_LIMIT, check_words
 from bot.services.decisions.matter_interests import join_matters
 from bot.services.matters.resemblance import Wording
 from bot.services.record.matter_links import NO_LINKS, NewBusiness
@@ -24,27 +26,32 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 
-def find_title_links(tx: Transaction, item: AgendaItem, title: str | None, answers: Mapping[str, str]) -> Links:
+def find_title_links(
+    tx: Transaction, item: AgendaItem, title: str | None, answers: Mapping[str, str], *, can_ask: bool = True
+) -> Links:
     """Return the earlier matters that a new title may continue, or the questions to ask about them."""
     if title is None or title == item.title or item.kind is not ItemKind.MATTER:
         return NO_LINKS
     wording = Wording(title, item.words)
     new = NewBusiness(
-        body=item.body, person=tx.act.person, wording=wording, answers=answers, can_ask=True, matter=item.matter
+        body=item.body, person=tx.act.person, wording=wording, answers=answers, can_ask=can_ask, matter=item.matter
     )
     return find_item_links(tx, new)
 
 
-def rename(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, title: str, links: Links) -> bool:
+def rename(
+    tx: Transaction, meeting: MeetingFacts, item: AgendaItem, title: str, links: Links, *, can_wait: bool = True
+) -> bool:
     """Give an item a new title, and return whether that awaits agreement.
 
     It does whenever a new item would be late. Until then the item stays on the agenda under the title that it had.
+    A title in the notice that calls the meeting is never late, so `can_wait` is False for it.
     """
     if title == item.title:
         tx.update_item(item.id, proposed_title=None)
         tx.log(item.body, "slack:agenda:title-proposed", {"item": item.id, "title": None})
         return False
-    waits = is_listed(item) and is_late(meeting, tx.now())
+    waits = can_wait and is_listed(item) and is_late(meeting, tx.now())
     tx.update_item(item.id, renamed_at=tx.now())
     if waits:
         tx.update_item(item.id, proposed_title=title)
@@ -63,3 +70,19 @@ def _link_matter(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, links
         resume_matter(tx, item, links.matter)
         join_matters(tx, item.matter, links.matter)
         update_agendas(tx, item.body)
+
+
+def check_title(meeting: MeetingFacts, item: AgendaItem, title: str) -> Finding | None:
+    """Return why an item can't have this new title, or None."""
+    # Notice is judged by the title, so an item must not gain it by being given a title that was in the notice.
+    is_borrowed = title != item.title and is_in_notice(title, meeting.sitting.matters) and title not in item.titles
+    if is_borrowed:
+        return Finding(code="title-in-notice", met=False, reading="entry")
+    return check_not_in_notice(meeting, item) or check_words(title, name="title", limit=ITEM_TITLE_LIMIT)
+
+
+def check_not_in_notice(meeting: MeetingFacts, item: AgendaItem) -> Finding | None:
+    if not names_matters(meeting) or not is_in_notice(item.title, meeting.sitting.matters):
+        return None
+    kind = meeting.terms.meetings.kinds[meeting.meeting.kind]
+    return Finding(code="item-in-notice", clause=kind.clause, met=False, reading=kind.reading)

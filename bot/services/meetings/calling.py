@@ -14,7 +14,7 @@ from bot.rules.parsing.links import PLACE_LIMIT, links_typed
 from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.agenda.items import matters_of
 from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
-from bot.services.agenda.pasted import MAX_ITEMS, check_lines, clean_agenda, enter_lines
+from bot.services.agenda.pasted import MAX_ITEMS, check_lines, clean_agenda
 from bot.services.common.fields import (
     CLOCKS_CHANGE,
     Deadline,
@@ -24,6 +24,7 @@ from bot.services.common.fields import (
     parse_deadline,
 )
 from bot.services.common.refusals import refuse_in, refuse_unknown
+from bot.services.meetings.agenda_check import AgendaCheck, LineAnswers, apply_answers, build_check, check_answers
 from bot.services.meetings.consent import announce_consent, check_reported_consent, list_who_can_consent
 from bot.services.meetings.missing_reports import MissingReport, missing_reports
 from bot.services.meetings.past_meetings import (
@@ -85,6 +86,8 @@ class CallMeeting:
     notice_date: str = ""
     notice_time: str = ""
     """When notice was given outside Quorate. They are read only if the meeting is in the past."""
+    line_answers: LineAnswers | None = None
+    """As in `AddItems`."""
 
 
 @service_result
@@ -266,7 +269,6 @@ def call_meeting(tx: Transaction, command: CallMeeting) -> MeetingCalled | Refus
     requests = lock_requests(tx, body, command.proposal, matters_of(matters))
     if isinstance(requests, Finding):
         return refuse_in(tx, "meeting", requests, body=body.id)
-    place = clean_text(links_typed(command.place))
     errors, consent = check_calling_form(tx, body, command)
     if errors or isinstance(chosen, Finding):
         return FieldErrors(errors=errors)
@@ -275,8 +277,7 @@ def call_meeting(tx: Transaction, command: CallMeeting) -> MeetingCalled | Refus
         team=body.team, id=tx.new_id(), body=body.id, kind=command.kind, held_at=chosen.instant, zone=terms.time_zone
     )
     tx.add_meeting(meeting)
-    lasts = int(command.lasts) if command.lasts else None
-    announce_consent(tx, _give_notice(tx, meeting, now, matters=matters, place=place, lasts=lasts, consent=consent))
+    announce_consent(tx, _give_notice(tx, meeting, now, command, consent))
     answer_with(tx, body, terms, meeting)
     grant_requests(tx, body, requests, meeting)
     return MeetingCalled(meeting=meeting.id, body=body.id, kind=meeting.kind, held_at=meeting.held_at.isoformat())
@@ -289,7 +290,41 @@ def check_calling_form(tx: Transaction, body: Body, command: CallMeeting) -> tup
     errors, members = wrong_date(terms, command.kind, chosen, now), map_members(tx, body.id, terms, now)
     errors, consent = check_reported_consent(terms, command.kind, errors, members, command.consent)
     matters, place = clean_agenda(command.matters), clean_text(links_typed(command.place))
-    return errors | _check_details(matters, place, command.lasts), consent
+    errors |= _check_details(matters, place, command.lasts)
+    return errors or _check_line_answers(tx, command), consent
+
+
+def _check_line_answers(tx: Transaction, command: CallMeeting) -> dict[str, Finding]:
+    if command.line_answers is None or not command.matters:
+        return {}
+    with tx.rehearse() as trial:
+        check = preview_called_agenda(trial, command)
+        wrong = check_answers(trial, check, command.line_answers, "matters") if check else None
+    return dict(wrong.errors) if wrong else {}
+
+
+def preview_called_agenda(tx: Transaction, command: CallMeeting) -> AgendaCheck | None:
+    """Return the check for the form's agenda, or None if it would be refused. It writes, so only rehearse it."""
+    if (body := tx.body(command.body)) is None:
+        return None
+    terms = tx.terms(body.terms)
+    chosen = chosen_moment(terms, command.date, command.time, command.which)
+    matters = clean_agenda(command.matters)
+    if isinstance(chosen, Finding) or command.kind not in terms.meetings.kinds or check_lines(read_agenda(matters)):
+        return None
+    if not (may_call(tx, body, terms, command.kind, "?").met or _is_secretary(tx, body)):
+        return None
+    details: dict[str, object] = {"called_at": tx.now()}
+    if chosen.instant < tx.now():
+        notice = judge_notice(tx, _describe_past(body, command.kind, chosen.instant, command), command.consent)
+        if isinstance(notice, FieldErrors):
+            return None
+        details = _describe_outside_notice(tx, notice)
+    meeting = Meeting(
+        team=body.team, id=tx.new_id(), body=body.id, kind=command.kind, held_at=chosen.instant, zone=terms.time_zone
+    )
+    tx.add_meeting(meeting)
+    return _prepare_check(tx, meeting, matters, **details)
 
 
 def _check_details(matters: str, place: str, lasts: str) -> dict[str, Finding]:
@@ -314,28 +349,29 @@ def _enter_past_meeting(
         errors["matters"] = Finding(code="matters-needed", clause=rule.clause, met=False, facts={"kind": past.kind})
     if errors or isinstance(notice, FieldErrors):
         return FieldErrors(errors={**(notice.errors if isinstance(notice, FieldErrors) else {}), **errors})
+    if errors := _check_line_answers(tx, command):
+        return FieldErrors(errors=errors)
     meeting = Meeting(
         team=body.team, id=tx.new_id(), body=body.id, kind=past.kind, held_at=past.held_at, zone=terms.time_zone
     )
     tx.add_meeting(meeting)
-    _record_outside_notice(tx, meeting, notice, matters=matters, place=place)
+    _record_outside_notice(tx, meeting, notice, command)
     held_at = meeting.held_at.isoformat()
     return MeetingCalled(meeting=meeting.id, body=body.id, kind=meeting.kind, held_at=held_at, is_past=True)
 
 
-def _record_outside_notice(
-    tx: Transaction, meeting: Meeting, notice: JudgedNotice, *, matters: str, place: str
-) -> None:
-    facts = _start_agenda(
-        tx,
-        meeting,
-        matters,
-        called_at=notice.given_at,
-        outside_notice=notice.verdict,
-        consent=notice.consent,
-        place=place,
-        agenda_edited_at=tx.now(),
-    )
+def _describe_outside_notice(tx: Transaction, notice: JudgedNotice) -> dict[str, object]:
+    return {
+        "called_at": notice.given_at,
+        "outside_notice": notice.verdict,
+        "consent": notice.consent,
+        "agenda_edited_at": tx.now(),
+    }
+
+
+def _record_outside_notice(tx: Transaction, meeting: Meeting, notice: JudgedNotice, command: CallMeeting) -> None:
+    facts = _start_agenda(tx, meeting, command, **_describe_outside_notice(tx, notice))
+    matters = facts.sitting.matters
     data = {
         "meeting": meeting.id,
         "kind": meeting.kind,
@@ -348,15 +384,21 @@ def _record_outside_notice(
     tx.log(facts.body.id, "slack:meeting:entered", data)
 
 
-def _start_agenda(tx: Transaction, meeting: Meeting, matters: str, **details: object) -> MeetingFacts:
+def _start_agenda(tx: Transaction, meeting: Meeting, command: CallMeeting, **details: object) -> MeetingFacts:
     """Store how a meeting was called, and put the matters in its notice on its agenda."""
+    place = clean_text(links_typed(command.place))
+    check = _prepare_check(tx, meeting, clean_agenda(command.matters), place=place, **details)
+    apply_answers(tx, check, command.line_answers)
+    update_agendas(tx, meeting.body)
+    return check.meeting
+
+
+def _prepare_check(tx: Transaction, meeting: Meeting, matters: str, **details: object) -> AgendaCheck:
     facts, now = load_meeting(tx, meeting.id), tx.now()
     if facts is None:
         raise LookupError(meeting.id)
     facts = prepared(tx, change(tx, facts, called_by=tx.act.person, matters=matters, **details), now)
-    enter_lines(tx, facts, read_agenda(matters))
-    update_agendas(tx, facts.body.id)
-    return facts
+    return build_check(tx, facts, read_agenda(matters))
 
 
 def tell_newcomer(tx: Transaction, body: Body, person: str) -> None:
@@ -378,17 +420,12 @@ def _check_length(lasts: str) -> Finding | None:
 
 
 def _give_notice(
-    tx: Transaction,
-    meeting: Meeting,
-    now: datetime,
-    *,
-    matters: str,
-    place: str,
-    lasts: int | None,
-    consent: str | None,
+    tx: Transaction, meeting: Meeting, now: datetime, command: CallMeeting, consent: str | None
 ) -> MeetingFacts:
     """Put the meeting's matters on its agenda and send the notice."""
-    facts = _start_agenda(tx, meeting, matters, called_at=now, place=place, lasts=lasts, consent=consent)
+    lasts = int(command.lasts) if command.lasts else None
+    facts = _start_agenda(tx, meeting, command, called_at=now, lasts=lasts, consent=consent)
+    matters = facts.sitting.matters
     data = {"meeting": meeting.id, "kind": meeting.kind, "held_at": meeting.held_at.isoformat(), "lasts": lasts}
     tx.log(facts.body.id, "slack:meeting:called", {**data, "matters": tx.text(matters) if matters else None})
     announce_at(tx, "meeting-notice", facts)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
@@ -13,6 +13,7 @@ from bot.services.agenda.pasted import clean_agenda
 from bot.services.common.fields import TITLE_LIMIT, FieldErrors, clean_text
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
+from bot.services.meetings.agenda_check import LineAnswers
 from bot.services.meetings.calling import (
     CallMeeting,
     MeetingCalled,
@@ -61,6 +62,8 @@ def draft_meeting(tx: Transaction, command: DraftMeeting) -> MeetingAsked | Fiel
         "starts_at": start.instant.isoformat(),
         "zone": terms.time_zone,
     }
+    if command.line_answers is not None:
+        form["line_answers"] = command.line_answers.encode()
     store_request(tx, body, beginning(next(iter(matters_of(matters)), body.name), TITLE_LIMIT), form)
     return MeetingAsked(petition="")
 
@@ -70,6 +73,13 @@ def get_drafted_values(request: Proposal) -> dict[str, str]:
     return {name: request.get_answer(name) for name in _FIELDS}
 
 
+def get_drafted_answers(request: Proposal) -> LineAnswers | None:
+    """Return the secretary's answers to the check of the agenda, or None if the draft was made without a form."""
+    if "line_answers" not in (request.form or {}):
+        return None
+    return replace(LineAnswers.decode(request.get_answer("line_answers")), is_from_draft=True)
+
+
 def call_drafted_meeting(tx: Transaction, command: RequestQuery) -> MeetingCalled | FieldErrors | Refusal:
     """Call a meeting exactly as it was drafted. Field errors say why that is no longer possible."""
     request = find_request(tx, command)
@@ -77,6 +87,10 @@ def call_drafted_meeting(tx: Transaction, command: RequestQuery) -> MeetingCalle
         return Refusal(finding=request)
     consent = tuple(filter(None, request.get_answer("consent").split(",")))
     values = get_drafted_values(request)
+    answers = get_drafted_answers(request)
     return call_meeting(
-        tx, CallMeeting(act=command.act, body=request.body, proposal=request.id, consent=consent, **values)
+        tx,
+        CallMeeting(
+            act=command.act, body=request.body, proposal=request.id, consent=consent, line_answers=answers, **values
+        ),
     )

@@ -154,7 +154,7 @@ def _list_choices(entry: ItemBrief, brief: MeetingBrief) -> tuple[list[tuple[str
     sub_item = [("console.sub-item", "write-up-sub-item")] if item.id in map_main_items(brief.labels) else []
     if item.kind is ItemKind.DECLARATIONS:
         none = "write-up-no-interests" if any(other.declared for other in brief.items) else "write-up-no-interests.none"
-        return ([("console.no-interests", none), interest], [opening]) if is_open else ([interest], [])
+        return ([("console.no-interests", none), interest], [opening, *sub_item]) if is_open else ([interest], sub_item)
     if not is_open:
         return [action], sub_item if item.kind is ItemKind.MATTER else []
     if item.kind is ItemKind.MATTER:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from bot.rules.parsing.agendas import read_agenda
+from bot.rules.parsing.agendas import bullet_indented_lines, read_agenda, separate_cells
 from bot.services.agenda.pasted import clean_agenda
 from bot.views.components.blocks import Block, actions, button
 from bot.views.components.boxes import render_boxes
@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 def render_lines_field(field: Field, text: str, words: Words, last_agenda: str = "") -> list[Block]:
     """Render as many boxes as the text needs. `last_agenda` is the button's action ID, if there is one to offer."""
-    first, *later = render_boxes(field, text, words)
+    first, *later = render_boxes(field, bullet_indented_lines(separate_cells(text)), words)
     blocks = [first, *({**box, "optional": True} for box in later)]
     offer = button(last_agenda, words.say("button-last-agenda"), "-")
     return [*blocks, actions("last-agenda", offer)] if last_agenda else blocks

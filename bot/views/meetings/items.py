@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
-from bot.rules.parsing.agendas import find_standing
 from bot.services.agenda.labels import is_part_of
 from bot.services.common.fields import ITEM_TITLE_LIMIT
 from bot.services.common.visibility import Shown
@@ -34,17 +33,13 @@ TITLE = 150
 def item_title(one: ItemBrief, words: Words, most: int = ITEM_TITLE_LIMIT) -> str:
     """Return an agenda item's title. One that Quorate added has a translated title, unless a line has placed it."""
     kind = one.item.kind.value
-    if kind in ("declarations", "minutes") and find_standing(one.item.title):
-        return own(one.item.title, most)
+    pasted = "" if one.is_withheld else own(one.item.title, most)
     if one.item.standing and not one.item.title:
         return words.say(f"item-standing-{one.item.standing}")
     if kind == "declarations":
-        return words.say("item-declarations")
+        return pasted or words.say("item-declarations")
     if kind == "minutes":
-        held = one.minutes_of
-        day = words.plain_day(held.held_at.astimezone(ZoneInfo(held.zone)).date()) if held else ""
-        title = words.say("item-minutes", date=day.replace("\N{NO-BREAK SPACE}", " "))
-        return marked(title, held and held.earlier, words)
+        return _name_minutes(one, pasted, words)
     if kind == "noting" and one.about is not None:
         key = choose_variant("item-noting", is_delegated=one.is_delegated)
         key = key if one.about.withdrawn_at is None else "item-noting-withdrawn"
@@ -54,6 +49,16 @@ def item_title(one: ItemBrief, words: Words, most: int = ITEM_TITLE_LIMIT) -> st
     if kind == "ratification" and one.about is not None:
         return words.say("item-to-ratify", title=own(one.about.title, TITLE), ref=one.about.ref)
     return words.called(own(one.item.title, most))
+
+
+def _name_minutes(entry: ItemBrief, pasted: str, words: Words) -> str:
+    """Return the title of an approval of minutes, which gives their date whatever wording was pasted for it."""
+    held = entry.minutes_of
+    day = words.plain_day(held.held_at.astimezone(ZoneInfo(held.zone)).date()) if held else ""
+    day = day.replace("\N{NO-BREAK SPACE}", " ")
+    if not pasted:
+        return marked(words.say("item-minutes", date=day), held and held.earlier, words)
+    return pasted if f" {day}" in pasted else words.say("item-minutes-dated", title=pasted, date=day)
 
 
 def numbered_title(entry: ItemBrief, brief: MeetingBrief, words: Words, *, is_alone: bool = False) -> str:

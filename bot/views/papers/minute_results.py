@@ -528,6 +528,8 @@ def _describe_ending(item: ItemBrief, brief: MeetingBrief, words: Words) -> list
         key = "minute-deferred" if state is ItemState.DEFERRED else "minute-referred"
     elif not item.put and (number := brief.labels.get(item.item.id)) and number.is_heading:
         key = ""  # Its sub-items say what happened.
+    elif state is ItemState.DONE and item.item.settled_at is None:
+        key = ""  # A write-up was closed with nothing entered for it, so it may have been more than noted.
     elif state is ItemState.DONE:
         # A note may record the outcome itself, which NOTED could contradict.
         key = "" if item.put or item.about is not None or item.item.standing or item.item.note else "minute-noted"

@@ -2,9 +2,19 @@
 
 from __future__ import annotations
 
+from datetime import date
+
 import pytest
 
-from bot.rules.parsing.agendas import Standing, find_standing, is_label, read_agenda
+from bot.rules.parsing.agendas import (
+    Standing,
+    can_mean_day,
+    find_standing,
+    is_label,
+    is_whole_agenda,
+    read_agenda,
+    separate_cells,
+)
 
 
 @pytest.mark.parametrize(
@@ -22,6 +32,7 @@ from bot.rules.parsing.agendas import Standing, find_standing, is_label, read_ag
         ("41/2122", "42/2122"),
         ("26/27", "26/28"),
         ("FC26/101", "FC26/101.1"),
+        ("FGB 98/2122", "FGB 99/2122"),
         ("112.", "113."),
     ],
 )
@@ -44,6 +55,7 @@ def test_a_number_can_be_followed_by_what_the_meeting_is_asked_to_do():
         "A. Desai reports",
         "2026/27 Budget",
         "12/03/2026 Fete",
+        "VAT 2026/27 Return",
         "20 High Street",
         "7.",
     ],
@@ -72,6 +84,8 @@ def test_a_number_that_belongs_to_a_title_stays_in_it(title):
         ("Minutes of the General Purposes Committee", None),
         ("Annual General Meeting", None),
         ("Matters arising from the minutes", Standing.MATTERS_ARISING),
+        ("10:00am · Apologies · Chair · Verbal", Standing.APOLOGIES),
+        ("Finance · Minutes", None),
         ("A.O.B.", Standing.OTHER_BUSINESS),
         ("Any other urgent business", Standing.OTHER_BUSINESS),
         ("Unrhyw fater arall", Standing.OTHER_BUSINESS),
@@ -88,3 +102,40 @@ def test_a_title_names_a_standing_item_only_if_it_names_nothing_else(title, stan
 
 def test_a_number_with_no_title_keeps_all_its_words():
     assert [(line.label, line.title) for line in read_agenda("Item 4\nItem 5")] == [("", "Item 4"), ("", "Item 5")]
+
+
+@pytest.mark.parametrize(
+    ("row", "line"),
+    [
+        ("3.\tWinter plan\tLead\t\tPaper A\t", "3. Winter plan · Lead · Paper A"),
+        ("Item 3\tWinter plan\tLead", "3 Winter plan · Lead"),
+        ("3. Winter plan\tLead", "3. Winter plan · Lead"),
+        ("•\tWinter plan", "Winter plan"),
+        ("\tWinter plan\t", "Winter plan"),
+    ],
+)
+def test_the_cells_of_a_table_are_kept_apart(row, line):
+    assert [str(found) for found in read_agenda(separate_cells(row))] == [line]
+
+
+@pytest.mark.parametrize(
+    ("title", "expected"),
+    [
+        ("Minutes · Paper 7", True),
+        ("Minutes of 03/10/26", True),
+        ("Cofnodion 3 Hydref", True),
+        ("Minutes of 5 September and 3rd October 2026", True),
+        ("Minutes of 3 October 2025", False),
+        ("Minutes of 3 November", False),
+        ("Minutes of the 2025 AGM", False),
+    ],
+)
+def test_a_line_cannot_mean_a_meeting_whose_date_it_contradicts(title, expected):
+    assert can_mean_day(title, date(2026, 10, 3)) is expected
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"), [("1. Roof\n2. Hall", True), ("Roof\nAOB", True), ("Roof\nHall", False), ("3. Roof", False)]
+)
+def test_a_whole_agenda_has_numbers_or_standing_items(text, expected):
+    assert is_whole_agenda(read_agenda(text)) is expected

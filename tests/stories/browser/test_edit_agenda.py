@@ -6,11 +6,11 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from tests.stories.acts import OPEN, Step, play
+from tests.stories.acts import AGENDA_CHECK, OPEN, Step, play
 from tests.stories.browser.test_acts_meeting import LEAD, SECRETARY
 
 pytestmark = pytest.mark.browser
-PLOTS = "\n".join(f"Plot {number}" for number in range(40))
+PLOTS = "\n".join(f"Plot {number}" for number in range(50))
 
 
 def edit(taps, row="", **more):
@@ -35,8 +35,11 @@ async def test_an_agenda_is_edited_on_the_page(demo, visit):
         edit("agenda.heading", fills={"name": "Annual meeting"}, shows=("Heading saved",)),
         edit("agenda.send", shows=("Sent for agreement",)),
         edit("agenda.add-items", fills={"titles": PLOTS}, shows=("Later items",)),
-        edit("agenda.later-items", shows=("Plot 39",)),
+        edit("agenda.later-items", shows=("Plot 49",)),
         edit("agenda.earlier-items", shows=("Flu clinics",)),
+        edit("agenda.add-items", fills={"titles": PLOTS}, shows=(AGENDA_CHECK, "Page 1 of")),
+        edit("agenda.check-later", shows=("Page 2 of",)),
+        edit("agenda.check-earlier", shows=("Page 1 of",)),
     )
     await play(await visit(), steps)
 

@@ -6,6 +6,7 @@ from datetime import datetime, timedelta
 
 import pytest
 
+from tests.stories.agenda_check import submit_and_accept
 from tests.stories.console import Console
 from tests.stories.workspace import CHANNEL, open_prepared_workspace
 
@@ -50,7 +51,7 @@ async def called(workspace, ahead=10):
     }
     outcome = await workspace.slack.submit(LEAD, values)
     assert set(outcome.errors) == {"date"}
-    outcome = await workspace.slack.submit(LEAD, {**values, "date": day(workspace, ahead)})
+    outcome = await submit_and_accept(workspace.slack, LEAD, {**values, "date": day(workspace, ahead)})
     assert outcome.errors == {}
     await confirmed(workspace, LEAD, "Meeting called.")
     return await workspace.said("Additional meeting on ")

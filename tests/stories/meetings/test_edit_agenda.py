@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 
+from tests.stories.agenda_check import submit_and_accept
 from tests.stories.meetings.running import CHANNEL, GP, LEAD, MANAGER, SECRETARY, called, words, workspace
 
 __all__ = ["workspace"]
@@ -50,7 +51,7 @@ async def test_an_agenda_is_built_and_sent_from_one_screen(workspace):
     assert list(list_choices(workspace, "Flu")) == ["Edit", "Move up", "Move down", "Move to Part II", "Remove"]
     assert list(list_choices(workspace, "Declarations")) == ["Edit", "Move up", "Move down"]
     await workspace.slack.press_view(SECRETARY, "agenda.add-items")
-    await workspace.slack.submit(SECRETARY, {"titles": "Contract dispute\nParking"})
+    await submit_and_accept(workspace.slack, SECRETARY, {"titles": "Contract dispute\nParking"})
     assert '"Part I"' not in json.dumps(workspace.slack.view(SECRETARY))
     await choose(workspace, "Contract dispute", "Move to Part II", {"reason": "Commercially sensitive"})
     assert '"Part I"' in json.dumps(workspace.slack.view(SECRETARY))

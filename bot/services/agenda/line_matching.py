@@ -1,0 +1,210 @@
+"""Suggest which line of a pasted agenda each existing or standing item is. The person who pasted it can change that."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
+
+from bot.rules.days.local_times import day_of
+from bot.rules.parsing.agendas import Standing, can_mean_day, find_standing, get_subject, is_whole_agenda
+from bot.services.agenda.coming import takes_other_business
+from bot.services.agenda.items import lies_ahead
+from bot.services.agenda.labels import is_part_of, label_in_order, label_items
+from bot.services.agenda.standing import is_place_for_minutes
+from bot.services.people.confidence import item_told
+from storage.facts import ItemKind, StandingItem
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from bot.rules.parsing.agendas import AgendaLine
+    from bot.services.people.meeting_facts import MeetingFacts
+    from storage.facts import AgendaItem
+    from storage.transaction import Transaction
+
+_INTRODUCES_DECISION = re.compile(r"ratif|cadarnh|:", re.IGNORECASE)
+
+
+@dataclass(slots=True, kw_only=True)
+class Match:
+    """An item, and the index of the line that it is taken to be."""
+
+    item: AgendaItem | None
+    """None for a standing item that the agenda does not have yet."""
+    standing: Standing | None = None
+    line: int | None = None
+    is_hidden: bool = False
+    """The person may not read the item. No line is suggested, because that would reveal its title."""
+
+
+@dataclass(frozen=True, slots=True)
+class _Position:
+    """An item's or line's number, and the subject of its heading if it has one."""
+
+    number: str = ""
+    heading: str = ""
+
+
+def normalise_title(title: str) -> str:
+    """Return a title without the differences of case and final punctuation, which don't change its wording."""
+    return title.casefold().replace("’", "'").rstrip(" .:;")
+
+
+def match_lines(
+    tx: Transaction, meeting: MeetingFacts, lines: Sequence[AgendaLine], *, is_shown: bool = False
+) -> list[Match]:
+    """Return a match for each item that has yet to be taken. Only one that `is_shown` may rest on part of a title."""
+    items = tx.items(meeting.meeting.id)
+    matches = [
+        Match(item=item, standing=_get_standing(item), is_hidden=item_told(tx, item, tx.act.person) is not item)
+        for item in items
+        if lies_ahead(item)
+    ]
+    positions = _list_line_positions(lines)
+    _match_titles(matches, lines, positions, _map_item_positions(items))
+    _match_standing(tx, meeting, matches, lines, positions)
+    if is_shown:
+        _match_mentions(tx, matches, lines)
+    return matches
+
+
+def _get_standing(item: AgendaItem) -> Standing | None:
+    if item.kind is ItemKind.DECLARATIONS:
+        return Standing.DECLARATIONS
+    if item.kind is ItemKind.MINUTES or is_place_for_minutes(item):
+        return Standing.MINUTES
+    if item.kind is not ItemKind.STANDING or item.decision or item.renamed_at:
+        return None
+    return Standing(item.standing)
+
+
+def list_headings(lines: Sequence[AgendaLine]) -> list[int | None]:
+    """Return the index of each line's heading, or None if that is not among the lines."""
+    numbers = [label.cited for label in label_in_order(tuple(line.label for line in lines))]
+    return [
+        next((above for above in reversed(range(at)) if is_part_of(number, numbers[above])), None)
+        for at, number in enumerate(numbers)
+    ]
+
+
+def _list_line_positions(lines: Sequence[AgendaLine]) -> list[_Position]:
+    labels = label_in_order(tuple(line.label for line in lines))
+    return [
+        _Position(label.cited, "" if heading is None else _normalise_subject(lines[heading].title))
+        for label, heading in zip(labels, list_headings(lines), strict=True)
+    ]
+
+
+def _map_item_positions(items: Sequence[AgendaItem]) -> dict[str, _Position]:
+    numbers = {ident: label.cited for ident, label in label_items(items).items()}
+    subjects = {item.id: _normalise_subject(item.title) for item in items}
+    return {item.id: _Position(numbers.get(item.id, ""), subjects.get(item.heading or "", "")) for item in items}
+
+
+def _normalise_subject(title: str) -> str:
+    return normalise_title(get_subject(title))
+
+
+def _list_unmatched(matches: Sequence[Match]) -> list[tuple[Match, AgendaItem]]:
+    return [(match, match.item) for match in matches if match.item and match.line is None and not match.is_hidden]
+
+
+def _list_free_lines(matches: Sequence[Match], lines: Sequence[AgendaLine]) -> list[int]:
+    taken = {match.line for match in matches}
+    return [at for at in range(len(lines)) if at not in taken]
+
+
+def _match_titles(
+    matches: Sequence[Match],
+    lines: Sequence[AgendaLine],
+    positions: Sequence[_Position],
+    item_positions: dict[str, _Position],
+) -> None:
+    """Match equal titles, best first. "Report" under one heading is not "Report" under another."""
+    subjects = [_normalise_subject(line.title) for line in lines]
+    pairs = []
+    for match, item in _list_unmatched(matches):
+        titles = item.titles[1:] if is_about_decision(item) else (*item.titles, item.proposed_title or "")
+        known = {_normalise_subject(title) for title in titles if title}
+        for at in (at for at, subject in enumerate(subjects) if subject in known):
+            old = item_positions[item.id]
+            new = positions[at]
+            is_moved = old.heading != new.heading
+            is_renumbered = not (item.label and lines[at].label) or old.number != new.number
+            if not (old.heading and new.heading and is_moved and is_renumbered):
+                is_reworded = normalise_title(item.title) != normalise_title(lines[at].title)
+                pairs.append(((is_moved, is_reworded, is_renumbered), match, at))
+    taken = set()
+    for _, match, at in sorted(pairs, key=lambda pair: pair[0]):
+        if match.line is None and at not in taken:
+            match.line = at
+            taken.add(at)
+
+
+def is_about_decision(item: AgendaItem) -> bool:
+    """Return whether an item ratifies, notes or confirms a decision, and so is always shown by that decision's name."""
+    return item.kind in (ItemKind.RATIFICATION, ItemKind.NOTING) or item.standing == StandingItem.CONFIRMATION
+
+
+def _match_standing(
+    tx: Transaction,
+    meeting: MeetingFacts,
+    matches: list[Match],
+    lines: Sequence[AgendaLine],
+    positions: Sequence[_Position],
+) -> None:
+    """Match the lines that name standing items, and add a match for one that the agenda lacks."""
+    main_first = sorted(_list_free_lines(matches, lines), key=lambda at: bool(positions[at].heading))
+    names = {at: find_standing(lines[at].title) for at in main_first}
+    for name in Standing:
+        standing = Standing.WELCOME if name is Standing.APOLOGIES else name
+        for at in (at for at in main_first if names[at] is name):
+            free = (pair for pair in _list_unmatched(matches) if not (pair[1].title and positions[at].heading))
+            match = next((match for match, item in free if _can_be(tx, item, standing, lines[at])), None)
+            if match is not None:
+                match.standing = standing
+                match.line = at
+            elif _can_add(meeting, matches, standing):
+                matches.append(Match(item=None, standing=standing, line=at))
+
+
+def _can_be(tx: Transaction, item: AgendaItem, standing: Standing, line: AgendaLine) -> bool:
+    if item.standing == StandingItem.MATTERS_ARISING and not item.title:
+        return standing in (Standing.MINUTES, Standing.MATTERS_ARISING)
+    if _get_standing(item) is not standing:
+        return False
+    earlier = tx.meeting(item.decision) if item.kind is ItemKind.MINUTES else None
+    return earlier is None or can_mean_day(line.title, day_of(earlier.held_at, ZoneInfo(earlier.zone)))
+
+
+def _can_add(meeting: MeetingFacts, matches: Sequence[Match], standing: Standing) -> bool:
+    if standing is Standing.DECLARATIONS or any(match.standing is standing for match in matches):
+        return False
+    return standing in (Standing.WELCOME, Standing.OTHER_BUSINESS) or takes_other_business(meeting)
+
+
+def _match_mentions(tx: Transaction, matches: Sequence[Match], lines: Sequence[AgendaLine]) -> None:
+    """Match an item to the only line that mentions it, as "To ratify: Van" and "To consider the roof" do."""
+    is_whole = is_whole_agenda(lines)
+    for match, item in _list_unmatched(matches):
+        free = _list_free_lines(matches, lines)
+        if is_about_decision(item) and (decision := tx.decision(item.decision)):
+            found = [at for at in free if _names_decision(lines[at].title, item.title, decision.ref)]
+        elif is_whole and item.kind is ItemKind.MATTER and not item.label and item.confidential is None:
+            found = [at for at in free if _mentions(lines[at].title, item.title)]
+        else:
+            continue
+        if len(found) == 1:
+            match.line = found[0]
+
+
+def _names_decision(line: str, title: str, ref: str) -> bool:
+    if _mentions(line, ref) or _normalise_subject(line) == normalise_title(title):
+        return True
+    return _mentions(line, title) and _INTRODUCES_DECISION.search(line) is not None
+
+
+def _mentions(line: str, title: str) -> bool:
+    return re.search(rf"(?<!\w){re.escape(normalise_title(title))}(?!\w)", _normalise_subject(line)) is not None

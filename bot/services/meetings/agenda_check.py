@@ -1,0 +1,221 @@
+"""The check that ends a pasted agenda: the person says which of their lines each existing or standing item is.
+
+Nothing is stored until it is answered. Rows and lines have keys that are derived from what was shown, so an answer
+never applies to an item or line that has changed since.
+"""
+
+from __future__ import annotations
+
+import hashlib
+from base64 import b32encode
+from collections import Counter
+from dataclasses import dataclass, field, replace
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.findings import Finding
+from bot.rules.parsing.agendas import is_whole_agenda
+from bot.services.agenda.leftovers import take_off
+from bot.services.agenda.line_matching import Match, match_lines, normalise_title
+from bot.services.agenda.pasted import check_lines, enter_lines
+from bot.services.common.fields import FieldErrors, wrong_fields
+from bot.services.meetings.agenda_renaming import check_title, find_title_links, rename
+from storage.facts import ItemKind
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterable, Mapping, Sequence
+
+    from bot.rules.parsing.agendas import AgendaLine
+    from bot.services.people.meeting_facts import MeetingFacts
+    from storage.facts import AgendaItem
+    from storage.transaction import Transaction
+
+KEEP = "keep"
+LEAVE_OFF = "off"
+ROW_PREFIX = "line."
+"""A row's key follows this in the name of its field."""
+UNCHECKED = "agenda-unchecked"
+MAX_ROWS = 190
+"""The answers to this many rows fit in a button's value. It is well above the longest agenda that can be pasted."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LineAnswers:
+    """The answers so far. A form that has not reached the check sends an empty one."""
+
+    version: str = ""
+    """The `AgendaCheck.version` that was shown."""
+    chosen: Mapping[str, str] = field(default_factory=dict)
+    """A line's key, `KEEP` or `LEAVE_OFF`, by the row's key."""
+    is_from_draft: bool = False
+    """Business that has arrived since they were given needs no answer, unless it may be one of the lines."""
+
+    def encode(self) -> str:
+        return " ".join((self.version, *(f"{row}={answer}" for row, answer in self.chosen.items())))
+
+    @classmethod
+    def decode(cls, text: str) -> LineAnswers:
+        version, *pairs = text.split(" ")
+        return cls(version=version, chosen=dict(pair.partition("=")[::2] for pair in pairs))
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Row:
+    key: str
+    match: Match
+    preset: str
+    """It is empty for a confidential item with no match, which could otherwise be published as a new item."""
+    otherwise: tuple[str, ...]
+    """The answers that are offered besides the lines."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AgendaCheck:
+    meeting: MeetingFacts
+    lines: Mapping[str, AgendaLine]
+    """By key, in the order in which they were pasted."""
+    rows: tuple[Row, ...]
+    stored: Collection[str]
+    """The IDs of the items that the agenda had before this form. Any others differ each time it is rehearsed."""
+
+    @property
+    def version(self) -> str:
+        return hashlib.sha256(" ".join(self.lines).encode()).hexdigest()[:12]
+
+    @property
+    def is_needed(self) -> bool:
+        """Whether to ask. A single line is not an agenda, so it is checked only if it may be an existing item."""
+        if len(self.lines) == 1:
+            return any(row.preset != KEEP for row in self.rows)
+        return bool(self.lines)
+
+    def get_answer(self, row: Row, answers: LineAnswers) -> str:
+        """Return the answer to a row, or "" if it has none that is still offered."""
+        is_presumed = answers.is_from_draft and row.preset in row.otherwise
+        answer = answers.chosen.get(row.key, row.preset if is_presumed else "")
+        return answer if answer in self.lines or answer in row.otherwise else ""
+
+
+def build_check(
+    tx: Transaction, meeting: MeetingFacts, lines: Sequence[AgendaLine], stored: Collection[str] = ()
+) -> AgendaCheck:
+    """Build the check for a prepared agenda."""
+    line_keys = _make_keys(map(str, lines))
+    items = tx.items(meeting.meeting.id)
+    is_first_paste = not any(item.label or (item.standing and item.title and not item.decision) for item in items)
+    replaces_defaults = is_first_paste and is_whole_agenda(lines)
+    rows = []
+    for match in match_lines(tx, meeting, lines, is_shown=True):
+        otherwise = _list_other_answers(meeting, match.item, items)
+        if match.line is not None:
+            preset = line_keys[match.line]
+        elif match.item and match.item.confidential is not None:
+            preset = ""
+        else:
+            preset = LEAVE_OFF if replaces_defaults and LEAVE_OFF in otherwise else KEEP
+        rows.append(Row(key="", match=match, preset=preset, otherwise=otherwise))
+    rows.sort(key=lambda row: (bool(row.preset), -1 if row.match.line is None else row.match.line))
+    keys = _make_keys(f"{_identify(tx, row.match, stored)} {row.preset}" for row in rows)
+    rows = [replace(row, key=key) for row, key in zip(rows, keys, strict=True)]
+    excess = [row.key for row in rows if row.preset == KEEP][: max(len(rows) - MAX_ROWS, 0)]
+    asked = tuple(row for row in rows if row.key not in excess)
+    return AgendaCheck(meeting=meeting, lines=dict(zip(line_keys, lines, strict=True)), rows=asked, stored=stored)
+
+
+def _list_other_answers(meeting: MeetingFacts, item: AgendaItem | None, items: Sequence[AgendaItem]) -> tuple[str, ...]:
+    """Only a standing item of Quorate's own can be left off here, and only if it is unsent and has nothing added."""
+    if item is None:
+        return (LEAVE_OFF,)
+    is_default = item.kind is ItemKind.STANDING and meeting.sitting.agenda_agreed_at is None
+    additions = (item.title, item.label, item.papers, item.uploads, item.note, item.presenter, item.confidential)
+    has_parts = any(other.heading == item.id for other in items)
+    return (LEAVE_OFF, KEEP) if is_default and not any(additions) and not has_parts else (KEEP,)
+
+
+def _identify(tx: Transaction, match: Match, stored: Collection[str]) -> str:
+    item = match.item
+    if item is None:
+        return str(match.standing)
+    if item.kind is ItemKind.MINUTES and (earlier := tx.meeting(item.decision)):
+        return f"{item.kind} {earlier.held_at.date()}"
+    origin = "" if item.matter == item.id else item.matter
+    ident = item.id if item.id in stored else origin
+    return f"{ident} {item.kind} {item.standing} {'' if match.is_hidden else item.title}"
+
+
+def _make_keys(texts: Iterable[str]) -> list[str]:
+    """Return a short key for each text. Equal texts get different keys."""
+    keys: list[str] = []
+    for text in texts:
+        digest = hashlib.sha256(text.encode()).digest()
+        while (key := b32encode(digest).decode()[:4]) in keys:
+            digest = hashlib.sha256(digest).digest()
+        keys.append(key)
+    return keys
+
+
+def check_answers(tx: Transaction, check: AgendaCheck, answers: LineAnswers | None, name: str) -> FieldErrors | None:
+    """Return why the lines in the field `name` can't be entered yet. `answers` is None if no one can be asked."""
+    if answers is not None and check.is_needed:
+        unchecked = FieldErrors(errors={name: Finding(code=UNCHECKED, met=False, reading="entry")})
+        if answers.version != check.version:
+            return unchecked
+        if (errors := _check_rows(check, answers)) is not None:
+            return errors
+        if not all(check.get_answer(row, answers) for row in check.rows):
+            return unchecked
+    placed = sum(match.line is not None for match in _list_matches(tx, check, answers))
+    return wrong_fields({name: check_lines(list(check.lines.values()), tx.items(check.meeting.meeting.id), placed)})
+
+
+def _check_rows(check: AgendaCheck, answers: LineAnswers) -> FieldErrors | None:
+    uses = Counter(check.get_answer(row, answers) for row in check.rows)
+    errors: dict[str, Finding | None] = {}
+    for row in check.rows:
+        answer = check.get_answer(row, answers)
+        if answer not in check.lines:
+            continue
+        if uses[answer] > 1:
+            errors[ROW_PREFIX + row.key] = Finding(code="line-chosen-twice", met=False, reading="entry")
+        elif (item := _find_renamed(row.match, check.lines[answer])) and item.id in check.stored:
+            errors[ROW_PREFIX + row.key] = check_title(check.meeting, item, check.lines[answer].title)
+    return wrong_fields(errors)
+
+
+def _find_renamed(match: Match, line: AgendaLine) -> AgendaItem | None:
+    """Return the item if it is business to which this line gives new wording."""
+    item = match.item
+    if item is None or item.kind is not ItemKind.MATTER or match.is_hidden:
+        return None
+    known = map(normalise_title, (item.title, item.proposed_title or item.title))
+    return None if normalise_title(line.title) in known else item
+
+
+def _list_matches(tx: Transaction, check: AgendaCheck, answers: LineAnswers | None) -> list[Match]:
+    if answers is None:
+        return match_lines(tx, check.meeting, list(check.lines.values()))
+    indexes = {key: at for at, key in enumerate(check.lines)}
+    return [replace(row.match, line=indexes.get(check.get_answer(row, answers))) for row in check.rows]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Pasted:
+    added: list[AgendaItem]
+    has_waiting_title: bool
+
+
+def apply_answers(tx: Transaction, check: AgendaCheck, answers: LineAnswers | None, *, late: bool = False) -> Pasted:
+    """Enter the lines, once `check_answers` has passed. Without answers, nothing is renamed or left off."""
+    lines = list(check.lines.values())
+    matches = _list_matches(tx, check, answers)
+    for row in check.rows:
+        if answers and row.match.item and check.get_answer(row, answers) == LEAVE_OFF:
+            take_off(tx, check.meeting, row.match.item)
+    added = enter_lines(tx, check.meeting, lines, late=late, matches=matches)
+    has_waiting_title = False
+    for match in matches if answers else ():
+        if match.line is not None and (item := _find_renamed(match, lines[match.line])):
+            item = tx.item(item.id) or item
+            title = lines[match.line].title
+            links = find_title_links(tx, item, title, {}, can_ask=False)
+            has_waiting_title |= rename(tx, check.meeting, item, title, links, can_wait=late)
+    return Pasted(added=added, has_waiting_title=has_waiting_title)

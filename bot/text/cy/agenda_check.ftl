@@ -1,0 +1,18 @@
+# The check that ends a pasted agenda.
+
+title-agenda-check = Gwirio’r agenda
+agenda-check = Pa un o’ch llinellau yw pob eitem? Daw eich llinellau eraill yn eitemau newydd.
+    .effect = Mae eitem yn cymryd geiriad ei llinell, ac yn cadw ei phapurau, ei buddiannau, ei phleidleisiau procsi a’i chyfrinachedd.
+    .keep = Ddim ar fy rhestr: ei chadw
+    .off = Ddim ar fy rhestr: ei hepgor
+    .confidential = Os yw ar eich rhestr, dewiswch ei llinell, neu bydd y llinell honno’n gyhoeddus.
+    .no-motions = Ni ellir rhoi cynnig o dan yr eitem hon.
+    .fixed = Mae’r eitem hon yn cadw ei theitl.
+    .matters-arising = Materion yn codi
+    .page = Tudalen { $page } o { $pages }
+    .next = Nesaf
+agenda-titles-wait = Agenda wedi’i chadw. Rhaid cytuno ar deitlau newydd cyn eu defnyddio.
+item-minutes-dated = { $title } (cyfarfod { $date })
+finding-agenda-unchecked = Mae angen gwirio’r agenda yn erbyn y busnes sy’n aros
+    .next = Cyflwynwch y ffurflen hon i’w gwirio.
+finding-line-chosen-twice = Dewiswch linell arall. Ni all dwy eitem rannu un

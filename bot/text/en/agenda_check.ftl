@@ -1,0 +1,18 @@
+# The check that ends a pasted agenda.
+
+title-agenda-check = Check agenda
+agenda-check = Which of your lines is each item? Your other lines become new items.
+    .effect = An item takes its line’s wording, and keeps its papers, interests, proxy votes and confidentiality.
+    .keep = Not in my list: keep it
+    .off = Not in my list: leave it off
+    .confidential = If it’s in your list, choose its line, or that line will be public.
+    .no-motions = No motion can be put under this item.
+    .fixed = This item keeps its title.
+    .matters-arising = Matters arising
+    .page = Page { $page } of { $pages }
+    .next = Next
+agenda-titles-wait = Agenda saved. New titles need agreement before they’re used.
+item-minutes-dated = { $title } (meeting on { $date })
+finding-agenda-unchecked = The agenda needs checking against the business that is waiting
+    .next = Submit this form to check it.
+finding-line-chosen-twice = Choose a different line. Two items can’t share one

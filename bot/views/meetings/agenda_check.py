@@ -1,0 +1,156 @@
+"""The check of a pasted agenda. It goes above the form's own fields, so what was pasted is kept and can be changed."""
+
+from __future__ import annotations
+
+import json
+from typing import TYPE_CHECKING, Any
+from urllib.parse import quote
+
+from bot.rules.parsing.agendas import Standing
+from bot.services.agenda.labels import label_in_order
+from bot.services.agenda.line_matching import is_about_decision
+from bot.services.meetings.agenda_check import ROW_PREFIX, LineAnswers
+from bot.text import own
+from bot.views.components import form
+from bot.views.components.blocks import MODAL_WORD, Block, actions, button, context, divider, plain, section
+from bot.views.decisions.layout import join_facts
+from bot.views.meetings.agenda_rows import list_reason
+from bot.views.meetings.items import TITLE, find_proposer, item_title, listed_title
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from bot.services.meetings.agenda_check import AgendaCheck, Row
+    from bot.services.read_models.agenda_check import AgendaCheckBrief
+    from bot.services.read_models.items import ItemBrief
+    from bot.services.read_models.meeting import MeetingBrief
+    from bot.text import Words
+
+START = "check-start."
+"""The ID of the first block, before the version of the lines."""
+PAGES = "check-pages"
+_END = "check-end"
+_MAX_PAGE_ROWS = 50
+_MAX_BYTES = 220_000
+"""Slack takes a view of 250 kB, and sends it back URL-encoded with its values, in a request of up to 256 KiB."""
+_ROW_BYTES = 2000
+_SHORT = 75
+_NEW_STANDING: dict[Standing | None, str] = {
+    Standing.WELCOME: "item-standing-welcome",
+    Standing.MINUTES: "agenda-last-minutes",
+    Standing.MATTERS_ARISING: "agenda-check.matters-arising",
+    Standing.OTHER_BUSINESS: "item-standing-other-business",
+}
+
+
+def split_check(blocks: list[Block]) -> tuple[list[Block], list[Block]]:
+    """Return the blocks of a form's check, if it has one, and the form's own."""
+    end = next((at for at, block in enumerate(blocks, 1) if block.get("block_id") == _END), 0)
+    return blocks[:end], blocks[end:]
+
+
+def keep_check(view: Block, before: Mapping[str, Any]) -> Block:
+    """Give a form that has been rendered again the check that it had, with the answers so far."""
+    check, _ = split_check(form.list_filled_blocks(before))
+    return {**view, "blocks": [*check, *view["blocks"]]} if "submit" in view else view
+
+
+def add_check(
+    view: Mapping[str, Any],
+    brief: AgendaCheckBrief,
+    answers: LineAnswers,
+    words: Words,
+    *,
+    submit: str,
+    showing: str = "",
+    error: str = "",
+) -> Block:
+    """Return a submitted form with a page of the check: that of the row `showing`, or else of the first unanswered.
+
+    `submit` is the message key of the form's own button, which is shown once every other page has been seen.
+    """
+    check = brief.check
+    chosen = {row.key: answer for row in check.rows if (answer := check.get_answer(row, answers))}
+    unanswered = [row.key for row in check.rows if row.key not in chosen]
+    showing = showing or next(iter(unanswered), "")
+    pages = _list_pages(check)
+    number = next((at for at, page in enumerate(pages) if any(row.key == showing for row in page)), 0)
+    blocks = [{**section(words.say("agenda-check")), "block_id": START + check.version}]
+    for row in pages[number]:
+        blocks.append(_render_row(row, chosen.get(row.key, row.preset), brief, words))
+        if error and row.key == showing:
+            blocks.append(form.render_error(error))
+    blocks += _render_pages(pages, number, LineAnswers(version=check.version, chosen=chosen), words)
+    blocks += [context(words.say("agenda-check.effect")), {**divider(), "block_id": _END}]
+    _, fields = split_check(form.list_filled_blocks(view))
+    blocks += [block for block in fields if block.get("block_id") != "last-agenda"]
+    has_more = bool(set(unanswered) - {row.key for row in pages[number]})
+    return form.replace_blocks(view, blocks) | {
+        "title": plain(words.say("title-agenda-check"), MODAL_WORD),
+        "submit": plain(words.say("agenda-check.next" if has_more else submit), MODAL_WORD),
+    }
+
+
+def _measure(content: object) -> int:
+    return len(quote(json.dumps(content, separators=(",", ":")).replace(" ", "_"), safe=""))
+
+
+def _list_pages(check: AgendaCheck) -> list[tuple[Row, ...]]:
+    """Every row offers every line, so a longer agenda has fewer rows on each page."""
+    menu = form.chosen(form.Field(name="", label=""), _list_lines(check))
+    room = _MAX_BYTES - 2 * _measure([str(line) for line in check.lines.values()])
+    size = min(max(room // (_measure(menu) + _ROW_BYTES), 1), _MAX_PAGE_ROWS)
+    return [check.rows[start : start + size] for start in range(0, len(check.rows) or 1, size)]
+
+
+def _list_lines(check: AgendaCheck) -> list[tuple[str, str]]:
+    """Return each line's key and text. A sub-item such as "a. Report" has its heading's number, to tell it apart."""
+    labels = label_in_order(tuple(line.label for line in check.lines.values()))
+    return [
+        (key, own(f"{label.alone} {line.title}" if line.label else line.title, _SHORT))
+        for (key, line), label in zip(check.lines.items(), labels, strict=True)
+    ]
+
+
+def _render_pages(pages: list[tuple[Row, ...]], number: int, answers: LineAnswers, words: Words) -> list[Block]:
+    """Render the buttons that turn the page. Each carries a row to show, and then the other pages' answers."""
+    if len(pages) == 1:
+        return []
+    buttons = [
+        button(f"agenda.check-{way}", words.say(f"button-{way}-items"), f"{pages[to][0].key} {answers.encode()}")
+        for way, to in (("earlier", number - 1), ("later", number + 1))
+        if 0 <= to < len(pages)
+    ]
+    return [context(words.say("agenda-check.page", page=number + 1, pages=len(pages))), actions(PAGES, *buttons)]
+
+
+def _render_row(row: Row, answer: str, brief: AgendaCheckBrief, words: Words) -> Block:
+    item = row.match.item
+    entry = next((entry for entry in brief.meeting.items if item and entry.item.id == item.id), None)
+    if entry is None:
+        label = words.say(_NEW_STANDING[row.match.standing])
+    elif row.match.standing:
+        label = item_title(entry, words, TITLE)
+    else:
+        label = listed_title(entry, brief.meeting, words)
+    facts = _describe(entry, brief.meeting, words) if entry else []
+    if not row.preset:
+        facts.append(words.say("agenda-check.confidential"))
+    if row.match.standing is Standing.DECLARATIONS:
+        facts.append(words.say("agenda-check.no-motions"))
+    choices = [(other, words.say(f"agenda-check.{other}")) for other in row.otherwise]
+    field = form.Field(name=ROW_PREFIX + row.key, label=label, hint=join_facts(*facts))
+    return form.chosen(field, [*choices, *_list_lines(brief.check)], entered=answer)
+
+
+def _describe(entry: ItemBrief, brief: MeetingBrief, words: Words) -> list[str]:
+    """Return what tells an item from another with the same title."""
+    facts = list_reason(entry)
+    proposer = find_proposer(entry)
+    if proposer in brief.names and not (brief.reader and brief.reader.person == proposer):
+        facts.append(words.say("item-suggested-by", who=own(brief.names[proposer], _SHORT)))
+    if entry.is_withheld or is_about_decision(entry.item):
+        facts.append(words.say("agenda-check.fixed"))
+    elif entry.item.words:
+        facts.append(own(entry.item.words, _SHORT))
+    return facts

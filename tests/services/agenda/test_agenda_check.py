@@ -1,0 +1,250 @@
+"""The check that ends a pasted agenda: what it presets, and what each answer does."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from bot.rules.facts.record import Ruling
+from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.common.rehearsal import make_rehearsal
+from bot.services.meetings.agenda_check import ROW_PREFIX, UNCHECKED, LineAnswers
+from bot.services.meetings.agenda_editing import AddItems, add_items
+from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.calling import CallMeeting, call_meeting
+from bot.services.meetings.running import SettleItem, settle_item
+from bot.services.read_models.agenda_check import describe_check
+from bot.views.components.blocks import get_options
+from bot.views.meetings.agenda_check import add_check
+from storage.facts import ItemKind, ItemState
+from tests.services.agenda.test_leftovers import extraordinary, refused_once
+from tests.services.agenda.test_next_agenda import get_first_meeting, list_items
+from tests.services.agenda.test_pasted import DECLARATIONS, EN, OTHER, WELCOME, finish, ids, paste, titles
+from tests.services.conflicts.test_item_conflicts import declare, rule
+from tests.services.meeting_world import HELD, LEAD, add, agree, attended, called, look, matters
+from tests.services.meetings.test_following import carried
+from tests.services.meetings.test_meeting_others import COUNCIL
+from tests.services.world import PEOPLE, SECRETARY
+
+FINAL = ["1. Apologies", "2. Declarations of interest", "3. Flu clinics", "4. Physio", "5. AOB"]
+KEPT, LEFT_OFF = "Not in my list: keep it", "Not in my list: leave it off"
+
+
+class Check:
+    """The rendered check of one form. Rows and options are named by their labels."""
+
+    def __init__(self, world, by, service, command, **form):
+        self.world, self.by, self.service, self.command, self.form = world, by, service, command, form
+
+    async def show(self):
+        brief = await self.world.do(make_rehearsal(describe_check), self.command, self.by, request="", **self.form)
+        self.version = brief.check.version
+        view = add_check({"blocks": [], "state": {"values": {}}}, brief, LineAnswers(), EN, submit="submit-call")
+        self.rows = {block["label"]["text"]: block for block in view["blocks"] if block["type"] == "input"}
+        initial = {label: row["element"].get("initial_option") for label, row in self.rows.items()}
+        self.presets = {label: option["text"]["text"] if option else "" for label, option in initial.items()}
+        return self
+
+    async def answer(self, changes=None):
+        chosen = {}
+        for label, wanted in (self.presets | (changes or {})).items():
+            row = self.rows[label]
+            values = {option["text"]["text"]: option["value"] for option in get_options(row["element"])}
+            chosen[row["block_id"].removeprefix(ROW_PREFIX)] = values[wanted] if wanted else ""
+        answers = LineAnswers(version=self.version, chosen=chosen)
+        return await self.world.do(self.service, self.command, self.by, line_answers=answers, **self.form)
+
+
+async def show(world, meeting, *lines, by=SECRETARY, **form):
+    return await Check(world, by, add_items, AddItems, meeting=meeting, titles="\n".join(lines), **form).show()
+
+
+def list_codes(response):
+    return [error.code for error in response.errors.values()]
+
+
+async def test_nothing_is_stored_until_the_check_is_answered(world):
+    meeting = await called(world)
+    before = await titles(world, meeting)
+    form = {"meeting": meeting, "titles": "\n".join(FINAL), "minutes_date": "2026-10-01"}
+    assert list_codes(await world.do(add_items, AddItems, SECRETARY, line_answers=LineAnswers(), **form)) == [UNCHECKED]
+    assert await titles(world, meeting) == before
+
+
+@pytest.mark.parametrize("is_asked", [True, False])
+async def test_an_item_that_a_member_added_is_placed_with_its_papers(world, is_asked):
+    meeting = await called(world, matters="")
+    added = await add(world, meeting, title="Physio", papers="https://files.example/plan")
+    if is_asked:
+        await (await show(world, meeting, *FINAL)).answer()
+    else:
+        await paste(world, meeting, "\n".join(FINAL))
+    assert await titles(world, meeting) == FINAL
+    physio = (await matters(world, meeting))[1]
+    assert (physio.id, physio.papers, physio.renamed_at) == (added.item, "https://files.example/plan", None)
+
+
+async def test_any_line_can_be_a_standing_item_and_none_is_added(world):
+    meeting = await called(world, matters="")
+    lines = ["1. To receive Declarations of Interest from Members on any item to be discussed", "2. Roof"]
+    check = await show(world, meeting, *lines)
+    assert check.presets == {WELCOME: LEFT_OFF, DECLARATIONS: KEPT, OTHER: LEFT_OFF}
+    await check.answer({DECLARATIONS: get_options(check.rows[DECLARATIONS]["element"])[1]["text"]["text"]})
+    assert await titles(world, meeting) == lines
+    await (await show(world, meeting, "3. Hall", "4. AOB")).answer()
+    assert await titles(world, meeting) == [*lines, "3. Hall", "4. AOB"]
+    assert [item.title for item in await matters(world, meeting)] == ["Roof", "Hall"]
+
+
+async def test_a_line_that_looks_like_an_existing_item_can_be_separate_business(world):
+    meeting = await called(world, matters="Physio")
+    check = await show(world, meeting, "Declarations of interest and dispensation requests", "Physio")
+    await check.answer({DECLARATIONS: KEPT, "Physio": KEPT})
+    assert len({item.matter for item in await matters(world, meeting)}) == 3
+
+
+async def test_new_wording_renames_an_item_and_it_keeps_its_ruling(world):
+    meeting = await called(world)
+    item = (await ids(world, meeting))["4"]
+    await rule(world, await declare(world, item), Ruling.WITHDRAW)
+    await (await show(world, meeting, *FINAL[:2], "3. Vaccination")).answer({"Flu clinics": "3. Vaccination"})
+    assert await titles(world, meeting) == [*FINAL[:2], "3. Vaccination", "4. Winter pressures"]
+    entry = next(entry for entry in (await look(world, meeting, SECRETARY)).items if entry.item.id == item)
+    assert entry.recused
+    assert entry.item.renamed_at is not None
+
+
+async def test_a_new_title_on_an_agreed_agenda_waits_for_agreement(world):
+    meeting = await called(world)
+    for setter in ("lead", "development-manager"):
+        await agree(world, meeting, setter)
+    response = await (await show(world, meeting, "3. WINTER PRESSURES.", "4. To consider flu clinics")).answer()
+    assert response.has_waiting_title
+    assert [item.proposed_title for item in await matters(world, meeting)] == [None, "To consider flu clinics"]
+    assert (await titles(world, meeting))[0] == f"1. {WELCOME}"
+
+
+async def test_business_that_is_left_out_stays_and_gives_up_its_number(world):
+    meeting = await called(world, matters="\n".join([*FINAL[:3], "3.1 Rota", *FINAL[3:]]))
+    await (await show(world, meeting, *FINAL[:2], "3. Physio", "4. AOB")).answer()
+    assert await titles(world, meeting) == [*FINAL[:2], "3. Physio", "3A. Flu clinics", "3A.1 Rota", "4. AOB"]
+
+
+async def test_a_sub_item_is_preset_only_under_its_own_heading(world):
+    meeting = await called(world, matters="3. Grounds\na. Report\n4. Hall\na. Report")
+    before = await ids(world, meeting)
+    await (await show(world, meeting, "3. Hall", "a. Report", "4. Grounds", "a. Report")).answer()
+    await (await show(world, meeting, "5. Cemetery", "a. Report")).answer()
+    after = await ids(world, meeting)
+    assert (after["3(a)"], after["4(a)"]) == (before["4(a)"], before["3(a)"])
+    assert after["5(a)"] not in before.values()
+
+
+async def test_a_confidential_item_with_no_match_comes_first_and_needs_an_answer(world):
+    meeting = await called(world)
+    await add(world, meeting, title="Staffing", confidential="Personal")
+    check = await show(world, meeting, "3. Grievance", "3.1 Settlement", "4. Flu clinics")
+    assert next(iter(check.presets.items())) == ("Staffing", "")
+    assert list_codes(await check.answer()) == [UNCHECKED]
+    await check.answer({"Staffing": "3. Grievance"})
+    assert (await titles(world, meeting))[-2:] == ["3. Grievance", "3.1 Settlement"]
+    public = str(await look(world, meeting))
+    assert "Grievance" not in public
+    assert "Settlement" not in public
+
+
+async def test_someone_who_must_withdraw_can_place_an_item_but_not_read_or_rename_it(world):
+    meeting = await called(world, matters="")
+    item = (await add(world, meeting, title="Grievance", words="Bullying", confidential="Personal")).item
+    await rule(world, await declare(world, item, "development-manager"), Ruling.WITHDRAW)
+    manager = PEOPLE["development-manager"]
+    assert next(iter((await show(world, meeting, "Grievance", by=manager)).presets.values())) == ""
+    check = await show(world, meeting, "9. Staffing", by=manager)
+    assert "Grievance" not in str(check.rows)
+    assert "Bullying" not in str(check.rows)
+    await check.answer({next(iter(check.rows)): "9. Staffing"})
+    assert (await titles(world, meeting))[3:] == ["9. Grievance"]
+
+
+async def test_two_items_cannot_share_a_line(world):
+    check = await show(world, await called(world), *FINAL)
+    assert list_codes(await check.answer({"Winter pressures": "3. Flu clinics"})) == ["line-chosen-twice"] * 2
+
+
+@pytest.mark.parametrize("change", ["item", "line"])
+async def test_the_check_is_shown_again_after_a_change(world, change):
+    meeting = await called(world)
+    check = await show(world, meeting, *FINAL)
+    if change == "item":
+        await add(world, meeting, title="Physiotherapy")
+    else:
+        check.form["titles"] += "\n6. Winter"
+    assert list_codes(await check.answer()) == [UNCHECKED]
+
+
+@pytest.mark.parametrize(
+    ("line", "is_preset"),
+    [
+        ("Confirmation of minutes of 2025 AGM", False),
+        ("September minutes", False),
+        ("Minutes of the last meeting", True),
+    ],
+)
+async def test_an_approval_of_minutes_always_shows_their_date(world, line, is_preset):
+    meeting = await called(world, matters="")
+    check = await show(world, meeting, *FINAL[:2], f"3. {line}", minutes_date="2026-10-01")
+    (row,) = (label for label in check.rows if label.startswith("Minutes of the meeting on 1 October 2026"))
+    assert check.presets[row] == (f"3. {line}" if is_preset else KEPT)
+    await check.answer({row: f"3. {line}"})
+    assert await titles(world, meeting) == [*FINAL[:2], f"3. {line} (meeting on 1 October 2026)"]
+
+
+async def test_later_minutes_take_the_line_that_was_chosen_for_them(world):
+    meeting = await called(world, matters="")
+    check = await show(world, meeting, "3. Follow-up", "4. Previous record", "5. Minutes", "6. Matters arising")
+    await check.answer({"Matters arising": "3. Follow-up", "Minutes of the last meeting": "4. Previous record"})
+    await world.do(add_items, AddItems, SECRETARY, meeting=meeting, titles="", minutes_date="2026-10-01")
+    items = await world.look(lambda tx: tx.items(meeting))
+    assert [item.label for item in items if item.kind is ItemKind.MINUTES] == ["4."]
+
+
+async def test_deferred_confidential_business_is_renamed_by_a_notice_and_withheld_from_it(world):
+    first = await called(world, date="2026-12-11", matters="Staffing")
+    world.now = HELD + timedelta(days=8)
+    await world.do(begin, Begin, LEAD, meeting=first)
+    await attended(world, first)
+    item = (await matters(world, first))[0].id
+    await world.do(keep_confidential, KeepConfidential, SECRETARY, item=item, reason="Personal")
+    await world.do(settle_item, SettleItem, LEAD, item=item, outcome=ItemState.DEFERRED)
+    await finish(world, first)
+    form = {"body": world.body, "kind": "additional", "date": "2026-12-22", "time": "10:00"}
+    check = await Check(world, LEAD, call_meeting, CallMeeting, matters="4. Roof\n5. Grievance", **form).show()
+    meeting = (await check.answer({"Staffing": "5. Grievance"})).meeting
+    assert (await titles(world, meeting))[-1] == "5. Grievance"
+    assert (await look(world, meeting)).sitting.matters == "4. Roof"
+
+
+async def test_business_in_the_notice_of_a_limited_meeting_cannot_be_reworded(world):
+    await refused_once(world)
+    check = await show(world, await extraordinary(world, "Roof"), "1. New hall", "2. AOB", by=COUNCIL)
+    assert list_codes(await check.answer({"Roof": "1. New hall"})) == ["item-in-notice"]
+
+
+async def test_a_table_places_its_standing_items_and_keeps_its_cells_apart(world):
+    rows = [f"1.\t{WELCOME}\tChair\tVerbal", f"2.\t{DECLARATIONS}\tAll", "3.\tWinter plan\tLead\tPaper A", "4.\tAOB\t"]
+    assert await titles(world, await called(world, matters="\n".join(rows))) == [
+        f"1. {WELCOME} · Chair · Verbal",
+        f"2. {DECLARATIONS} · All",
+        "3. Winter plan · Lead · Paper A",
+        "4. AOB",
+    ]
+
+
+async def test_a_line_places_a_ratification(world):
+    await carried(world)
+    meeting = await get_first_meeting(world)
+    (item,) = await list_items(world, meeting)
+    await (await show(world, meeting, f"3. {item.title} review", f"4. To ratify: {item.title}")).answer()
+    assert (await ids(world, meeting))["4"] == item.id
+    assert [business.label for business in await matters(world, meeting)] == ["3."]

@@ -1,0 +1,93 @@
+"""Every form that takes a pasted agenda ends with the check, and keeps what was pasted."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.outside.test_rendering import show
+from tests.stories.agenda_check import is_agenda_check
+from tests.stories.console import Console
+from tests.stories.meetings.running import CHANNEL, LEAD, SECRETARY, THERE, called, day, workspace
+from tests.stories.meetings.test_long_agenda import open_screen
+
+__all__ = ["workspace"]
+
+AGENDA = "1. Members’ stakes\n2. Roof"
+
+
+def find_row(screen, label):
+    rows = (block for block in screen.view["blocks"] if label in block.get("label", {}).get("text", ""))
+    return next(rows)["block_id"].partition("~")[0]
+
+
+def get_preset(screen, label):
+    return screen.field(find_row(screen, label))["element"]["initial_option"]["text"]["text"]
+
+
+async def paste(workspace, *boxes):
+    screen = await open_screen(workspace, SECRETARY, "/quorate agenda")
+    screen.accepts_agenda_check = False
+    await screen.press("agenda.edit")
+    await screen.press("agenda.add-items")
+    for number, text in enumerate(boxes, 1):
+        await screen.choose(f"titles+{number}" if number > 1 else "titles", text)
+    await screen.submit()
+    return screen
+
+
+@pytest.mark.parametrize(
+    ("user", "ahead", "label"),
+    [(LEAD, 10, "Call meeting"), (SECRETARY, 10, "Send draft"), (SECRETARY, -1, "Save meeting")],
+)
+async def test_calling_drafting_or_entering_a_meeting_takes_one_more_tap(workspace, user, ahead, label):
+    await workspace.move(seconds=3 * 24 * 3600 if ahead < 0 else 1)
+    screen = await open_screen(workspace, user, "/quorate meeting new")
+    screen.accepts_agenda_check = False
+    notice = {"notice_date": day(workspace, -20), "notice_time": "09:00"} if ahead < 0 else {}
+    await screen.submit(kind="additional", date=day(workspace, abs(ahead)), time="14:00", matters=AGENDA, **notice)
+    assert is_agenda_check(screen.view)
+    assert screen.submit_label == label
+    assert "Which of your lines" in show(screen.view).text
+    await screen.choose(find_row(screen, "Declarations"), "1. Members")
+    await screen.submit(time="15:00")
+    assert not is_agenda_check(screen.view)
+    if label == "Send draft":
+        await workspace.answer(LEAD, "Members’ stakes", "meeting.call-draft")
+    if ahead > 0:
+        screen = await open_screen(workspace, SECRETARY, "/quorate agenda")
+    assert "1. Members’ stakes" in screen.text
+    assert not any(title in screen.text for title in ("Welcome", "Declarations of interest", "Any other business"))
+
+
+async def test_one_new_line_needs_no_check(workspace):
+    await called(workspace)
+    assert "Added to the agenda" in (await paste(workspace, "Parking")).text
+
+
+async def test_a_refusal_keeps_the_lines_and_the_answers(workspace):
+    await called(workspace)
+    screen = await paste(workspace, AGENDA)
+    twice = {find_row(screen, label): "2. Roof" for label in ("Winter", "Flu")}
+    assert "Two items can’t share" in await screen.try_submit(**twice)
+    await screen.submit(titles=f"{AGENDA}\n3. Hall")
+    assert get_preset(screen, "Winter") == "2. Roof"
+    await workspace.move(to=f"{day(workspace, 10)}T14:00:00+00:00")
+    await Console(workspace.slack, LEAD, CHANNEL).start("lead", *THERE)
+    assert "started" in await screen.try_submit()
+    assert screen.field("titles")["element"]["initial_value"] == f"{AGENDA}\n3. Hall"
+
+
+async def test_100_items_are_pasted_again_and_answers_survive_turning_the_page(workspace):
+    lines = [f"{number}. Plot {number} {'a’r tŷ ' + 'and its hedge ' * 12}".strip() for number in range(1, 101)]
+    boxes = ["\n".join(lines[start : start + 14]) for start in range(0, 100, 14)]
+    await (await paste(workspace, *boxes)).submit()
+    screen = await paste(workspace, boxes[0].replace("Plot 1 ", "Barn 1 "), *boxes[1:])
+    await screen.choose(find_row(screen, "Plot 1 "), "1. Barn")
+    await screen.press("agenda.check-later")
+    await screen.press("agenda.check-earlier")
+    assert get_preset(screen, "Plot 1 ").startswith("1. Barn")
+    assert screen.submit_label == "Next"
+    screen.accepts_agenda_check = True
+    text = await screen.submit()
+    assert "1. Barn 1 " in text
+    assert "Plot 1 " not in text
