@@ -6,6 +6,7 @@ import sys
 import time
 from collections import Counter
 from concurrent.futures import ProcessPoolExecutor
+from functools import partial
 from pathlib import Path
 
 from storage.proof import phrases
@@ -19,6 +20,7 @@ def main() -> int:
     parser.add_argument("--seed", type=int, default=0)
     parser.add_argument("--processes", type=int, default=1)
     parser.add_argument("--replay", type=Path, metavar="FILE", help="a file that holds one printed failure")
+    parser.add_argument("--same-words", action="store_true", help="give all business one title and wording")
     options = parser.parse_args()
     if options.replay:
         replay(*parse(options.replay.read_text()))
@@ -30,7 +32,7 @@ def main() -> int:
     shares = [len(range(number, options.sequences, processes)) for number in range(processes)]
     seeds = [options.seed * processes + number for number in range(processes)]
     with ProcessPoolExecutor(processes) as pool:
-        reports = list(pool.map(run_sequences, shares, seeds))
+        reports = list(pool.map(partial(run_sequences, has_same_words=options.same_words), shares, seeds))
     seconds = time.monotonic() - started
     for name, times in sorted(sum((report.seen for report in reports), Counter()).items()):
         print(f"{times:8}  {name}")

@@ -64,7 +64,7 @@ def compare_agenda(life, tx) -> None:
         for kind, subject in life.model.list_next_agenda()
     ]
     actual = [
-        f"ratify {labels[item.decision]}" if item.kind is ItemKind.RATIFICATION else item.title
+        f"ratify {labels[item.decision]}" if item.kind is ItemKind.RATIFICATION else life.clerk.get_name(item)
         for item in product.read_agenda(tx, life.meeting_id)
     ]
     unsure = {decision.matter for decision in life.model.decisions if life.model.get_result(decision) == "undetermined"}
@@ -131,6 +131,7 @@ def check_money(life) -> None:
 
 def count_outcomes(life) -> None:
     """Add each decision's final outcome to the run's coverage counts."""
+    life.seen["questions about earlier business"] += life.clerk.questions_answered
     for decision in life.model.decisions:
         result = life.model.get_result(decision)
         life.seen[f"result: {life.committee.name}, {decision.channel}, {result}"] += 1

@@ -241,7 +241,22 @@ class Author:
         self.answer_signature(label)
         return label
 
+    def leave_vote_waiting(self) -> None:
+        """Close a vote whose result turns on an interest that has no ruling yet."""
+        matter = self.get_new_title()
+        self.life.start_vote(self.make_label(), matter, FINANCIAL, self.pick(AMOUNTS), False)
+        voters = self.dice.sample(self.model.list_voters(self.life.open_vote), 9)
+        self.life.vote(FOR, voters)
+        self.life.declare(matter, voters[0])
+        self.life.close_vote()
+
     # Episodes
+
+    def start_with_same_words(self) -> None:
+        """A decision that is still waiting is the likeliest to be mistaken for later business."""
+        self.life.use_same_words()
+        if self.committee is CLUSTER and self.chance(0.5):
+            self.leave_vote_waiting()
 
     def change_spending(self) -> None:
         """Follow one commitment through a few changes."""

@@ -11,7 +11,6 @@ from functools import wraps
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Channel, Choice, Ruling
-from bot.rules.parsing.motion_titles import get_stored_title
 from bot.services.agenda.after_votes import BringToMeeting, bring_to_meeting
 from bot.services.agenda.agenda import AddItem, AgreeAgenda, add_item, agree_agenda
 from bot.services.alternates.applied_mandates import BeginMandates, begin_mandates
@@ -59,6 +58,7 @@ from storage.facts import ItemKind, ItemState, PresenceState
 from tests.model import product
 from tests.model.comparing import DisagreementError, check, compare_agenda, compare_decision, compare_money
 from tests.model.counting import AGAINST, CLUSTER, COMMITTEES, FOR, PMG
+from tests.model.forms import Clerk
 from tests.model.money import WITHDRAWN
 from tests.model.product import MEETING_TIMES, SECRETARY, SIGNATORY
 from tests.model.reference import (
@@ -126,6 +126,7 @@ class Life:
         self.committee = COMMITTEES[committee]
         self.database, self.body, self.meeting_ids, self.budgets = product.prepare(committee)
         self.database.restore()
+        self.clerk = Clerk(self.database, self.body)
         self.model = Model(self.committee, product.BUDGETS if self.budgets else ())
         for budget in self.budgets:
             self.model.change_budget(budget, product.OPENING_BUDGET)
@@ -182,7 +183,7 @@ class Life:
     def find_item(self, matter: str, kinds=(ItemKind.MATTER,)):
         items = self.database.read().items(self.meeting_id)
         live = (item for item in items if item.kind in kinds and item.state is not ItemState.NOT_TAKEN)
-        return next((item for item in live if item.title == matter), None)
+        return next((item for item in live if self.clerk.get_name(item) == matter), None)
 
     def run(self, service, command_class, by, /, **fields):
         """Run a service that the model has no reason to refuse."""
@@ -427,6 +428,12 @@ class Life:
 
     # Decisions
 
+    @step
+    def use_same_words(self) -> None:
+        """Give all business one title and wording. Shrinking drops this step from a failure that doesn't need it."""
+        require(not self.model.list_matters())
+        self.clerk.uses_stock_words = True
+
     def _take_budget(self, day: datetime, earlier: Decision | None) -> tuple[str | None, str]:
         """Return the budget that pays, and the form's answer. That is blank if new spending takes the preset."""
         books, chosen = self.model.books, self.chosen_budget
@@ -461,17 +468,7 @@ class Life:
 
     def _submit_form(self, answer: str, **fields):
         """Submit the form for a vote or chair's action, and answer if it asks whether this is an earlier matter."""
-        response = self.database.run(open_decision, OpenDecision, self.chair, can_ask=True, **fields)
-        names = response.errors if isinstance(response, FieldErrors) else ()
-        matters = [name.removeprefix("same.") for name in names if name.startswith("same.")]
-        if not matters:
-            return response
-        self.seen["outcome: asked whether it is the same matter"] += 1
-        tx = self.database.read()
-        firsts = {matter: (*tx.matter_decisions(matter), *tx.matter_items(matter))[0] for matter in matters}
-        titles = {matter: get_stored_title(first.title) for matter, first in firsts.items()}
-        answers = {matter: answer if title == fields["title"] else "different" for matter, title in titles.items()}
-        return self.database.run(open_decision, OpenDecision, self.chair, can_ask=True, same_matter=answers, **fields)
+        return self.clerk.submit(open_decision, OpenDecision, self.chair, answer, **fields)
 
     def _start_vote(
         self, label: str, matter: str, form: tuple, earlier: Decision | None, is_long: bool, after="", *, rescinds=False
@@ -703,7 +700,8 @@ class Life:
     def add_item(self, matter: str) -> None:
         require(not self.meeting and matter not in self.model.list_matters())
         self.model.add_item(matter)
-        self.run(add_item, AddItem, self.chair, meeting=self.meeting_id, title=matter)
+        response = self.clerk.submit(add_item, AddItem, self.chair, "same", meeting=self.meeting_id, title=matter)
+        self.expect("add_item", True, response)
 
     @step
     def bring_to_meeting(self, label: str) -> None:
@@ -770,8 +768,8 @@ class Life:
         if is_accepted(response) and not self.open_vote:  # The model has one chair for all the items on a matter.
             current = self.database.read().sitting(self.meeting_id).item
             for item in self.database.read().items(self.meeting_id):
-                is_due = (item.title, item.kind, item.state) == (matter, ItemKind.RATIFICATION, ItemState.ACCEPTED)
-                if is_due and item.id != current:
+                is_due = (item.kind, item.state) == (ItemKind.RATIFICATION, ItemState.ACCEPTED)
+                if is_due and self.clerk.get_name(item) == matter and item.id != current:
                     self.run(take_item, TakeItem, SECRETARY, item=item.id)
                     self.run(preside, Preside, SECRETARY, **fields)
 
@@ -803,7 +801,9 @@ class Life:
             fields["replaces"] = self.ids[earlier]
 
         def submit(**typed):
-            return self.database.run(put_decision, PutDecision, by, **fields, **typed)
+            return self.clerk.submit(
+                put_decision, PutDecision, by, "same", self.ids.get(earlier, ""), **fields, **typed
+            )
 
         if by_consensus and not self.model.can_all_agree(matter):
             text, kind, amount = form

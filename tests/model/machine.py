@@ -22,6 +22,7 @@ EPISODES = 5
 @dataclass
 class Report:
     wanted: int
+    has_same_words: bool = False
     sequences: int = 0
     seen: Counter[str] = field(default_factory=Counter)
     failures: list[Failure] = field(default_factory=list)
@@ -49,6 +50,8 @@ class CommitteeMachine(RuleBasedStateMachine):
         if self.has_failed or self.report.sequences >= self.report.wanted:
             return
         try:
+            if self.report.has_same_words and not self.life.steps:
+                self.author.start_with_same_words()
             episode()
             compare(self.life)
         except Exception as error:  # noqa: BLE001  a crash in a service is a failure like any other
@@ -83,8 +86,8 @@ class CommitteeMachine(RuleBasedStateMachine):
             self.report.seen += self.life.seen
 
 
-def run_sequences(sequences: int, seed_number: int) -> Report:
-    report = Report(sequences)
+def run_sequences(sequences: int, seed_number: int, *, has_same_words: bool = False) -> Report:
+    report = Report(sequences, has_same_words)
     while report.sequences < sequences:
         options = settings(
             max_examples=sequences - report.sequences,
