@@ -40,18 +40,27 @@ class Clerk:
         answers = {}
         while True:
             response = self.database.run(service, command_class, by, can_ask=True, same_matter=answers, **fields)
-            errors = response.errors if isinstance(response, FieldErrors) else ()
+            errors = response.errors if isinstance(response, FieldErrors) else {}
             asked = {field.removeprefix("same.") for field in errors if field.startswith("same.")} - answers.keys()
             if not asked:
                 break
             self.questions_answered += len(asked)
             known = {matter: answer for matter, other in self._names.items() if other == name}
-            known["replaces"] = replaced or "separate"
+            for field, question in errors.items():
+                if replaced and question.code == "replaced-unanswered":
+                    known[field.removeprefix("same.")] = self._choose_version(replaced, question.facts["ids"])
             answers = answers | {question: known.get(question, "different") for question in sorted(asked)}
         if self.uses_stock_words:
             response = self._review_answers(response)
         self._remember(name, response)
         return response
+
+    def _choose_version(self, replaced: str, offered: tuple[str, ...]) -> str:
+        """If an attempt to replace a decision failed, the form offers that decision and not the attempt."""
+        while replaced not in offered:
+            replaced = self.database.read().decision(replaced).again_of
+            assert replaced, "The decision to replace was not offered."
+        return replaced
 
     def _reword(self, name: str, fields: dict) -> dict:
         """Give every matter the same title and texts. Texts that differ within one matter still differ."""

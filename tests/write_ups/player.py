@@ -16,7 +16,7 @@ from bot.services.meetings.absences import PROXY, ReportAbsence, report_absence
 from bot.services.meetings.calling import CallMeeting, call_meeting
 from bot.services.meetings.running import TakeItem, take_item
 from bot.services.meetings.tabling import PutDecision, put_decision
-from bot.services.record.matter_links import DIFFERENT, FIELD_PREFIX, SAME
+from bot.services.record.matter_links import DIFFERENT, FIELD_PREFIX
 from bot.services.record.matter_questions import list_reviewers
 from bot.services.record.similar_matters import find_occasion
 from storage.facts import ItemKind, ItemState
@@ -128,8 +128,7 @@ class Player:
             return form | {"budget": self.find_budget()}
         if not name.startswith(FIELD_PREFIX):
             return form
-        answer = SAME if question.facts.get("is_own") else DIFFERENT  # On its own matter, SAME means "in addition".
-        return form | {"same_matter": form.get("same_matter", {}) | {name.removeprefix(FIELD_PREFIX): answer}}
+        return form | {"same_matter": form.get("same_matter", {}) | {name.removeprefix(FIELD_PREFIX): DIFFERENT}}
 
     def find_budget(self) -> str:
         """Return the ID of the budget for the year of the meeting."""

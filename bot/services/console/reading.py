@@ -21,6 +21,7 @@ from bot.services.meetings.quorum import count_uncounted_proxies
 from bot.services.meetings.ratification import AskedToRatify, find_ratifying_meeting
 from bot.services.meetings.recorded_casting import find_voter_to_record
 from bot.services.meetings.recorded_nominations import find_possible_nominee
+from bot.services.meetings.replacing import ask_if_replacing
 from bot.services.meetings.untouched import Unfinished, sort_unfinished
 from bot.services.minutes.arising import Arising, list_arising, load_arising
 from bot.services.minutes.minutes import will_approval_wait
@@ -44,6 +45,7 @@ from storage.facts import StandingItem
 
 if TYPE_CHECKING:
     from collections import Counter
+    from collections.abc import Mapping
 
     from bot.rules.facts.record import Choice
     from bot.services.people.meeting_facts import MeetingFacts, MeetingQuery
@@ -119,6 +121,8 @@ class Console:
     """The notes that the reader has typed before the start."""
     motion_draft: tuple[str, str] | None = None
     """The wording and cost of a motion that was being typed under the item."""
+    replacing: Mapping[str, Finding] = field(default_factory=dict)
+    """The question of what the waiting motion replaces, by its field, if it must be answered."""
     hands_draft: TypedHands | None = None
     """The votes that were being entered on the open motion."""
     unput_motions: frozenset[str] = frozenset()
@@ -214,8 +218,15 @@ def _add_details(tx: Transaction, query: MeetingQuery, meeting: MeetingFacts, co
     if step.stage is Stage.DISCUSSION and (draft := find_motion_draft(tx, reader, meeting.meeting.id, step.item)):
         return replace(console, motion_draft=(draft.motion_text or "", draft.motion_cost or ""))
     if step.stage is Stage.MOTION and entry is not None:
-        return replace(console, item=add_motion_facts(tx, meeting, entry, reader))
+        return _add_motion(tx, meeting, console, entry)
     return _add_vote_details(tx, query, meeting, console)
+
+
+def _add_motion(tx: Transaction, meeting: MeetingFacts, console: Console, entry: ItemBrief) -> Console:
+    item = entry.item
+    question = ask_if_replacing(tx, meeting, item, item.motion_text or "", {}, has_cost=bool(item.motion_cost))
+    entry = add_motion_facts(tx, meeting, entry, console.reader)
+    return replace(console, item=entry, replacing=question.errors if question else {})
 
 
 def _add_vote_details(tx: Transaction, query: MeetingQuery, meeting: MeetingFacts, console: Console) -> Console:

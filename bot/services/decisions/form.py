@@ -97,8 +97,8 @@ def read_draft(tx: Transaction, body: Body, form: OpenDecision, now: datetime) -
     title, text = in_both(form, title, text, errors, terms.currency)
     _add_error(errors, "plan_line", check_words(plan_line, name="plan-line", limit=TITLE_LIMIT, required=False))
     extras = _read_optional_fields(form, errors)
-    amount, doubt = _read_amount(tx, body, form, text, errors)
-    form = _apply_cost(tx, terms, form, text, amount)
+    amount, doubt = _read_amount(tx, body, form, errors)
+    form = _apply_cost(tx, terms, form, amount)
     _add_error(errors, "consulted", unconsulted(terms, form.decision_class, form.channel, extras["consulted"]))
     under_item = form.channel is Channel.MEETING  # a different text under the same item is a new motion
     after = "" if under_item else form.after
@@ -146,7 +146,7 @@ def _read_allowed_deadline(
 
 
 def _read_amount(
-    tx: Transaction, body: Body, form: OpenDecision, text: str, errors: dict[str, Finding]
+    tx: Transaction, body: Body, form: OpenDecision, errors: dict[str, Finding]
 ) -> tuple[int | None, CostDoubt | None]:
     """Return the amount in pence and why it was questioned. Add any problem with it or with the class to `errors`."""
     if form.rescinds:
@@ -157,7 +157,7 @@ def _read_amount(
     doubt = find_cost_doubt(form, before, amount, terms.currency)
     if form.channel is Channel.MEETING:  # What a motion replaces is checked when it is put.
         return amount, doubt
-    earlier = find_reopened(tx, body.id, text, form.after)
+    earlier = find_reopened(tx, body.id, form.after)
     problem = check_spending_kept(tx, at_cost(terms, amount), form.decision_class, form.channel, earlier)
     if problem is not None:
         errors["class"] = problem
@@ -167,13 +167,13 @@ def _read_amount(
     return amount, doubt
 
 
-def _apply_cost(tx: Transaction, terms: Terms, form: OpenDecision, text: str, amount: int | None) -> OpenDecision:
+def _apply_cost(tx: Transaction, terms: Terms, form: OpenDecision, amount: int | None) -> OpenDecision:
     """Return the form with the type that its cost needs. What a motion replaces is only known when it is put."""
     if form.rescinds:
         return with_original_class(tx, terms, form)
     if not terms.bands:
         return form
-    earlier = None if form.channel is Channel.MEETING else find_reopened(tx, form.body, text, form.after)
+    earlier = None if form.channel is Channel.MEETING else find_reopened(tx, form.body, form.after)
     replaced = find_replaced_cost(tx, form.channel, earlier, form.withdraws)
     return replace(form, decision_class=choose_class(terms, form.decision_class, amount, replaced))
 

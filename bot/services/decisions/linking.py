@@ -9,13 +9,18 @@ from bot.rules.facts.record import Channel
 from bot.services.common.fields import TEXT_LIMIT, TITLE_LIMIT, clean_text
 from bot.services.decisions.form import in_both
 from bot.services.decisions.matter_interests import join_matters
+from bot.services.decisions.reopening import find_waiting_in_words
 from bot.services.decisions.rescinding import follow_last_attempt
 from bot.services.matters.resemblance import Wording
 from bot.services.record.matter_links import Links, NewBusiness, find_in_force, find_links
+from bot.services.record.outcomes import can_replace
+from bot.services.record.replaceable import build_question, find_chosen, is_waiting, list_answers, needs_answer
 from storage.facts import DecisionState
 
 if TYPE_CHECKING:
+    from bot.services.common.fields import FieldErrors
     from bot.services.decisions.proposal import OpenDecision
+    from storage.facts import Decision
     from storage.transaction import Transaction
 
 
@@ -39,10 +44,40 @@ def link_form(tx: Transaction, form: OpenDecision) -> tuple[OpenDecision, Links]
     replaced = tx.decision(links.replaces) if new.is_chairs_action and links.replaces else None
     if replaced is not None and replaced.state is DecisionState.CLOSED:  # An open vote is only the same spending.
         form = replace(form, withdraws=replaced.id)
-    after = form.after or links.replaces or (_find_last_attempt(tx, links) if links.matter in form.same_matter else "")
+    form = replace(form, matter=matter or links.matter)
+    after = form.after or links.replaces or _choose_earlier(tx, form, links, text)
     rescinds = form.rescinds or links.rescinds
     after = follow_last_attempt(tx, form.after or links.replaces) if rescinds else after
-    return replace(form, matter=matter or links.matter, after=after, rescinds=rescinds), links
+    return replace(form, after=after, rescinds=rescinds), links
+
+
+def list_waiting(tx: Transaction, form: OpenDecision, links: Links) -> list[Decision]:
+    """Return the decisions on a form's matters that have closed with no result yet, and that it could replace."""
+    matters = sorted({form.matter, *(earlier.id for earlier in links.same)} - {""})
+    decisions = (decision for matter in matters for decision in tx.matter_decisions(matter))
+    return [
+        row for row in decisions if row.body == form.body and can_replace(form.channel, row) and is_waiting(tx, row)
+    ]
+
+
+def ask_if_restarting(tx: Transaction, form: OpenDecision, links: Links) -> FieldErrors | None:
+    """Return the question of whether a linked form replaces a waiting decision, if it needs an answer."""
+    if not form.can_ask or form.after:
+        return None
+    waiting = list_waiting(tx, form, links)
+    return build_question(tx, waiting, waiting) if needs_answer(form.same_matter, waiting) else None
+
+
+def _choose_earlier(tx: Transaction, form: OpenDecision, links: Links, text: str) -> str:
+    """Return the ID of the decision that a form puts again. Only an answer ends a wait, if anyone can be asked."""
+    linked = [decision for earlier in links.same for decision in earlier.decisions]
+    if list_answers(form.same_matter):  # The chosen decision may have got its result since.
+        return find_chosen(form.same_matter, (*tx.matter_decisions(form.matter), *linked))
+    waiting = list_waiting(tx, form, links)
+    if waiting and form.can_ask:
+        return ""
+    attempt = _find_last_attempt(tx, links) if links.matter in form.same_matter else ""
+    return attempt or find_waiting_in_words(tx, waiting, text)
 
 
 def _find_last_attempt(tx: Transaction, links: Links) -> str:

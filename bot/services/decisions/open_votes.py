@@ -20,7 +20,14 @@ if TYPE_CHECKING:
 
 
 def check_no_open_vote(
-    tx: Transaction, matters: Iterable[str], after: str, *, corrects: str = "", text: str = "", adds: bool = False
+    tx: Transaction,
+    matters: Iterable[str],
+    after: str,
+    *,
+    corrects: str = "",
+    text: str = "",
+    adds: bool = False,
+    is_answered: bool = False,
 ) -> Finding | None:
     """Return a finding if spending on one of these matters has no result yet, and a new vote would count on top.
 
@@ -28,12 +35,15 @@ def check_no_open_vote(
     `corrects` is the ID of an open vote that is withdrawn as the new one starts.
     A vote in the same `text` counts as spending if a member could still say of both that they cost money.
     With `adds`, it is meant to count on top of a carried result that has yet to be confirmed.
+    `is_answered` means that the person has said which closed decision it replaces, if any.
     """
     earlier = tx.decision(after) if after else None
     versions = list_versions(tx, earlier) if earlier and earlier.state is not DecisionState.OPEN else ()
     allowed = {corrects, *(version.id for version in versions)}
     for decision in (decision for matter in matters for decision in tx.matter_decisions(matter)):
         if decision.id in allowed or not _is_undecided(tx, decision) or (adds and will_be_in_force(tx, decision)):
+            continue
+        if is_answered and decision.state is DecisionState.CLOSED:
             continue
         if is_spending(tx, decision) or (bare(text) == bare(decision.text) and _can_become_spending(tx, decision)):
             return Finding(code="matter-being-voted-on", met=False, facts={"ref": decision.ref}, reading="state")

@@ -21,7 +21,7 @@ from bot.services.decisions.cost_rule import apply_replaced_cost, explain_limit
 from bot.services.decisions.discussing import ask_members, with_discussion
 from bot.services.decisions.form import FIELD_OF, permitted, read_draft
 from bot.services.decisions.funding import keep_funding
-from bot.services.decisions.linking import join_linked, link_form
+from bot.services.decisions.linking import ask_if_restarting, join_linked, link_form, list_waiting
 from bot.services.decisions.matter_interests import apply_to_decision, join_matters
 from bot.services.decisions.money import carry_spending
 from bot.services.decisions.open_votes import check_no_open_vote
@@ -47,6 +47,7 @@ from bot.services.record.entries import hold_action_if_unchecked
 from bot.services.record.frozen import build_opening_log_entry, electorate_digest, text_digest
 from bot.services.record.matter_links import FIELD_PREFIX, NO_LINKS, RESCINDS, Links
 from bot.services.record.matter_questions import record_links
+from bot.services.record.replaceable import list_answers
 from bot.services.record.rules_input import load_facts
 from bot.services.record.similar_matters import get_start
 from bot.services.record.ties import check_no_waiting_tie
@@ -161,14 +162,16 @@ def ready_to_open(tx: Transaction, command: OpenDecision, *, corrects: str = "")
     matters = {command.matter, *(earlier.id for earlier in links.same)} - {""}
     urgent_matters = sorted(matters) if command.channel is Channel.URGENT else []
     obstacle = check_not_ruled_out(tx, body, urgent_matters, command.act.person) or still_in_dispute(tx, command.after)
-    if obstacle is None and links.questions is None and command.channel is not Channel.URGENT:
+    obstacle = obstacle or _check_may_restart(tx, command, links)
+    questions = links.questions or ask_if_restarting(tx, command, links)
+    if obstacle is None and questions is None and command.channel is not Channel.URGENT:
         obstacle = _check_other_votes(tx, command, draft, sorted(matters), corrects)
     if obstacle is not None:
         return refuse_in(tx, "decision", obstacle, body=body.id)
     before = sorted((decision for matter in urgent_matters for decision in tx.matter_decisions(matter)), key=get_start)
     draft = replace(draft, matter=command.matter)
     ready = Ready(body=body, draft=draft, before=tuple(before[::-1]), links=links, after=command.after)
-    return links.questions or (_check_correction(tx, command, ready) if command.withdraws else ready)
+    return questions or (_check_correction(tx, command, ready) if command.withdraws else ready)
 
 
 def _check_correction(tx: Transaction, command: OpenDecision, ready: Ready) -> Ready | Refusal | FieldErrors:
@@ -185,16 +188,25 @@ def _check_correction(tx: Transaction, command: OpenDecision, ready: Ready) -> R
     return replace(ready, before=before, withdraws=mistaken)
 
 
+def _check_may_restart(tx: Transaction, command: OpenDecision, links: Links) -> Finding | None:
+    """Someone who is ruled out can't hold a waiting vote again, whether or not they call the new one a replacement."""
+    if command.channel is Channel.URGENT or links.questions is not None:
+        return None
+    earlier = find_reopened(tx, command.body, command.after)
+    restarted = [earlier] if earlier else list_waiting(tx, command, links)
+    findings = (check_free_to_restart(tx, decision, command.act.person) for decision in restarted)
+    return next(filter(None, findings), None)
+
+
 def _check_other_votes(
     tx: Transaction, command: OpenDecision, draft: Draft, matters: list[str], corrects: str
 ) -> Finding | None:
     """Return why an unfinished vote stands in the way. A rescission has no cost, so it can't be counted twice."""
-    earlier = find_reopened(tx, command.body, draft.text, command.after)
-    obstacle = check_free_to_restart(tx, earlier, command.act.person)
-    obstacle = obstacle or check_no_waiting_tie(tx, matters, draft.text, command.after)
+    obstacle = check_no_waiting_tie(tx, matters, "", command.after)
     if obstacle is not None or command.rescinds:
         return obstacle
-    return check_no_open_vote(tx, matters, earlier.id if earlier else "", corrects=corrects, text=draft.text)
+    is_answered = bool(list_answers(command.same_matter))
+    return check_no_open_vote(tx, matters, command.after, corrects=corrects, text=draft.text, is_answered=is_answered)
 
 
 def open_ready(tx: Transaction, command: OpenDecision, found: Ready) -> Opened:
@@ -239,7 +251,7 @@ def enter(
     decision under the same agenda item, which this one may repeat. `withdraws` is the chair's action that it corrects.
     """
     decision, electorate = _freeze_decision(tx, body, draft, now)
-    earlier = again_of(tx, decision, after, under, draft.asked_matter, adds=draft.is_additional)
+    earlier = again_of(tx, decision, after, under)
     decision = apply_replaced_cost(tx, tx.terms(body.terms), decision, earlier, withdraws)
     decision = replace(decision, text_sha=text_digest(decision))
     matter = _choose_matter(tx, decision, draft.matter, earlier or tx.decision(after))

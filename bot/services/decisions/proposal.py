@@ -50,10 +50,6 @@ class Draft:
     named_pence: int | None = None
     lacks_cost: bool | None = None
     """This and the three fields above are as in `Decision`."""
-    asked_matter: str = ""
-    """The matter of a motion's item, if its form could ask whether other business is the same."""
-    is_additional: bool = False
-    """It is a motion that was said to be in addition to a carried decision on the same matter."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -113,7 +109,10 @@ class OpenDecision:
     matter: str = ""
     """The ID of the matter that it continues, if that does not follow from `after`."""
     same_matter: Mapping[str, str] = field(default_factory=dict)
-    """By the ID of an earlier matter, the answer to whether this is the same: `same`, `replaces` or `different`."""
+    """By the ID of an earlier matter, the answer to whether this is the same: `same`, `replaces` or `different`.
+
+    It also holds the answers to which decision is replaced or rescinded.
+    """
     can_ask: bool = False
     """Whether a missing answer is a field error. If not, the Chair is asked."""
     withdraws: str = ""

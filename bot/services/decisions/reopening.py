@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from itertools import dropwhile
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Finding, Result, Waiting
+from bot.rules.facts.findings import Finding, Result
 from bot.rules.facts.record import Channel
 from bot.services.common.crowds import is_crowd
 from bot.services.common.messages import list_deputies, notify, refresh_result
@@ -17,79 +16,52 @@ from bot.services.matters.interests import list_interests, list_ruled_out
 from bot.services.matters.resemblance import is_bare_verdict
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.consensus_sought import seeks_consensus
-from bot.services.record.disputes import is_in_force
-from bot.services.record.entries import will_be_in_force
-from bot.services.record.lost_before import LOOKED_THROUGH, bare
-from bot.services.record.outcomes import A_WORD, ended, is_unconfirmed, list_versions, opened_again
+from bot.services.record.lost_before import bare
+from bot.services.record.outcomes import A_WORD, ended, list_versions, opened_again
+from bot.services.record.replaceable import is_waiting
 from bot.services.record.rules_input import load_facts
 from bot.services.record.similar_matters import has_conflict
 from bot.services.record.spending_reports import is_open_spending_vote
 from storage.facts import DecisionState, Step, StepKind
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Mapping
+    from collections.abc import Collection, Mapping, Sequence
 
     from storage.facts import Decision
     from storage.transaction import Transaction
 
-_UNDECIDED = frozenset({Waiting.CASTING_VOTE, Waiting.RULING, Waiting.MEMBER})
-"""A decision that is waiting for any of these has not been carried yet."""
 
-
-def again_of(
-    tx: Transaction, decision: Decision, after: str, under: str, matter: str = "", *, adds: bool = False
-) -> Decision | None:
-    """Return the ended decision that a new one reopens: the one with ID `after`, or one with the same text.
+def again_of(tx: Transaction, decision: Decision, after: str, under: str) -> Decision | None:
+    """Return the ended decision that a new one reopens: the one with ID `after`, or `under` if it has the same text.
 
     A chair's action can also follow a vote that is still open, if both are for the same spending.
     """
     earlier = tx.decision(after) if after and decision.channel is Channel.URGENT else None
     if earlier is not None and earlier.body == decision.body and is_open_spending_vote(tx, earlier):
         return earlier
-    return find_reopened(tx, decision.body, decision.text, after, under, matter=matter, adds=adds)
+    if (earlier := find_reopened(tx, decision.body, after)) is not None:
+        return earlier
+    previous = find_reopened(tx, decision.body, under)
+    return previous if previous is not None and bare(previous.text) == bare(decision.text) else None
 
 
-def find_reopened(
-    tx: Transaction, body: str, text: str, after: str, under: str = "", *, matter: str = "", adds: bool = False
-) -> Decision | None:
-    """Return the ended decision that a proposal with this text would put again.
-
-    `matter` and `adds` are a motion's `Draft.asked_matter` and `Draft.is_additional`.
-    """
+def find_reopened(tx: Transaction, body: str, after: str) -> Decision | None:
+    """Return the decision with ID `after`, if it is this body's and has ended."""
     earlier = tx.decision(after) if after else None
     if earlier is None or earlier.body != body or earlier.state is DecisionState.OPEN:
-        repeated = _find_repeated(tx, body, text, under, matter)
-        return None if repeated is not None and adds and find_standing_version(tx, repeated) else repeated
+        return None
     return earlier
 
 
-def find_standing_version(tx: Transaction, decision: Decision) -> Decision | None:
-    """Return the version of a proposal that another would end: the one that is in force, or will be once confirmed."""
-    return next((version for version in reversed(list_versions(tx, decision)) if will_be_in_force(tx, version)), None)
+def find_waiting_in_words(tx: Transaction, decisions: Sequence[Decision], text: str) -> str:
+    """Return the ID of the last of a matter's decisions that is waiting and has this text, for a caller with no form.
 
-
-def _find_repeated(tx: Transaction, body: str, text: str, under: str, matter: str) -> Decision | None:
-    """Return a closed decision that has the same text and is implicitly being put again, or None.
-
-    It must be `under`, the previous decision on the same agenda item, or still be undecided. Carried decisions do not
-    match, because the same thing may be decided every month. A wording such as "No objections" matches only `under`.
-    Motions on different matters can share a wording too, and waiting to be confirmed does not make them one.
+    A wording such as "No objections" matches nothing.
     """
-    for closed in tx.decisions(body=body, state=DecisionState.CLOSED, limit=LOOKED_THROUGH):
-        is_undecided = closed.outcome is not None and not closed.outcome.waiting_for.isdisjoint(_UNDECIDED)
-        if bare(closed.text) != bare(text):
-            continue
-        is_other_business = closed.channel is Channel.MEETING and matter not in ("", closed.matter)
-        is_unsettled = is_undecided or (not is_other_business and is_unconfirmed(tx, closed))
-        if closed.id == under or (is_unsettled and not is_bare_verdict(text) and not _was_carried_since(tx, closed)):
-            return closed
-    return None
-
-
-def _was_carried_since(tx: Transaction, decision: Decision) -> bool:
-    """Return whether a decision that had no result when it closed, or a later version of it, is now in force."""
-    versions = dropwhile(lambda version: version.id != decision.id, list_versions(tx, decision))
-    return any(is_in_force(tx, version) for version in versions)
+    if is_bare_verdict(text):
+        return ""
+    alike = (decision for decision in reversed(decisions) if bare(decision.text) == bare(text))
+    return next((decision.id for decision in alike if is_waiting(tx, decision)), "")
 
 
 def check_free_to_restart(tx: Transaction, earlier: Decision | None, person: str) -> Finding | None:

@@ -9,74 +9,111 @@ from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel
 from bot.rules.terms.bands import at_cost
 from bot.services.common.fields import FieldErrors
-from bot.services.decisions.reopening import find_reopened, find_standing_version
+from bot.services.decisions.reopening import find_waiting_in_words
 from bot.services.decisions.replaced_spending import ask_whole_cost, check_spending_kept
+from bot.services.meetings.decided_since import is_live, was_decided_since
 from bot.services.record.confirmers import is_answerable
 from bot.services.record.dispute_stage import led_to_dispute
 from bot.services.record.lost_before import bare
-from bot.services.record.matter_links import NewBusiness, ask_if_additional, can_motion_replace
-from bot.services.record.outcomes import put_before
+from bot.services.record.matter_links import SAME, can_motion_replace
+from bot.services.record.outcomes import ended, list_motions, list_versions, put_before
+from bot.services.record.replaceable import build_question, is_referred, is_waiting, needs_answer
+from bot.services.record.spending_reports import is_spending
+from bot.services.record.ties import is_waiting_tie
 from storage.facts import DecisionState, ItemKind, ItemState
 
 if TYPE_CHECKING:
+    from collections.abc import Mapping
     from datetime import datetime
 
     from bot.rules.terms.parts import Terms
     from bot.services.decisions.proposal import Draft
+    from bot.services.people.meeting_facts import MeetingFacts
     from storage.facts import AgendaItem, Decision
     from storage.transaction import Transaction
 
 
 def list_replaceable(tx: Transaction, item: AgendaItem) -> tuple[Decision, ...]:
-    """Return the decisions on an item's matter that a motion can choose to replace.
-
-    There is no choice about an unconfirmed vote between meetings, if the item is there to put it again.
-    """
-    return tuple(
-        decision
-        for decision in tx.matter_decisions(item.matter)
-        if can_motion_replace(tx, decision)
-        and not (decision.id == item.decision and _is_unconfirmed_vote(tx, decision.id))
-    )
+    """Return the decisions on an item's matter that are in force, or will be once they are confirmed."""
+    return tuple(decision for decision in tx.matter_decisions(item.matter) if can_motion_replace(tx, decision))
 
 
-def check_replaces(tx: Transaction, item: AgendaItem, replaces: str, *, rescinds: bool = False) -> FieldErrors | None:
+def list_offered(tx: Transaction, item: AgendaItem, text: str) -> list[Decision]:
+    """Return every decision that a motion in these words can be put in place of."""
+    return [decision for decision in tx.matter_decisions(item.matter) if _can_put_again(tx, decision, text)]
+
+
+def _can_put_again(tx: Transaction, decision: Decision, text: str) -> bool:
+    """A tie can only be put again unchanged. So can a proposal that came to nothing, in place of its last version."""
+    if is_live(tx, decision):
+        return not is_waiting_tie(ended(tx, decision)) or _repeats(tx, decision, text)
+    if not _repeats(tx, decision, text):
+        return False
+    closed = [version for version in list_versions(tx, decision) if version.state is DecisionState.CLOSED]
+    return bool(closed) and closed[-1].id == decision.id and not any(is_live(tx, version) for version in closed)
+
+
+def _repeats(tx: Transaction, decision: Decision, text: str) -> bool:
+    return any(bare(version.text) == bare(text) for version in list_versions(tx, decision))
+
+
+def check_replaces(
+    tx: Transaction, item: AgendaItem, replaces: str, text: str, *, rescinds: bool = False
+) -> FieldErrors | None:
     """Return a form error if the motion is put in place of a decision that it cannot replace."""
     if not replaces:
         return None
-    candidates = tx.matter_decisions(item.matter) if rescinds else list_replaceable(tx, item)
+    candidates = tx.matter_decisions(item.matter) if rescinds else list_offered(tx, item, text)
     if any(decision.id == replaces for decision in candidates):
         return None
     return FieldErrors(errors={"replaces": Finding(code="replaced-not-in-force", met=False, reading="entry")})
 
 
-def ask_if_replacing(tx: Transaction, item: AgendaItem, draft: Draft, motion: NewBusiness) -> FieldErrors | None:
-    """Return a form error if a motion's wording would replace spending in force, although it may be a further payment.
+def ask_if_replacing(
+    tx: Transaction,
+    meeting: MeetingFacts,
+    item: AgendaItem,
+    text: str,
+    answers: Mapping[str, str],
+    *,
+    has_cost: bool,
+    can_ask: bool = True,
+) -> FieldErrors | None:
+    """Return the question of what a motion replaces, if it needs an answer and has none.
 
-    It may be one if the cost differs, or if the wording is that of a motion under another item.
+    A caller with no form has to answer only about spending that was decided after the meeting.
     """
-    earlier = find_replaced(tx, item, draft) if draft.amount_pence else None
-    if earlier is None or bare(earlier.text) != bare(draft.text):
-        return None
-    standing = find_standing_version(tx, earlier)
-    if standing is None or not standing.amount_pence or check_replaces(tx, item, standing.id) is not None:
-        return None
-    if earlier.id == choose_replaced(tx, item, draft.text, ""):
-        if earlier.id != standing.id or earlier.amount_pence == draft.amount_pence:
-            return None
-    elif (question := ask_if_additional(tx, motion, standing)) is not None:
-        return question
-    finding = Finding(code="same-words-as-spending", met=False, facts={"ref": standing.ref}, reading="entry")
-    return FieldErrors(errors={"replaces": finding})
+    offered = list_offered(tx, item, text)
+    later = [decision for decision in offered if was_decided_since(tx, meeting, decision)]
+    if can_ask:
+        about = [decision for decision in offered if _is_in_question(tx, decision, text, has_cost=has_cost)]
+    else:
+        about = [decision for decision in later if has_cost and is_spending(tx, decision)]
+    if SAME in answers.values():
+        standing = _list_said_to_stand(tx, item, later)
+        about = [decision for decision in about if decision not in standing]
+    return build_question(tx, about, offered, later) if needs_answer(answers, about) else None
+
+
+def _is_in_question(tx: Transaction, decision: Decision, text: str, *, has_cost: bool) -> bool:
+    if has_cost and is_spending(tx, decision):
+        return True
+    return _repeats(tx, decision, text) or is_waiting(tx, decision) or is_referred(tx, decision)
+
+
+def _list_said_to_stand(tx: Transaction, item: AgendaItem, later: list[Decision]) -> list[Decision]:
+    """Return what "Yes, and it still stands" covers: the decision that it names, and others from before the meeting."""
+    own = {motion.id for motion in list_motions(tx, item)}
+    others = [decision for decision in list_replaceable(tx, item) if decision.id not in own]
+    return [decision for decision in others if decision not in later or decision is others[-1]]
 
 
 def check_motion_keeps_spending(
-    tx: Transaction, terms: Terms, item: AgendaItem, draft: Draft, replaces: str
+    tx: Transaction, terms: Terms, draft: Draft, earlier: Decision | None
 ) -> FieldErrors | None:
     """Return a form error if a motion without a cost would replace spending in force."""
     if draft.rescinds:
         return None
-    earlier = find_replaced(tx, item, draft, replaces)
     if draft.lacks_cost and (problem := ask_whole_cost(tx, Channel.MEETING, earlier)) is not None:
         return FieldErrors(errors={"amount": problem})
     problem = check_spending_kept(
@@ -85,22 +122,26 @@ def check_motion_keeps_spending(
     return None if problem is None else FieldErrors(errors={"class": problem})
 
 
-def find_replaced(tx: Transaction, item: AgendaItem, draft: Draft, replaces: str = "") -> Decision | None:
-    """Return the decision that a motion would take the place of, whether or not it was chosen."""
-    after, under = choose_replaced(tx, item, draft.text, replaces), put_before(tx, item)
-    return find_reopened(tx, item.body, draft.text, after, under, matter=draft.asked_matter, adds=draft.is_additional)
+def choose_replaced(tx: Transaction, item: AgendaItem, text: str, replaces: str, *, is_asked: bool = False) -> str:
+    """Return the ID of the decision that a motion puts again. Wording decides only if no one can be asked."""
+    if replaces:
+        return replaces
+    before = tx.decision(put_before(tx, item))
+    if before is not None and led_to_dispute(tx, before.id):
+        return before.id
+    if is_asked:
+        return ""
+    if before is not None and _is_unconfirmed_vote(tx, before):
+        return before.id
+    if repeated := find_repeated(tx, item, text):
+        return repeated
+    if before is not None and before.state is DecisionState.CLOSED and bare(before.text) == bare(text):
+        return before.id
+    return find_waiting_in_words(tx, tx.matter_decisions(item.matter), text)
 
 
-def choose_replaced(tx: Transaction, item: AgendaItem, text: str, replaces: str) -> str:
-    """Return the ID of the decision that a motion puts again: the chosen one, an unsettled one, or one in its words."""
-    before = put_before(tx, item)
-    is_unsettled = led_to_dispute(tx, before) or _is_unconfirmed_vote(tx, before)
-    return replaces or (before if is_unsettled else "") or find_repeated(tx, item, text)
-
-
-def _is_unconfirmed_vote(tx: Transaction, ident: str) -> bool:
-    vote = tx.decision(ident) if ident else None
-    return vote is not None and vote.channel is Channel.REMOTE and is_answerable(tx, vote)
+def _is_unconfirmed_vote(tx: Transaction, vote: Decision) -> bool:
+    return vote.channel is Channel.REMOTE and is_answerable(tx, vote)
 
 
 def find_repeated(tx: Transaction, item: AgendaItem, text: str) -> str:

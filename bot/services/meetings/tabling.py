@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import dataclass, field, fields, replace
 from typing import TYPE_CHECKING
 
-from bot.rules.calendar.notice import short_notice
 from bot.rules.conduct.putting import wrong_meeting
 from bot.rules.conduct.support import check_named_support, seconders
 from bot.rules.conduct.votes import may_open
@@ -16,9 +15,8 @@ from bot.rules.terms.by_class import as_for
 from bot.services.agenda.coming import update_agendas
 from bot.services.agenda.declarations import note_asked, unasked
 from bot.services.agenda.drafts import forget_motions
-from bot.services.agenda.items import is_in_notice
 from bot.services.agenda.next_attempts import attempt_now
-from bot.services.agenda.summons import check_business_notified
+from bot.services.agenda.summons import check_business_notified, check_motion_notice
 from bot.services.alternates.applied_mandates import carry_over
 from bot.services.alternates.at_meetings import let_those_there_act
 from bot.services.common.fields import TEXT_LIMIT, TITLE_LIMIT, FieldErrors, clean_text
@@ -38,6 +36,7 @@ from bot.services.decisions.rescinding import follow_last_attempt
 from bot.services.matters.interests import list_ruled_out
 from bot.services.matters.resemblance import Wording
 from bot.services.meetings.closing_checks import check_consensus
+from bot.services.meetings.decided_since import check_not_decided_since, mark_later_business
 from bot.services.meetings.ending_votes import close_now
 from bot.services.meetings.hand_over import check_chair_is_free, check_chair_is_known
 from bot.services.meetings.quorum import inquorate
@@ -46,12 +45,11 @@ from bot.services.meetings.replacing import (
     check_motion_keeps_spending,
     check_replaces,
     choose_replaced,
-    find_replaced,
+    list_offered,
 )
 from bot.services.meetings.seat_returns import return_seats
 from bot.services.people.at_meeting import (
     actors_at,
-    days_off,
     first_met,
     load_meeting,
     open_at,
@@ -59,14 +57,13 @@ from bot.services.people.at_meeting import (
     unfit_at,
 )
 from bot.services.people.confidence import item_told
-from bot.services.people.meeting_dates import date_at_meeting, date_decision
+from bot.services.people.meeting_dates import date_at_meeting
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import before_its_time, dispersed
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.dispute_stage import still_in_dispute
 from bot.services.record.matter_links import (
     FIELD_PREFIX,
-    REPLACES,
     RESCINDS,
     SAME,
     Links,
@@ -76,7 +73,8 @@ from bot.services.record.matter_links import (
     find_links,
 )
 from bot.services.record.matter_questions import record_links
-from bot.services.record.outcomes import find_rescinded, put_before
+from bot.services.record.outcomes import put_before
+from bot.services.record.replaceable import find_chosen, list_answers
 from bot.services.record.rescissions import can_rescind
 from bot.services.record.roll import MeetingRoll, take_roll
 from bot.services.record.ties import check_no_waiting_tie
@@ -86,7 +84,6 @@ from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
-    from datetime import datetime
 
     from storage.facts import AgendaItem, Decision
     from storage.transaction import Transaction
@@ -119,7 +116,7 @@ class PutDecision:
     looked_at: str = ""
     supported_by: tuple[str, ...] = ("",)
     replaces: str = ""
-    """The ID of the decision in force that this motion replaces if it is carried."""
+    """The ID of the decision that this motion is put in place of."""
     same_matter: Mapping[str, str] = field(default_factory=dict)
     can_ask: bool = False
     """This and `same_matter` are as in `OpenDecision`."""
@@ -133,6 +130,8 @@ class PutDecision:
     """Whether it rescinds the decision in `replaces`. Its type is then that decision's."""
     is_different_question: bool = False
     """It asks something other than its agenda item, so the proxies that have an instruction cast no vote."""
+    is_separate: bool = False
+    """It replaces nothing, whatever its wording. A form gives this answer in `same_matter` instead."""
 
 
 @service_result
@@ -194,6 +193,8 @@ def _read_rescinding(tx: Transaction, item: AgendaItem, command: PutDecision) ->
 def _check_and_put(
     tx: Transaction, meeting: MeetingFacts, roll: MeetingRoll, item: AgendaItem, command: PutDecision
 ) -> DecisionPut | Refusal | FieldErrors:
+    if not command.replaces and list_answers(command.same_matter):
+        command = replace(command, replaces=find_chosen(command.same_matter, list_offered(tx, item, command.text)))
     draft = _read_motion(tx, meeting, item, command)
     sought = as_for(meeting.terms, (command if isinstance(draft, FieldErrors) else draft).decision_class).consensus
     if sought is not None and command.consensus not in (AGREED, VOTE):
@@ -203,31 +204,29 @@ def _check_and_put(
     if isinstance(draft, FieldErrors):
         return draft
     links = _find_links(tx, item, draft, command)
-    if links.questions is not None or any(earlier.id != item.matter for earlier in links.same):
-        return links.questions or _link_and_put(tx, meeting, item, links, command)
+    if links.questions is not None:
+        return mark_later_business(tx, meeting, links.questions)
+    if any(earlier.id != item.matter for earlier in links.same):
+        return _link_and_put(tx, meeting, item, links, command)
     if links.replaces and not command.replaces:  # What it replaces can decide its budget.
         return _check_and_put(tx, meeting, roll, item, replace(command, replaces=links.replaces))
     agreed = sought is not None and command.consensus == AGREED
     is_online = command.is_in_slack and not agreed and dispersed(meeting.terms, meeting.meeting, tx.now()) is None
     error = out_of_order(tx, meeting, item, draft.decision_class, command.supported_by, needs_names=is_online)
     error = error or (_check_cost_is_stated(draft) if is_online else None)
-    error = error or check_replaces(tx, item, command.replaces, rescinds=command.rescinds)
-    if command.can_ask and not command.replaces:
-        error = error or ask_if_replacing(tx, item, draft, _describe_draft(item, draft, command))
-    error = error or check_motion_keeps_spending(tx, meeting.terms, item, draft, command.replaces)
+    error = error or check_replaces(tx, item, command.replaces, draft.text, rescinds=command.rescinds)
+    after = _choose_earlier(tx, item, draft, command)
+    earlier = find_reopened(tx, item.body, after)
+    if not after:
+        error = error or _ask_if_replacing(tx, meeting, item, draft, command)
+    error = error or check_motion_keeps_spending(tx, meeting.terms, draft, earlier)
     if (error := error or _check_all_heard(tx, roll, command, draft, agreed=agreed)) is not None:
         return error
-    after = _choose_earlier(tx, item, draft, command)
     finding = check_may_put(tx, meeting, draft, tx.act.person) or _check_not_ruled_out(tx, roll, item, draft)
-    finding = finding or check_no_waiting_tie(tx, [item.matter], draft.text, after)
-    earlier = find_reopened(tx, item.body, draft.text, after, matter=draft.asked_matter, adds=draft.is_additional)
-    finding = finding or inquorate(tx, meeting, item, draft.decision_class) or _check_not_stale(tx, meeting, earlier)
-    if not command.rescinds:
-        # A motion that replaces one payment is in addition to any others on the matter.
-        adds = draft.is_additional or (earlier is not None and can_motion_replace(tx, earlier))
-        finding = finding or check_no_open_vote(
-            tx, [item.matter], earlier.id if earlier else "", text=draft.text, adds=adds
-        )
+    finding = finding or check_no_waiting_tie(tx, [item.matter], "", after)
+    finding = finding or inquorate(tx, meeting, item, draft.decision_class)
+    finding = finding or check_not_decided_since(tx, meeting, earlier)
+    finding = finding or _check_other_votes(tx, item, draft, command, earlier)
     if finding is not None:
         return _refuse_motion(tx, meeting, finding)
     note_asked(tx, meeting, command.declared)
@@ -245,20 +244,35 @@ def _check_cost_is_stated(draft: Draft) -> FieldErrors | None:
 def _choose_earlier(tx: Transaction, item: AgendaItem, draft: Draft, command: PutDecision) -> str:
     if command.rescinds:
         return follow_last_attempt(tx, command.replaces)
-    return choose_replaced(tx, item, draft.text, command.replaces)
+    is_asked = command.can_ask or _is_answered(command)
+    return choose_replaced(tx, item, draft.text, command.replaces, is_asked=is_asked)
 
 
-def _check_not_stale(tx: Transaction, meeting: MeetingFacts, earlier: Decision | None) -> Finding | None:
-    """Return a finding if a motion that is entered afterwards would replace a decision taken after its meeting."""
-    if earlier is not None and not can_motion_replace(tx, earlier):
-        earlier = find_rescinded(tx, earlier)
-    if earlier is None or meeting.sitting.outside_notice is None or not can_motion_replace(tx, earlier):
+def _is_answered(command: PutDecision) -> bool:
+    return command.is_separate or bool(list_answers(command.same_matter))
+
+
+def _ask_if_replacing(
+    tx: Transaction, meeting: MeetingFacts, item: AgendaItem, draft: Draft, command: PutDecision
+) -> FieldErrors | None:
+    if command.is_separate:
         return None
-    tabled = tx.tabled(earlier.id)
-    is_own = tabled is not None and tabled.meeting == meeting.meeting.id
-    if is_own or date_decision(tx, earlier) <= meeting.meeting.held_at:
+    has_cost = bool(draft.amount_pence or draft.lacks_cost)
+    return ask_if_replacing(
+        tx, meeting, item, draft.text, command.same_matter, has_cost=has_cost, can_ask=command.can_ask
+    )
+
+
+def _check_other_votes(
+    tx: Transaction, item: AgendaItem, draft: Draft, command: PutDecision, earlier: Decision | None
+) -> Finding | None:
+    """A motion that replaces one payment is in addition to any others on the matter. A rescission has no cost."""
+    if command.rescinds:
         return None
-    return not_met(meeting.terms, "decided-since", "meeting", ref=earlier.ref)
+    is_additional = command.can_ask and SAME in command.same_matter.values()
+    adds = is_additional or (earlier is not None and can_motion_replace(tx, earlier))
+    after = earlier.id if earlier else ""
+    return check_no_open_vote(tx, [item.matter], after, text=draft.text, adds=adds, is_answered=_is_answered(command))
 
 
 def _read_motion(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, command: PutDecision) -> Draft | FieldErrors:
@@ -267,13 +281,11 @@ def _read_motion(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, comma
     draft = read_draft(tx, meeting.body, form, date_at_meeting(meeting.meeting, tx.now()))
     if isinstance(draft, FieldErrors):
         return draft
-    if command.can_ask:
-        answers = command.same_matter.values()
-        draft = replace(draft, asked_matter=item.matter, is_additional=SAME in answers and REPLACES not in answers)
     if not meeting.terms.bands:
         return draft
     replaces = command.replaces or _find_links(tx, item, draft, command).replaces
-    return apply_replaced_cost(tx, meeting.terms, draft, find_replaced(tx, item, draft, replaces))
+    after = _choose_earlier(tx, item, draft, replace(command, replaces=replaces))
+    return apply_replaced_cost(tx, meeting.terms, draft, find_reopened(tx, item.body, after))
 
 
 def _refuse_motion(tx: Transaction, meeting: MeetingFacts, finding: Finding) -> Refusal | FieldErrors:
@@ -405,8 +417,8 @@ def _put(
     now = tx.now()
     frozen = replace(draft, holders=house.holders, matter=item.matter)
     attempt = attempt_now(tx, house, item, draft.decision_class)
-    before, after = put_before(tx, item), _choose_earlier(tx, item, draft, form)
-    decision = enter(tx, house.body, frozen, now, attempt=attempt, after=after, under=before)
+    after = _choose_earlier(tx, item, draft, form)
+    decision = enter(tx, house.body, frozen, now, attempt=attempt, after=after)
     tabled = Tabled(
         team=decision.team,
         decision=decision.id,
@@ -453,18 +465,12 @@ def out_of_order(
     `people` lists the proposer ("" if not given), then the seconders. `needs_names` is for a vote that Quorate is about
     to open. A motion that is only being recorded was seconded in the room, whether or not the names were minuted.
     """
-    terms, held_at = house.terms, house.meeting.held_at
-    kind = terms.decision_class(decision_class)
+    kind = house.terms.decision_class(decision_class)
     error = wrong_meeting(kind, house.meeting.kind)
     if error is None and kind.notice is not None:
-        error = short_notice(terms, kind.notice, _get_notice_time(house, item), held_at, days_off(terms, held_at))
+        error = check_motion_notice(tx, house, item, kind.notice)
     errors = {"class": error} if error else _check_supporters(tx, house, item, kind.id, people, needs_names=needs_names)
     return FieldErrors(errors=errors) if errors else None
-
-
-def _get_notice_time(meeting: MeetingFacts, item: AgendaItem) -> datetime | None:
-    """Return when members were first notified of an item: in the meeting's notice, or when the agenda was agreed."""
-    return meeting.sitting.called_at if is_in_notice(item.title, meeting.sitting.matters) else item.notified_at
 
 
 def _check_supporters(

@@ -57,3 +57,16 @@ finding-rescinding-no-spending = Ni all cynnig i ddiddymu penderfyniad awdurdodi
     .next = Mae angen cynnig ar wahân ar gyfer unrhyw wariant.
 finding-rescinding-has-cost = Rhowch 0, neu gadewch hwn yn wag. Nid oes cost i ddiddymu penderfyniad
 finding-rescinded-unanswered = Dewiswch pa benderfyniad y mae hwn yn ei ddiddymu
+
+## Which decision a vote or motion replaces
+
+replaced-question = A yw hwn yn disodli penderfyniad arall?
+    .hint = Caiff costau ar wahân eu hadio. Cost cynnig sy’n disodli yw’r gost gyfan, gan gynnwys unrhyw beth a wariwyd eisoes.
+    .none = Nac ydy, mae’n benderfyniad ar wahân
+    .later = Daeth { $ref } wedyn a disodli hwn: { $title }
+finding-replaced-unanswered = Dewiswch a yw hwn yn disodli penderfyniad arall
+same-matter-later = Busnes ers y cyfarfod hwn:
+same-matter-overtaken = Ie, ac mae { $ref } wedi disodli hwn
+    .gloss = Dim ond hwnnw sy’n cyfrif. Cofnodwch hwn yn nodiadau’r eitem.
+same-matter-both = Ie, ac mae { $ref } yn ychwanegol
+    .gloss = Mae’r ddau benderfyniad yn gymwys, a chaiff unrhyw gostau eu hadio.

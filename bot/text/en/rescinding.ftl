@@ -57,3 +57,16 @@ finding-rescinding-no-spending = A proposal to rescind a decision can’t author
     .next = Any spending needs a proposal of its own.
 finding-rescinding-has-cost = Enter 0, or leave this blank. Rescinding a decision has no cost of its own
 finding-rescinded-unanswered = Choose which decision this rescinds
+
+## Which decision a vote or motion replaces
+
+replaced-question = Does this replace another decision?
+    .hint = Separate costs are added together. A replacement’s cost is the whole cost, including anything already spent.
+    .none = No, it’s a separate decision
+    .later = { $ref } came later and replaced this: { $title }
+finding-replaced-unanswered = Choose whether this replaces another decision
+same-matter-later = Business since this meeting:
+same-matter-overtaken = Yes, and { $ref } replaced this
+    .gloss = Only that decision counts. Record this in the item’s notes.
+same-matter-both = Yes, and { $ref } is in addition
+    .gloss = Both decisions apply, and any costs are added together.

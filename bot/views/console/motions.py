@@ -120,7 +120,7 @@ def render_motion(console: Console, _entered: Entered, words: Words) -> Middle:
     blocks += [] if is_type_implied else type_field
     has_sum = bool(cost) and not is_not_stated(cost)
     has_supporters = needs_supporters(brief) or "proposed_by" in values or _names_proposers(console)
-    blocks += [*ask_replaces(item, words), *(ask_supporters(brief, words) if has_supporters else ())]
+    blocks += [*_ask_about_earlier(console, words), *(ask_supporters(brief, words) if has_supporters else ())]
     blocks += funding.asked(item.budgets, words, values, optional=True, preset=item.preset_budget) if has_sum else []
     blocks += [block for block in consulted.asked(terms, words) if not block["optional"]]
     blocks += [*ask_different_question(item, brief, words), *_render_warnings(console, words)]
@@ -129,6 +129,8 @@ def render_motion(console: Console, _entered: Entered, words: Words) -> Middle:
     reveal = button("console.details", words.say("console-add-details"), brief.meeting.id)
     if DETAILS in values:
         details = [*(type_field if is_type_implied else []), *ask_details(item, terms, words)]
+        if console.replacing:  # That question has no answer that rescinds.
+            details += ask_replaces(item, words)
         blocks += form.more_options(reveal, details, is_open=True)
     else:
         add.append(reveal)
@@ -136,6 +138,13 @@ def render_motion(console: Console, _entered: Entered, words: Words) -> Middle:
     if last is not None and Waiting.CASTING_VOTE in last.waiting_for:  # Its wording can't change while the tie waits.
         change = button("console.slack", words.say("console-back-to-tie"), console.step.key)
     return Middle(blocks=blocks, submit="console-continue", buttons=[change], menu=add)
+
+
+def _ask_about_earlier(console: Console, words: Words) -> list[Block]:
+    """Ask what the motion replaces. The field is optional unless the motion raises the question."""
+    if not console.replacing:
+        return ask_replaces(get_item(console), words)
+    return [block for name, finding in console.replacing.items() for block in render_question(name, finding, words)]
 
 
 def _ask_type(terms: Terms, cost: str, entered: str, words: Words) -> list[Block]:
@@ -188,6 +197,8 @@ def find_default_answers(console: Console, how: str, words: Words) -> dict[str, 
     decision_class = suggest_class(terms, has_cost=has_cost) if len(terms.classes) > 1 else next(iter(terms.classes))
     fields = (block for block in render_motion(console, Entered(), words).blocks if block["type"] == "input")
     others = {field["block_id"] for field in fields} - {"how", "class", "proposed_by", "seconded_by"}
+    if {decision.id for decision in item.replaceable} <= {put.decision.id for put in item.put}:
+        others.discard("replaces")  # A further motion under one item is nearly always a separate one.
     if others or not decision_class or _render_warnings(console, words):
         return None
     return {"how": how, "class": decision_class}

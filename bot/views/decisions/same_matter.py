@@ -13,6 +13,7 @@ from bot.views.components.blocks import paragraph, rich
 from bot.views.components.form import Field
 from bot.views.components.message_data import text_of
 from bot.views.decisions.funding import BALANCE
+from bot.views.decisions.replacing import ask_what_is_replaced, list_later_choices
 from bot.views.decisions.rescinding import ask_what_is_rescinded
 from bot.views.decisions.titles import by_names
 
@@ -61,16 +62,19 @@ def keep_questions(before: Mapping[str, Any], view: Block) -> Block:
 def render_question(name: str, finding: Finding, words: Words) -> list[Block]:
     if finding.code == "rescinded-unanswered":
         return [ask_what_is_rescinded(name, finding, words)]
+    if finding.code == "replaced-unanswered":
+        return [ask_what_is_replaced(name, finding, words)]
     facts = finding.facts
-    heading = rich(
-        paragraph(f"{words.say('same-matter-earlier')}\n"), paragraph(name_occasion(facts, words), bold=True)
-    )
+    when = words.say("same-matter-later" if facts.get("is_later") else "same-matter-earlier")
+    heading = rich(paragraph(f"{when}\n"), paragraph(name_occasion(facts, words), bold=True))
     choices = [(SAME, words.say("same-matter-yes"), words.say("same-matter-yes.gloss"))]
     if vote := text_of(facts, "vote"):
         choices = [
             (answer, words.say(key, ref=own(vote, TITLE)), words.say(f"{key}.gloss"))
             for answer, key in ((REPLACES, "same-spending-yes"), (SAME, "same-spending-extra"))
         ]
+    elif facts.get("is_later") and facts.get("carried"):
+        choices = list_later_choices(own(text_of(facts, "carried"), TITLE), words)
     elif carried := text_of(facts, "carried"):
         pence = int(str(facts["pence"]))
         gloss, amount = (
@@ -89,10 +93,9 @@ def render_question(name: str, finding: Finding, words: Words) -> list[Block]:
         if facts.get("corrects"):
             label = words.say("same-matter-corrects", ref=own(carried, TITLE))
             choices.insert(0, (REPLACES, label, words.say(f"same-matter-corrects.{gloss}", amount=amount)))
-    if not facts.get("is_own"):
-        choices.append((DIFFERENT, words.say("same-matter-no"), words.say("same-matter-no.gloss")))
+    choices.append((DIFFERENT, words.say("same-matter-no"), words.say("same-matter-no.gloss")))
     field = Field(name=name, label=words.say("same-matter-question"))
-    return [{**heading, "block_id": f"{name}.title"}, form.picked(field, choices)]
+    return [{**heading, "block_id": f"{name}.title"}, form.picked(field, choices, entered=text_of(facts, "preset"))]
 
 
 def describe_denied_links(brief: DecisionBrief, words: Words) -> list[str]:

@@ -1,0 +1,54 @@
+"""A motion that is entered after its meeting came before whatever was decided in the meantime."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from bot.services.common.fields import FieldErrors
+from bot.services.common.permissions import not_met
+from bot.services.people.meeting_dates import date_decision
+from bot.services.people.meeting_hours import dispersed
+from bot.services.record.matter_links import FIELD_PREFIX, can_motion_replace
+from bot.services.record.outcomes import list_versions
+from bot.services.record.replaceable import is_referred, is_waiting
+
+if TYPE_CHECKING:
+    from bot.rules.facts.findings import Finding
+    from bot.services.people.meeting_facts import MeetingFacts
+    from storage.facts import Decision
+    from storage.transaction import Transaction
+
+
+def is_live(tx: Transaction, decision: Decision) -> bool:
+    """Return whether replacing a decision would end something: its effect, its wait or its referral."""
+    return can_motion_replace(tx, decision) or is_waiting(tx, decision) or is_referred(tx, decision)
+
+
+def was_decided_since(tx: Transaction, meeting: MeetingFacts, decision: Decision) -> bool:
+    """Return whether a decision was taken after a meeting. A live meeting knows of a vote that closes during it."""
+    held_at = meeting.meeting.held_at
+    tabled = tx.tabled(decision.id)
+    if (tabled is not None and tabled.meeting == meeting.meeting.id) or date_decision(tx, decision) <= held_at:
+        return False
+    has_dispersed = dispersed(meeting.terms, meeting.meeting, tx.now()) is not None
+    return has_dispersed or meeting.sitting.outside_notice is not None or decision.opened_at > held_at
+
+
+def check_not_decided_since(tx: Transaction, meeting: MeetingFacts, earlier: Decision | None) -> Finding | None:
+    """Return a finding if putting a motion in place of `earlier` would end a version that came after its meeting."""
+    for version in list_versions(tx, earlier) if earlier else ():
+        if was_decided_since(tx, meeting, version) and is_live(tx, version):
+            return not_met(meeting.terms, "decided-since", "meeting", ref=version.ref)
+    return None
+
+
+def mark_later_business(tx: Transaction, meeting: MeetingFacts, questions: FieldErrors) -> FieldErrors:
+    """Add to each question about another matter whether the decision that it names came after the meeting."""
+    marked = {}
+    for name, question in questions.errors.items():
+        ref = question.facts.get("carried") or question.facts.get("ref")
+        named = (row for row in tx.matter_decisions(name.removeprefix(FIELD_PREFIX)) if row.ref == ref)
+        is_later = any(was_decided_since(tx, meeting, decision) for decision in named)
+        marked[name] = replace(question, facts={**question.facts, "is_later": is_later})
+    return FieldErrors(errors=marked)
