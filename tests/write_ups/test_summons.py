@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from copy import deepcopy
 from datetime import timedelta
 
 import pytest
@@ -12,6 +13,7 @@ from bot.services.meetings.agenda_editing import AddItems, EditItem, add_items, 
 from bot.services.meetings.agenda_sending import SendAgenda, send_agenda
 from bot.services.meetings.tabling import PutDecision, put_decision
 from bot.services.people.at_meeting import load_meeting
+from tests.write_ups import models
 from tests.write_ups.meetings.committees import CAT
 from tests.write_ups.meetings.playing import SECRETARY
 from tests.write_ups.models import STARTS, open_write_up, read_states, start
@@ -129,3 +131,22 @@ async def test_other_business_is_not_decided_by_a_council(tmp_path, model, is_li
         assert (screen.field("text") is None) is is_limited
         if is_limited:
             assert (await refuse_motion(committee, "Playground")).code == "not-on-the-summons"
+
+
+async def test_a_meeting_that_is_limited_to_its_notice_asks_about_a_new_sub_item(tmp_path, monkeypatch):
+    terms = deepcopy(models.read_terms_data("council"))
+    del terms["meetings"]["summons"]
+    terms["readings"] = [reading for reading in terms["readings"] if "summons" not in reading.get("setting", "")]
+    for kind in terms["meetings"]["kinds"].values():
+        kind["names_matters"] = True
+    monkeypatch.setattr(models, "read_terms_data", lambda _: terms)
+    async with open_write_up(tmp_path, ("Planning",)) as (_, screen):
+        await start(screen)
+        await screen.tap_row("Planning", "Add sub-item")
+        await screen.submit(title="Mill Lane")
+        assert "Did the notice cover this sub-item?" in await screen.tap_row("Mill Lane", "Decision")
+        assert "because the notice did not cover it" in await screen.press("summons.no")
+        await screen.submit()
+        await screen.tap_row("Mill Lane", "Covered by the notice")
+        await screen.add_decision("Mill Lane", "That the council object.")
+        assert "That the council object." in screen.read_row("Mill Lane")[1]

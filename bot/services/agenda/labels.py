@@ -76,9 +76,11 @@ def _label_rows(rows: tuple[_Row, ...]) -> dict[str, Label]:
     above = {ident: [heading for heading in list_headings(ident, stored) if heading in listed] for ident in listed}
     in_sequence = _select_in_sequence(list(listed.values()), above)
     labels = dict(zip(in_sequence, label_in_order(tuple(in_sequence.values())), strict=True))
+    taken = {label.cited for label in labels.values()} | {strip_marks(row.typed or "") for row in listed.values()}
     for ident in sorted(listed, key=lambda ident: len(above[ident])):
         if ident not in labels:
-            labels[ident] = _label_under(labels[above[ident][0]], listed[ident].typed or "", labels.values())
+            labels[ident] = _label_under(labels[above[ident][0]], listed[ident].typed or "", taken)
+            taken.add(labels[ident].cited)
 
     headings = {ident: next(iter(above[ident]), None) for ident in listed}
     with_parts = set(headings.values())
@@ -101,21 +103,26 @@ def _select_in_sequence(rows: Sequence[_Row], above: Mapping[str, Sequence[str]]
     selected: dict[str, str | None] = {}
     open_headings: Sequence[str] = ()
     for row in rows:
-        if not (row.heading and is_relative(row.typed, numbers)):
-            selected[row.id] = row.typed
-        elif not above[row.id]:
-            selected[row.id] = ""  # Its heading has gone, and it must not seem to be under another.
-        elif row.typed != SUB_ITEM and row.heading in open_headings and row.heading in selected:
-            selected[row.id] = row.typed
-        else:
-            continue
+        is_dependent = bool(row.heading) and is_relative(row.typed, numbers)
+        if above[row.id] and (is_dependent or _is_compound(row.typed or "")):
+            heading = above[row.id][0]
+            if row.typed == SUB_ITEM or heading not in open_headings or heading not in selected:
+                continue
+        # If its heading has gone, a letter must not seem to be under another.
+        selected[row.id] = "" if is_dependent and not above[row.id] else row.typed
         open_headings = (row.id, *above[row.id])
     return selected
 
 
-def _label_under(heading: Label, typed: str, others: Iterable[Label]) -> Label:
+def _is_compound(number: str) -> bool:
+    """Return whether a number includes its heading's, as 3.1 and 3(a) do."""
+    return number not in ("", SUB_ITEM) and not _get_style(strip_marks(number))
+
+
+def _label_under(heading: Label, typed: str, taken: Collection[str]) -> Label:
+    if _is_compound(typed):
+        return Label(typed, strip_marks(typed))
     if typed == SUB_ITEM:
-        taken = {label.cited for label in others}
         cited = next(part for n in count(1) if (part := f"{heading.cited}.{n}") not in taken)
     else:
         cited = f"{heading.cited}({strip_marks(typed)})"
@@ -157,7 +164,8 @@ def label_in_order(typed: tuple[str | None, ...]) -> tuple[Label, ...]:
 
 def is_part_of(cited: str, heading: str) -> bool:
     """Return whether a number belongs under another, as 3.1, 3a and 3(a) do under 3 or 3.0."""
-    cited, heading = cited.removesuffix(".0"), heading.removesuffix(".0")
+    cited = re.sub(r"\.0(?=[A-Z]*$)", "", cited)
+    heading = heading.removesuffix(".0")
     rest = cited.removeprefix(heading)
     return rest != cited and re.match(r"[.(]|[a-z]$" if heading[-1:].isdigit() else r"[.(]|\d", rest) is not None
 

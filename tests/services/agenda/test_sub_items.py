@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from dataclasses import fields
 from datetime import timedelta
+from random import Random
 
 import pytest
 
 from bot.rules.facts.record import Ruling
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.labels import label_items
 from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
 from bot.services.agenda.summons import AnswerSummons, answer_summons
 from bot.services.console.opening_items import OpenItem
@@ -245,6 +247,12 @@ async def test_a_new_number_is_obeyed_if_nothing_is_lost(world):
         (BULLETED, "Pay", 1, "3. Staff, 3.1 Grievance, 3.2 Pay, 4. Hall, 4.1 Roof"),
         (BULLETED, "Grievance", 1, "3. Staff, 3.1 Pay, 4. Hall, 4.1 Roof, 3.2 Grievance"),
         (LETTERED, "Grievance", 1, "3. Staff, a) Pay, 4. Hall, a) Roof, 3(b) Grievance"),
+        (
+            "3. Staff\n3.1 Pay\n3.2 Grievance\nHall\n- Roof",
+            "Grievance",
+            1,
+            "3. Staff, 3.1 Pay, 4. Hall, 4.1 Roof, 3.2 Grievance",
+        ),
         (LETTERED, "Roof", -1, "3. Staff, a) Pay, b) Grievance, 4(a) Roof, 4. Hall"),
     ],
 )
@@ -348,3 +356,31 @@ async def test_the_recorder_says_whether_a_headings_notice_covered_a_later_part(
     assert await find_refusal("Leave") == code
     await act_on(world, meeting, "Leave", answer_summons, AnswerSummons, was_listed=True)
     await carry(world, meeting, "Leave")
+
+
+@pytest.mark.parametrize("seed", range(10))
+async def test_no_series_of_edits_exposes_a_part_or_shows_it_under_another_heading(world, seed):
+    choose = Random(seed).choice
+    meeting = await called(world, matters=choose([*STYLES, DEEP]) + "\nParking")
+    await mark(world, meeting, "Staff")
+    private = set(await list_confidential(world, meeting))
+    for step in range(20):
+        title = choose(list(await read_items(world, meeting)))
+        number = choose(["", "3.", "4.", "7.", "3.1", "4.2", "7.1", "3.1.1", "b)"])
+        match choose(["move", "move", "renumber", "renumber", "add", "mark", "remove"]):
+            case "move":
+                await move(world, meeting, title, choose([-3, -1, 1, 3]))
+            case "renumber":
+                await renumber(world, meeting, title, number)
+            case "add":
+                await add(world, meeting, title=f"{number} Plot{step}")
+            case "mark" if title not in private:
+                await mark(world, meeting, title, choose(["", "Tenders"]))
+            case "remove" if title != "Pay":
+                await act_on(world, meeting, title, remove_item, RemoveItem)
+        items = {item.id: item for item in (await read_items(world, meeting)).values()}
+        labels = await world.look(lambda tx: label_items(tx.items(meeting)))
+        for item in items.values():
+            heading = items.get(item.heading)
+            assert item.confidential or not (item.title in private or (heading and heading.confidential))
+            assert item.heading or not labels[item.id].heading, ", ".join(await titles(world, meeting))
