@@ -43,6 +43,7 @@ from bot.services.decisions.casting_vote import (
 from bot.services.decisions.decision_types import fit_type_to_cost, infer_type
 from bot.services.meetings.attendance import NoteActing, note_acting
 from bot.services.meetings.beginning import Preside, preside
+from bot.services.meetings.covered_parts import COVERS
 from bot.services.meetings.ending_votes import CloseVote, close_vote
 from bot.services.meetings.everybody import NobodyDeclares, nobody_declares
 from bot.services.meetings.guests_invited import NAME_LIMIT, InviteGuest, invite_guest
@@ -453,6 +454,7 @@ def _plan_put(
         rescinds=rescinds,
         is_different_question=bool(values.get("different")),
         same_matter=same_matter or {},
+        covers=tuple(values[COVERS].split(",")) if COVERS in values else None,
         can_ask=True,
     )
     chosen = choose_service(terms, command, how)

@@ -171,9 +171,7 @@ def _mark_decisions(tx: Transaction, item: AgendaItem) -> None:
         decision = tx.lock_decision(tabled.decision, exclusive=True) if is_affected else None
         if decision is None:
             continue
-        scope = find_motion_scope(tx, tabled)
-        reasons = (other.confidential for other in (scope.item, *scope.parts) if other.confidential is not None)
-        reason = next(reasons, None)
+        reason = find_motion_scope(tx, tabled).confidential
         tx.update_decision(decision.id, confidential=reason)
         decision = replace(decision, confidential=reason)
         if reason is not None:

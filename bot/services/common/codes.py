@@ -374,6 +374,7 @@ CODES: Mapping[str, str] = {
     "not-the-reviewer": "Only someone who rules on interests, and has none in either matter, says if two are the same.",
     "matter-answered": "Someone has already said whether the two matters are the same.",
     "matter-being-voted-on": "A vote on spending in the same matter has no result yet. Facts: ref.",
+    "covers-unanswered": "A motion under a heading must say which of its parts it covers.",
     "same-matter-unanswered": "The form must say whether it continues an earlier matter. Facts: title, ref or held_at.",
     "recused-on-matter": "No one can take chair's action on a matter from which they were ruled out. Facts: ref.",
     # --- ballots -------------------------------------------------------------------------------------

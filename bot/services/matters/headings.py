@@ -24,6 +24,11 @@ class Scope:
     parts: tuple[AgendaItem, ...] = ()
     """Those of its own parts that the motion covers."""
 
+    @property
+    def confidential(self) -> str | None:
+        """Why the motion is confidential, or None. A part already has its heading's reason."""
+        return next((item.confidential for item in (self.item, *self.parts) if item.confidential is not None), None)
+
 
 def find_scope(tx: Transaction, item: AgendaItem, covers: Collection[str] | None = None) -> Scope:
     """Return an item's scope. `covers` has the IDs of its parts, by default those of the motion that is being put."""

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel, Ruling
 from bot.services.matters.headings import find_motion_scope, find_scope, list_parts
-from bot.services.matters.interests import list_interests
+from bot.services.matters.interests import has_interest, list_interests
 from storage.facts import InError
 
 if TYPE_CHECKING:
@@ -44,6 +44,13 @@ def list_decision_interests(tx: Transaction, decision: Decision) -> tuple[Matter
         return list_interests(tx, decision.matter)
     scope = find_motion_scope(tx, tabled)
     return _add_covered(tx, _map_own_interests(tx, scope.item), scope.parts)
+
+
+def has_stake(tx: Transaction, motion: Decision, person: str) -> bool:
+    """Return whether someone has an interest in a motion, or in a part of its item that they could leave out of it."""
+    tabled = tx.tabled(motion.id)
+    parts = [] if tabled is None or tabled.covers is None else list_parts(tx.items(tabled.meeting), tabled.item)
+    return any(has_interest(tx, matter, person) for matter in (motion.matter, *(part.matter for part in parts)))
 
 
 def _map_own_interests(tx: Transaction, item: AgendaItem) -> dict[str, MatterInterest]:

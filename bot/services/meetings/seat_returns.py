@@ -17,11 +17,13 @@ from bot.services.record.ties import find_casting_voter, is_waiting_tie
 from storage.facts import PresenceState, SittingState
 
 if TYPE_CHECKING:
+    from collections.abc import Collection
+
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.transaction import Transaction
 
 
-def return_seats(tx: Transaction, meeting: MeetingFacts, item: str) -> MeetingFacts:
+def return_seats(tx: Transaction, meeting: MeetingFacts, item: str, covers: Collection[str] = ()) -> MeetingFacts:
     """Seat again each member who made room for a deputy, as the meeting moves to `item` (an ID, or "" for none).
 
     A deputy stays if they may vote instead on that item too, or still have a casting vote to give.
@@ -30,7 +32,7 @@ def return_seats(tx: Transaction, meeting: MeetingFacts, item: str) -> MeetingFa
     if not displaced or open_at(tx, meeting.meeting.id):
         return meeting
     following = tx.item(item) if item else None
-    interests = list_item_interests(tx, following) if following else ()
+    interests = list_item_interests(tx, following, covers) if following else ()
     still_replaced = {interest.declared_by for interest in interests if interest.ruling is Ruling.SEND_ALTERNATE}
     for seat, member in displaced.items():
         if member not in still_replaced and not _has_casting_vote(tx, meeting, seat):

@@ -15,6 +15,7 @@ from bot.rules.terms.by_class import as_for
 from bot.services.agenda.coming import update_agendas
 from bot.services.agenda.declarations import note_asked, unasked
 from bot.services.agenda.drafts import forget_motions
+from bot.services.agenda.item_interests import apply_to_item
 from bot.services.agenda.next_attempts import attempt_now
 from bot.services.agenda.summons import check_business_notified, check_motion_notice
 from bot.services.alternates.applied_mandates import carry_over
@@ -33,9 +34,11 @@ from bot.services.decisions.opening import enter
 from bot.services.decisions.proposal import Draft, OpenDecision
 from bot.services.decisions.reopening import find_reopened
 from bot.services.decisions.rescinding import follow_last_attempt
-from bot.services.matters.interests import list_ruled_out
+from bot.services.matters.headings import find_scope
 from bot.services.matters.resemblance import Wording
+from bot.services.matters.shared_interests import list_item_interests
 from bot.services.meetings.closing_checks import check_consensus
+from bot.services.meetings.covered_parts import choose_covered
 from bot.services.meetings.decided_since import check_not_decided_since, mark_later_business
 from bot.services.meetings.ending_votes import close_now
 from bot.services.meetings.hand_over import check_chair_is_free, check_chair_is_known
@@ -132,6 +135,8 @@ class PutDecision:
     """It asks something other than its agenda item, so the proxies that have an instruction cast no vote."""
     is_separate: bool = False
     """It replaces nothing, whatever its wording. A form gives this answer in `same_matter` instead."""
+    covers: tuple[str, ...] | None = None
+    """The IDs of the item's parts that it covers, if the form asked."""
 
 
 @service_result
@@ -156,11 +161,17 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
     if item is None or meeting is None:
         return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "tabling", meeting, command.act.person) or _check_item(tx, meeting.at_item(item.id), item)
-    meeting = meeting if finding else return_seats(tx, meeting, item.id)
+    if finding is not None:
+        return refuse_at(tx, "decision", finding, meeting)
+    covers = choose_covered(tx, meeting.meeting, item, command.covers, can_ask=command.can_ask)
+    if isinstance(covers, FieldErrors):
+        return covers
+    item = replace(item, motion_covers=covers)
+    meeting = return_seats(tx, meeting, item.id, (covers or "").split())
     roll = take_roll(tx, meeting, item)
-    if command.can_ask:
-        finding = finding or check_chair_is_known(tx, roll, item)
+    finding = check_chair_is_known(tx, roll, item) if command.can_ask else None
     if (finding := finding or check_chair_is_free(roll)) is not None:
+        tx.update_item(item.id, motion_covers=covers)  # The next step then asks who takes the chair for these parts.
         return refuse_at(tx, "decision", finding, meeting)
     read = _read_rescinding(tx, item, replace(command, title=clean_text(command.title) or name_after_item(item)))
     return read if isinstance(read, FieldErrors) else _check_and_put(tx, meeting, roll, item, read)
@@ -345,7 +356,7 @@ def _build_open_decision(
         channel=Channel.MEETING,
         under=f"{item.title}\n{item.words}",
         agreed=command.consensus == AGREED,
-        confidential=item.confidential or "",
+        confidential=find_scope(tx, item).confidential or "",
         after=command.replaces if command.rescinds else put_before(tx, item),
         matter=item.matter if item.matter in command.same_matter else "",
     )
@@ -384,7 +395,10 @@ def _check_item(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> Fin
 
 def _check_not_ruled_out(tx: Transaction, roll: MeetingRoll, item: AgendaItem, draft: Draft) -> Finding | None:
     """Return a finding if the actor is ruled out of the matter, and the item's chair or a secretary can put it."""
-    meeting, ruled_out = roll.meeting, list_ruled_out(tx, item.matter) | roll.ruled_out_people
+    meeting = roll.meeting
+    ruled_out = roll.ruled_out_people.union(
+        interest.declared_by for interest in list_item_interests(tx, item) if interest.recuses
+    )
     if tx.act.person not in ruled_out:
         return None
     others = {meeting.presider or "", *tx.officers(meeting.body.id, SECRETARIAT)} - ruled_out - {""}
@@ -429,17 +443,20 @@ def _put(
         looked_at=clean_text(form.looked_at) or None,
         supported_by=",".join(dict.fromkeys(form.supported_by)) or None,
         counted=False if form.is_uncounted else form.is_counted or None,
+        covers=item.motion_covers,
     )
     tx.add_tabled(tabled)
     if decision.again_of:  # Any sooner, the item would have no motion, and could be taken off as finished business.
         update_agendas(tx, decision.body)
-    tx.update_item(item.id, progress="", motion_text=None, motion_cost=None)
+    tx.update_item(item.id, progress="", motion_text=None, motion_cost=None, motion_covers=item.motion_covers)
     forget_motions(tx, item.meeting, item.id)
     carry_over(tx, decision, house.meeting.id, set_aside=form.is_different_question)
     data = {"meeting": house.meeting.id, "item": item.id, "agreed": agreed, "presiding": tabled.presiding}
     data |= {"supported_by": tabled.supported_by.split(",")} if tabled.supported_by else {}
     tx.log(house.body.id, "slack:decision:put-to-the-meeting", data, decision=decision.id)
     let_those_there_act(tx, house, decision, now, votes=not agreed)
+    if item.heading:
+        apply_to_item(tx, item, announce=False)
     apply_to_decision(tx, decision)
     tx.update_sitting(house.meeting.id, item=item.id)
     if form.is_in_slack and not (agreed or was_entered_late(house.meeting, decision)):

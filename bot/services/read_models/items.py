@@ -12,9 +12,7 @@ from bot.services.agenda.summons import Summoned, map_summoned
 from bot.services.common.visibility import WITHHELD
 from bot.services.conflicts.items_ahead import DECIDED
 from bot.services.matters.interests import get_interest_id
-from bot.services.matters.shared_interests import (
-    list_item_interests,
-)
+from bot.services.matters.shared_interests import list_item_interests
 from bot.services.meetings.quorum import find_lost_quorum, out_of_reach_now, quorum_on, quorum_on_item
 from bot.services.people.room import is_agreed
 from bot.services.read_models.decision import Via
@@ -123,6 +121,8 @@ class PutBrief:
     later_outcome: Outcome | None = None
     """The outcome now, if the announced one was still waiting for something, such as a signature."""
     conditions: Conditions = NO_CONDITIONS
+    covers: tuple[str, ...] | None = None
+    """The IDs of the parts that it covers. None if its item had no parts."""
 
     @property
     def status(self) -> DecisionStatus:
@@ -353,6 +353,7 @@ def _load_motion(tx: Transaction, meeting: MeetingFacts, tabled: Tabled, decisio
         decision=with_cost(tx, decision),
         spending=_find_status(tx, decision, meeting.meeting.id),
         item=tabled.item,
+        covers=None if tabled.covers is None else tuple(tabled.covers.split()),
         rescinds=original.ref if (original := find_rescinded(tx, decision)) else "",
         agreed=is_agreed(tx, decision, tabled),
         looked_at=tabled.looked_at or "",

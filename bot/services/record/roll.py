@@ -130,7 +130,7 @@ def take_roll(
 
 def find_unconfirmed_at(tx: Transaction, meeting: MeetingFacts, item: AgendaItem | None) -> frozenset[str]:
     """Return the deputies present whose email address keeps them out of an item, because it is confidential."""
-    if item is None or item.confidential is None:
+    if item is None or find_scope(tx, item).confidential is None:
         return frozenset()
     deputies = (person for seat, person in meeting.there.items() if person != meeting.holders.get(seat, person))
     return frozenset(person for person in deputies if find_unconfirmed(tx, meeting.body.id, person))

@@ -17,6 +17,7 @@ from bot.rules.facts.findings import OPEN_QUESTIONS, Result
 from bot.rules.facts.record import Channel, Choice
 from bot.services.common.write_ups import has_card
 from bot.services.matters.interests import has_interest
+from bot.services.matters.shared_interests import has_stake
 from bot.services.people.seats import map_departures
 from bot.services.record.ratification_votes import judged_there
 from bot.services.record.rules_input import build_record
@@ -55,7 +56,7 @@ def find_motion_doubt(tx: Transaction, meeting: MeetingFacts, facts: DecisionFac
     if _may_carry(outcome) and has_avoided_rule(tx, motion) and not _had_card(tx, facts):
         return Doubt(why="cost", author=motion.cost_confirmed_by or tx.act.person)
     authors = list_recorders(tx, facts) or (tx.act.person,)
-    author = next((person for person in authors if has_interest(tx, motion.matter, person)), "")
+    author = next((person for person in authors if has_stake(tx, motion, person)), "")
     why = "interest" if author else find_meeting_doubt(meeting)
     if not why and _may_carry(outcome):
         # If the terms want the Chair's word on each result anyway, one tap gives it for the whole meeting.
@@ -70,7 +71,7 @@ def _has_possible_doubt(tx: Transaction, meeting: MeetingFacts, facts: DecisionF
     if motion.cost_confirmed_by or terms.confirmation is not None or find_meeting_doubt(meeting):
         return True
     authors = list_recorders(tx, facts) or (tx.act.person,)
-    is_interested = any(has_interest(tx, motion.matter, person) for person in authors)
+    is_interested = any(has_stake(tx, motion, person) for person in authors)
     return is_interested or bool(_find_stake(terms, motion, motion.channel))
 
 

@@ -22,7 +22,7 @@ from bot.services.common.messages import refresh_notification
 from bot.services.common.permissions import check_timing, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.write_ups import Batch, hold_motion, queue_receipts
-from bot.services.matters.interests import list_ruled_out
+from bot.services.matters.shared_interests import list_decision_interests
 from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.record.named_votes import mark_recorded_vote
 from bot.services.record.owing_votes import list_outstanding_votes, list_uncast_proxies
@@ -283,7 +283,8 @@ def check_recorder(tx: Transaction, meeting: MeetingFacts, decision: Decision) -
     """Return a finding if the actor is ruled out of a motion, and so can't record its votes."""
     tabled = tx.tabled(decision.id)
     roll = take_roll(tx, meeting, tx.item(tabled.item) if tabled else None)
-    if tx.act.person in list_ruled_out(tx, decision.matter) | roll.ruled_out_people:
+    ruled_out = {interest.declared_by for interest in list_decision_interests(tx, decision) if interest.recuses}
+    if tx.act.person in ruled_out | roll.ruled_out_people:
         return not_met(meeting.terms, "hands-ruled-out", "conflicts")
     return None
 

@@ -13,12 +13,14 @@ from bot.services.console.steps import Stage
 from bot.services.console.ways import list_ways
 from bot.services.decisions.amounts import is_not_stated, money_named
 from bot.services.decisions.decision_types import fit_type_to_cost, infer_type, is_type_decided_by_cost, is_type_settled
+from bot.services.meetings.covered_parts import COVERS
 from bot.services.meetings.running import is_split
 from bot.services.record.matter_links import FIELD_PREFIX
 from bot.text import holder_of, strong
 from bot.views.components import form
 from bot.views.components.blocks import Block, actions, button, section
 from bot.views.components.form import Field, question
+from bot.views.console.covered_parts import ask_covered
 from bot.views.console.parts import Entered, Middle, ask, get_item, get_motion, list_choices, name_person, render_quote
 from bot.views.decisions import consulted, funding
 from bot.views.decisions.layout import join_facts
@@ -231,6 +233,8 @@ def ask_further(console: Console, errors: Mapping[str, Finding], words: Words) -
     for name, finding in errors.items():
         if name.startswith(FIELD_PREFIX):
             yield from render_question(name, finding, words)
+        elif name == COVERS:
+            yield ask_covered(item.item.id, console.meeting, words)
         elif name == MONEY:
             yield commits(finding, words)
             if not item.item.motion_cost and "amount" not in errors:  # The answer may be that it has a cost.

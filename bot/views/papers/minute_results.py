@@ -13,6 +13,7 @@ from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Channel, Choice
 from bot.rules.forecast.ratified import count_proxy_votes, count_votes
 from bot.rules.terms.by_class import as_for
+from bot.services.matters.headings import list_parts
 from bot.services.record.decision_status import FINAL, State, has_casting_vote
 from bot.text import body_words, own
 from bot.text.marks import plainly
@@ -148,10 +149,19 @@ def _quote_decision(label: str, lead: str, decision: Decision, words: Words) -> 
     return Para(runs=(*before, *text, Run(words=f" ({decision.ref})")), look="decision")
 
 
+def _describe_uncovered(put: PutBrief, brief: MeetingBrief, words: Words) -> str:
+    """Name the sub-items that a motion under their heading left out, because their interests did not apply to it."""
+    if put.covers is None:
+        return ""
+    parts = list_parts((entry.item for entry in brief.items), put.item)
+    numbers = [brief.labels[part.id].cited for part in parts if part.id not in put.covers and part.id in brief.labels]
+    return words.say("minute-not-covered", count=len(numbers), numbers=words.listing(numbers)) if numbers else ""
+
+
 def _introduce_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[str]:
     sentences = [words.say("minutes-looked-at", said=own(put.looked_at, MAX_QUOTE))] if put.looked_at else []
     sentences = [words.say("full-stop", sentence=sentence.removesuffix(".")) for sentence in sentences]
-    sentences.append(who_was(put.decision.consulted, words))
+    sentences += [_describe_uncovered(put, brief, words), who_was(put.decision.consulted, words)]
     names = [
         who and (own(brief.names.get(who, ""), NAME) or name_person(who, brief, words)) for who in put.supported_by
     ]
