@@ -44,7 +44,8 @@ class Console:
             plain = block_id.partition("~")[0]
             is_hands = plain.startswith("hands.") and plain.split(".", 2)[2] == name
             is_count = plain.startswith("count.") and f"count.{plain.rpartition('.')[2]}" == name
-            return plain == name or is_hands or is_count or (name == "notes" and plain.startswith("notes."))
+            prefixes = {"notes": "notes.", "replaces": "same.replaces."}
+            return plain == name or is_hands or is_count or plain.startswith(prefixes.get(name, ()))
 
         inputs = (block for block in self.view["blocks"] if block["type"] == "input")
         return next((block for block in inputs if has_name(block["block_id"])), None)

@@ -32,9 +32,10 @@ from bot.services.record.checkpoints import words_at_close
 from bot.services.record.chosen_budget import find_report_options
 from bot.services.record.confirmation_requests import WaitingEntry, list_action_request, list_requests
 from bot.services.record.confirmers import is_answerable, list_authors, list_confirmers, list_withdrawers
+from bot.services.record.decision_status import IN_FORCE
 from bot.services.record.displaced_votes import find_displaced_seats
 from bot.services.record.dispute_stage import led_to_dispute
-from bot.services.record.disputes import dispute_of, is_in_force, list_successors
+from bot.services.record.disputes import dispute_of, list_successors
 from bot.services.record.early_close import closes_when_all_vote, is_in_last_wait
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.first_asked import find_first_asked
@@ -52,7 +53,7 @@ from bot.services.record.rules_input import build_record, load_facts
 from bot.services.record.signatories import naming_of
 from bot.services.record.spending import find_spending_status, list_commitments
 from bot.services.record.spending_reports import with_cost
-from bot.services.record.status_facts import is_unannounced
+from bot.services.record.status_facts import is_unannounced, read_status
 from bot.services.record.ties import (
     find_casting_end,
     find_casting_voter,
@@ -239,7 +240,7 @@ def _describe_replaced(tx: Transaction, decision: Decision) -> Replaced | None:
     )
     halted = follows and not refused and decision.id in {later.id for later in list_successors(tx, earlier)}
     title, disputed = to_everybody(earlier).title, led_to_dispute(tx, earlier.id)
-    in_force = is_in_force(tx, earlier)
+    in_force = read_status(tx, earlier).state in IN_FORCE
     return Replaced(
         ref=earlier.ref, title=title, halted=halted, disputed=disputed, in_force=in_force, committed=committed
     )

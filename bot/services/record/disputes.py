@@ -10,7 +10,14 @@ from bot.rules.facts.record import Choice, UnnamedCount
 from bot.services.common.permissions import not_met
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.meeting_entries import has_waiting_refusal
-from bot.services.record.outcomes import has_later_version, is_rescinded_by, list_later_votes, opened_again, outcome_now
+from bot.services.record.outcomes import (
+    has_later_version,
+    is_rescinded_by,
+    is_unconfirmed_replacement,
+    list_later_votes,
+    opened_again,
+    outcome_now,
+)
 from bot.services.record.presence_denials import denials, is_undermined, list_readings, without
 from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState
@@ -120,7 +127,7 @@ def dispute_of(tx: Transaction, facts: DecisionFacts) -> Dispute | None:
     is_left_to_new_vote = False
     if not stands and not again:  # A disputed decision is not in force, so any new vote takes its place.
         again = list_later_votes(tx, facts.decision)
-        gone = bool(again and outcome.waiting_for)
+        gone = bool(outcome.waiting_for) and not all(is_unconfirmed_replacement(tx, vote) for vote in again)
         is_left_to_new_vote = any(_was_objected_by(tx, facts.decision, meetings, vote.opened_at) for vote in again)
     return Dispute(
         seats=tuple(objected.values()),

@@ -53,12 +53,45 @@ def opened_again(tx: Transaction, decision: Decision) -> tuple[Decision, ...]:
     """Return the later decisions that take the place of this one, so that nothing more follows from it.
 
     A carried decision gives way only to another that was carried. Any other gives way as soon as a new vote starts.
+    A result that is waiting does not give way to a replacement that has yet to be confirmed.
     """
     if not has_later_version(tx, decision):
         return ()
     if _find_result(tx, decision, as_confirmed=True) is Result.CARRIED and not _is_left_unconfirmed(tx, decision):
         return list_replacements(tx, decision)
-    return list_later_votes(tx, decision)
+    return _list_overriding_votes(tx, decision)
+
+
+def _list_overriding_votes(tx: Transaction, decision: Decision) -> tuple[Decision, ...]:
+    """Return the later votes that stop a decision which is not in force.
+
+    An unconfirmed defeat does stop it, or it could be completed and paid after members had turned it down. A tie is
+    never revived, because its casting vote would hold up the meeting.
+    """
+    later = list_later_votes(tx, decision)
+    outcome = ended(tx, decision) if later else None
+    if outcome is None or outcome.result is not Result.UNDETERMINED or not outcome.waiting_for:
+        return later
+    overriding: list[Decision] = []
+    for vote in later:
+        if is_unconfirmed_replacement(tx, vote) or _await_one_nomination(tx, decision, vote):
+            overriding += _list_overriding_votes(tx, vote)
+        else:
+            overriding.append(vote)
+    return tuple(overriding)
+
+
+def is_unconfirmed_replacement(tx: Transaction, vote: Decision) -> bool:
+    """Return whether a later version will be carried once a second person confirms it."""
+    return is_unconfirmed(tx, vote) and _find_result(tx, vote, as_confirmed=True) is Result.CARRIED
+
+
+def _await_one_nomination(tx: Transaction, *motions: Decision) -> bool:
+    """Return whether one answer from the Chair will decide all these motions together."""
+    outcomes = [ended(tx, motion) for motion in motions]
+    if not all(outcome is not None and outcome.awaits_nomination for outcome in outcomes):
+        return False
+    return len({tabled.meeting for motion in motions if (tabled := tx.tabled(motion.id))}) == 1
 
 
 def has_later_version(tx: Transaction, decision: Decision) -> bool:

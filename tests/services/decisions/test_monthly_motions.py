@@ -8,6 +8,7 @@ import pytest
 
 from bot.services.people.meeting_facts import ItemQuery
 from bot.services.read_models.meeting import meeting_of_item
+from bot.services.record.status_facts import read_status
 from bot.text import words
 from bot.views.decisions.entries import render_entry_request
 from bot.views.decisions.same_matter import render_question
@@ -67,7 +68,10 @@ async def write_up_month(world, day, *, matter=None):
 
 async def reply_to(world, meeting, asked, reply):
     (item,) = await m.matters(world, meeting)
-    replies = {field.removeprefix("same."): reply for field in asked.errors}
+    ((field, question),) = asked.errors.items()
+    if question.code == "replaced-unanswered":
+        reply = question.facts["ids"][-1] if reply == "replaces" else "different"
+    replies = {field.removeprefix("same."): reply}
     return await m.put(world, meeting, SECRETARY, item.id, can_ask=True, same_matter=replies, **PAYMENT)
 
 
@@ -91,9 +95,12 @@ async def test_a_third_payment_replaces_only_the_one_that_the_question_names(wor
 
     meeting, asked = await write_up_month(world, 28, matter=second.matter if is_linked else None)
     ((field, question),) = asked.errors.items()
-    assert (question.facts["ref"], question.facts["carried"]) == (second.ref, second.ref)
-    offered = {option["value"] for option in render_question(field, question, words())[1]["element"]["options"]}
-    assert ("different" in offered, "rescinds" in offered) == (not is_linked, 1 in confirmed)
+    offered = {option["value"] for option in render_question(field, question, words())[-1]["element"]["options"]}
+    if is_linked:
+        assert offered == {"different", first.id, second.id}
+    else:
+        assert (question.facts["ref"], question.facts["carried"]) == (second.ref, second.ref)
+        assert ("different" in offered, "rescinds" in offered) == (True, 1 in confirmed)
     third = await carry(world, meeting, await reply_to(world, meeting, asked, reply))
     assert third.again_of == (second.id if reply == "replaces" else None)
     request = render_entry_request(await world.brief(third.id, m.LEAD), words())
@@ -136,7 +143,7 @@ async def test_after_a_replacement_the_question_names_the_version_in_force(world
     standing = first if is_refused else second
 
     meeting, asked = await write_up_month(world, 28, matter=first.matter)
-    assert [question.facts["carried"] for question in asked.errors.values()] == [standing.ref]
+    assert [question.facts["refs"] for question in asked.errors.values()] == [(standing.ref,)]
     third = await carry(world, meeting, await reply_to(world, meeting, asked, reply))
     accepted(await answer(world, "lead", third.id))
     assert await get_spent(world) == (400 if reply == "replaces" else 800)
@@ -151,7 +158,27 @@ async def test_the_words_of_a_payment_that_was_replaced_unconfirmed_replace_noth
     await finish_meeting(world, meeting)
     accepted(await answer(world, "lead", second))
     if is_at_meeting:
-        _, third = await write_up_month(world, 28, matter=first.matter)
+        third = await reply_to(world, *await write_up_month(world, 28, matter=first.matter), "same")
     else:
         third = await world.open(**PAYMENT | {"title": "Wages", "date": "2026-12-14"})
     assert await world.look(lambda tx: tx.decision(accepted(third).decision).again_of) is None
+
+
+@pytest.mark.parametrize("is_first_confirmed", [False, True])
+@pytest.mark.parametrize("is_correct", [False, True])
+async def test_a_payment_reads_as_replaced_only_once_its_replacement_is_confirmed(
+    world, is_first_confirmed, is_correct
+):
+    async def get_state():
+        return await world.look(lambda tx: read_status(tx, tx.decision(first.id)).state)
+
+    await set_up(world)
+    first = await carry(world, *await write_up_month(world, 26))
+    if is_first_confirmed:
+        accepted(await answer(world, "lead", first.id))
+    before = await get_state()
+    meeting, asked = await write_up_month(world, 27)
+    second = await carry(world, meeting, await reply_to(world, meeting, asked, "replaces"))
+    assert await get_state() == before
+    accepted(await answer(world, "lead", second.id, is_correct=is_correct))
+    assert await get_state() == ("replaced" if is_correct else before)

@@ -346,10 +346,10 @@ async def test_the_same_wording_with_another_cost_never_replaces_spending_unaske
     await enters(world)
     meeting, text = await gathered(world, SEATS[1:]), "That we approve the bid."
     await carry_motion(world, meeting, 1500, text)
-    repeated = await carry_motion(world, meeting, 1500, text, can_ask=True)
+    repeated = await carry_motion(world, meeting, 1500, text)
     asked = await put(world, meeting, decision_class="financial", amount=str(amount), text=text, can_ask=True)
-    assert asked.errors["replaces"].code == "same-words-as-spending"
-    await carry_motion(world, meeting, 700, "That we buy leaflets.", can_ask=True)
+    assert [question.facts["ids"] for question in asked.errors.values()] == [(repeated,)]
+    await carry_motion(world, meeting, 700, "That we buy leaflets.", can_ask=True, is_separate=True)
     await carry_motion(world, meeting, amount, text, can_ask=True, replaces=repeated)
     assert await get_spent(world) == amount + 700
 

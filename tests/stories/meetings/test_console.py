@@ -448,7 +448,7 @@ async def test_a_motion_whose_result_is_disputed_can_be_put_again_at_the_meeting
     assert "Disputed: Winter pressures" in chair.text
     await chair.go_to("Winter pressures")
     assert "Put motion again" in str(chair.view)
-    await chair.put(MOTION, "agreed")
+    await chair.put(MOTION, "agreed", replaces="Replaces")
     assert "Disputed" not in await chair.next_item()
 
 
