@@ -254,14 +254,6 @@ def _find_replaceable(tx: Transaction, decisions: tuple[Decision, ...], new: New
     return next((decision for decision in reversed(decisions) if stands(tx, decision)), None)
 
 
-def ask_if_additional(tx: Transaction, new: NewBusiness, earlier: Decision) -> FieldErrors | None:
-    """Ask whether a motion replaces or adds to the latest decision on its own matter, if that is `earlier`."""
-    if earlier != _find_replaceable(tx, tx.matter_decisions(new.matter), new) or not can_read(tx, earlier, new.person):
-        return None
-    question = _build_question(tx, earlier, new, earlier, None)
-    return FieldErrors(errors={FIELD_PREFIX + new.matter: replace(question, facts={**question.facts, "is_own": True})})
-
-
 def _find_open_vote(tx: Transaction, earlier: EarlierMatter) -> Decision | None:
     return next((decision for decision in earlier.decisions if is_open_spending_vote(tx, decision)), None)
 

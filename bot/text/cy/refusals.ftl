@@ -484,7 +484,6 @@ finding-sum-not-in-both = Defnyddiwch yr un symiau yn y ddwy iaith. Dim ond mewn
 finding-class-unknown = Dewiswch y math o benderfyniad
 finding-class-has-no-money = Dewiswch fath ar gyfer gwariant, neu tynnwch y gost. Mae’r math hwn ar gyfer penderfyniadau heb wariant
 finding-class-replaces-spending = Rhowch y gost gyfan fel gwariant, hyd yn oed os nad yw wedi newid. I atal y gwariant ar { $ref }, dewiswch ei ddiddymu yn lle hynny
-finding-same-words-as-spending = Nodwch fod hwn yn disodli { $ref }, sydd â’r un geiriad. Ar gyfer gwariant ar wahân, newidiwch y geiriad
 finding-replaced-not-in-force = Dewiswch benderfyniad arall, neu gadewch hwn yn wag. Nid yw hwnnw mewn grym ar yr eitem hon
 finding-money-unsaid = Dewiswch a yw hyn yn golygu gwariant
 finding-cost-not-here = Gwiriwch y gost{ $way ->

@@ -485,7 +485,6 @@ finding-sum-not-in-both = Use the same amounts in both languages. { $named } app
 finding-class-unknown = Choose the type of decision
 finding-class-has-no-money = Choose a type for spending, or remove the cost. This type is for decisions with no spending
 finding-class-replaces-spending = Enter the whole cost as spending, even if it hasn’t changed. To stop the spending on { $ref }, choose to rescind it instead
-finding-same-words-as-spending = Say that this replaces { $ref }, which has the same wording. For separate spending, reword the motion
 finding-replaced-not-in-force = Choose another decision, or leave this blank. That one isn’t in force on this item
 finding-money-unsaid = Choose whether this involves spending
 finding-cost-not-here = Check the cost{ $way ->
