@@ -24,7 +24,7 @@ from bot.services.agenda.items import is_late, is_other_business, set_title
 from bot.services.agenda.order import place_item
 from bot.services.agenda.other_business import can_raise, find_waiting_item, take_raised_item
 from bot.services.agenda.sub_items import store_added_heading, store_headings
-from bot.services.agenda.typed_items import add_linked_item, find_item_links
+from bot.services.agenda.typed_items import add_linked_item, find_item_links, find_numbered_heading
 from bot.services.common.fields import (
     ITEM_TITLE_LIMIT,
     REASON_LIMIT,
@@ -152,7 +152,7 @@ def add_item(tx: Transaction, command: AddItem) -> ItemAdded | Refusal | FieldEr
     is_title_only = not (command.words or command.papers or command.confidential)
     item = find_waiting_item(tx, meeting, command.title) if is_raised and is_title_only else None
     if item is None:
-        links = _find_links(tx, meeting, command)
+        links = _find_links(tx, meeting, command, line.label)
         if links.questions is not None:
             return links.questions
         meeting = prepared(tx, meeting, tx.now())
@@ -166,13 +166,14 @@ def add_item(tx: Transaction, command: AddItem) -> ItemAdded | Refusal | FieldEr
     return ItemAdded(item=item.id, meeting=meeting.meeting.id, title=command.title, late=needs_agreement)
 
 
-def _find_links(tx: Transaction, meeting: MeetingFacts, command: AddItem) -> Links:
+def _find_links(tx: Transaction, meeting: MeetingFacts, command: AddItem, label: str) -> Links:
     new = NewBusiness(
         body=meeting.body.id,
         person=command.act.person,
         wording=Wording(command.title, command.words),
         answers=command.same_matter,
         can_ask=command.can_ask,
+        heading=find_numbered_heading(tx.items(meeting.meeting.id), label),
     )
     return find_item_links(tx, new)
 
@@ -181,10 +182,7 @@ def _enter_item(
     tx: Transaction, meeting: MeetingFacts, command: AddItem, links: Links, label: str, *, late: bool
 ) -> AgendaItem:
     typed = {"title": command.title, "words": command.words, "papers": command.papers, "label": label or None}
-    apart = {item.matter for item in tx.items(meeting.meeting.id) if label and item.label}
-    item = add_linked_item(
-        tx, meeting, tx.now(), links, apart, late=late, confidential=command.confidential or None, **typed
-    )
+    item = add_linked_item(tx, meeting, tx.now(), links, late=late, confidential=command.confidential or None, **typed)
     tx.log(meeting.body.id, "slack:agenda:item-added", {"item": item.id, "late": late, "title": tx.text(item.title)})
     store_added_heading(tx, item)
     return item

@@ -178,8 +178,20 @@ def _apply_move(tx: Transaction, move: Move) -> None:
             carry_invitations(tx, earlier, meeting, successor)
             carry_heading(tx, earlier, successor)
     for item in move.remove:
+        if move.replaced_by is not None and not is_automatic(move.replaced_by):
+            _hand_over_papers(tx, item, move.replaced_by)
         if (meeting := load_meeting(tx, item.meeting)) is not None:
             _remove_item(tx, meeting, item)
+
+
+def _hand_over_papers(tx: Transaction, carried: AgendaItem, typed: AgendaItem) -> None:
+    """Give a carried-over item's papers to the one that takes its place, unless that has its own or is more public."""
+    if carried.confidential is not None and typed.confidential is None:
+        return
+    if carried.papers and not typed.papers:
+        tx.update_item(typed.id, papers=carried.papers, link_dates=carried.link_dates)
+    if carried.uploads and not typed.uploads:
+        tx.update_item(typed.id, uploads=carried.uploads)
 
 
 def _add_item(tx: Transaction, meeting: MeetingFacts, move: Move) -> AgendaItem | None:

@@ -5,13 +5,14 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from bot.services.agenda.labels import find_by_number, label_items, strip_marks
 from bot.services.agenda.leftovers import bring
 from bot.services.matters.resemblance import Wording
 from bot.services.record.matter_links import Doubt, NewBusiness, find_links
 from bot.services.record.matter_questions import record_links
 
 if TYPE_CHECKING:
-    from collections.abc import Collection
+    from collections.abc import Collection, Sequence
     from datetime import datetime
     from typing import Any
 
@@ -42,6 +43,12 @@ def find_line_links(tx: Transaction, meeting: MeetingFacts, title: str, heading:
         body=meeting.body.id, person=tx.act.person, wording=Wording(title), may_recur=True, heading=heading
     )
     return find_item_links(tx, new)
+
+
+def find_numbered_heading(items: Sequence[AgendaItem], number: str) -> str:
+    """Return the ID of the item that a new item with this number would be under, or ""."""
+    numbers = {label.cited: ident for ident, label in label_items(items).items()}
+    return find_by_number(strip_marks(number), numbers) or ""
 
 
 def find_item_links(tx: Transaction, new: NewBusiness) -> Links:

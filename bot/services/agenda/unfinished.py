@@ -67,7 +67,7 @@ def plan_matter(tx: Transaction, schedule: Schedule, matter: str) -> Move:
     in_time = [item for item in pending if item.state is ItemState.ACCEPTED and _is_no_later(schedule, item, target)]
     too_soon = [item for item in copies if is_automatic(item) and _is_too_soon(schedule.by_id[item.meeting], source)]
     if in_time := [item for item in in_time if item not in too_soon]:
-        survivor = min(in_time, key=lambda item: (schedule.by_id[item.meeting].meeting.held_at, item in copies))
+        survivor = min(in_time, key=lambda item: (schedule.by_id[item.meeting].meeting.held_at, is_automatic(item)))
         return Move(
             remove=tuple(item for item in copies if item != survivor and is_automatic(item)), replaced_by=survivor
         )

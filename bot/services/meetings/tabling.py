@@ -17,6 +17,7 @@ from bot.services.agenda.declarations import note_asked, unasked
 from bot.services.agenda.drafts import forget_motions
 from bot.services.agenda.item_interests import apply_to_item
 from bot.services.agenda.next_attempts import attempt_now
+from bot.services.agenda.resuming import resume_matter
 from bot.services.agenda.summons import check_business_notified, check_motion_notice
 from bot.services.alternates.applied_mandates import carry_over
 from bot.services.alternates.at_meetings import let_those_there_act
@@ -339,7 +340,11 @@ def _link_and_put(
     tx: Transaction, meeting: MeetingFacts, item: AgendaItem, links: Links, command: PutDecision
 ) -> DecisionPut | Refusal | FieldErrors:
     """Join the item to the earlier matter, then check the motion again, because rulings affect the chair and quorum."""
+    for earlier in links.same:
+        resume_matter(tx, item, earlier.id)
     matter = join_linked(tx, links, item.matter)
+    if item.proposed_by:  # It takes the place of any item that was carried over, with the proxy votes on that.
+        update_agendas(tx, item.body)
     record_links(tx, meeting.body, replace(links, doubts=()), item, command.act.person)
     answers = {matter: SAME, **command.same_matter}
     return put_decision(tx, replace(command, same_matter=answers, replaces=command.replaces or links.replaces))
