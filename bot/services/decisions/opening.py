@@ -202,7 +202,7 @@ def _check_other_votes(
     tx: Transaction, command: OpenDecision, draft: Draft, matters: list[str], corrects: str
 ) -> Finding | None:
     """Return why an unfinished vote stands in the way. A rescission has no cost, so it can't be counted twice."""
-    obstacle = check_no_waiting_tie(tx, matters, "", command.after)
+    obstacle = check_no_waiting_tie(tx, matters, command.after)
     if obstacle is not None or command.rescinds:
         return obstacle
     is_answered = bool(list_answers(command.same_matter))

@@ -15,7 +15,6 @@ from bot.services.meetings.decided_since import is_live, was_decided_since
 from bot.services.record.confirmers import is_answerable
 from bot.services.record.dispute_stage import led_to_dispute
 from bot.services.record.disputes import is_disputed
-from bot.services.record.entries import is_being_written_up, will_be_in_force
 from bot.services.record.lost_before import bare
 from bot.services.record.matter_links import SAME, can_motion_replace
 from bot.services.record.outcomes import ended, list_motions, list_versions, put_before
@@ -100,8 +99,6 @@ def ask_if_replacing(
 def _is_in_question(tx: Transaction, decision: Decision, text: str, *, has_cost: bool) -> bool:
     if (has_cost and is_spending(tx, decision)) or _repeats(tx, decision, text):
         return True
-    if is_being_written_up(tx, decision) and will_be_in_force(tx, decision):
-        return False  # It waits only for the one tap that confirms this whole meeting.
     return is_waiting(tx, decision) or is_disputed(tx, decision) or is_referred(tx, decision)
 
 

@@ -235,7 +235,7 @@ def _check_and_put(
     if (error := error or _check_all_heard(tx, roll, command, draft, agreed=agreed)) is not None:
         return error
     finding = check_may_put(tx, meeting, draft, tx.act.person) or _check_not_ruled_out(tx, roll, item, draft)
-    finding = finding or check_no_waiting_tie(tx, [item.matter], "", after)
+    finding = finding or check_no_waiting_tie(tx, [item.matter], after)
     finding = finding or inquorate(tx, meeting, item, draft.decision_class)
     finding = finding or check_not_decided_since(tx, meeting, earlier)
     finding = finding or _check_other_votes(tx, item, draft, command, earlier)

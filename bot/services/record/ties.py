@@ -22,7 +22,6 @@ from bot.services.people.elected_officers import map_officers_for_vote
 from bot.services.people.meeting_hours import TOGETHER
 from bot.services.people.presiding import Presider, presides_there, rank_officers
 from bot.services.people.seats import as_in_vote, seated_under
-from bot.services.record.lost_before import bare
 from bot.services.record.outcomes import ended, opened_again, outcome_now
 from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState, SittingState, Step, StepKind
@@ -228,7 +227,7 @@ def find_casting_end(tx: Transaction, facts: DecisionFacts, now: datetime) -> Ca
     return CastingEnd.NO_VOTER if find_casting_voter(tx, facts) is None else None
 
 
-def check_no_waiting_tie(tx: Transaction, matters: Iterable[str], text: str, after: str) -> Finding | None:
+def check_no_waiting_tie(tx: Transaction, matters: Iterable[str], after: str) -> Finding | None:
     """Return a finding if a tie on these matters must be settled before a new vote, which it could otherwise override.
 
     `after` is the ID of the decision that the new vote replaces. A vote that puts the tied proposal again is allowed.
@@ -237,16 +236,16 @@ def check_no_waiting_tie(tx: Transaction, matters: Iterable[str], text: str, aft
         if not is_waiting_tie(ended(tx, decision)) or opened_again(tx, decision):
             continue
         can_be_given = find_casting_end(tx, load_facts(tx, decision), tx.now()) is None
-        if can_be_given and not _puts_again(tx, decision, text, after):
+        if can_be_given and not _puts_again(tx, decision, after):
             return not_met(tx.terms_on(decision), "casting-vote-first", "tie", ref=decision.ref)
     return None
 
 
-def _puts_again(tx: Transaction, tie: Decision, text: str, after: str) -> bool:
-    """Return whether a new vote follows from the tie or, if it names no earlier decision, repeats its words."""
+def _puts_again(tx: Transaction, tie: Decision, after: str) -> bool:
+    """Return whether a new vote follows from the tie."""
     earlier = tx.decision(after) if after else None
     if earlier is None or earlier.body != tie.body or earlier.state is DecisionState.OPEN:
-        return bare(text) == bare(tie.text)
+        return False
     while earlier is not None and earlier.id != tie.id:
         earlier = tx.decision(earlier.again_of) if earlier.again_of else None
     return earlier is not None

@@ -199,8 +199,6 @@ def find_default_answers(console: Console, how: str, words: Words) -> dict[str, 
     decision_class = suggest_class(terms, has_cost=has_cost) if len(terms.classes) > 1 else next(iter(terms.classes))
     fields = (block for block in render_motion(console, Entered(), words).blocks if block["type"] == "input")
     others = {field["block_id"] for field in fields} - {"how", "class", "proposed_by", "seconded_by"}
-    if {decision.id for decision in item.replaceable} <= {put.decision.id for put in item.put}:
-        others.discard("replaces")  # A further motion under one item is nearly always a separate one.
     if others or not decision_class or _render_warnings(console, words):
         return None
     return {"how": how, "class": decision_class}

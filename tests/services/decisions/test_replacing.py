@@ -141,6 +141,14 @@ async def test_a_second_motion_is_asked_about_if_both_cost_money_or_the_wording_
     assert (await read(world, accepted(put).decision)).again_of is None
 
 
+async def test_a_second_motion_is_asked_about_if_the_first_is_waiting(world):
+    meeting = await nominations.without_the_lead(world, SEATS[1:])
+    await nominations.record(world, meeting)
+    first = accepted(await m.put(world, meeting, "gp", consensus="agreed", text=STOCK)).decision
+    (question,) = (await m.put(world, meeting, "gp", can_ask=True)).errors.values()
+    assert question.facts["ids"] == (first,)
+
+
 async def test_no_does_not_cover_a_decision_that_arose_after_the_question(world):
     meeting = await m.gathered(world, SEATS[1:])
     await carry_motion(world, meeting, 500, STOCK)
