@@ -7,6 +7,8 @@ from datetime import datetime, timedelta
 import pytest
 from playwright.async_api import expect
 
+from tests.stories.forms import find_option
+from tests.stories.meetings.running import called
 from tests.stories.workspace import CHANNEL
 from tests.stories.years import YEAR
 
@@ -42,3 +44,21 @@ async def test_a_ruling_applies_to_the_next_vote_until_the_lead_changes_it(demo,
     await window.sees("Ruling changed.")
     await demo.answer("U0DENTAL", "You can vote.", "vote.for")
     await demo.told("U0DENTAL", "Vote recorded")
+
+
+async def test_the_lead_lifts_a_ruling_for_one_sub_item(demo, visit):
+    demo.now = datetime.fromisoformat((await demo.move(seconds=1))["now"])
+    notice = await called(demo, matters="3. Funding bids\n3.1 Minor ailments\n3.2 Flu clinics")
+    await demo.slack.press("U0DENTAL", CHANNEL, notice["ts"], "item.conflict")
+    item = find_option(demo, "U0DENTAL", "item", "Funding bids")
+    await demo.fill_in("U0DENTAL", item=item, kind="financial", nature="My practice has made a bid.")
+    await demo.answer("U0LEAD", "also applies to its 2 sub-items", "item.rule.withdraw")
+    await demo.told("U0DENTAL", "also applies to its 2 sub-items")
+
+    window = await visit("U0LEAD", CHANNEL)
+    await window.go("Quorate – Messages")
+    await window.tap(await window.sees("Change for a sub-item"), "ruling.change-part")
+    await window.fill(part="3.2 Flu clinics", ruling="Can vote", reason="He has not bid for this one.")
+    await window.send()
+    await window.sees("except where it has been changed")
+    assert "Flu clinics" in (await demo.told("U0DENTAL", "you can vote on this item"))["text"]

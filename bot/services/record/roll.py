@@ -124,7 +124,8 @@ def take_roll(
     if unconfirmed is None:
         unconfirmed = find_unconfirmed_at(tx, meeting, item)
     at_item = replace(meeting.at_item(item_id), put_there=stand_ins)
-    mandates = apply_instructions(tx, list_mandates(tx, meeting), meeting.meeting.id, item and find_scope(tx, item))
+    scope = find_scope(tx, item) if item else None
+    mandates = apply_instructions(tx, list_mandates(tx, meeting), meeting.meeting.id, scope)
     return assemble_roll(at_item, interests, mandates, unconfirmed=unconfirmed)
 
 

@@ -36,7 +36,7 @@ async def confirmed(workspace, user, outcome):
     await workspace.until(lambda: any(outcome in m["text"] for m in workspace.slack.messages(CHANNEL, user)), outcome)
 
 
-async def called(workspace, ahead=10):
+async def called(workspace, ahead=10, matters="Winter pressures\nFlu clinics"):
     """Call an additional meeting as the Lead, and return its notice in the channel."""
     await workspace.slack.command(LEAD, CHANNEL, "/quorate meeting new")
     await workspace.slack.press_view(LEAD, "call.kind", "additional")
@@ -47,7 +47,7 @@ async def called(workspace, ahead=10):
         "date": day(workspace, 3),
         "time": "14:00",
         "place": "Town hall",
-        "matters": "Winter pressures\nFlu clinics",
+        "matters": matters,
     }
     outcome = await workspace.slack.submit(LEAD, values)
     assert set(outcome.errors) == {"date"}
