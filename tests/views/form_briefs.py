@@ -7,13 +7,17 @@ from datetime import date, timedelta
 
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel, Ruling
+from bot.rules.parsing.agendas import AgendaLine
+from bot.services.agenda.line_matching import Match
 from bot.services.bodies.matters import MattersBrief
 from bot.services.bodies.sub_groups import SubGroupsBrief
 from bot.services.conflicts.changed_rulings import RulingToChange
 from bot.services.decisions.budget_moves import Movable
 from bot.services.decisions.budgets import BudgetsBrief
+from bot.services.meetings.agenda_check import KEEP, AgendaCheck, LineAnswers, Row
 from bot.services.meetings.closing_checks import Unheard
 from bot.services.petitions.meeting_requests import AskingBrief
+from bot.services.read_models.agenda_check import AgendaCheckBrief
 from bot.services.read_models.proxy_votes import ProxyVotesForm
 from bot.services.read_models.uploads import ItemPaper
 from bot.services.record.budgets import BudgetBrief
@@ -24,6 +28,7 @@ from bot.views.bodies import budget_moves, budgets, guidance, matters
 from bot.views.decisions import comments, opening_form
 from bot.views.decisions.paper_fields import PaperOptions
 from bot.views.meetings import before_vote, confidences, edit_agenda, papers, uploads
+from bot.views.meetings.agenda_check import add_check
 from bot.views.meetings.apologies import render_apologies_form
 from bot.views.meetings.proxy_votes import render_recording_form
 from bot.views.minutes import corrections, notes
@@ -109,6 +114,16 @@ def _render_upload_forms(meeting):
     yield "erase a paper", uploads.preview_paper_erasure(upload, SAY)
 
 
+def _render_agenda_check(brief, own):
+    rows = tuple(
+        Row(key=entry.item.id, match=Match(item=entry.item), preset=preset, otherwise=(KEEP,))
+        for entry, preset in zip(brief.items, (KEEP, "L1"), strict=False)
+    )
+    check = AgendaCheck(meeting=None, lines={"L1": AgendaLine("3.", own)}, rows=rows, stored=())
+    form = edit_agenda.add_items(brief, SAY) | {"state": {"values": {}}}
+    return add_check(form, AgendaCheckBrief(check=check, meeting=brief), LineAnswers(), SAY, submit="submit-add-items")
+
+
 def _render_meeting_forms(own):
     sitting, closed = meeting_briefs.brief(own), meeting_briefs.closed(own)
     yield "confidential item", confidences.marking(sitting, SAY)
@@ -116,6 +131,7 @@ def _render_meeting_forms(own):
     ahead = replace(sitting, sitting=replace(sitting.sitting, state=SittingState.CALLED))
     yield "edit agenda", edit_agenda.edit_agenda(ahead, SAY)
     yield "edit heading", edit_agenda.edit_heading(ahead, SAY)
+    yield "check agenda", _render_agenda_check(ahead, own)
     yield "add items", edit_agenda.add_items(ahead, SAY)
     for name in ("edit_item", "move_to_part_two", "move_to_part_one", "remove_item"):
         yield name.replace("_", " "), getattr(edit_agenda, name)(ahead, ahead.items[1], SAY)

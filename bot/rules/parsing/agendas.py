@@ -15,6 +15,9 @@ SUB_ITEM = "•"
 """The label of a line that has no number, and was bulleted or indented under another."""
 _CELL_GAP = " · "
 _TIME = re.compile(r"\d\s*(?:[ap]\.?m|mins?|minutes)\b", re.IGNORECASE)
+_CLOCK = re.compile(r"\d\d?:\d\d ?(?:[ap]m)?", re.IGNORECASE)
+_QUOTED_CELL = re.compile(r'(?<=\t)"((?:[^"\t\n]|"")*\n(?:[^"\t]|"")*)"(?![^\t\r\n])')
+"""A spreadsheet puts quotation marks around a cell that has several lines."""
 _MIN_INDENT = 2
 _WORD_SUB_BULLET = re.compile(r"^\s*o\t")
 _BULLET = re.compile(r"^[•·◦▪▫‣⁃●○■□➢➤✓✔☐*–—\ue000-\uf8ff-] +(?=\S)")
@@ -46,6 +49,7 @@ class AgendaLine:
 
 def separate_cells(text: str) -> str:
     """Put a visible separator between the cells of each row that was copied from a table, but not after its number."""
+    text = _QUOTED_CELL.sub(lambda cell: " ".join(cell[1].replace('""', '"').split()), text)
     return "\n".join(map(_separate_row, text.splitlines()))
 
 
@@ -54,6 +58,8 @@ def _separate_row(row: str) -> str:
     if not cells[1:]:
         return row
     indent = row[: len(row) - len(row.lstrip())]
+    if _CLOCK.fullmatch(cells[0]) and is_label(cells[1]):
+        cells.insert(0, cells.pop(1))
     number = _NUMBER.fullmatch(cells[0])
     if len(cells[0]) == 1 or (number and number.end("label") == len(cells[0])):
         return f"{indent}{cells[0]}\t{_CELL_GAP.join(cells[1:])}"

@@ -6,11 +6,11 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
-from bot.rules.parsing.agendas import SUB_ITEM, Standing, bullet_indented_lines, is_whole_agenda, separate_cells
+from bot.rules.parsing.agendas import SUB_ITEM, Standing, bullet_indented_lines, separate_cells
 from bot.services.agenda.items import enter_item, is_automatic, is_in_notice
-from bot.services.agenda.labels import label_in_order, label_items
 from bot.services.agenda.line_matching import Match, is_about_decision, list_headings, match_lines, normalise_title
-from bot.services.agenda.order import arrange_lines, is_listed
+from bot.services.agenda.order import arrange_lines, gather_parts, is_listed, store_order
+from bot.services.agenda.revised import arrange_revision, is_revision
 from bot.services.agenda.standing import is_place_for_minutes
 from bot.services.agenda.sub_items import store_pasted_headings
 from bot.services.agenda.typed_items import add_linked_item, find_line_links
@@ -71,8 +71,8 @@ def enter_lines(
         for at, heading in enumerate(list_headings(lines))
         if at not in placed
     }
-    sets_numbers = any(line.label for line in lines) or is_whole_agenda(lines)
-    _release_numbers(tx, items, lines, set(existing.values()))
+    is_revised = is_revision(items, lines, existing.values())
+    sets_numbers = is_revised or any(line.label not in ("", SUB_ITEM) for line in lines)
     added: list[AgendaItem] = []
     in_order: list[AgendaItem] = []
     for at, line in enumerate(lines):
@@ -82,27 +82,26 @@ def enter_lines(
             fields = {"title": line.title, "label": line.label or None, "late": late, "is_placed": False}
             added.append(add_linked_item(tx, meeting, tx.now(), links[at], **fields))
             in_order.append(added[-1])
-    arrange_lines(
-        tx, meeting.meeting.id, [item.id for item in in_order if is_listed(item) and item.confidential is None]
-    )
-    store_pasted_headings(tx, meeting.meeting.id, [item.id for item in in_order])
+    pasted = [item.id for item in in_order]
+    if is_revised:
+        arrange_revision(tx, items, lines, pasted)
+    else:
+        has_labels = any(line.label for line in lines)
+        moving = (item for item in in_order if has_labels or not item.label)
+        part_one = [item.id for item in moving if is_listed(item) and item.confidential is None]
+        arrange_lines(tx, meeting.meeting.id, part_one)
+    store_pasted_headings(tx, meeting.meeting.id, pasted)
+    _order_part_two(tx, meeting.meeting.id, pasted)
     return added
 
 
-def _release_numbers(
-    tx: Transaction, items: Sequence[AgendaItem], lines: Sequence[AgendaLine], placed: set[str]
-) -> None:
-    """An item that a revised agenda leaves out gives up its number, and its parts theirs, if a line now has it."""
-    if not any(item.label and item.id in placed for item in items):
-        return
-    labels = zip(lines, label_in_order(tuple(line.label for line in lines)), strict=True)
-    used = {label.cited for line, label in labels if line.label not in ("", SUB_ITEM)}
-    numbers = label_items(items)
-    released = set()
-    for item in (item for item in items if item.id in numbers and item.id not in placed):
-        if item.heading in released or (item.label and numbers[item.id].cited in used):
-            released.add(item.id)
-            tx.update_item(item.id, label=SUB_ITEM if item.heading in released else None)
+def _order_part_two(tx: Transaction, meeting: str, pasted: Sequence[str]) -> None:
+    """Put the confidential items that have lines in the order of those lines, in the places that they occupy."""
+    items = tx.items(meeting)
+    part_two = {item.id: item for item in items if item.id in pasted and is_listed(item) and item.confidential}
+    in_order = (part_two[ident] for ident in pasted if ident in part_two)
+    if store_order(tx, [next(in_order) if item.id in part_two else item for item in items]):
+        gather_parts(tx, meeting, {item.id for item in items if item.heading in part_two})
 
 
 def _place_item(
@@ -113,12 +112,9 @@ def _place_item(
     title = item.title if match.is_hidden else _choose_title(meeting, item, line)
     # The line is remembered, so that it is withheld from the notice with the item, and suggested if pasted again.
     former = [known for known in dict.fromkeys((*item.titles, line.title)) if known and known != title]
-    label = line.label if sets_numbers else item.label
-    changes = {"title": title, "label": label or None, "former_titles": "\n".join(former) or None}
-    if any(getattr(item, name) != value for name, value in changes.items()):
-        tx.update_item(item.id, **changes)
-        data = {"item": item.id, "label": line.label, "title": tx.text(line.title)}
-        tx.log(item.body, "slack:agenda:item-edited", data)
+    label = line.label if sets_numbers else item.label or line.label
+    tx.update_item(item.id, title=title, label=label or None, former_titles="\n".join(former) or None)
+    tx.log(item.body, "slack:agenda:item-edited", {"item": item.id, "label": line.label, "title": tx.text(line.title)})
     if match.standing is Standing.MATTERS_ARISING and is_place_for_minutes(replace(item, title=title)):
         tx.update_item(item.id, renamed_at=tx.now())  # So that minutes which come later don't take its place.
     return item

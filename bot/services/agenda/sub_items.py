@@ -83,9 +83,14 @@ def store_pasted_headings(tx: Transaction, meeting: str, pasted: Sequence[str]) 
 
 def can_renumber(tx: Transaction, item: AgendaItem, number: str | None) -> bool:
     """Return False if the number names another heading with safeguards, while the item must keep its present one."""
-    if not item.heading:
+    return not item.heading or can_put_under(tx, item, _find_named_heading(tx, replace(item, label=number)))
+
+
+def can_put_under(tx: Transaction, item: AgendaItem, named: AgendaItem | None) -> bool:
+    """Return False if the item would be listed under a heading whose safeguards it can't take without losing others."""
+    if not item.heading or named is None or named.id == item.heading:
         return True
-    present, named = tx.item(item.heading), _find_named_heading(tx, replace(item, label=number))
+    present = tx.item(item.heading)
     return not (_loses_safeguards(tx, item, present, named) and _loses_safeguards(tx, item, named, present))
 
 

@@ -15,8 +15,9 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding
 from bot.rules.parsing.agendas import is_whole_agenda
 from bot.services.agenda.leftovers import take_off
-from bot.services.agenda.line_matching import Match, match_lines, normalise_title
+from bot.services.agenda.line_matching import Match, list_headings, match_lines, normalise_title
 from bot.services.agenda.pasted import check_lines, enter_lines
+from bot.services.agenda.sub_items import can_put_under
 from bot.services.common.fields import FieldErrors, wrong_fields
 from bot.services.meetings.agenda_renaming import check_title, find_title_links, rename
 from storage.facts import ItemKind
@@ -159,7 +160,7 @@ def check_answers(tx: Transaction, check: AgendaCheck, answers: LineAnswers | No
         unchecked = FieldErrors(errors={name: Finding(code=UNCHECKED, met=False, reading="entry")})
         if answers.version != check.version:
             return unchecked
-        if (errors := _check_rows(check, answers)) is not None:
+        if (errors := _check_rows(tx, check, answers)) is not None:
             return errors
         if not all(check.get_answer(row, answers) for row in check.rows):
             return unchecked
@@ -167,8 +168,9 @@ def check_answers(tx: Transaction, check: AgendaCheck, answers: LineAnswers | No
     return wrong_fields({name: check_lines(list(check.lines.values()), tx.items(check.meeting.meeting.id), placed)})
 
 
-def _check_rows(check: AgendaCheck, answers: LineAnswers) -> FieldErrors | None:
+def _check_rows(tx: Transaction, check: AgendaCheck, answers: LineAnswers) -> FieldErrors | None:
     uses = Counter(check.get_answer(row, answers) for row in check.rows)
+    headings = _map_chosen_headings(check, answers)
     errors: dict[str, Finding | None] = {}
     for row in check.rows:
         answer = check.get_answer(row, answers)
@@ -176,9 +178,22 @@ def _check_rows(check: AgendaCheck, answers: LineAnswers) -> FieldErrors | None:
             continue
         if uses[answer] > 1:
             errors[ROW_PREFIX + row.key] = Finding(code="line-chosen-twice", met=False, reading="entry")
+        elif row.match.item and not can_put_under(tx, row.match.item, headings[answer]):
+            errors[ROW_PREFIX + row.key] = Finding(code="heading-fixed", met=False, reading="entry")
         elif (item := _find_renamed(row.match, check.lines[answer])) and item.id in check.stored:
             errors[ROW_PREFIX + row.key] = check_title(check.meeting, item, check.lines[answer].title)
     return wrong_fields(errors)
+
+
+def _map_chosen_headings(check: AgendaCheck, answers: LineAnswers) -> dict[str, AgendaItem | None]:
+    """Return the nearest existing item that each line is under, by the line's key."""
+    keys = list(check.lines)
+    chosen = {check.get_answer(row, answers): row.match.item for row in check.rows}
+    headings: dict[str, AgendaItem | None] = dict.fromkeys(keys)
+    for key, above in zip(keys, list_headings(list(check.lines.values())), strict=True):
+        if above is not None:
+            headings[key] = chosen.get(keys[above]) or headings[keys[above]]
+    return headings
 
 
 def _find_renamed(match: Match, line: AgendaLine) -> AgendaItem | None:
@@ -210,12 +225,14 @@ def apply_answers(tx: Transaction, check: AgendaCheck, answers: LineAnswers | No
     for row in check.rows:
         if answers and row.match.item and check.get_answer(row, answers) == LEAVE_OFF:
             take_off(tx, check.meeting, row.match.item)
-    added = enter_lines(tx, check.meeting, lines, late=late, matches=matches)
-    has_waiting_title = False
+    renamed = []
     for match in matches if answers else ():
         if match.line is not None and (item := _find_renamed(match, lines[match.line])):
-            item = tx.item(item.id) or item
             title = lines[match.line].title
-            links = find_title_links(tx, item, title, {}, can_ask=False)
-            has_waiting_title |= rename(tx, check.meeting, item, title, links, can_wait=late)
-    return Pasted(added=added, has_waiting_title=has_waiting_title)
+            renamed.append((item, title, find_title_links(tx, item, title, {}, can_ask=False)))
+    added = enter_lines(tx, check.meeting, lines, late=late, matches=matches)
+    waiting = [
+        rename(tx, check.meeting, tx.item(item.id) or item, title, links, can_wait=late)
+        for item, title, links in renamed
+    ]
+    return Pasted(added=added, has_waiting_title=any(waiting))

@@ -110,6 +110,8 @@ def test_a_number_with_no_title_keeps_all_its_words():
         ("3.\tWinter plan\tLead\t\tPaper A\t", "3. Winter plan · Lead · Paper A"),
         ("Item 3\tWinter plan\tLead", "3 Winter plan · Lead"),
         ("3. Winter plan\tLead", "3. Winter plan · Lead"),
+        ("10:15\t3.1\tWinter plan", "3.1 10:15 · Winter plan"),
+        ('3.\t"Winter\n""plan"""\tLead', '3. Winter "plan" · Lead'),
         ("•\tWinter plan", "Winter plan"),
         ("\tWinter plan\t", "Winter plan"),
     ],

@@ -248,3 +248,47 @@ async def test_a_line_places_a_ratification(world):
     await (await show(world, meeting, f"3. {item.title} review", f"4. To ratify: {item.title}")).answer()
     assert (await ids(world, meeting))["4"] == item.id
     assert [business.label for business in await matters(world, meeting)] == ["3."]
+
+
+@pytest.mark.parametrize(
+    ("first", "revised", "expected"),
+    [
+        (
+            "I. Apologies|II. Roof|III. Hall|IV. Park",
+            "I. Hall|II. Apologies|III. Roof",
+            "I. Hall|II. Apologies|III. Roof|IV. Park",
+        ),
+        (
+            "1. Roof|a. Tiles|b. Lead|2. Hall|3. Park",
+            "1. Hall|2. Roof|a. Lead",
+            "1. Hall|2. Roof|a. Lead|2.1 Tiles|3. Park",
+        ),
+        ("1. Roof|1.1 Tiles|1.2 Lead|2. Hall", "1. Hall|2. Roof|2.1 Tiles", "1. Hall|2. Roof|2.1 Tiles|2.2 Lead"),
+        ("1. Roof|1.1 Tiles|1.2 Lead|2. Hall", "1. Roof|1.2 Lead|2. Hall", "1. Roof|1.1 Tiles|1.2 Lead|2. Hall"),
+        ("1. Roof|2. Hall|3. Park|4. Pond", "2. Park|3. Hall", "1. Roof|2. Park|3. Hall|4. Pond"),
+        ("7. Roof|8. Hall|10. AOB", "Park|AOB", "7. Roof|8. Hall|9. Park|10. AOB"),
+        ("1. Roof|2. Hall|3. AOB", "Park|Hall|AOB|Date", "2. Park|3. Hall|4. Roof|5. AOB|6. Date"),
+    ],
+)
+async def test_a_revised_agenda_keeps_its_order_around_what_it_leaves_out(world, first, revised, expected):
+    meeting = await called(world, matters="")
+    for text in (first, revised):
+        await (await show(world, meeting, *text.split("|"))).answer()
+    assert [title for title in await titles(world, meeting) if DECLARATIONS not in title] == expected.split("|")
+
+
+async def test_a_sub_item_cannot_be_listed_under_a_ruling_that_would_not_apply_to_it(world):
+    meeting = await called(world, matters="3. Eyes\n3.1 Funding\n4. Teeth")
+    for number, member in (("3", "optometry"), ("4", "dental")):
+        await rule(world, await declare(world, (await ids(world, meeting))[number], member), Ruling.WITHDRAW)
+    check = await show(world, meeting, "3. Eyes", "4. Teeth", "4.1 Funding")
+    assert list_codes(await check.answer({"3.1 Funding": "4.1 Funding"})) == ["heading-fixed"]
+
+
+async def test_part_two_is_in_the_order_of_its_lines(world):
+    meeting = await called(world, matters="")
+    for title in ("Pay", "Lease"):
+        await add(world, meeting, title=title, confidential="Commercial")
+    lines = [*FINAL, "6. Lease", "a. Rent", "7. Pay"]
+    await (await show(world, meeting, *lines)).answer()
+    assert await titles(world, meeting) == lines

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+from functools import partial, update_wrapper
 from random import Random
 
 from bot.services.common.rehearsal import make_rehearsal
@@ -23,7 +25,10 @@ class RepastingPlayer(Player):
         lines = {subject: f"{numbers[subject]} {title}" for subject, title in titles.items()}
         text = "\n".join(("1. Apologies", "2. Declarations of interest", *lines.values()))
         reworded = [row.subject for row in self.story.business if titles.get(row.subject, row.title) != row.title]
-        self.paste(text, {self.items[subject]: lines[subject] for subject in reworded})
+        service = partial(paste_and_check, {self.items[subject]: lines[subject] for subject in reworded})
+        self.entry.require(
+            update_wrapper(service, add_items), AddItems, SECRETARY, meeting=self.entry.meeting, titles=text
+        )
         # The meeting follows the pasted agenda, whichever item each of its numbers has become.
         by_number = {item.label: item.id for item in self.entry.database.read().items(self.entry.meeting)}
         self.items |= {subject: by_number[number] for subject, number in numbers.items()}
@@ -38,17 +43,16 @@ class RepastingPlayer(Player):
         kept = random.sample(list(titles), len(titles) - (random.random() < 0.3))
         return {subject: titles[subject] for subject in kept}
 
-    def paste(self, text: str, reworded: dict[str, str]) -> None:
-        """Choose the line of each reworded item, and accept every other preset."""
-        form = {"meeting": self.entry.meeting, "titles": text}
-        check = self.entry.database.run(make_rehearsal(preview_added_items), AddItems, SECRETARY, **form)
-        keys = {str(line): key for key, line in check.lines.items()}
-        chosen = {}
-        for row in check.rows:
-            line = reworded.get(row.match.item.id) if row.match.item else None
-            chosen[row.key] = keys[line] if line else row.preset or KEEP
-        answers = LineAnswers(version=check.version, chosen=chosen)
-        self.entry.require(add_items, AddItems, SECRETARY, line_answers=answers, **form)
+
+def paste_and_check(reworded: dict[str, str], tx, command: AddItems):
+    """Choose the line of each reworded item, and accept every other preset."""
+    check = make_rehearsal(preview_added_items)(tx, command)
+    keys = {str(line): key for key, line in check.lines.items()}
+    chosen = {}
+    for row in check.rows:
+        line = reworded.get(row.match.item.id) if row.match.item else None
+        chosen[row.key] = keys[line] if line else row.preset or KEEP
+    return add_items(tx, replace(command, line_answers=LineAnswers(version=check.version, chosen=chosen)))
 
 
 def compare(story: Story) -> Differences:
