@@ -121,7 +121,9 @@ async def test_an_interest_in_a_sub_item_leaves_the_rest_of_the_item_alone(tmp_p
         ]
         await screen.tap_row("Mill Lane", "Record interest")
         await screen.submit(member=CAT, kind="Personal", nature="Lives next door", ruling="Left the room")
-        await screen.add_decision("Mill Lane", "That the verge be cut.")
+        await screen.tap_row("Mill Lane", "Decision")
+        await screen.press("summons.all")
+        await screen.submit(next="agreed", text="That the verge be cut.")
         await screen.add_decision("Top Field", "That the stile be replaced.")
         drains = await council.find_item("Drains")
         await screen.fill_in("console.notes", **{f"note.{drains}": "They have been cleared."})

@@ -192,6 +192,15 @@ async def test_a_heading_made_confidential_afterwards_hides_its_parts_decisions_
     assert await list_confidential(world, await find_next(world)) == ["Pay"]
 
 
+async def test_a_motion_under_a_heading_is_confidential_while_any_part_that_it_covers_is(world):
+    meeting = await gathered(world, matters=NUMBERED)
+    motion = await carry(world, meeting, "Staff")
+    steps = [("Pay", "Personal", "Personal"), ("Staff", "Legal", "Legal"), ("Staff", "", "Personal"), ("Pay", "", None)]
+    for title, reason, expected in steps:
+        await mark(world, meeting, title, reason)
+        assert await world.look(lambda tx: tx.decision(motion).confidential) == expected
+
+
 async def test_someone_who_is_ruled_out_of_a_part_cannot_open_it_through_its_heading(world):
     meeting = await called(world, matters=NUMBERED)
     await add(world, meeting, "gp", "5. Leases")
