@@ -8,6 +8,7 @@ from bot.services.agenda.items import enter_item, is_automatic, is_withdrawn, li
 from bot.services.agenda.order import place_item
 from bot.services.agenda.schedule import Schedule
 from bot.services.people.at_meeting import load_meeting
+from bot.services.people.proxy_vote_receipts import tell_proxy_voters
 from bot.services.record.dispute_stage import goes_to_dispute
 from bot.services.record.outcomes import led_to
 from bot.services.record.waiting_matters import COMES_BACK
@@ -119,6 +120,7 @@ def take_off(tx: Transaction, house: MeetingFacts, item: AgendaItem) -> None:
     tx.update_item(item.id, state=ItemState.NOT_TAKEN, settled_at=tx.now())
     place_item(tx, item)
     tx.log(house.body.id, "slack:agenda:item-left-out", {"item": item.id})
+    tell_proxy_voters(tx, item)
 
 
 def stood_there(tx: Transaction, meeting: Meeting, item: AgendaItem) -> bool:

@@ -146,7 +146,7 @@ def find_how(answer: Ratification | None) -> HowDecided:
 
 
 def _follow_proxies(vote: MeetingVote, before: MeetingVote, after: MeetingVote, edits: Edits) -> Iterator[Proxy]:
-    """Keep each instruction as it was counted, unless the correction changes its proxy. An item's heading can change."""
+    """Keep each instruction as it was counted, unless the correction changes its proxy. Headings can change."""
     stored = {proxy.grantor: proxy.instruction for proxy in vote.proxies}
     lodged = {mandate.seat for mandate in edits.proxies}
     for proxy in after.proxies:

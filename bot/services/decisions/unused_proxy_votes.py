@@ -38,7 +38,7 @@ def tell_unused(tx: Transaction, meeting: Meeting) -> None:
     for member, instructions in lodged.items():
         unused = (f"{UNUSED}{item}" for item in list_unused(tx, meeting, instructions))
         if entries := [entry for entry in unused if (member, entry) not in told]:
-            queue_receipts(tx, replace(batch, entries=(*batch.entries, *entries)), [member])
+            queue_receipts(tx, replace(batch, due_at=tx.now(), entries=(*batch.entries, *entries)), [member])
 
 
 def list_unused(tx: Transaction, meeting: Meeting, instructions: Instructions) -> list[str]:

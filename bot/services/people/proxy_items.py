@@ -52,7 +52,7 @@ def match_to_agenda(rows: Iterable[ProxyInstruction], agenda: Agenda) -> tuple[P
 
 
 def _map_returned(agenda: Agenda) -> dict[str, str]:
-    """Map each item that Quorate moved away to the one that it brought back, as it does for a late write-up."""
+    """Map each item that Quorate moved away to the one that it brought back."""
     moved = [item for item in agenda.values() if item.state is ItemState.NOT_TAKEN and not item.left_off_by]
     automatic = sorted((item for item in agenda.values() if not item.proposed_by), key=lambda item: item.proposed_at)
     return {

@@ -105,11 +105,10 @@ proxy-votes-no-quorum = Nid yw pleidleisiau procsi yn cyfrif tuag at y cworwm.
 proxy-votes-over = Mae’r cyfarfod drosodd. Os gohiriwyd eitem i gyfarfod arall, nid yw eich pleidlais yn mynd gyda hi.
 proxy-votes-heading = Mae’r bleidlais hon hefyd yn cyfrif ar bob is-eitem sydd heb ei phleidlais ei hun.
 proxy-votes-as-heading = Yr un fath â’i phennawd
-proxy-votes-changed = Gwiriwch eich pleidleisiau procsi. Mae eitem wedi’i hailenwi neu ei thynnu.
-proxy-votes-not-recorded = Nid yw’r cyfarfod hwn wedi’i gofnodi. Os cafodd ei gynnal, bydd eich pleidleisiau’n cyfrif pan gaiff ei gofnodi.
+proxy-votes-agenda-changed = Gwiriwch eich pleidleisiau procsi. Mae eitem wedi’i hailenwi neu ei thynnu.
 proxy-votes-item-removed = Nid yw’r eitem hon ar yr agenda mwyach. Nid yw eich pleidlais yn symud i eitem arall na chyfarfod arall.
 proxy-votes-item-renamed = Teitl newydd: { $title }
-proxy-votes-stands = { $choice ->
+proxy-votes-still-counts = { $choice ->
     [for] Os bydd canlyniad yn dibynnu ar y bleidlais hon, gofynnir i chi ei chadarnhau.
    *[other] Mae eich pleidlais yn dal i gyfrif.
 }

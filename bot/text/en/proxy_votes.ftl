@@ -105,11 +105,10 @@ proxy-votes-no-quorum = Proxies don’t count towards the quorum.
 proxy-votes-over = The meeting is over. If an item was deferred to another meeting, your vote does not go with it.
 proxy-votes-heading = This vote also counts on each sub-item that has no vote of its own.
 proxy-votes-as-heading = Same as its heading
-proxy-votes-changed = Check your proxy votes. An item has been renamed or removed.
-proxy-votes-not-recorded = This meeting has not been recorded. If it was held, your votes count when it is written up.
+proxy-votes-agenda-changed = Check your proxy votes. An item has been renamed or removed.
 proxy-votes-item-removed = This item is no longer on the agenda. Your vote does not move to another item or meeting.
 proxy-votes-item-renamed = New title: { $title }
-proxy-votes-stands = { $choice ->
+proxy-votes-still-counts = { $choice ->
     [for] If a result depends on this vote, you’ll be asked to confirm it.
    *[other] Your vote still counts.
 }

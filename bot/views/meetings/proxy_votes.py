@@ -206,8 +206,7 @@ def render_receipt(brief: MeetingBrief, data: Data, words: Words) -> Message:
             0, words.say("proxy-votes-received", how=words.say(f"received-{text_of(data, 'received')}"), day=day)
         )
     if data.get("is_agenda_changed") and any(vote.is_changed for vote in brief.own_proxy_votes):
-        lead = words.say("proxy-votes-changed")
-        notes += [words.say("proxy-votes-not-recorded")] if brief.missed else []
+        lead = words.say("proxy-votes-agenda-changed")
     row = _list_receipt_buttons(brief, is_recorded=bool(recorder), words=words)
     blocks = [*([rich(bullets(votes))] if votes else []), *([actions("proxyvotes", *row)] if row else [])]
     return render_about_meeting(brief, words, lead, notes, *blocks)
@@ -220,7 +219,7 @@ def _describe_lodged(vote: OwnProxyVote, brief: MeetingBrief, words: Words) -> s
     elif vote.former_title:
         lines.append(words.say("proxy-votes-item-renamed", title=item_title(vote.entry, words)))
         if brief.sitting.state != "closed" and vote.answer != NO_VOTE:
-            lines.append(words.say("proxy-votes-stands", choice=vote.answer))
+            lines.append(words.say("proxy-votes-still-counts", choice=vote.answer))
     if vote.covers_parts:
         lines.append(words.say("proxy-votes-heading"))
     return "\n".join(lines)

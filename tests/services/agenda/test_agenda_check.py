@@ -22,7 +22,9 @@ from tests.services.agenda.test_leftovers import extraordinary, refused_once
 from tests.services.agenda.test_next_agenda import get_first_meeting, list_items
 from tests.services.agenda.test_pasted import DECLARATIONS, EN, OTHER, WELCOME, finish, ids, paste, titles
 from tests.services.conflicts.test_item_conflicts import declare, rule
+from tests.services.inbox import Inbox
 from tests.services.meeting_world import HELD, LEAD, add, agree, attended, called, look, matters
+from tests.services.meetings.proxy_world import DENTIST, add_under, instruct
 from tests.services.meetings.test_following import carried
 from tests.services.meetings.test_meeting_others import COUNCIL
 from tests.services.world import PEOPLE, SECRETARY
@@ -292,3 +294,14 @@ async def test_part_two_is_in_the_order_of_its_lines(world):
     lines = [*FINAL, "6. Lease", "a. Rent", "7. Pay"]
     await (await show(world, meeting, *lines)).answer()
     assert await titles(world, meeting) == lines
+
+
+async def test_a_paste_that_renames_two_items_tells_a_proxy_voter_once(world):
+    meeting = await called(world, matters="")
+    items = [await add_under(world, meeting, None, title) for title in ("Physio", "Van")]
+    await instruct(world, meeting, dict.fromkeys(items, "for"))
+    check = await show(world, meeting, "1. Podiatry", "2. Minibus")
+    await check.answer({"Physio": "1. Podiatry", "Van": "2. Minibus"})
+    _, told = await Inbox(world, "proxy-votes").texts(DENTIST)
+    for line in ("Physio: For", "New title: Podiatry", "Van: For", "New title: Minibus"):
+        assert line in told
