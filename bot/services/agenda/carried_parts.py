@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.parsing.agendas import SUB_ITEM
-from bot.services.agenda.items import is_automatic, lies_ahead
+from bot.services.agenda.items import is_automatic, is_withdrawn, lies_ahead
 from bot.services.agenda.labels import label_items
 from bot.services.agenda.order import gather_parts, is_listed
 from bot.services.agenda.sub_items import set_heading
@@ -31,6 +31,13 @@ def carry_heading(tx: Transaction, source: AgendaItem, successor: AgendaItem) ->
         if source.inherits_confidentiality and is_automatic(successor):
             tx.update_item(successor.id, inherits_confidentiality=True)
         set_heading(tx, successor, heading)
+
+
+def restore_heading(tx: Transaction, item: AgendaItem) -> None:
+    """Give an item about a decision the heading that it had on this agenda, if it moved away and has come back."""
+    for earlier in tx.items(item.meeting) if item.decision else ():
+        if is_withdrawn(earlier) and (earlier.kind, earlier.decision) == (item.kind, item.decision):
+            carry_heading(tx, earlier, tx.item(item.id) or item)
 
 
 def rejoin_headings(tx: Transaction, meeting: str) -> None:

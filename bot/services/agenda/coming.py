@@ -14,7 +14,7 @@ from bot.rules.days.local_times import day_of
 from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Channel
 from bot.rules.parsing.agendas import can_mean_day
-from bot.services.agenda.carried_parts import carry_heading, rejoin_headings
+from bot.services.agenda.carried_parts import carry_heading, rejoin_headings, restore_heading
 from bot.services.agenda.from_below import answer_below, take_from_below
 from bot.services.agenda.invitations import carry_invitations
 from bot.services.agenda.items import enter_item, is_automatic, is_withdrawn, lies_ahead, names_matters
@@ -177,6 +177,7 @@ def _apply_move(tx: Transaction, move: Move) -> None:
         for earlier in move.remove or filter(None, [move.source]):
             carry_invitations(tx, earlier, meeting, successor)
             carry_heading(tx, earlier, successor)
+        restore_heading(tx, successor)
     for item in move.remove:
         if move.replaced_by is not None and not is_automatic(move.replaced_by):
             _hand_over_papers(tx, item, move.replaced_by)
