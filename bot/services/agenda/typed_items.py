@@ -12,7 +12,7 @@ from bot.services.record.matter_links import Doubt, NewBusiness, find_links
 from bot.services.record.matter_questions import record_links
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Sequence
+    from collections.abc import Sequence
     from datetime import datetime
     from typing import Any
 
@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
 
 def add_linked_item(
-    tx: Transaction, meeting: MeetingFacts, now: datetime, links: Links, apart: Collection[str] = (), **fields: Any
+    tx: Transaction, meeting: MeetingFacts, now: datetime, links: Links, apart: object = (), **fields: Any
 ) -> AgendaItem:
     """Enter an item in the matter that `links` gives it. `fields` are passed to `bring`."""
     del apart  # Accepted for callers of 0.4.0, in which a title could join matters.

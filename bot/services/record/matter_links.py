@@ -27,6 +27,7 @@ from bot.services.record.similar_matters import (
     was_dealt_with,
 )
 from bot.services.record.spending_reports import is_open_spending_vote
+from bot.services.record.waiting_matters import was_listed_beside
 from bot.services.record.withdrawn_actions import check_action_withdrawal, find_correctable
 from storage.facts import DecisionState, ItemState
 
@@ -260,7 +261,7 @@ def _find_open_vote(tx: Transaction, earlier: EarlierMatter) -> Decision | None:
 
 def _is_obvious(tx: Transaction, earlier: EarlierMatter, new: NewBusiness) -> bool:
     """Return whether to link a decision unasked, so that a caller without a form can't avoid a ruling or an attempt."""
-    if new.is_item or not earlier.identical:
+    if new.is_item or not earlier.identical or (new.is_motion and was_listed_beside(tx, earlier.id, new.matter)):
         return False
     if new.is_chairs_action or any(interest.ruling is not None for interest in earlier.interests):
         return True

@@ -123,6 +123,7 @@ same-matter-item = { $title } (agenda { $date })
 same-matter-question = Ai’r un mater yw hwn?
 same-matter-yes = Yr un mater ydyw
     .gloss = Mae ei fuddiannau a’i ddyfarniadau’n berthnasol.
+    .due-back = Mae’n parhau â’r busnes anorffenedig hwnnw, gydag unrhyw ddyfarniadau.
 same-matter-no = Mater gwahanol ydyw
     .gloss = Bydd eich ateb ar gofnod i’r sawl sy’n dyfarnu.
 same-matter-held-done = Nid yw hyn wedi’i benderfynu eto. Bydd { $who } yn cadarnhau yn gyntaf a yw’n fater gwahanol. Cewch neges gyda’r ateb.

@@ -124,6 +124,7 @@ same-matter-item = { $title } (agenda of { $date })
 same-matter-question = Is this the same matter?
 same-matter-yes = Yes, it’s the same matter
     .gloss = Its declared interests and rulings apply.
+    .due-back = It continues that unfinished business, with any rulings.
 same-matter-no = No, it’s a different matter
     .gloss = Your answer is recorded and shown to the person who rules.
 same-matter-held-done = This is not decided yet. { $who } must first confirm that it’s a different matter. You’ll get a message with the answer.

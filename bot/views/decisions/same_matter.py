@@ -67,7 +67,8 @@ def render_question(name: str, finding: Finding, words: Words) -> list[Block]:
     facts = finding.facts
     when = words.say("same-matter-later" if facts.get("is_later") else "same-matter-earlier")
     heading = rich(paragraph(f"{when}\n"), paragraph(name_occasion(facts, words), bold=True))
-    choices = [(SAME, words.say("same-matter-yes"), words.say("same-matter-yes.gloss"))]
+    effect = "same-matter-yes.due-back" if facts.get("preset") else "same-matter-yes.gloss"
+    choices = [(SAME, words.say("same-matter-yes"), words.say(effect))]
     if vote := text_of(facts, "vote"):
         choices = [
             (answer, words.say(key, ref=own(vote, TITLE)), words.say(f"{key}.gloss"))
