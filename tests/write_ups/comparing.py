@@ -16,11 +16,15 @@ from tests.write_ups.entering import NEWCOMER, name_deputy
 from tests.write_ups.player import Player
 
 Differences = dict[str, tuple[Any, Any]]
+RULES_BROKEN = frozenset({"inquorate", "inquorate-on-item", "proxy-against"})
+"""The refusals that a random story can deserve. Any other is a question that `Player` has yet to answer."""
 
 
 def compare_plays(control: Player, variant: Player) -> Differences:
     """Return both versions of each part of the record in which the two differ."""
     control.play()
+    unanswered = [codes for _, *codes in control.entry.refusals if RULES_BROKEN.isdisjoint(codes)]
+    assert not unanswered, f"both plays would skip a step: {unanswered}"
     expected = read_consequences(control)
     variant.play()
     found = read_consequences(variant)

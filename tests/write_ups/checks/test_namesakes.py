@@ -1,0 +1,14 @@
+"""A few stories for CI. `python -m tests.write_ups namesakes` plays more."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.tiers import in_long_tier
+from tests.write_ups.checks.namesakes import compare
+from tests.write_ups.stories import make_story
+
+
+@pytest.mark.parametrize("seed", [15, *in_long_tier([1, 6, 8, 10, 11])])
+def test_namesakes_change_nothing(seed):
+    assert compare(make_story(seed)) == {}
