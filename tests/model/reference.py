@@ -387,13 +387,33 @@ class Model:
         roll = self._take_roll(decision, rulings)
         if decision.objectors is not None:
             return count_consensus(self.committee, roll, decision.objectors)
-        failed_at = set()  # the earlier meetings that disagreed, since the group last agreed
-        for other in self.list_decisions(decision.matter) if self.committee is PMG else ():
+        failed_at = set()  # the earlier meetings that disagreed on this proposal, since the group last agreed
+        for other in self._list_earlier_versions(decision) if self.committee is PMG else ():
             if self.get_result(other) in ("carried", "lost"):
                 failed_at.clear()
             elif other.meeting is not decision.meeting and self.get_result(other) in ("referred", "disputed"):
                 failed_at.add(other.meeting.number)
         return count_vote(self.committee, roll, is_spending=decision.kind != ORDINARY, attempt=len(failed_at) + 1)
+
+    def _list_earlier_versions(self, decision: Decision) -> list[Decision]:
+        first = _find_original(decision)
+        return [other for other in self.decisions[: decision.number] if _find_original(other) is first]
+
+    def list_referrals(self, matter: str, results: tuple[str, ...] = ("referred", "deferred")) -> list[Decision]:
+        """List the motions with these results that still stand. An unrelated motion settles none (PMG 4.3, 5.2)."""
+        return [
+            motion
+            for motion in self.list_decisions(matter)
+            if self.get_result(motion) in results and not self._is_taken_over(motion)
+        ]
+
+    def _is_taken_over(self, motion: Decision) -> bool:
+        """Not settled: a rescission and an amendment are different questions, so one ends the other only if carried."""
+        for later in self.list_replacements(motion):
+            result, is_same_question = self.get_result(later), bool(later.rescinds) == bool(motion.rescinds)
+            if result == "carried" or (is_same_question and result not in ("open", "withdrawn", "inquorate")):
+                return True
+        return False
 
     def is_unopposed_plan(self, decision: Decision) -> bool:
         return decision.kind == PLANNED and not decision.is_called
@@ -774,6 +794,8 @@ class Model:
         return agenda | {("item", matter) for _, matter, _ in self.items if self._is_item_waiting(matter)}
 
     def _is_item_waiting(self, matter: str) -> bool:
+        if self.list_referrals(matter):
+            return True
         time, _, is_waiting = next(event for event in reversed(self.items) if event[1] == matter)
         motion = next((decision for decision in reversed(self.list_decisions(matter)) if decision.meeting), None)
         if motion is None:
@@ -781,13 +803,24 @@ class Model:
         result = self.get_result(motion)
         if any(motion.meeting.opened < meeting.opened < time for meeting in self.meetings):
             return is_waiting and not (motion.last_ruled > time and result in ("carried", "lost"))
-        if result in ("referred", "deferred", "disputed"):
-            return result != "disputed"
+        if any(
+            self._is_left_inquorate(other, time)
+            for other in self.list_decisions(matter)
+            if other.meeting is motion.meeting
+        ):
+            return True
+        if any(other.meeting is motion.meeting for other in self.list_referrals(matter, ("disputed",))):
+            return False
         return (
             is_waiting
             if time > max(motion.closed or time, motion.last_ruled)
             else result not in ("carried", "lost", "tied")
         )
+
+    def _is_left_inquorate(self, motion: Decision, finished: int) -> bool:
+        """Return whether a ruling that came after its item was finished left a motion undecided."""
+        is_inquorate = motion.last_ruled > finished and self.get_result(motion) == "inquorate"
+        return is_inquorate and not self._is_taken_over(motion)
 
     # Money
 
@@ -814,6 +847,12 @@ class Model:
             self.books.rescind(decision.rescinds)
         else:
             self.books.carry(decision)
+
+
+def _find_original(decision: Decision) -> Decision:
+    while earlier := decision.replaces or decision.rescinds:
+        decision = earlier
+    return decision
 
 
 def _without(rulings: dict[str, str], person: str) -> dict[str, str]:
