@@ -186,6 +186,11 @@ class Decision:
     """The largest amount in the text that prompted that question. None if none is known in its currency."""
     lacks_cost: bool | None = None
     """True if it is a motion to spend whose cost was not stated. It authorises nothing."""
+    was_asked: bool | None = None
+    """True if it continues only what `again_of` names. Otherwise it continues every referral on its matter.
+
+    It is None before 0.5.0, and from a Python caller who had no form to be asked in and gave no answer.
+    """
 
     @property
     def titles(self) -> tuple[str, ...]:

@@ -80,6 +80,7 @@ class Decisions(Row, table=True):
     named_pence: int | None = column(Number, nullable=True)
     cost_confirmed_by: str | None = None
     lacks_cost: bool | None = None
+    was_asked: bool | None = None
     unsettled: bool = flag(default=True)
     """Whether the decision may need follow-up. A check clears this, and later activity sets it again."""
     __table_args__ = (

@@ -383,9 +383,24 @@ class Author:
                 self.break_tie(label)
             if self.committee is CLUSTER and self.chance(0.5):
                 self.life.sign(label, self.chance(0.75))
+        if self.committee is PMG:
+            self.follow_split(matter)
         self.say_what_was_spent()
         if self.chance(0.7):
             self.life.finish_item(matter, self.pick(("done", "deferred")))
+
+    def follow_split(self, matter: str) -> None:
+        """Put compromises and unrelated motions under an item on which the partners have not agreed."""
+        for _ in range(self.pick((0, 1, 2))):
+            referrals = self.model.list_referrals(matter, ("referred", "deferred", "disputed"))
+            if not referrals:
+                return
+            self.life.go_back(matter)
+            if self.chance(0.5):
+                self.life.put_compromise(self.make_label(), self.pick(self.list_labels(referrals.__contains__)))
+            else:
+                self.life.put_motion(self.make_label(), matter, self.pick(AMOUNTS), False)
+            self.hold_vote()
 
     def break_tie(self, label: str) -> None:
         compare(self.life)

@@ -784,13 +784,17 @@ class Life:
         item = self.find_item(matter)
         require(item and item.state is ItemState.ACCEPTED)
         require(not by_consensus or self.committee is not PMG)
-        # PMG 4.3 does not say whether agreeing one motion at the second meeting starts the count again for the next.
+        # PMG 4.3 does not say whether the count starts again within the meeting that agreed at the second attempt.
+        versions = self.model.list_decisions(matter) if earlier else ()
         results = {
             (previous.meeting is self.meeting, self.model.get_result(previous))
-            for previous in self.model.list_decisions(matter)
+            for previous in versions
+            if self.model.books.get_commitment(previous) is self.model.books.get_commitment(earlier)
         }
         has_failed_before = not results.isdisjoint({(False, "referred"), (False, "disputed")})
         require(not has_failed_before or results.isdisjoint({(True, "carried"), (True, "lost")}))
+        disputes = self.model.list_referrals(matter, ("disputed",))
+        require(all(dispute.meeting is self.meeting for dispute in disputes))
         fields = {"item": item.id, "consensus": "agreed" if by_consensus else "vote", "declared": DECLARED}
         by = self.model.get_item_chair(self.meeting, matter) or self.chair
         require(not by_consensus or None not in self.model.get_rulings(matter).values())
@@ -832,6 +836,25 @@ class Life:
         )
         require(earlier.kind != PLANNED and (earlier.meeting or self.model.get_result(earlier) == "inquorate"))
         self._put(label, earlier.matter, self.forms[earlier], earlier, by_consensus=by_consensus)
+
+    @step
+    def go_back(self, matter: str) -> None:
+        """Return to an item that a split vote has just ended."""
+        require(self.meeting and not self.open_vote)
+        referrals = self.model.list_referrals(matter, ("referred", "deferred", "disputed"))
+        require(any(motion.meeting is self.meeting and not motion.last_ruled for motion in referrals))
+        item = self.find_item(matter)
+        require(item and item.state is not ItemState.ACCEPTED)
+        self.run(take_item, TakeItem, SECRETARY, item=item.id, reopen=True)
+
+    @step
+    def put_compromise(self, label: str, earlier_label: str) -> None:
+        """Put a motion in new words in place of one that was referred, deferred or sent to the dispute procedure."""
+        earlier = self.get_decision(earlier_label)
+        referrals = self.model.list_referrals(earlier.matter, ("referred", "deferred", "disputed"))
+        require(earlier in referrals and not earlier.rescinds)
+        form = (f"{earlier.matter}: option {label}.", *self.forms[earlier][1:])
+        self._put(label, earlier.matter, form, earlier, by_consensus=False)
 
     @step
     def put_instead(self, label: str, earlier_label: str, amount: int) -> None:

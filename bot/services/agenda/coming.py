@@ -34,6 +34,7 @@ from bot.services.people.at_meeting import change, load_meeting, unsettled
 from bot.services.people.meeting_hours import TOGETHER
 from bot.services.people.seats import judged_as_of
 from bot.services.record.outcomes import A_WORD
+from bot.services.record.referrals import list_referrals
 from bot.services.record.unchecked_rules import list_awaited_rules
 from storage.facts import Act, DecisionState, ItemKind, ItemState, MinutesState, SittingState, StandingItem
 
@@ -160,7 +161,12 @@ def _list_matters(tx: Transaction, schedule: Schedule, items: Sequence[AgendaIte
         is_ahead = lies_ahead(item) and schedule.by_id[item.meeting].ended_at is None
         return is_ahead and not (is_automatic(item) or item.decision or tx.tabled_at(item.meeting))
 
-    carried = [item for item in items if item.kind is ItemKind.MATTER and item.state in CARRIED and not is_new(item)]
+    def may_return(item: AgendaItem) -> bool:
+        if item.state in CARRIED:
+            return not is_new(item)
+        return item.matter != item.id and bool(list_referrals(tx, item.matter))
+
+    carried = [item for item in items if item.kind is ItemKind.MATTER and may_return(item)]
     closed = tx.decisions(body=schedule.body.id, state=DecisionState.CLOSED, limit=LOOKED_THROUGH)
     late = (decision for decision in closed if decision.outcome and not decision.outcome.waiting_for.isdisjoint(A_WORD))
     motions = (decision for decision in (*late, *tx.unsettled(schedule.body.id)) if decision.channel is Channel.MEETING)

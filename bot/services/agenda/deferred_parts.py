@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Result
 from bot.services.agenda.items import AFTER_A_VOTE
 from bot.services.matters.headings import list_parts
-from bot.services.record.outcomes import decided_under, led_to
+from bot.services.record.outcomes import decided_under
+from bot.services.record.referrals import led_to
 from storage.facts import ItemKind, ItemState
 
 if TYPE_CHECKING:

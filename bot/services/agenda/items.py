@@ -20,6 +20,8 @@ from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import is_agenda_past
 from bot.services.people.proxy_vote_receipts import tell_proxy_voters
 from bot.services.people.ruling_requests import forward_requests
+from bot.services.record.outcomes import list_motions
+from bot.services.record.referrals import is_referred, led_to
 from storage.facts import AgendaItem, ItemKind, ItemState
 
 if TYPE_CHECKING:
@@ -36,6 +38,14 @@ AFTER_A_VOTE = {
     Result.DISPUTED: ItemState.DONE,
 }
 """The item state that each of these results imposes, whichever outcome the meeting chooses."""
+
+
+def find_imposed_state(tx: Transaction, item: AgendaItem) -> ItemState | None:
+    """Return the state that an item must take because one of its motions is still passed on, or None."""
+    if not any(is_referred(tx, motion) for motion in list_motions(tx, item)):
+        return None
+    result = led_to(tx, item)
+    return None if result is None else AFTER_A_VOTE.get(result)
 
 
 def is_late(house: MeetingFacts, now: datetime) -> bool:

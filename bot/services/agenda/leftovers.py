@@ -10,8 +10,7 @@ from bot.services.agenda.schedule import Schedule
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.proxy_vote_receipts import tell_proxy_voters
 from bot.services.record.dispute_stage import goes_to_dispute
-from bot.services.record.outcomes import led_to
-from bot.services.record.waiting_matters import COMES_BACK
+from bot.services.record.referrals import PASSED_ON, list_referrals
 from storage.facts import ItemKind, ItemState
 
 if TYPE_CHECKING:
@@ -100,7 +99,7 @@ def find_namesake(tx: Transaction, house: MeetingFacts, is_same: Callable[[Agend
     for item in reversed({item.matter: item for item in namesakes}.values()):
         is_ahead = schedule.by_id[item.meeting].ended_at is None
         is_waiting = item.state in CARRIED and (not is_ahead or item.matter != item.id or not lies_ahead(item))
-        if is_waiting or item.meeting == house.meeting.id or led_to(tx, item) in COMES_BACK:
+        if is_waiting or item.meeting == house.meeting.id or list_referrals(tx, item.matter, PASSED_ON):
             return item
     return None
 

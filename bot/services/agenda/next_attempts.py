@@ -12,17 +12,21 @@ from bot.services.people.held_meetings import list_held
 from bot.services.record.outcomes import attempt_at, ended, put_before
 
 if TYPE_CHECKING:
+    from collections.abc import Sequence
+
     from bot.services.people.meeting_facts import MeetingFacts
-    from storage.facts import AgendaItem
+    from storage.facts import AgendaItem, Decision
     from storage.transaction import Transaction
 
 
-def attempt_now(tx: Transaction, house: MeetingFacts, item: AgendaItem, decision_class: str) -> int:
-    """Return the attempt number for a motion under this item.
+def attempt_now(
+    tx: Transaction, house: MeetingFacts, item: AgendaItem, decision_class: str, among: Sequence[Decision] | None = None
+) -> int:
+    """Return the attempt number for a motion under this item. `among` is as in `attempt_at`.
 
     It goes up by one if the matter was inquorate last time and the terms allow a lower quorum at the next meeting.
     """
-    attempt, terms = attempt_at(tx, item), house.terms
+    attempt, terms = attempt_at(tx, item, among), house.terms
     fallback = terms.quorum_of(terms.decision_class(decision_class), Channel.MEETING).fallback
     if attempt > 1 or fallback is None or not fallback.at_next_meeting:
         return attempt

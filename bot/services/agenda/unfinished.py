@@ -14,10 +14,18 @@ from bot.services.agenda.items import is_automatic, is_withdrawn, lies_ahead
 from bot.services.agenda.labels import label_items
 from bot.services.agenda.leftovers import CARRIED, last_tried
 from bot.services.agenda.paper_dates import date_links
+from bot.services.people.meeting_dates import date_decision
 from bot.services.record.confirmers import list_confirmers
 from bot.services.record.dispute_stage import ended_dispute, goes_to_dispute
 from bot.services.record.disputes import is_disputed
 from bot.services.record.outcomes import A_WORD, SETTLED, UNDECIDED, ended, list_later_votes, list_motions, opened_again
+from bot.services.record.referrals import (
+    RETURNING,
+    find_passing_result,
+    is_continuation,
+    is_taken_over,
+    list_referrals,
+)
 from bot.services.record.rules_input import load_facts
 from storage.facts import ItemKind, ItemState, SittingState, StepKind
 
@@ -118,6 +126,8 @@ def is_sent_to_meeting(tx: Transaction, decision: Decision | None) -> bool:
     if not (is_sent_on or _lacks_confirmation(tx, decision)):
         return False
     later = _list_opened_since(tx.matter_decisions(decision.matter), decision.closed_at or decision.opened_at)
+    if is_sent_on:
+        later = [other for other in later if is_continuation(tx, other, decision)]
     return not (opened_again(tx, decision) or _has_settled(tx, later))
 
 
@@ -127,20 +137,51 @@ def is_unfinished(tx: Transaction, item: AgendaItem, *, is_over: bool) -> bool:
     `is_over` says whether its own meeting is over. Until then, an item that has not been dealt with stays there.
     """
     motions = [motion for motion in list_motions(tx, item) if motion.outcome is not None]
-    outcome = ended(tx, replace(motions[-1], hold=None)) if motions else None
-    if outcome is not None and (is_referred_to_parent(outcome) or outcome.result is Result.DISPUTED):
-        return False
-    if outcome is not None and outcome.result in (Result.REFERRED, Result.DEFERRED):
+    current = [motion for motion in motions if not is_taken_over(tx, motion, motions)]
+    if any(find_passing_result(tx, motion) in RETURNING for motion in current):
         return True
-    if any(_lacks_confirmation(tx, motion) or is_disputed(tx, motion) for motion in motions):
+    if is_over and _has_referral(tx, item):
+        return True
+    others = [motion for motion in motions if not _is_for_others_to_decide(tx, motion)]
+    if any(_lacks_confirmation(tx, motion) or is_disputed(tx, motion) for motion in others):
         return is_over
     if lies_ahead(item) and not is_over:
         return False
-    if outcome is not None and outcome.waiting_for.isdisjoint(A_WORD) and _is_result_late(tx, motions[-1], item):
-        return outcome.result in UNDECIDED
+    if any(_find_late_result(tx, motion, item) in UNDECIDED for motion in current if motion in others):
+        return True
+    if any(motion not in others for motion in current) or (motions and _find_late_result(tx, motions[-1], item)):
+        return False
     if item.state is ItemState.ACCEPTED and not motions and label_items(tx.items(item.meeting))[item.id].is_heading:
         return False  # Its sub-items are the business.
     return item.state in CARRIED
+
+
+def _has_referral(tx: Transaction, item: AgendaItem) -> bool:
+    """Return whether a referral on an item's matter, from its meeting or earlier, still stands.
+
+    If no one was asked about it, as before 0.5.0, a meeting could also end it by finishing the item with no motion.
+    """
+    referrals = list_referrals(tx, item.matter)
+    meeting = tx.meeting(item.meeting) if referrals else None
+    if meeting is None or item.left_off_by:
+        return False
+    if not any(motion.was_asked for motion in list_motions(tx, item)):
+        referrals = [referral for referral in referrals if referral.was_asked]
+    own = {tabled.decision for tabled in tx.tabled_at(meeting.id)}
+    return any(referral.id in own or date_decision(tx, referral) <= meeting.held_at for referral in referrals)
+
+
+def _is_for_others_to_decide(tx: Transaction, motion: Decision) -> bool:
+    outcome = ended(tx, replace(motion, hold=None))
+    return outcome is not None and (is_referred_to_parent(outcome) or outcome.result is Result.DISPUTED)
+
+
+def _find_late_result(tx: Transaction, motion: Decision, item: AgendaItem) -> Result | None:
+    """Return a motion's result if that became known only after the meeting had recorded its item's outcome."""
+    outcome = ended(tx, replace(motion, hold=None))
+    if outcome is None or not outcome.waiting_for.isdisjoint(A_WORD) or not _is_result_late(tx, motion, item):
+        return None
+    return outcome.result
 
 
 def _lacks_confirmation(tx: Transaction, motion: Decision) -> bool:
@@ -154,10 +195,7 @@ def _lacks_confirmation(tx: Transaction, motion: Decision) -> bool:
 def _find_doubted_motion(tx: Transaction, item: AgendaItem) -> Decision | None:
     """Return an item's first unconfirmed or disputed motion, unless the meeting passed the item on anyway."""
     motions = [motion for motion in list_motions(tx, item) if motion.outcome is not None]
-    outcome = ended(tx, replace(motions[-1], hold=None)) if motions else None
-    if outcome is None or outcome.result in (Result.REFERRED, Result.DEFERRED):
-        return None
-    if item.state in (ItemState.DEFERRED, ItemState.REFERRED):
+    if item.state in (ItemState.DEFERRED, ItemState.REFERRED) or list_referrals(tx, item.matter):
         return None
     return next((motion for motion in motions if _lacks_confirmation(tx, motion) or is_disputed(tx, motion)), None)
 
@@ -166,7 +204,7 @@ def _can_await_confirmer(tx: Transaction, item: AgendaItem, target: ScheduledMee
     """Return whether an item is unfinished only until someone confirms its results, and they still have time to."""
     motions = [motion for motion in list_motions(tx, item) if motion.outcome is not None]
     waiting = [motion for motion in motions if _lacks_confirmation(tx, motion)]
-    if not waiting or item.state in (ItemState.DEFERRED, ItemState.REFERRED):
+    if not waiting or item.state in (ItemState.DEFERRED, ItemState.REFERRED) or list_referrals(tx, item.matter):
         return False
     if any(is_disputed(tx, motion) for motion in motions):
         return False
@@ -234,6 +272,8 @@ def _is_awaiting_meeting(tx: Transaction, schedule: Schedule, item: AgendaItem) 
     ended_at = schedule.by_id[item.meeting].ended_at
     if not is_unfinished(tx, item, is_over=ended_at is not None):
         return False
+    if list_referrals(tx, item.matter):
+        return True
     decisions = tx.matter_decisions(item.matter)
     if motions := list_motions(tx, item):
         later = decisions[[decision.id for decision in decisions].index(motions[-1].id) + 1 :]

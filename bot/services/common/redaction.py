@@ -75,7 +75,7 @@ _PUBLIC_FIELDS = {
         item put about minutes_of minutes_approved open_corrections minutes_sent ratification answered dispute
         disputed_at invited declared recused quorum asks out_of_reach in_dispute unnamed chair possible_chairs
         needs_hand_over minutes_amended is_delegated unconfirmed unconfirmed_entry minutes_outside settlements
-        rule_answers terms outcome conditions is_declined awaits_signature lost_quorum
+        rule_answers terms outcome conditions is_declined awaits_signature lost_quorum referrals returning
     """,
     "PutBrief": """
         decision item agreed voted quorum outcome conflicts nominations dispute disputed_at too_few rescinds terms

@@ -20,11 +20,12 @@ from bot.services.decisions.amounts import is_not_stated
 from bot.services.decisions.casting_vote import Confirmed, ConfirmResult, confirm_result
 from bot.services.meetings.attendance import Noted, NoteOthers, note_others
 from bot.services.meetings.closing_checks import check_may_close
-from bot.services.meetings.running import ItemSettled, SettleItem, TakeItem, settle_item, take_item
+from bot.services.meetings.running import ItemSettled, SettleItem, TakeItem, is_split, settle_item, take_item
 from bot.services.meetings.show_of_hands import record_count, record_show_of_hands
 from bot.services.meetings.tabling import DecisionPut, PutDecision, put_decision
 from bot.services.people.at_meeting import load_meeting, open_at, refuse_at, tell_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
+from bot.services.record.outcomes import ended, list_motions
 from bot.services.votes.counts import RecordCount
 from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, HandsRecorded, RecordHands, find_show_of_hands
 from storage.facts import Act, ItemState, PresenceState
@@ -230,7 +231,7 @@ def change_progress(tx: Transaction, command: SetProgress) -> ProgressSet | Refu
         cost = str(Decimal(tie.amount_pence) / 100) if tie.amount_pence else ""
         cost = "not stated" if tie.lacks_cost else cost
         return set_progress(tx, replace(command, stage=Stage.MOTION, text=tie.text, cost=cost))
-    if item is not None and item.state is ItemState.REFERRED:  # For a compromise after a split vote.
+    if item is not None and is_split(item, [ended(tx, motion) for motion in list_motions(tx, item)]):
         taken = take_item(tx, TakeItem(act=command.act, item=item.id, reopen=True))
         if isinstance(taken, Refusal):
             return taken

@@ -20,9 +20,9 @@ from bot.services.people.chair_order import rank_chairs
 from bot.services.people.item_rulings import asked_to_rule
 from bot.services.people.presiding import presider, presiding_over
 from bot.services.people.recusals import list_unanswered, list_unanswered_at
-from bot.services.record.dispute_stage import still_in_dispute
+from bot.services.record.dispute_stage import check_item_not_in_dispute
 from bot.services.record.disputes import disputed
-from bot.services.record.outcomes import ended, opened_again, put_before
+from bot.services.record.outcomes import ended, opened_again
 from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.ratification_roll import asked_at
 from bot.services.record.ratification_votes import too_few
@@ -194,7 +194,7 @@ def _find_business(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> 
         )
     if item.kind is not ItemKind.MATTER:
         return Stage.NOTING
-    if check_business_notified(tx, meeting, item) or still_in_dispute(tx, put_before(tx, item)):
+    if check_business_notified(tx, meeting, item) or check_item_not_in_dispute(tx, item):
         return Stage.NOTING
     return Stage.MOTION if item.progress == Stage.MOTION else Stage.DISCUSSION
 

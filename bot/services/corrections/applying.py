@@ -27,6 +27,7 @@ from bot.services.record.disputes import changes_result, matters
 from bot.services.record.named_votes import mark_recorded_vote
 from bot.services.record.outcomes import list_motions
 from bot.services.record.ratification_roll import load_as_held
+from bot.services.record.referrals import is_taken_over
 from bot.services.record.rules_input import load_facts
 from bot.services.record.second_person import has_avoided_rule
 from bot.services.record.spending_reports import is_spending
@@ -246,14 +247,17 @@ def _correct_outcome(tx: Transaction, change: ItemChange) -> None:
 
 
 def _update_item(tx: Transaction, earlier: Decision) -> None:
-    """Defer or refer an item whose last motion now calls for that, or finish one whose motion no longer does."""
+    """Defer or refer an item if one of its motions now calls for that, or finish it if none does any longer."""
     tabled = tx.tabled(earlier.id)
     item = tx.item(tabled.item) if tabled else None
-    closed = [motion for motion in list_motions(tx, item) if motion.outcome or motion.id == earlier.id] if item else []
-    if item is None or earlier.outcome is None or closed[-1].id != earlier.id:
+    if item is None or earlier.outcome is None:
         return
-    state = _ITEM_STATES.get(closed[-1].outcome.result) if closed[-1].outcome else None
-    if state is not None or item.state is _ITEM_STATES.get(earlier.outcome.result):
+    motions = list_motions(tx, item)
+    current = [motion for motion in motions if not is_taken_over(tx, motion, motions)]
+    states = {_ITEM_STATES.get(motion.outcome.result) for motion in current if motion.outcome}
+    state = next((state for state in (ItemState.REFERRED, ItemState.DEFERRED, ItemState.DONE) if state in states), None)
+    was_imposed = item.state is _ITEM_STATES.get(earlier.outcome.result) and not is_taken_over(tx, earlier, motions)
+    if state is not None or was_imposed:
         tx.update_item(item.id, state=state or ItemState.DONE)
 
 

@@ -14,6 +14,7 @@ from bot.services.decisions.rescinding import follow_last_attempt
 from bot.services.matters.resemblance import Wording
 from bot.services.record.matter_links import Links, NewBusiness, find_in_force, find_links
 from bot.services.record.outcomes import can_replace
+from bot.services.record.referrals import is_referred
 from bot.services.record.replaceable import build_question, find_chosen, is_waiting, list_answers, needs_answer
 from storage.facts import DecisionState
 
@@ -53,19 +54,27 @@ def link_form(tx: Transaction, form: OpenDecision) -> tuple[OpenDecision, Links]
 
 def list_waiting(tx: Transaction, form: OpenDecision, links: Links) -> list[Decision]:
     """Return the decisions on a form's matters that have closed with no result yet, and that it could replace."""
+    return [decision for decision in _list_related(tx, form, links) if is_waiting(tx, decision)]
+
+
+def _list_undecided(tx: Transaction, form: OpenDecision, links: Links) -> list[Decision]:
+    """Return what is waiting or referred. A referred rescission is continued by proposing to rescind again."""
+    related = _list_related(tx, form, links)
+    return [row for row in related if is_waiting(tx, row) or (is_referred(tx, row) and not row.rescinds)]
+
+
+def _list_related(tx: Transaction, form: OpenDecision, links: Links) -> list[Decision]:
     matters = sorted({form.matter, *(earlier.id for earlier in links.same)} - {""})
     decisions = (decision for matter in matters for decision in tx.matter_decisions(matter))
-    return [
-        row for row in decisions if row.body == form.body and can_replace(form.channel, row) and is_waiting(tx, row)
-    ]
+    return [decision for decision in decisions if decision.body == form.body and can_replace(form.channel, decision)]
 
 
 def ask_if_restarting(tx: Transaction, form: OpenDecision, links: Links) -> FieldErrors | None:
-    """Return the question of whether a linked form replaces a waiting decision, if it needs an answer."""
+    """Return the question of whether a linked form replaces an undecided proposal, if it needs an answer."""
     if not form.can_ask or form.after:
         return None
-    waiting = list_waiting(tx, form, links)
-    return build_question(tx, waiting, waiting) if needs_answer(form.same_matter, waiting) else None
+    undecided = _list_undecided(tx, form, links)
+    return build_question(tx, undecided, undecided) if needs_answer(form.same_matter, undecided) else None
 
 
 def _choose_earlier(tx: Transaction, form: OpenDecision, links: Links, text: str) -> str:
@@ -73,11 +82,10 @@ def _choose_earlier(tx: Transaction, form: OpenDecision, links: Links, text: str
     linked = [decision for earlier in links.same for decision in earlier.decisions]
     if list_answers(form.same_matter):  # The chosen decision may have got its result since.
         return find_chosen(form.same_matter, (*tx.matter_decisions(form.matter), *linked))
-    waiting = list_waiting(tx, form, links)
-    if waiting and form.can_ask:
+    if form.can_ask and _list_undecided(tx, form, links):
         return ""
     attempt = _find_last_attempt(tx, links) if links.matter in form.same_matter else ""
-    return attempt or find_waiting_in_words(tx, waiting, text)
+    return attempt or find_waiting_in_words(tx, list_waiting(tx, form, links), text)
 
 
 def _find_last_attempt(tx: Transaction, links: Links) -> str:

@@ -169,7 +169,7 @@ def ready_to_open(tx: Transaction, command: OpenDecision, *, corrects: str = "")
     if obstacle is not None:
         return refuse_in(tx, "decision", obstacle, body=body.id)
     before = sorted((decision for matter in urgent_matters for decision in tx.matter_decisions(matter)), key=get_start)
-    draft = replace(draft, matter=command.matter)
+    draft = replace(draft, matter=command.matter, was_asked=command.can_ask or None)
     ready = Ready(body=body, draft=draft, before=tuple(before[::-1]), links=links, after=command.after)
     return questions or (_check_correction(tx, command, ready) if command.withdraws else ready)
 
@@ -322,6 +322,7 @@ def _freeze_decision(tx: Transaction, body: Body, draft: Draft, now: datetime) -
         cost_confirmed_by=draft.cost_confirmed_by,
         named_pence=draft.named_pence,
         lacks_cost=draft.lacks_cost,
+        was_asked=draft.was_asked,
     )
     return decision, electorate
 

@@ -49,7 +49,8 @@ class Draft:
     cost_confirmed_by: str | None = None
     named_pence: int | None = None
     lacks_cost: bool | None = None
-    """This and the three fields above are as in `Decision`."""
+    was_asked: bool | None = None
+    """This and the four fields above are as in `Decision`."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -11,7 +11,8 @@ from bot.services.people.meeting_dates import date_decision
 from bot.services.people.meeting_hours import dispersed
 from bot.services.record.matter_links import FIELD_PREFIX, can_motion_replace
 from bot.services.record.outcomes import list_versions
-from bot.services.record.replaceable import is_referred, is_waiting
+from bot.services.record.referrals import is_referred
+from bot.services.record.replaceable import is_waiting
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Finding

@@ -18,7 +18,8 @@ from bot.services.record.disputes import is_disputed
 from bot.services.record.lost_before import bare
 from bot.services.record.matter_links import SAME, can_motion_replace
 from bot.services.record.outcomes import ended, list_motions, list_versions, put_before
-from bot.services.record.replaceable import build_question, is_referred, is_waiting, needs_answer
+from bot.services.record.referrals import is_referred
+from bot.services.record.replaceable import build_question, is_waiting, needs_answer
 from bot.services.record.spending_reports import is_spending
 from bot.services.record.ties import is_waiting_tie
 from storage.facts import DecisionState, ItemKind, ItemState
@@ -125,13 +126,11 @@ def check_motion_keeps_spending(
 
 def choose_replaced(tx: Transaction, item: AgendaItem, text: str, replaces: str, *, is_asked: bool = False) -> str:
     """Return the ID of the decision that a motion puts again. Wording decides only if no one can be asked."""
-    if replaces:
+    if replaces or is_asked:
         return replaces
     before = tx.decision(put_before(tx, item))
     if before is not None and led_to_dispute(tx, before.id):
         return before.id
-    if is_asked:
-        return ""
     if before is not None and _is_unconfirmed_vote(tx, before):
         return before.id
     if repeated := find_repeated(tx, item, text):

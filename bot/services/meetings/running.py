@@ -8,12 +8,13 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.conduct.meetings import may_close_meeting
-from bot.rules.facts.findings import Finding, Refusal, Result, Waiting
+from bot.rules.decision.outcome import is_referred_to_parent
+from bot.rules.facts.findings import Finding, Refusal, Waiting
 from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.agenda.deferred_parts import pass_on_deferral
 from bot.services.agenda.drafts import save_meeting_drafts
 from bot.services.agenda.from_below import answer_below
-from bot.services.agenda.items import AFTER_A_VOTE, note_outcome
+from bot.services.agenda.items import AFTER_A_VOTE, find_imposed_state, note_outcome
 from bot.services.agenda.leftovers import next_agenda
 from bot.services.agenda.notes import NOTE_LIMIT, is_joined, merge_notes
 from bot.services.agenda.unfinished import is_unfinished
@@ -54,8 +55,9 @@ from bot.services.people.meeting_times import NO_TIMES, EnteredTimes, check_time
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.confirmation_requests import request_confirmations
 from bot.services.record.missed_told import tell_missed
-from bot.services.record.outcomes import A_WORD, decided_under, ended, led_to, list_motions
+from bot.services.record.outcomes import A_WORD, decided_under, ended, list_motions
 from bot.services.record.ratification_meetings import name_next_meeting
+from bot.services.record.referrals import led_to
 from storage.facts import Act, ItemKind, ItemState, PresenceState, SittingState
 from storage.queries.inbox import service_result
 
@@ -230,8 +232,8 @@ def take_item(tx: Transaction, command: TakeItem) -> ItemTaken | Refusal:
 def can_reopen(item: AgendaItem, outcomes: Iterable[Outcome | None]) -> bool:
     """Return whether a meeting can go back to an item, given the outcomes of its motions.
 
-    It can't if the item has moved on to another meeting or procedure, or if a result is still to be settled.
-    But after a split vote has referred it, the meeting can still try a compromise.
+    It can't if the item has moved on to another meeting or committee, or if a result is still to be settled.
+    But after a split vote has passed it on, the meeting can still try a compromise, or put a separate motion.
     """
     outcomes = list(outcomes)
     if is_split(item, outcomes):
@@ -239,13 +241,13 @@ def can_reopen(item: AgendaItem, outcomes: Iterable[Outcome | None]) -> bool:
     if item.state is not ItemState.DONE or item.kind not in (ItemKind.MATTER, ItemKind.STANDING):
         return False
     results, questions = filter(None, outcomes), A_WORD - {Waiting.CONFIRMATION}
-    return all(result.result not in AFTER_A_VOTE and result.waiting_for.isdisjoint(questions) for result in results)
+    return all(not is_referred_to_parent(result) and result.waiting_for.isdisjoint(questions) for result in results)
 
 
 def is_split(item: AgendaItem, outcomes: Sequence[Outcome | None]) -> bool:
-    """Return whether the vote on an item's last motion referred it to the next meeting."""
-    last = next(filter(None, reversed(outcomes)), None)
-    return item.state is ItemState.REFERRED and last is not None and last.result is Result.REFERRED
+    """Return whether the vote on one of an item's motions referred it, deferred it or began the dispute procedure."""
+    own = (outcome for outcome in outcomes if outcome is not None and not is_referred_to_parent(outcome))
+    return any(AFTER_A_VOTE.get(outcome.result) is item.state for outcome in own)
 
 
 def _can_go_back(tx: Transaction, item: AgendaItem) -> bool:
@@ -338,7 +340,7 @@ def _complete_items(tx: Transaction, meeting: MeetingFacts, *, taken: bool) -> N
     """
     for item in unsettled(tx.items(meeting.meeting.id)):
         if decided_under(tx, item) or ((taken or item.standing) and item.id == meeting.sitting.item):
-            note_outcome(tx, meeting, item, ItemState.DONE, item.note)
+            note_outcome(tx, meeting, item, find_imposed_state(tx, item) or ItemState.DONE, item.note)
         elif item.id == meeting.sitting.item and _has_lost_quorum(tx, meeting, item):
             note_outcome(tx, meeting, item, ItemState.DEFERRED, item.note)
 

@@ -65,7 +65,7 @@ from bot.services.people.meeting_dates import date_at_meeting
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import before_its_time, dispersed
 from bot.services.people.on_decision import SECRETARIAT
-from bot.services.record.dispute_stage import still_in_dispute
+from bot.services.record.dispute_stage import check_item_not_in_dispute, check_motion_not_in_dispute
 from bot.services.record.matter_links import (
     FIELD_PREFIX,
     RESCINDS,
@@ -77,7 +77,8 @@ from bot.services.record.matter_links import (
     find_links,
 )
 from bot.services.record.matter_questions import record_links
-from bot.services.record.outcomes import put_before
+from bot.services.record.outcomes import find_rescinded, put_before
+from bot.services.record.referrals import is_referred, list_attempts
 from bot.services.record.replaceable import find_chosen, list_answers
 from bot.services.record.rescissions import can_rescind
 from bot.services.record.roll import MeetingRoll, take_roll
@@ -205,8 +206,7 @@ def _read_rescinding(tx: Transaction, item: AgendaItem, command: PutDecision) ->
 def _check_and_put(
     tx: Transaction, meeting: MeetingFacts, roll: MeetingRoll, item: AgendaItem, command: PutDecision
 ) -> DecisionPut | Refusal | FieldErrors:
-    if not command.replaces and list_answers(command.same_matter):
-        command = replace(command, replaces=find_chosen(command.same_matter, list_offered(tx, item, command.text)))
+    command = _read_replaced(tx, item, command)
     draft = _read_motion(tx, meeting, item, command)
     sought = as_for(meeting.terms, (command if isinstance(draft, FieldErrors) else draft).decision_class).consensus
     if sought is not None and command.consensus not in (AGREED, VOTE):
@@ -237,6 +237,7 @@ def _check_and_put(
     finding = check_may_put(tx, meeting, draft, tx.act.person) or _check_not_ruled_out(tx, roll, item, draft)
     finding = finding or check_no_waiting_tie(tx, [item.matter], after)
     finding = finding or inquorate(tx, meeting, item, draft.decision_class)
+    finding = finding or check_motion_not_in_dispute(tx, item, earlier, was_asked=_was_asked(command))
     finding = finding or check_not_decided_since(tx, meeting, earlier)
     finding = finding or _check_other_votes(tx, item, draft, command, earlier)
     if finding is not None:
@@ -256,8 +257,21 @@ def _check_cost_is_stated(draft: Draft) -> FieldErrors | None:
 def _choose_earlier(tx: Transaction, item: AgendaItem, draft: Draft, command: PutDecision) -> str:
     if command.rescinds:
         return follow_last_attempt(tx, command.replaces)
-    is_asked = command.can_ask or _is_answered(command)
-    return choose_replaced(tx, item, draft.text, command.replaces, is_asked=is_asked)
+    return choose_replaced(tx, item, draft.text, command.replaces, is_asked=_was_asked(command))
+
+
+def _was_asked(command: PutDecision) -> bool:
+    return command.can_ask or bool(command.replaces) or _is_answered(command)
+
+
+def _read_replaced(tx: Transaction, item: AgendaItem, command: PutDecision) -> PutDecision:
+    """Apply the answer about what a motion replaces. One that continues a referred rescission is a rescission too."""
+    if not command.replaces and list_answers(command.same_matter):
+        command = replace(command, replaces=find_chosen(command.same_matter, list_offered(tx, item, command.text)))
+    chosen = tx.decision(command.replaces) if command.replaces else None
+    if chosen is not None and (original := find_rescinded(tx, chosen)) is not None and is_referred(tx, chosen):
+        return replace(command, replaces=original.id, rescinds=True)
+    return command
 
 
 def _is_answered(command: PutDecision) -> bool:
@@ -383,7 +397,7 @@ def _check_item(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> Fin
     if item.standing:
         return not_met(meeting.terms, "standing-item", "meeting")
     if item.state is not ItemState.ACCEPTED or item.kind is not ItemKind.MATTER:
-        in_dispute = still_in_dispute(tx, put_before(tx, item)) if item.state is ItemState.NOT_TAKEN else None
+        in_dispute = check_item_not_in_dispute(tx, item) if item.state is ItemState.NOT_TAKEN else None
         return in_dispute or not_met(
             meeting.terms, "item-settled", "meeting", title=item_told(tx, item, tx.act.person).title
         )
@@ -392,7 +406,7 @@ def _check_item(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> Fin
     if (open_votes := open_at(tx, meeting.meeting.id)) != ():
         return not_met(meeting.terms, "vote-still-open", "meeting", ref=open_votes[0].ref)
     return (
-        still_in_dispute(tx, put_before(tx, item))
+        check_item_not_in_dispute(tx, item)
         or check_business_notified(tx, meeting, item)
         or before_its_time(meeting, tx.now())
     )
@@ -434,9 +448,10 @@ def _put(
     tx: Transaction, house: MeetingFacts, item: AgendaItem, draft: Draft, *, agreed: bool, form: PutDecision
 ) -> DecisionPut:
     now = tx.now()
-    frozen = replace(draft, holders=house.holders, matter=item.matter)
-    attempt = attempt_now(tx, house, item, draft.decision_class)
+    frozen = replace(draft, holders=house.holders, matter=item.matter, was_asked=_was_asked(form) or None)
     after = _choose_earlier(tx, item, draft, form)
+    among = list_attempts(tx, item.matter, find_reopened(tx, item.body, after)) if frozen.was_asked else None
+    attempt = attempt_now(tx, house, item, draft.decision_class, among)
     decision = enter(tx, house.body, frozen, now, attempt=attempt, after=after)
     tabled = Tabled(
         team=decision.team,

@@ -12,7 +12,8 @@ from bot.services.agenda.labels import label_items, list_headings
 from bot.services.agenda.order import is_listed
 from bot.services.people.at_meeting import change, unsettled
 from bot.services.people.confidence import is_item_hidden
-from bot.services.record.outcomes import led_to, put_before
+from bot.services.record.outcomes import put_before
+from bot.services.record.referrals import led_to
 from storage.facts import ItemKind, ItemState, StandingItem
 
 if TYPE_CHECKING:

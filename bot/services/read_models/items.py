@@ -20,14 +20,15 @@ from bot.services.read_models.seats import seat_briefs
 from bot.services.record.awaited_rulings import answered
 from bot.services.record.budgets import funding_of
 from bot.services.record.decision_status import NO_CONDITIONS, Conditions, DecisionStatus, derive_status
-from bot.services.record.dispute_stage import dispute_before
+from bot.services.record.dispute_stage import find_item_dispute
 from bot.services.record.disputes import dispute_on
 from bot.services.record.how_reached import NOTHING_UNUSUAL, HowReached, read_how_reached
 from bot.services.record.meeting_entries import find_entry, is_waiting
 from bot.services.record.named_votes import is_recorded_vote
-from bot.services.record.outcomes import ended, find_rescinded, opened_again, put_before, settled_by
+from bot.services.record.outcomes import ended, find_rescinded, opened_again, settled_by
 from bot.services.record.owing_votes import find_proxied_seats
 from bot.services.record.ratification_meetings import answer_at
+from bot.services.record.referrals import PASSED_ON, list_referrals
 from bot.services.record.roll import find_unconfirmed_at, take_roll
 from bot.services.record.rules_input import load_facts
 from bot.services.record.settlements import Settlement, list_settlements
@@ -180,6 +181,10 @@ class ItemBrief:
     """The types of decision that too few are present to carry. Only filled in for the form that puts a motion."""
     instructed: tuple[str, ...] = ()
     """The seats that have a proxy vote on it. Only filled in for the form that puts a motion."""
+    referrals: tuple[str, ...] = ()
+    """The references of the decisions on its matter that are still referred, deferred or in the dispute procedure."""
+    returning: tuple[str, ...] = ()
+    """Those of `referrals` that bring it back to the next meeting."""
     in_dispute: InDispute | None = None
     """The dispute that a vote on it would end; there is none before the dispute procedure has ended."""
     unnamed: Finding | None = None
@@ -474,7 +479,10 @@ def _describe_item(tx: Transaction, item: AgendaItem, put: list[PutBrief]) -> It
             return ItemBrief(item=item, put=motions, about=about, rule_answers=answers, terms=terms, **standing)
         case "minutes":
             return _describe_minutes_item(tx, item, motions)
-    return ItemBrief(item=item, put=motions, in_dispute=dispute_before(tx, put_before(tx, item)))
+    referrals = tuple(decision.ref for decision in list_referrals(tx, item.matter, PASSED_ON))
+    returning = tuple(decision.ref for decision in list_referrals(tx, item.matter)) if referrals else ()
+    dispute = find_item_dispute(tx, item) if referrals else None
+    return ItemBrief(item=item, put=motions, in_dispute=dispute, referrals=referrals, returning=returning)
 
 
 def _list_undeclared_voters(facts: DecisionFacts) -> frozenset[str]:

@@ -7,11 +7,12 @@ from datetime import date
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Result
-from bot.services.record.outcomes import ended, opened_again
+from bot.services.record.outcomes import ended, list_motions, list_versions, opened_again
+from bot.services.record.referrals import list_referrals
 from storage.facts import DecisionState
 
 if TYPE_CHECKING:
-    from storage.facts import Decision
+    from storage.facts import AgendaItem, Decision
     from storage.facts.duties import DutyDone
     from storage.transaction import Transaction
 
@@ -67,3 +68,43 @@ def still_in_dispute(tx: Transaction, ident: str) -> Finding | None:
     failure = tx.terms_on(decision).failure
     clause = "" if failure is None else failure.clause
     return Finding(code="still-in-dispute", clause=clause, met=False, facts={"ref": decision.ref})
+
+
+def list_earlier_disputes(tx: Transaction, item: AgendaItem) -> list[InDispute]:
+    """Return the disputes on an item's matter, except those of its own meeting, which can still find a compromise."""
+    disputes = []
+    for decision in list_referrals(tx, item.matter, (Result.DISPUTED,)):
+        tabled = tx.tabled(decision.id)
+        if (tabled is None or tabled.meeting != item.meeting) and (dispute := dispute_before(tx, decision.id)):
+            disputes.append(dispute)
+    return disputes
+
+
+def find_item_dispute(tx: Transaction, item: AgendaItem) -> InDispute | None:
+    """Return the dispute that has ended and so brought an item back, or else the one that stops every motion under it.
+
+    A dispute does not stop an item that has other business to take.
+    """
+    disputes = list_earlier_disputes(tx, item)
+    for dispute in disputes:
+        if dispute.ended is not None:
+            return dispute
+    if not disputes or list_referrals(tx, item.matter) or list_motions(tx, item):
+        return None
+    return disputes[0]
+
+
+def check_item_not_in_dispute(tx: Transaction, item: AgendaItem) -> Finding | None:
+    dispute = find_item_dispute(tx, item)
+    return None if dispute is None else still_in_dispute(tx, dispute.decision.id)
+
+
+def check_motion_not_in_dispute(
+    tx: Transaction, item: AgendaItem, earlier: Decision | None, *, was_asked: bool
+) -> Finding | None:
+    """Return a finding if a motion that replaces `earlier` would continue a proposal that is still in dispute."""
+    versions = {version.id for version in list_versions(tx, earlier)} if earlier else set()
+    for dispute in list_earlier_disputes(tx, item):
+        if dispute.ended is None and (dispute.decision.id in versions or not was_asked):
+            return still_in_dispute(tx, dispute.decision.id)
+    return None

@@ -237,12 +237,6 @@ def decided_under(tx: Transaction, item: AgendaItem) -> bool:
     return settled_by(_list_outcomes(tx, item))
 
 
-def led_to(tx: Transaction, item: AgendaItem) -> Result | None:
-    """Return the result of the last closed motion under an agenda item, or None if there is none."""
-    closed = [outcome.result for outcome in _list_outcomes(tx, item) if outcome is not None]
-    return closed[-1] if closed else None
-
-
 def _list_outcomes(tx: Transaction, item: AgendaItem) -> list[Outcome | None]:
     return [ended(tx, replace(motion, hold=None)) for motion in list_motions(tx, item)]
 
@@ -262,14 +256,15 @@ def put_before(tx: Transaction, item: AgendaItem) -> str:
     return next((decision.id for decision in earlier), "")
 
 
-def attempt_at(tx: Transaction, item: AgendaItem) -> int:
+def attempt_at(tx: Transaction, item: AgendaItem, among: Sequence[Decision] | None = None) -> int:
     """Return which attempt a motion under this item is: one more than the other meetings at which its matter failed.
 
     The count starts again once another meeting or vote has carried the matter or refused it unanimously.
+    `among` limits the count to some of the matter's decisions.
     """
     failed_at: set[str] = set()
     attempt = 1
-    for decision in tx.matter_decisions(item.matter):
+    for decision in tx.matter_decisions(item.matter) if among is None else among:
         tabled = tx.tabled(decision.id) if decision.channel is Channel.MEETING else None
         occasion = tabled.meeting if tabled else decision.id
         outcome = None if occasion == item.meeting else ended(tx, decision)

@@ -33,13 +33,6 @@ def is_waiting(tx: Transaction, decision: Decision) -> bool:
     return is_undecided and not opened_again(tx, decision)
 
 
-def is_referred(tx: Transaction, decision: Decision) -> bool:
-    """Return whether a decision was left to another meeting, and nothing has taken its place."""
-    outcome = ended(tx, decision)
-    is_left = outcome is not None and outcome.result in (Result.REFERRED, Result.DEFERRED)
-    return is_left and not opened_again(tx, decision)
-
-
 def name_question(about: Iterable[Decision]) -> str:
     """Return a key that depends on the decisions, so that "No" never covers one that arose after it was given."""
     ids = " ".join(sorted(decision.id for decision in about))

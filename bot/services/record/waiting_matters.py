@@ -4,24 +4,24 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Channel
 from bot.services.record.outcomes import SETTLED, ended
+from bot.services.record.referrals import PASSED_ON, list_referrals
 from storage.facts import ItemKind, ItemState, SittingState
 
 if TYPE_CHECKING:
     from storage.facts import AgendaItem
     from storage.transaction import Transaction
 
-COMES_BACK = (Result.REFERRED, Result.DEFERRED, Result.DISPUTED)
-
 
 def is_waiting(tx: Transaction, matter: str) -> bool:
     """Return whether a matter was referred, deferred or not reached, and has not been dealt with since."""
+    if list_referrals(tx, matter, PASSED_ON):
+        return True
     items = _list_items(tx, matter)
     last = next((decision for decision in reversed(tx.matter_decisions(matter)) if decision.outcome), None)
     if last is not None and (outcome := ended(tx, last)) is not None:
-        if outcome.result in COMES_BACK:
+        if outcome.result in PASSED_ON:
             return True
         if outcome.result in SETTLED and last.channel is not Channel.MEETING:
             items = [item for item in items if (item.settled_at or item.proposed_at) > last.opened_at]

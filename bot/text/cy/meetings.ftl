@@ -360,6 +360,7 @@ item-current = Nawr: { $item }
 take-item = Mynd i eitem arall
 item-taken-done = Mae’r eitem dan sylw wedi newid.
 nobody-declares-done = Cofnodwyd: nid oes gan neb sydd yma ddim arall i’w ddatgan.
+item-returns = Heb benderfyniad eto: { $refs }. Tan hynny, bydd yr eitem hon yn dychwelyd i bob cyfarfod.
 item-in-dispute = Heb gytundeb ar yr ail gynnig ({ $ref }). Dim pleidlais arall nes i’r weithdrefn anghydfod ddod i ben{ $cited }.
 item-dispute-ended = Canlyniad yr anghydfod: { $note }
 
@@ -403,7 +404,7 @@ settle-deferred = Gohiriwyd
     .gloss = Mae’n symud i’r cyfarfod nesaf
 settle-referred = Cyfeiriwyd
     .gloss = Bydd rhywun arall yn delio â hi; mae’n aros ar yr agenda nesaf
-settle-goes-on = Nid oedd penderfyniad, felly mae’r eitem hon yn symud i’r cyfarfod nesaf{ $cited }.
+settle-goes-on = Mae cynnig heb ei benderfynu eto, felly mae’r eitem hon yn symud i’r cyfarfod nesaf{ $cited }.
 settle-in-dispute = Heb gytundeb am yr eildro, felly’r weithdrefn anghydfod sy’n delio â hi nawr{ $cited }.
 settle-note = Nodiadau ar gyfer y cofnodion
     .hint = Crynhowch y drafodaeth mewn ychydig frawddegau.

@@ -361,6 +361,7 @@ item-current = Now: { $item }
 take-item = Go to another item
 item-taken-done = Current item changed.
 nobody-declares-done = Recorded: no one present has anything else to declare.
+item-returns = Still to be decided: { $refs }. Until then, this item returns to each meeting.
 item-in-dispute = Not agreed at the second attempt ({ $ref }). No further vote until the dispute procedure ends{ $cited }.
 item-dispute-ended = Outcome of the dispute: { $note }
 
@@ -404,7 +405,7 @@ settle-deferred = Deferred
     .gloss = Moves to the next meeting
 settle-referred = Referred
     .gloss = Passed to someone else, and kept on the next agenda
-settle-goes-on = Nothing was decided, so this item moves to the next meeting{ $cited }.
+settle-goes-on = A motion is still to be decided, so this item moves to the next meeting{ $cited }.
 settle-in-dispute = Not agreed at the second attempt, so the dispute procedure now applies{ $cited }.
 settle-note = Notes for the minutes
     .hint = Summarise the discussion in a few sentences.

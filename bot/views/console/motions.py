@@ -76,6 +76,8 @@ def render_discussion(console: Console, entered: Entered, words: Words) -> Middl
     outcomes = (PUT, *_list_shortcuts(console), NOTE, *([] if item.decided else [DEFER]))
     blocks = [ask("next", words.say("console-next"), list_choices("console-next", outcomes, words), choice)]
     details = [dispute_line(item, console.meeting.terms, words)]
+    if item.returning:
+        details.append(words.say("item-returns", refs=words.listing(list(item.returning))))
     if choice == DEFER:
         blocks.append(
             form.day(question("until", "console-until", words, optional=True), entered=values.get("until", ""))

@@ -158,7 +158,11 @@ def _list_choices(entry: ItemBrief, brief: MeetingBrief) -> tuple[list[tuple[str
     if not is_open:
         return [action], sub_item if item.kind is ItemKind.MATTER else []
     if item.kind is ItemKind.MATTER:
-        defer = [] if entry.decided or item.state is ItemState.REFERRED else [("console.put-off", "write-up-defer")]
+        defer = (
+            []
+            if entry.decided or item.state in (ItemState.REFERRED, ItemState.DEFERRED)
+            else [("console.put-off", "write-up-defer")]
+        )
         if entry.summoned is Summoned.NO:
             was_listed = ("summons.yes", f"{get_message_prefix(brief)}-answer.was")
             return [opening, action, *defer], [was_listed, interest, *sub_item]

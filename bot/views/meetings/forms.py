@@ -11,6 +11,7 @@ from bot.rules.parsing.links import PAPERS_LIMIT, PLACE_LIMIT
 from bot.services.common.fields import ITEM_TITLE_LIMIT
 from bot.services.console.ways import list_ways
 from bot.services.meetings.tabling import AGREED
+from bot.services.record.referrals import PASSED_ON
 from bot.text import Words, holder_of, kind_of_meeting, own
 from bot.views.components import form, pages
 from bot.views.components.blocks import Block, context, paragraph, rich
@@ -220,7 +221,9 @@ def settle(brief: MeetingBrief, one: ItemBrief, words: Words, preset: str = "don
 
 def _render_outcome(entry: ItemBrief, terms: Terms, words: Words, preset: str) -> Block:
     """Render the field for an item's outcome, or the outcome that the terms of reference dictate."""
-    outcome = entry.put[-1].outcome if entry.put else None
+    last = entry.put[-1].outcome if entry.put else None
+    standing = [put.outcome for put in entry.put if put.outcome and put.decision.ref in entry.referrals]
+    outcome = next((outcome for result in PASSED_ON for outcome in standing if outcome.result is result), last)
     follows = {"referred": terms.failure or terms.tie, "deferred": terms.deferral or terms.failure}
     follows["disputed"] = terms.failure
     if outcome is not None and (result := outcome.result.value) in follows:

@@ -14,6 +14,7 @@ from bot.rules.facts.record import Channel, Choice
 from bot.rules.forecast.ratified import count_proxy_votes, count_votes
 from bot.rules.terms.by_class import as_for
 from bot.services.matters.headings import list_parts
+from bot.services.meetings.running import is_split
 from bot.services.record.decision_status import FINAL, State, has_casting_vote
 from bot.text import body_words, own
 from bot.text.marks import plainly
@@ -514,7 +515,7 @@ def _describe_settlements(item: ItemBrief, words: Words) -> list[Part]:
 
 
 def _describe_ending(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
-    """Return the line that says how an item ended, unless the line for its last motion has said so."""
+    """Return the line that says how an item ended, unless the line for one of its motions has said so."""
     state, is_closed = item.item.state, brief.sitting.state is SittingState.CLOSED
     if item.minutes_of is not None and (item.minutes_approved or item.unconfirmed_entry is not None):
         day = _format_day(item.minutes_of.held_at, brief, words)
@@ -527,7 +528,8 @@ def _describe_ending(item: ItemBrief, brief: MeetingBrief, words: Words) -> list
     last = next((put.outcome.result for put in reversed(item.put) if put.outcome is not None), None)
     is_formality = item.item.kind is ItemKind.DECLARATIONS or item.item.standing == "welcome"
     is_covered = state is ItemState.ACCEPTED and _is_held_up(item, brief)
-    if is_formality or is_covered or last in (Result.REFERRED, Result.DEFERRED):
+    is_said = not item.item.deferred_until and is_split(item.item, [put.outcome for put in item.put])
+    if is_formality or is_covered or is_said or last in (Result.REFERRED, Result.DEFERRED):
         return []
     if state is ItemState.DEFERRED and (until := item.item.deferred_until):
         line = words.say("minute-deferred-until", day=words.plain_day(date.fromisoformat(until)))

@@ -11,7 +11,7 @@ from tests.services.agenda.test_leftovers import refused_once
 from tests.services.agenda.test_unfinished import AGAINST, FOR, finish, list_business, vote_on
 from tests.services.meetings.test_meeting_others import CHIEF, not_agreed
 from tests.services.secrecy.months import accepted
-from tests.services.world import MEETING, refused
+from tests.services.world import MEETING
 
 
 @pytest.mark.parametrize(
@@ -27,11 +27,12 @@ async def test_only_an_agreed_compromise_takes_the_matter_off_the_next_agenda(wo
     assert bool(await list_business(world, second)) is is_on_next_agenda
 
 
-async def test_a_failed_compromise_is_not_a_second_attempt_and_a_dispute_cannot_be_reopened(world):
+async def test_a_failed_compromise_is_not_a_second_attempt_and_one_can_follow_the_second(world):
     first, second, item = await refused_once(world)
     accepted(await world.do(take_item, TakeItem, CHIEF, item=item, reopen=True))
     assert await vote_on(world, first, item, FOR, AGAINST) == "referred"
     await finish(world, first)
     (again,) = await list_business(world, second)
     assert (await not_agreed(world, second, again.id, MEETING)).result == "disputed"
-    assert refused(await world.do(take_item, TakeItem, CHIEF, item=again.id, reopen=True), "item-settled")
+    accepted(await world.do(take_item, TakeItem, CHIEF, item=again.id, reopen=True))
+    assert await vote_on(world, second, again.id, FOR, FOR) == "carried"

@@ -119,7 +119,10 @@ async def test_an_item_under_another_title_is_the_next_attempt_and_stands_once(w
     await agree(world, second, COUNCIL)
     assert await list_titles(world, second) == ["The falls pilot"]
     assert (await not_agreed(world, second, linked, MEETING)).result == "disputed"
-    refused(await put(world, second, by=CHIEF, item=await link(world, second, item, "Falls")), "still-in-dispute")
+    await finish(world, second)
+    third = await call_ordinary(world, "2027-02-03")
+    await start(world, third, MEETING.replace(year=2027, month=2, day=3))
+    refused(await put(world, third, by=CHIEF, item=await link(world, third, item, "Falls")), "still-in-dispute")
 
 
 async def test_a_retyped_title_continues_a_deferred_item_on_which_no_vote_was_taken(world):

@@ -1,0 +1,172 @@
+"""A referral belongs to its motion, whatever else is decided under the same item (PMG 4.3 and 5.2)."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.console.commands import SetProgress, change_progress
+from bot.services.console.steps import Stage
+from bot.services.meetings.running import SettleItem, settle_item
+from storage.facts import ItemState
+from tests.services.agenda.test_unfinished import AGAINST, FOR, call_ordinary, finish, list_business, start
+from tests.services.duties.owing import named, owed
+from tests.services.meeting_world import HELD, add, close, put
+from tests.services.meetings.test_meeting_others import CHIEF, COUNCIL, FINANCE, partners
+from tests.services.secrecy.months import accepted
+from tests.services.world import MEETING, refused
+
+AGREE, SPLIT, REFUSE = (FOR, FOR), (FOR, AGAINST), (AGAINST, AGAINST)
+
+
+class Partnership:
+    """Takes the item "Winter schemes" through successive meetings. A motion is named by its subject."""
+
+    def __init__(self, world):
+        self.world = world
+        self.ids = {}
+
+    async def begin(self):
+        self.meetings = await partners(self.world)
+        self.meetings.append(await call_ordinary(self.world, "2027-02-03"))
+        self.times = [MEETING, MEETING.replace(year=2027, month=2, day=3)]
+        self.item = (await add(self.world, self.meetings[0], CHIEF, title="Winter schemes")).item
+        await start(self.world, self.meetings[0], HELD)
+
+    async def submit(self, subject, **form):
+        if (await self.world.look(lambda tx: tx.item(self.item))).state is not ItemState.ACCEPTED:
+            accepted(await self.world.do(change_progress, SetProgress, CHIEF, item=self.item, stage=Stage.DISCUSSION))
+        form = {"title": subject, "text": f"That we provide {subject}.", "can_ask": True} | form
+        return await put(self.world, self.meetings[0], by=CHIEF, item=self.item, **form)
+
+    async def answer(self, subject, replaces="", **form):
+        response = await self.submit(subject, **form)
+        if questions := getattr(response, "errors", None):
+            answer = self.ids[replaces] if replaces else "different"
+            return await self.submit(subject, same_matter={name.removeprefix("same."): answer for name in questions})
+        assert not replaces, "The form did not ask."
+        return response
+
+    async def vote(self, subject, votes, replaces="", **form):
+        return await self.count(subject, await self.answer(subject, replaces, **form), votes)
+
+    async def count(self, subject, response, votes):
+        self.ids[subject] = response.decision
+        for person, choice in zip((COUNCIL, FINANCE), votes, strict=True):
+            await self.world.vote(response.decision, person, choice)
+        return (await close(self.world, response.decision, CHIEF)).result
+
+    async def mark_done(self):
+        accepted(await self.world.do(settle_item, SettleItem, CHIEF, item=self.item, outcome=ItemState.DONE))
+
+    async def comes_back(self):
+        """Close the meeting. If the item is on the next agenda, start that meeting."""
+        await finish(self.world, self.meetings.pop(0))
+        items = await list_business(self.world, self.meetings[0])
+        if items:
+            (self.item,) = (item.id for item in items)
+            await start(self.world, self.meetings[0], self.times.pop(0))
+        return bool(items)
+
+    async def list_disputes(self):
+        in_dispute = {task.decision for task in named(await owed(self.world), "dispute-notice")}
+        return [subject for subject, decision in self.ids.items() if decision in in_dispute]
+
+
+@pytest.fixture
+async def group(world):
+    partnership = Partnership(world)
+    await partnership.begin()
+    return partnership
+
+
+@pytest.mark.parametrize("is_marked_done", [True, False])
+@pytest.mark.parametrize("votes", [AGREE, REFUSE])
+async def test_an_unrelated_motion_neither_settles_a_referral_nor_resets_it(world, group, votes, is_marked_done):
+    first = group.item
+    assert await group.vote("beds", SPLIT) == "referred"
+    await group.vote("a car", votes)
+    if is_marked_done:
+        await group.mark_done()
+    assert await group.comes_back()
+    assert (await world.look(lambda tx: tx.item(first))).state is ItemState.REFERRED
+    assert await group.vote("fewer beds", SPLIT, "beds") == "disputed"
+
+
+@pytest.mark.parametrize(("votes", "comes_back"), [(AGREE, False), (REFUSE, False), (SPLIT, True)])
+async def test_a_replacement_ends_a_referral_only_if_the_partners_agree(group, votes, comes_back):
+    await group.vote("beds", SPLIT)
+    await group.vote("fewer beds", votes, "beds")
+    assert await group.comes_back() is comes_back
+
+
+@pytest.mark.parametrize("has_motion", [True, False])
+async def test_a_referral_that_the_next_meeting_leaves_undecided_returns_again(group, has_motion):
+    await group.vote("beds", SPLIT)
+    assert await group.comes_back()
+    if has_motion:
+        await group.vote("a car", AGREE)
+    await group.mark_done()
+    assert await group.comes_back()
+    assert await group.vote("fewer beds", SPLIT, "beds") == "disputed"
+
+
+async def test_a_motion_under_a_returned_item_is_asked_about_the_latest_version_of_each_referral(group):
+    await group.vote("beds", SPLIT)
+    await group.vote("a car", SPLIT)
+    await group.vote("fewer beds", SPLIT, "beds")
+    assert await group.comes_back()
+    (question,) = (await group.submit("a van")).errors.values()
+    assert list(question.facts["titles"]) == ["a car", "fewer beds"]
+
+
+@pytest.mark.parametrize(("votes", "disputes"), [(AGREE, []), (REFUSE, []), (SPLIT, ["two beds"])])
+async def test_a_compromise_at_the_same_meeting_replaces_a_second_split(group, votes, disputes):
+    await group.vote("beds", SPLIT)
+    assert await group.comes_back()
+    await group.vote("fewer beds", SPLIT, "beds")
+    await group.vote("a car", AGREE)
+    assert await group.list_disputes() == ["fewer beds"]
+    await group.vote("two beds", votes, "fewer beds")
+    assert await group.list_disputes() == disputes
+    assert not await group.comes_back()
+
+
+@pytest.mark.parametrize("step", [1, -1])
+async def test_a_dispute_stops_only_its_own_motion(group, step):
+    await group.vote("beds", SPLIT)
+    assert await group.comes_back()
+    for subject, replaces, result in [("a car", "", "referred"), ("fewer beds", "beds", "disputed")][::step]:
+        assert await group.vote(subject, SPLIT, replaces) == result
+    assert await group.comes_back()
+    refused(await group.answer("two beds", "fewer beds"), "still-in-dispute")
+    refused(await group.submit("two beds", can_ask=False), "still-in-dispute")
+    assert await group.vote("a van", AGREE, "a car") == "carried"
+    assert await group.list_disputes() == ["fewer beds"]
+
+
+async def test_a_confidential_item_returns_confidential(world, group):
+    await world.do(keep_confidential, KeepConfidential, CHIEF, item=group.item, reason="Prices")
+    await group.vote("beds", SPLIT)
+    await group.vote("a car", AGREE)
+    assert await group.comes_back()
+    assert (await world.look(lambda tx: tx.item(group.item))).confidential == "Prices"
+
+
+async def test_a_motion_that_continues_a_referred_rescission_rescinds(world, group):
+    await group.vote("beds", AGREE)
+    rescission = await group.submit("no beds", replaces=group.ids["beds"], rescinds=True)
+    assert await group.count("no beds", rescission, SPLIT) == "referred"
+    assert await group.comes_back()
+    assert await group.vote("nothing", SPLIT, "no beds") == "disputed"
+    assert (await world.look(lambda tx: tx.decision(group.ids["nothing"]))).rescinds
+
+
+@pytest.mark.parametrize(("is_asked", "comes_back"), [(False, False), (True, True)])
+async def test_a_motion_about_which_no_one_was_asked_settles_the_item_as_in_earlier_releases(
+    group, is_asked, comes_back
+):
+    await group.vote("beds", SPLIT, can_ask=False)
+    assert await group.comes_back()
+    await group.vote("a car", AGREE, can_ask=is_asked)
+    assert await group.comes_back() is comes_back
