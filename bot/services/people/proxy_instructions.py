@@ -80,7 +80,10 @@ class Instructions:
     def current(self) -> dict[str, ProxyInstruction]:
         """The instructions that apply, by item."""
         own = {row.item: row for row in self.rows if row.recorded_by is None}
-        return {item: row for item, row in own.items() if row.answer} | self.recorded
+        rows = {item: row for item, row in own.items() if row.answer} | self.recorded
+        if self.mandate.instruction:  # The member's general instruction leaves the holder nothing to decide.
+            rows.pop(REST, None)
+        return rows
 
     @property
     def answers(self) -> dict[str, str]:
