@@ -14,6 +14,7 @@ from bot.services.common.visibility import BODY_ROLES
 from bot.services.people.at_meeting import load_meeting, roles_at
 from bot.services.people.covered_business import map_meeting_deputies
 from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.people.seats import signing_office
 from storage.facts import Act
 
 if TYPE_CHECKING:
@@ -34,6 +35,8 @@ class MayQuery:
 def seen_at(tx: Transaction, house: MeetingFacts, person: str, channel: str = "") -> frozenset[Role]:
     """Return the roles of a person who views a meeting from `channel`. Before it, the expected chair presides."""
     roles = roles_at(tx, house, person) | get_viewer_roles(tx, house.body.id, person, channel)
+    if Role.OFFICER in roles and person in tx.officers(house.body.id, signing_office(tx.terms(house.body.terms))):
+        roles |= {Role.SIGNATORY}
     if person and roles.isdisjoint(BODY_ROLES) and person in map_meeting_deputies(tx, house):
         roles |= {Role.ALTERNATE}  # They left before the end.
     presides = (

@@ -2,14 +2,10 @@
 
 from __future__ import annotations
 
-from copy import deepcopy
-
 import pytest
 
 from bot.rules.facts.findings import Refusal
 from bot.services.agenda.invitations import Invite, invite
-from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
-from bot.services.alternates.mandates import NameAlternate, name_alternate
 from bot.services.bodies.members import MembersQuery, members
 from bot.services.common.roles import Role
 from bot.services.common.visibility import VISIBILITY, Shown
@@ -30,49 +26,19 @@ from bot.services.read_models.meetings import MeetingsQuery, last_minutes
 from bot.services.read_models.register import BriefQuery, brief
 from storage.facts import ItemState
 from tests.services.alternates.test_alternates import answer, nominate
+from tests.services.bodies.every_role import TREASURER, WHO, adopt_with_every_role
 from tests.services.meeting_world import LEAD, called, gathered, matters, put
 from tests.services.world import (
-    ATTENDING,
-    COLLEAGUE,
     GUEST,
     OTHER,
     PEOPLE,
-    SECRETARY,
-    SIGNATORY,
-    STRANGER,
-    terms_data,
 )
-
-TREASURER, NEIGHBOUR = "U71", "U81"
-WHO = {
-    "a member": (PEOPLE["gp"], {Role.HOLDER}),
-    "the chair, who is to preside": (LEAD, {Role.HOLDER, Role.CHAIR, Role.PRESIDING}),
-    "the secretary": (SECRETARY, {Role.SECRETARIAT}),
-    "the signatory": (SIGNATORY, {Role.SIGNATORY}),
-    "somebody in attendance": (ATTENDING["finance"], {Role.ATTENDEE}),
-    "an alternate for good": (COLLEAGUE, {Role.ALTERNATE}),
-    "an alternate on one decision": (OTHER, {Role.INVOLVED}),
-    "who only gets copies": (TREASURER, {Role.OFFICER}),
-    "who is invited for one item": (GUEST, {Role.INVITED}),
-    "a member of another body": (NEIGHBOUR, set()),
-    "a stranger": (STRANGER, set()),
-}
 
 
 @pytest.fixture
 async def at_work(world):
     """A body with something of everything: minutes unsent and sent, a meeting ahead, a decision, a duty, an address."""
-    terms = deepcopy(terms_data())
-    next(duty for duty in terms["duties"] if duty.get("to"))["to"] = "treasurer"
-    officers = {"signatory": (SIGNATORY,), "secretariat": (SECRETARY,), "treasurer": (TREASURER,)}
-    outside = {"treasurer": (("A treasurer", "private@example.org"),)}
-    adopted = await world.adopt(key="south", channel="C0SOUTH", terms=terms, officers=officers, outside=outside)
-    world.body = adopted.body
-    facts = {"seats": {"lead": NEIGHBOUR}, "attendees": {}, "officers": {}, "meetings": ()}
-    await world.adopt(key="north", channel="C0NORTH", **facts)
-    named = {"body": world.body, "person": COLLEAGUE, "scope": "standing", "seat": "dental"}
-    mandate = (await world.do(name_alternate, NameAlternate, PEOPLE["dental"], **named)).mandate
-    await world.do(answer_mandate, AnswerMandate, COLLEAGUE, mandate=mandate, accept=True)
+    await adopt_with_every_role(world)
     interest = {"body": world.body, "kind": "personal", "nature": "My practice rents the hall"}
     await world.do(declare_interest, DeclareInterest, PEOPLE["dental"], **interest)
     return world
