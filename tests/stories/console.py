@@ -7,6 +7,7 @@ from typing import Any
 from bot.views.components.blocks import get_options
 from tests.stories.agenda_check import submit_and_accept
 from tests.views.reading import read
+from tests.waiting import LoopLimit
 
 
 class Console:
@@ -166,7 +167,9 @@ class Console:
 
     async def open_business(self) -> str:
         """Take the welcome and the declarations, with nothing to declare."""
+        limit = LoopLimit()
         while self.title.endswith(("Welcome and apologies", "Declarations of interest")):
+            limit.count_turn()
             await self.next_item()
         return self.text
 
