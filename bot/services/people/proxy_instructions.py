@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.record import Choice
 from bot.services.common.cover import list_meeting_cover
 from bot.services.matters.headings import find_motion_scope
-from bot.services.people.proxy_items import get_voted_title, is_votable, list_with_headings, match_to_agenda
+from bot.services.people.proxy_items import PRECEDENCE, get_voted_title, is_votable, list_with_headings, match_to_agenda
 from storage.facts import MandateKind
 from storage.facts.acting import ASSUMED, FREE, NO_VOTE
 
@@ -24,8 +24,6 @@ if TYPE_CHECKING:
 
 REST = ""
 """In place of an item's ID, all the business that has no instruction of its own."""
-PRECEDENCE = (Choice.AGAINST.value, NO_VOTE, Choice.ABSTAIN.value, Choice.FOR.value)
-"""If a member's votes on the items that one motion covers differ, the first of these counts."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

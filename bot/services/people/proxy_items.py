@@ -5,8 +5,10 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from bot.rules.facts.record import Choice
 from bot.services.matters.headings import list_parts
 from storage.facts import ItemKind, ItemState
+from storage.facts.acting import NO_VOTE
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -15,6 +17,9 @@ if TYPE_CHECKING:
     from storage.facts.acting import ProxyInstruction
 
     Agenda = Mapping[str, AgendaItem]
+
+PRECEDENCE = (Choice.AGAINST.value, NO_VOTE, Choice.ABSTAIN.value, Choice.FOR.value)
+"""If a member's votes on the items that one motion covers differ, the first of these counts."""
 
 
 def is_votable(item: AgendaItem) -> bool:
@@ -42,7 +47,10 @@ def list_with_headings(agenda: Agenda, item: str) -> list[str]:
 
 def match_to_agenda(rows: Iterable[ProxyInstruction], agenda: Agenda) -> tuple[ProxyInstruction, ...]:
     """Return the instructions with their titles filled in, and with the IDs that their items now have."""
-    returned = _map_returned(agenda)
+    retyped = _map_retyped(agenda)
+    for carried, typed in retyped.items():
+        rows = _keep_one_vote(list(rows), agenda[carried], typed)
+    returned = _map_returned(agenda) | retyped
     matched = []
     for row in rows:
         titles = _recall_titles(agenda, row) if row.titles is None else row.titles
@@ -62,6 +70,27 @@ def _map_returned(agenda: Agenda) -> dict[str, str]:
         if (later.kind, later.matter) == (item.kind, item.matter) and later.proposed_at > item.proposed_at
         if item.kind is ItemKind.MATTER or later.decision == item.decision
     }
+
+
+def _map_retyped(agenda: Agenda) -> dict[str, str]:
+    """Map each carried-over item that was taken off to the typed item on its matter that took its place."""
+    items = [item for item in agenda.values() if item.kind is ItemKind.MATTER]
+    return {
+        carried.id: typed.id
+        for carried in items
+        if carried.state is ItemState.NOT_TAKEN and carried.settled_at and not carried.left_off_by
+        for typed in reversed(items)
+        if typed.matter == carried.matter and typed.proposed_by and typed.state is not ItemState.NOT_TAKEN
+        if typed.settled_at is None or typed.settled_at >= carried.settled_at
+    }
+
+
+def _keep_one_vote(rows: list[ProxyInstruction], carried: AgendaItem, typed: str) -> list[ProxyInstruction]:
+    """Of a member's votes on two items that became one, keep the less favourable. They can still change it."""
+    before = [row for row in rows if row.item in (carried.id, typed) and row.at <= (carried.settled_at or row.at)]
+    answers = {row.item: row.answer for row in before}
+    kept = next((item for choice in PRECEDENCE for item, answer in answers.items() if answer == choice), None)
+    return [row for row in rows if kept is None or row.item == kept or row not in before]
 
 
 def _recall_titles(agenda: Agenda, row: ProxyInstruction) -> dict[str, str]:
