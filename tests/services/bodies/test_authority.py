@@ -90,9 +90,12 @@ class Probed(Exception):  # noqa: N818  it carries an answer out of an act that 
 
 async def probe(world, service, command):
     """What the act would answer, undone at once."""
+    answers = []
 
     def undone(tx, asked):
-        raise Probed(service(tx, asked))
+        if not answers:  # The store runs work a second time if it raises.
+            answers.append(service(tx, asked))
+        raise Probed(answers[0])
 
     with pytest.raises(Probed) as probed:
         await world.store.run(undone, command)
