@@ -208,7 +208,7 @@ INTEREST_READERS = {
     # They store entries and rulings, or keep the requests up to date.
     *("conflicts/subjects", "matters/entries", "agenda/item_interests", "people/ruling_requests"),
     *("decisions/matter_interests", "decisions/ruling_effects", "decisions/successors", "decisions/urgent"),
-    "corrections/interests",
+    *("corrections/interests", "people/item_rulings"),
     # They show or prefetch the record.
     *("interests/register", "interests/publication_notices", "duties/reading_ahead", "people/missed"),
     *("read_models/items", "read_models/minutes_editions", "read_models/outside", "read_models/minuted"),

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from bot.services.agenda.confidences import inherit_confidentiality
+from bot.services.agenda.confidential_parts import inherit_confidentiality
 from bot.services.agenda.item_interests import apply_to_item
 from bot.services.agenda.labels import find_by_number, is_part_of, is_relative, label_items, strip_marks
 from bot.services.agenda.order import fix_heading_number, gather_parts, is_listed

@@ -14,9 +14,10 @@ from bot.services.conflicts.on_items import ItemConflictRuled, RuleOnItem, rule_
 from bot.services.conflicts.ruling import check_can_rule
 from bot.services.conflicts.standing_rulings import find_pending_entry, get_occasion, is_reason_needed
 from bot.services.conflicts.subjects import load_subject
+from bot.services.matters.interests import find_entry
 from bot.services.people.confidence import decision_told, item_told
 from bot.services.people.item_rulings import list_part_entries
-from storage.facts import Act, Conflict, Decision
+from storage.facts import Act, Conflict, Decision, ItemConflict
 
 if TYPE_CHECKING:
     from bot.rules.facts.record import Ruling
@@ -83,8 +84,8 @@ def find_ruling_to_change(tx: Transaction, query: RulingQuery) -> RulingToChange
 
 
 def _name_parts(tx: Transaction, query: RulingQuery) -> tuple[tuple[str, str], ...]:
-    entry = tx.item_conflict(query.conflict)
-    if entry is None:
+    entry = find_entry(tx, query.conflict)
+    if not isinstance(entry, ItemConflict):
         return ()
     numbers = {item: label.alone for item, label in label_items(tx.items(entry.meeting)).items()}
     return tuple(

@@ -22,7 +22,7 @@ from bot.services.agenda.outside_minutes import (
 )
 from bot.services.agenda.paper_changes import replace_links
 from bot.services.agenda.pasted import MAX_ITEMS, check_lines, clean_agenda
-from bot.services.agenda.sub_items import can_renumber, follow_new_number
+from bot.services.agenda.sub_items import can_renumber, follow_new_number, store_headings
 from bot.services.common.fields import FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
@@ -310,6 +310,7 @@ def _list_numbers(tx: Transaction, item: AgendaItem) -> list[str]:
 def _move_and_log(tx: Transaction, item: AgendaItem, index: int) -> bool:
     is_moved = move_within_part(tx, item, index)
     if is_moved:
+        store_headings(tx, item.meeting)  # Moving changes the numbers that Quorate gave.
         order = [other.id for other in tx.items(item.meeting)]
         tx.log(item.body, "slack:agenda:item-moved", {"item": item.id, "meeting": item.meeting, "order": order})
     return is_moved

@@ -10,6 +10,7 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.agenda.item_interests import apply_to_item
 from bot.services.agenda.standing import complete_welcome
+from bot.services.agenda.sub_items import store_headings
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.decisions.ratification import settle_answered_items
@@ -75,6 +76,7 @@ def begin(tx: Transaction, command: Begin) -> Noted | Refusal:
         return refuse_at(tx, "beginning", finding, meeting)
 
     meeting = prepared(tx, meeting, now)
+    store_headings(tx, meeting.meeting.id)
     settle_answered_items(tx, meeting.meeting.id)
     complete_welcome(tx, meeting.meeting.id)
     own_seats = {*meeting.seats_of(command.act.person), *named_for(tx, meeting, command.act.person)}

@@ -367,7 +367,7 @@ async def test_the_recorder_says_whether_a_headings_notice_covered_a_later_part(
     await carry(world, meeting, "Leave")
 
 
-@pytest.mark.parametrize("seed", range(10))
+@pytest.mark.parametrize("seed", [*range(10), 23])
 async def test_no_series_of_edits_exposes_a_part_or_shows_it_under_another_heading(world, seed):
     choose = Random(seed).choice
     meeting = await called(world, matters=choose([*STYLES, DEEP]) + "\nParking")

@@ -1,0 +1,118 @@
+"""Pass an item's confidentiality on to its parts, its motions and its copies on later agendas."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from bot.services.agenda.items import is_automatic, lies_ahead
+from bot.services.agenda.labels import label_items, list_headings
+from bot.services.agenda.order import gather_parts, is_listed, place_item
+from bot.services.common.messages import get_body, refresh_result, send_confidential_copies
+from bot.services.matters.headings import find_motion_scope, find_scope, list_parts
+from bot.services.people.at_meeting import (
+    load_meeting,
+)
+from bot.services.record.minutes_file import report_confidential_item
+from storage.facts import DecisionState, ItemKind, ItemState
+
+if TYPE_CHECKING:
+    from bot.services.people.meeting_facts import MeetingFacts
+    from storage.facts import AgendaItem
+    from storage.transaction import Transaction
+
+
+def inherit_confidentiality(tx: Transaction, item_id: str, heading_id: str | None) -> None:
+    """Give an item the confidentiality of its new heading. If that has none, what the item had becomes its own."""
+    item = tx.item(item_id)
+    heading = tx.item(heading_id) if heading_id else None
+    if item is None or not _follows_heading(item):
+        return
+    if heading is None or heading.confidential is None:
+        if item.inherits_confidentiality:
+            tx.update_item(item.id, inherits_confidentiality=None)
+    elif item.confidential is None and (meeting := load_meeting(tx, item.meeting)) is not None:
+        mark_everywhere(tx, meeting, item, heading.confidential, is_inherited=item.heading == heading.id)
+
+
+def _follows_heading(item: AgendaItem) -> bool:
+    """The declarations never do, because they hold the interests in all the public business."""
+    has_own = item.confidential is not None and not item.inherits_confidentiality
+    return not has_own and item.kind is not ItemKind.DECLARATIONS
+
+
+def list_following_parts(tx: Transaction, item: AgendaItem) -> list[AgendaItem]:
+    """Return the parts, at any depth, whose confidentiality is this item's."""
+    items = tx.items(item.meeting)
+    numbered = {ident: label.heading for ident, label in label_items(items).items()}
+    headings = {part.id: part.heading or numbered.get(part.id) for part in items if _follows_heading(part)}
+    return [part for part in items if item.id in list_headings(part.id, headings)]
+
+
+def find_confidential_heading(tx: Transaction, item: AgendaItem) -> AgendaItem | None:
+    here = (heading for heading in find_scope(tx, item).headings if heading.meeting == item.meeting)
+    kept = (heading for heading in here if heading.state is not ItemState.NOT_TAKEN)
+    return next((heading for heading in kept if heading.confidential is not None), None)
+
+
+def mark_everywhere(
+    tx: Transaction, meeting: MeetingFacts, item: AgendaItem, reason: str | None, *, is_inherited: bool
+) -> None:
+    for marked in _mark_with_parts(tx, meeting, item, reason, is_inherited=is_inherited):
+        _mark_later_items(tx, marked, reason, is_inherited=is_inherited or marked is not item)
+
+
+def _mark_with_parts(
+    tx: Transaction, meeting: MeetingFacts, item: AgendaItem, reason: str | None, *, is_inherited: bool
+) -> list[AgendaItem]:
+    """Return the marked items as they were. Each part stores the reason too, so no reader looks for a heading."""
+    marked = [item, *list_following_parts(tx, item)]
+    for other in marked:
+        inherits = reason is not None and (is_inherited or other is not item)
+        tx.update_item(other.id, confidential=reason, inherits_confidentiality=inherits or None)
+    if is_listed(item) and (item.confidential is None) != (reason is None):
+        place_item(tx, item)
+        gather_parts(tx, item.meeting, {part.id for part in list_parts(tx.items(item.meeting), item.id)})
+    for other in marked:
+        _record_change(tx, meeting, other, reason)
+    return marked
+
+
+def _record_change(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, reason: str | None) -> None:
+    data = {
+        "item": item.id,
+        "reason": tx.text(reason) if reason else None,
+        "was_confidential": item.confidential is not None,
+    }
+    tx.log(item.body, "slack:agenda:item-confidential" if reason else "slack:agenda:item-open", data)
+    _mark_decisions(tx, item)
+    if reason and item.confidential is None:
+        report_confidential_item(tx, meeting, item.id)
+
+
+def _mark_decisions(tx: Transaction, item: AgendaItem) -> None:
+    """Give each motion under an item, or that covers it, the confidentiality of all the business that it decides."""
+    for tabled in tx.tabled_at(item.meeting):
+        is_affected = item.id in (tabled.item, *(tabled.covers or "").split())
+        decision = tx.lock_decision(tabled.decision, exclusive=True) if is_affected else None
+        if decision is None:
+            continue
+        reason = find_motion_scope(tx, tabled).confidential
+        tx.update_decision(decision.id, confidential=reason)
+        decision = replace(decision, confidential=reason)
+        if reason is not None:
+            tx.redraw_all_to(get_body(tx, decision).channel, decision.id)
+        if decision.state is DecisionState.CLOSED:
+            refresh_result(tx, decision)
+        send_confidential_copies(tx, decision)
+
+
+def _mark_later_items(tx: Transaction, item: AgendaItem, reason: str | None, *, is_inherited: bool) -> None:
+    """Give the same confidentiality to the items that Quorate has already put on later agendas for this one."""
+    for later in tx.matter_items(item.matter):
+        follows = is_automatic(later) and lies_ahead(later) and later.proposed_at >= item.proposed_at
+        meeting = load_meeting(tx, later.meeting) if follows and later.meeting != item.meeting else None
+        if meeting is None or later.confidential != item.confidential or (is_inherited and not _follows_heading(later)):
+            continue
+        if reason is not None or find_confidential_heading(tx, later) is None:
+            _mark_with_parts(tx, meeting, later, reason, is_inherited=is_inherited)
