@@ -293,7 +293,8 @@ async def test_a_second_failure_to_agree_has_one_name(story):
     chair = await start_meeting(story, "pmg", PMG_CHAIR, PMG)
     for is_first in (True, False):
         await chair.go_to("Flu clinics")
-        await story.do(chair.put("That we fund flu clinics.", "hands", "80000"))
+        answers = {} if is_first else {"replaces": "Replaces"}
+        await story.do(chair.put("That we fund flu clinics.", "hands", "80000", **answers))
         await story.do(chair.submit(most="For", against=["ccg-chief-finance-officer"]))
         await story.do(chair.submit())
         await story.do(chair.close_meeting())

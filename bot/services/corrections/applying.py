@@ -27,7 +27,7 @@ from bot.services.record.disputes import changes_result, matters
 from bot.services.record.named_votes import mark_recorded_vote
 from bot.services.record.outcomes import list_motions
 from bot.services.record.ratification_roll import load_as_held
-from bot.services.record.referrals import is_taken_over
+from bot.services.record.referrals import find_passing_result, is_taken_over
 from bot.services.record.rules_input import load_facts
 from bot.services.record.second_person import has_avoided_rule
 from bot.services.record.spending_reports import is_spending
@@ -254,7 +254,11 @@ def _update_item(tx: Transaction, earlier: Decision) -> None:
         return
     motions = list_motions(tx, item)
     current = [motion for motion in motions if not is_taken_over(tx, motion, motions)]
-    states = {_ITEM_STATES.get(motion.outcome.result) for motion in current if motion.outcome}
+    states = {
+        _ITEM_STATES.get(find_passing_result(tx, motion) or motion.outcome.result)
+        for motion in current
+        if motion.outcome
+    }
     state = next((state for state in (ItemState.REFERRED, ItemState.DEFERRED, ItemState.DONE) if state in states), None)
     was_imposed = item.state is _ITEM_STATES.get(earlier.outcome.result) and not is_taken_over(tx, earlier, motions)
     if state is not None or was_imposed:

@@ -77,7 +77,7 @@ from bot.services.record.matter_links import (
     find_links,
 )
 from bot.services.record.matter_questions import record_links
-from bot.services.record.outcomes import find_rescinded, put_before
+from bot.services.record.outcomes import find_rescinded, list_versions, put_before
 from bot.services.record.referrals import is_referred, list_attempts
 from bot.services.record.replaceable import find_chosen, list_answers
 from bot.services.record.rescissions import can_rescind
@@ -376,9 +376,19 @@ def _build_open_decision(
         under=f"{item.title}\n{item.words}",
         agreed=command.consensus == AGREED,
         confidential=find_scope(tx, item).confidential or "",
-        after=command.replaces if command.rescinds else put_before(tx, item),
+        after=_find_previous(tx, item, command),
         matter=item.matter if item.matter in command.same_matter else "",
     )
+
+
+def _find_previous(tx: Transaction, item: AgendaItem, command: PutDecision) -> str:
+    """Return the ID of the decision whose cost a motion may share: the last version of any that it replaces."""
+    if command.rescinds:
+        return command.replaces
+    replaced = tx.decision(command.replaces) if command.replaces else None
+    if replaced is None or replaced.matter != item.matter:
+        return put_before(tx, item)
+    return list_versions(tx, replaced)[-1].id
 
 
 def _check_all_heard(

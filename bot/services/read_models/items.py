@@ -28,7 +28,7 @@ from bot.services.record.named_votes import is_recorded_vote
 from bot.services.record.outcomes import ended, find_rescinded, opened_again, settled_by
 from bot.services.record.owing_votes import find_proxied_seats
 from bot.services.record.ratification_meetings import answer_at
-from bot.services.record.referrals import PASSED_ON, list_referrals
+from bot.services.record.referrals import PASSED_ON, find_continued, list_referrals
 from bot.services.record.roll import find_unconfirmed_at, take_roll
 from bot.services.record.rules_input import load_facts
 from bot.services.record.settlements import Settlement, list_settlements
@@ -111,6 +111,8 @@ class PutBrief:
     """It is marked as a recorded vote, so everyone who may read it sees `hands`, however the votes were cast."""
     rescinds: str = ""
     """The reference of the decision that it is a motion to rescind."""
+    continues: str = ""
+    """The reference of the referral that it was put in place of."""
     took_part: frozenset[str] = frozenset()
     """The people who voted or, for a consensus, were present."""
     casting_declined_by: str = ""
@@ -360,6 +362,7 @@ def _load_motion(tx: Transaction, meeting: MeetingFacts, tabled: Tabled, decisio
         item=tabled.item,
         covers=None if tabled.covers is None else tuple(tabled.covers.split()),
         rescinds=original.ref if (original := find_rescinded(tx, decision)) else "",
+        continues=referral.ref if (referral := find_continued(tx, decision)) else "",
         agreed=is_agreed(tx, decision, tabled),
         looked_at=tabled.looked_at or "",
         supported_by=tuple(tabled.supported_by.split(",")) if tabled.supported_by else (),

@@ -40,6 +40,12 @@ def is_continuation(tx: Transaction, later: Decision, earlier: Decision) -> bool
     return is_version and can_replace(later.channel, earlier)
 
 
+def find_continued(tx: Transaction, decision: Decision) -> Decision | None:
+    """Return the referral that someone said this decision replaces, if any."""
+    earlier = tx.decision(decision.again_of) if decision.again_of and decision.was_asked else None
+    return earlier if earlier is not None and find_passing_result(tx, earlier) else None
+
+
 def list_continuations(tx: Transaction, decision: Decision) -> list[Decision]:
     decisions = tx.matter_decisions(decision.matter)
     position = [other.id for other in decisions].index(decision.id)

@@ -31,6 +31,7 @@ rescission-provisional = Mae { $ref } wedi’i ddiddymu, yn amodol ar ei gadarnh
 rescission-provisional-until = Mae { $ref } wedi’i ddiddymu, yn amodol ar ei gadarnhau ar { $date }.
 rescission-in-doubt = Peidiwch â gweithredu na gwario ar { $ref } yn y cyfamser.
 rescission-not-ratified = Peidiwch â gweithredu na gwario ar { $ref } heb benderfyniad newydd.
+minute-continues = Cyflwynwyd y cynnig hwn yn lle { $ref }.
 minute-rescinds = Cynnig oedd hwn i ddiddymu { $ref }.
 finding-rescinds = Mae diddymu angen yr un mwyafrif â’r penderfyniad cynharach, ond dim llofnod
 

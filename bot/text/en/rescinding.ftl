@@ -31,6 +31,7 @@ rescission-provisional = { $ref } is rescinded, subject to ratification at the n
 rescission-provisional-until = { $ref } is rescinded, subject to ratification on { $date }.
 rescission-in-doubt = Do not act or spend on { $ref } meanwhile.
 rescission-not-ratified = Do not act or spend on { $ref } without a new decision.
+minute-continues = This motion was put in place of { $ref }.
 minute-rescinds = This was a motion to rescind { $ref }.
 finding-rescinds = Rescinding needs the same majority as the earlier decision, and no signature
 

@@ -185,6 +185,7 @@ def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[P
     label = _make_result_label("disputed" if is_disputed else result, put, outcome, brief, words)
     details = [_add_amount(decision, words), _describe_method(minuted, outcome, put.terms or brief.terms, words)]
     details.append(words.say("minute-rescinds", ref=put.rescinds) if put.rescinds else "")
+    details.append(words.say("minute-continues", ref=put.continues) if put.continues else "")
     if (is_unconfirmed or is_disputed) and has_casting_vote(outcome):
         details.append(words.say("minute-casting-vote-used"))
     details += _describe_objections(put, dispute, brief, words)

@@ -14,13 +14,13 @@ async def begun(room, moment):
     await room.console(CHAIR).start("chief-operating-officer", "council-chief-executive", "ccg-chief-finance-officer")
 
 
-async def voted(room, title, *, ccg="against", card=""):
+async def voted(room, title, *, ccg="against", card="", **answers):
     """Hold a vote on the named item, with the council in favour, and return the Chair's screen.
 
     `card` is what the card in the channel must say while the vote is open.
     """
     await room.console(CHAIR).go_to(title)
-    await room.console(CHAIR).put(f"That we agree to the {title}.")
+    await room.console(CHAIR).put(f"That we agree to the {title}.", **answers)
     if card:
         assert title in await room.said(card)
     await room.taps(COUNCIL, "vote.for", on=title)
@@ -58,14 +58,17 @@ async def the_second_time_it_follows_the_dispute_procedure(room):
     """After a second disagreement, the Chair must give notice of a dispute. No further vote is allowed meanwhile."""
     moment = await called(room, 30)
     await begun(room, moment)
-    assert "dispute procedure" in await voted(room, "Falls pilot")
+    assert "dispute procedure" in await voted(room, "Falls pilot", replaces="Replaces")
     await room.leaves(CHAIR)
     assert "otice of a dispute" in await room.types(CHAIR, "/quorate duties")
+    await closed(room)
+    await begun(room, await called(room, 30))
+    await room.leaves(CHAIR)
     await room.types(CCG, "/quorate agenda")
     await room.taps(CCG, "agenda.add")
     await room.sends(CCG, title="Falls pilot")
     await answer(room, CCG, "Yes")
-    await (await room.runs(CHAIR)).next_item()
+    await (await room.runs(CHAIR)).go_to("Falls pilot")
     assert "No further vote until the dispute procedure ends" in room.window(CHAIR)
     await room.taps(CHAIR, "duty.done")
     await room.sends(CHAIR, note="Letter to both Authorised Officers")
@@ -79,7 +82,7 @@ async def a_vote_after_the_dispute_procedure_ends_the_dispute(room):
     await room.sends(CHAIR, duty=room.choice(CHAIR, "Falls pilot"), note="The council pays a third.")
     moment = await called(room, 30)
     await begun(room, moment)
-    await voted(room, "Falls pilot", ccg="for", card="This vote settles the dispute about")
+    await voted(room, "Falls pilot", ccg="for", card="This vote settles the dispute about", replaces="Replaces")
     await closed(room)
 
 

@@ -10,12 +10,15 @@ from bot.services.console.steps import Stage
 from bot.services.meetings.running import SettleItem, settle_item
 from storage.facts import ItemState
 from tests.services.agenda.test_unfinished import AGAINST, FOR, call_ordinary, finish, list_business, start
+from tests.services.corrections.correcting import confirm, correct, voted
 from tests.services.duties.owing import named, owed
 from tests.services.meeting_world import HELD, add, close, put
 from tests.services.meetings.test_meeting_others import CHIEF, COUNCIL, FINANCE, partners
 from tests.services.secrecy.months import accepted
 from tests.services.world import MEETING, refused
+from tests.services.write_up_world import answer, record_hands
 
+CCG, COUNCIL_SEAT = "ccg-chief-finance-officer", "council-chief-executive"
 AGREE, SPLIT, REFUSE = (FOR, FOR), (FOR, AGAINST), (AGAINST, AGAINST)
 
 
@@ -170,3 +173,36 @@ async def test_a_motion_about_which_no_one_was_asked_settles_the_item_as_in_earl
     assert await group.comes_back()
     await group.vote("a car", AGREE, can_ask=is_asked)
     assert await group.comes_back() is comes_back
+
+
+async def test_a_replacement_with_no_cost_is_questioned_about_its_own_referrals_cost(group):
+    await group.vote("beds", SPLIT, amount="60000")
+    await group.vote("a report", AGREE, money="none", is_separate=True)
+    assert (await group.answer("fewer beds", "beds")).errors["money"].code == "money-unsaid"
+
+
+@pytest.mark.parametrize("is_split", [True, False])
+async def test_correcting_an_earlier_motion_decides_whether_its_item_returns(world, group, is_split):
+    first, second, _ = group.meetings
+    beds = (await group.answer("beds")).decision
+    await record_hands(world, beds, () if is_split else (CCG,))
+    await group.vote("a car", AGREE)
+    await finish(world, first)
+    if is_split:
+        accepted(await answer(world, CHIEF, beds))
+    assert await correct(world, first, voted(beds, **{CCG: "against" if is_split else "for", COUNCIL_SEAT: "for"}))
+    accepted(await confirm(world, first, CHIEF))
+    assert (await world.look(lambda tx: tx.item(group.item))).state == ("referred" if is_split else "done")
+    assert bool(await list_business(world, second)) is is_split
+
+
+@pytest.mark.parametrize(("is_correct", "disputes"), [(True, []), (False, ["fewer beds"])])
+async def test_a_dispute_resumes_if_the_record_of_its_compromise_is_refused(world, group, is_correct, disputes):
+    await group.vote("beds", SPLIT)
+    assert await group.comes_back()
+    await group.vote("fewer beds", SPLIT, "beds")
+    compromise = (await group.answer("two beds", "fewer beds")).decision
+    await record_hands(world, compromise)
+    await finish(world, group.meetings[0])
+    accepted(await answer(world, CHIEF, compromise, is_correct=is_correct))
+    assert await group.list_disputes() == disputes

@@ -13,6 +13,7 @@ from bot.services.meetings.calling import CallMeeting, call_meeting
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.meetings.tabling import PutDecision, put_decision
 from tests.services.agenda.test_leftovers import matters_of, refused_once
+from tests.services.agenda.test_unfinished import call_ordinary, finish, start
 from tests.services.duties.owing import named, owed
 from tests.services.meeting_world import add, close, here, look
 from tests.services.meetings.test_meeting_others import CHIEF, COUNCIL, FINANCE, not_agreed
@@ -50,7 +51,10 @@ async def test_notice_of_the_dispute_is_owed_and_then_the_word_that_it_has_ended
 async def test_it_is_not_put_again_while_the_dispute_procedure_deals_with_it(world):
     meeting, item, decision = await refused_twice(world)
     refused(await world.do(put_decision, PutDecision, CHIEF, item=item, **FACTS), "item-settled")
-    by_hand = (await add(world, meeting, FINANCE, title="Falls pilot")).item
+    await finish(world, meeting)
+    third = await call_ordinary(world, "2027-02-03")
+    await start(world, third, THIRD)
+    by_hand = (await add(world, third, FINANCE, title="Falls pilot")).item
     refused(await world.do(put_decision, PutDecision, CHIEF, item=by_hand, **FACTS), "still-in-dispute", "4.3")
     await says(world, f"dispute-notice:{decision}")
     refused(await world.do(put_decision, PutDecision, CHIEF, item=by_hand, **FACTS), "still-in-dispute", "4.3")

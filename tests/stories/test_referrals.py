@@ -1,0 +1,37 @@
+"""The partners split on one motion under an item and agree another, through the screens (clause 4.3)."""
+
+from __future__ import annotations
+
+from tests.stories.one_status import SECRETARY, with_story
+from tests.stories.test_one_status import PMG, PMG_CHAIR, start_meeting
+from tests.stories.years import YEAR
+
+SPLIT = {"most": "For", "against": ["ccg-chief-finance-officer"]}
+
+
+@with_story
+async def test_a_referral_outlasts_an_unrelated_motion_and_ends_in_a_compromise(story):
+    chair = await start_meeting(story, "pmg", PMG_CHAIR, PMG)
+
+    async def split(text, amount, **answers):
+        await chair.put(text, "hands", amount, **answers)
+        return await chair.submit(**SPLIT)
+
+    await chair.go_to("Flu clinics")
+    await split("That we fund ten clinics.", "60000")
+    await chair.put("That we print leaflets.", "agreed", "500", replaces="separate decision")
+    await story.do(chair.close_meeting())
+    minutes = (await story.type(SECRETARY, "/quorate minutes", PMG)).text
+    assert ("REFERRED to the next meeting" in minutes, "REFERRED." in minutes) == (True, False)
+
+    form = await story.type(SECRETARY, "/quorate meeting new", PMG)
+    await form.submit(date=story.get_day(28), time="10:00", place="Town hall")
+    await story.go_to_meeting("pmg")
+    await chair.start()
+    await chair.open_business()
+    assert f"Still to be decided: pmg-{YEAR}-" in await chair.go_to("Flu clinics")
+    assert "dispute procedure" in await split("That we fund nine clinics.", "54000", replaces="ten clinics")
+    await chair.put("That we fund seven clinics.", "agreed", "45000", replaces="nine clinics")
+    await story.do(chair.close_meeting())
+    minutes = (await story.type(SECRETARY, "/quorate minutes", PMG)).text
+    assert f"This motion was put in place of pmg-{YEAR + 1}-1." in minutes
