@@ -14,9 +14,11 @@ from bot.views.decisions.same_matter import render_question
 from tests.services import meeting_world as m
 from tests.services.bodies.test_budgets import enters
 from tests.services.conflicts.test_matters import EIGHT, declare, rule
+from tests.services.decisions import test_monthly_motions as monthly
 from tests.services.decisions.test_spending import carry, carry_motion, finish, get_spent, start
 from tests.services.meetings import test_recorded_nominations as nominations
 from tests.services.meetings.test_following import signs
+from tests.services.past_meeting_world import set_up
 from tests.services.secrecy.months import accepted
 from tests.services.votes.test_urgent import URGENT
 from tests.services.world import PEOPLE, SEATS, SECRETARY, refused
@@ -210,3 +212,16 @@ async def test_a_live_meeting_can_replace_a_vote_that_closes_during_it(world):
     await world.close(vote, (await world.brief(vote)).closes_at)
     assert world.now > m.HELD
     accepted(await m.put(world, meeting, SECRETARY, **costing(5500), replaces=vote))
+
+
+@pytest.mark.parametrize("is_defeated", [False, True])
+async def test_an_unconfirmed_defeat_stops_a_waiting_payment_from_being_confirmed(world, is_defeated):
+    await set_up(world)
+    first = await monthly.carry(world, *await monthly.write_up_month(world, 26))
+    meeting, asked = await monthly.write_up_month(world, 27)
+    second = accepted(await monthly.reply_to(world, meeting, asked, "replaces")).decision
+    present = await world.look(lambda tx: tx.present_seats(meeting))
+    await record_hands(world, second, against=present if is_defeated else ())
+    await finish_meeting(world, meeting)
+    await answer(world, "lead", first.id)
+    assert (await get_state(world, first.id) == "replaced") is is_defeated
