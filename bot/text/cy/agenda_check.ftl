@@ -13,6 +13,7 @@ agenda-check = Pa un o’ch llinellau yw pob eitem? Daw eich llinellau eraill yn
     .next = Nesaf
 agenda-titles-wait = Agenda wedi’i chadw. Rhaid cytuno ar deitlau newydd cyn eu defnyddio.
 item-minutes-dated = { $title } (cyfarfod { $date })
+    .long = Cyfarfod { $date }: { $title }
 finding-agenda-unchecked = Mae angen gwirio’r agenda yn erbyn y busnes sy’n aros
     .next = Cyflwynwch y ffurflen hon i’w gwirio.
 finding-line-chosen-twice = Dewiswch linell arall. Ni all dwy eitem rannu un

@@ -13,6 +13,7 @@ agenda-check = Which of your lines is each item? Your other lines become new ite
     .next = Next
 agenda-titles-wait = Agenda saved. New titles need agreement before they’re used.
 item-minutes-dated = { $title } (meeting on { $date })
+    .long = Meeting on { $date }: { $title }
 finding-agenda-unchecked = The agenda needs checking against the business that is waiting
     .next = Submit this form to check it.
 finding-line-chosen-twice = Choose a different line. Two items can’t share one

@@ -133,6 +133,8 @@ def _render_row(row: Row, answer: str, brief: AgendaCheckBrief, words: Words) ->
         label = item_title(entry, words, TITLE)
     else:
         label = listed_title(entry, brief.meeting, words)
+    if entry and (reasons := list_reason(entry)):
+        label = words.say("item-confidential", title=label, reason=reasons[0])
     facts = _describe(entry, brief.meeting, words) if entry else []
     if not row.preset:
         facts.append(words.say("agenda-check.confidential"))
@@ -145,7 +147,7 @@ def _render_row(row: Row, answer: str, brief: AgendaCheckBrief, words: Words) ->
 
 def _describe(entry: ItemBrief, brief: MeetingBrief, words: Words) -> list[str]:
     """Return what tells an item from another with the same title."""
-    facts = list_reason(entry)
+    facts = []
     proposer = find_proposer(entry)
     if proposer in brief.names and not (brief.reader and brief.reader.person == proposer):
         facts.append(words.say("item-suggested-by", who=own(brief.names[proposer], _SHORT)))

@@ -28,6 +28,8 @@ if TYPE_CHECKING:
 
 TITLE = 150
 """The length to which a title is cut, except as a heading or on paper."""
+_NEVER_CUT = 100
+"""A heading in Slack has room for this much of a title, with its number and a date."""
 
 
 def item_title(one: ItemBrief, words: Words, most: int = ITEM_TITLE_LIMIT) -> str:
@@ -58,7 +60,10 @@ def _name_minutes(entry: ItemBrief, pasted: str, words: Words) -> str:
     day = day.replace("\N{NO-BREAK SPACE}", " ")
     if not pasted:
         return marked(words.say("item-minutes", date=day), held and held.earlier, words)
-    return pasted if f" {day}" in pasted else words.say("item-minutes-dated", title=pasted, date=day)
+    if f" {day}" in pasted[:_NEVER_CUT]:
+        return pasted
+    key = "item-minutes-dated" if len(pasted) < _NEVER_CUT else "item-minutes-dated.long"
+    return words.say(key, title=pasted, date=day)
 
 
 def numbered_title(entry: ItemBrief, brief: MeetingBrief, words: Words, *, is_alone: bool = False) -> str:

@@ -30,6 +30,7 @@ from tests.services.meetings.test_meeting_others import COUNCIL
 from tests.services.world import PEOPLE, SECRETARY
 
 FINAL = ["1. Apologies", "2. Declarations of interest", "3. Flu clinics", "4. Physio", "5. AOB"]
+STAFFING = "Staffing (confidential: Personal)"
 KEPT, LEFT_OFF = "Not in my list: keep it", "Not in my list: leave it off"
 
 
@@ -147,9 +148,9 @@ async def test_a_confidential_item_with_no_match_comes_first_and_needs_an_answer
     meeting = await called(world)
     await add(world, meeting, title="Staffing", confidential="Personal")
     check = await show(world, meeting, "3. Grievance", "3.1 Settlement", "4. Flu clinics")
-    assert next(iter(check.presets.items())) == ("Staffing", "")
+    assert next(iter(check.presets.items())) == (STAFFING, "")
     assert list_codes(await check.answer()) == [UNCHECKED]
-    await check.answer({"Staffing": "3. Grievance"})
+    await check.answer({STAFFING: "3. Grievance"})
     assert (await titles(world, meeting))[-2:] == ["3. Grievance", "3.1 Settlement"]
     public = str(await look(world, meeting))
     assert "Grievance" not in public
@@ -222,7 +223,7 @@ async def test_deferred_confidential_business_is_renamed_by_a_notice_and_withhel
     await finish(world, first)
     form = {"body": world.body, "kind": "additional", "date": "2026-12-22", "time": "10:00"}
     check = await Check(world, LEAD, call_meeting, CallMeeting, matters="4. Roof\n5. Grievance", **form).show()
-    meeting = (await check.answer({"Staffing": "5. Grievance"})).meeting
+    meeting = (await check.answer({STAFFING: "5. Grievance"})).meeting
     assert (await titles(world, meeting))[-1] == "5. Grievance"
     assert (await look(world, meeting)).sitting.matters == "4. Roof"
 
@@ -305,3 +306,10 @@ async def test_a_paste_that_renames_two_items_tells_a_proxy_voter_once(world):
     _, told = await Inbox(world, "proxy-votes").texts(DENTIST)
     for line in ("Physio: For", "New title: Podiatry", "Van: For", "New title: Minibus"):
         assert line in told
+
+
+async def test_the_date_comes_before_a_title_that_a_heading_may_cut(world):
+    meeting = await called(world, matters="")
+    line = "To confirm the minutes" + " as a true and correct record" * 5
+    await (await show(world, meeting, *FINAL[:2], f"3. {line}", minutes_date="2026-10-01")).answer()
+    assert (await titles(world, meeting))[2] == f"3. Meeting on 1 October 2026: {line}"
