@@ -95,6 +95,7 @@ async def test_formal_and_referred_business_is_never_presumed(tmp_path):
         assert {name for name, state in states.items() if state != "done"} == {"declarations", "minutes"}
         assert list_headings(record) == list(AGENDA)
         assert not any(title in agenda for title in AGENDA for agenda in record.agendas)
+        assert "NOTED" not in record.part_one
 
 
 async def test_the_answer_does_not_cover_an_item_that_was_added_after_the_question(tmp_path):
