@@ -207,6 +207,7 @@ OTHERS = {
     """,
     "Arranging and running a meeting, without deciding anything": """
         call_meeting move_meeting stand_down answer_short_notice begin prepare_agenda add_item add_items edit_item
+        describe_check
         edit_heading
         move_item remove_item leave_out agree_agenda send_agenda bring_to_meeting add_paper upload_paper remove_paper
         open_item declare_no_interests add_missing_item undo_deferral date_minutes answer_summons
