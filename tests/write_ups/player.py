@@ -11,6 +11,7 @@ from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.common.fields import FieldErrors
 from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.console.commands import FinishItem, finish_item, put_for_show_of_hands
+from bot.services.decisions.amounts import NONE
 from bot.services.decisions.matter_answers import AnswerMatterQuestion, answer_matter_question
 from bot.services.meetings.absences import PROXY, ReportAbsence, report_absence
 from bot.services.meetings.calling import CallMeeting, call_meeting
@@ -124,6 +125,8 @@ class Player:
 
     def answer(self, form: dict, name: str, question: Finding) -> dict:
         """Return the form with a question answered, or unchanged if it is a refusal. All business is separate."""
+        if question.code == "money-unsaid":
+            return form | {"money": NONE}
         if question.code == "budget-unnamed":
             return form | {"budget": self.find_budget()}
         if not name.startswith(FIELD_PREFIX):
