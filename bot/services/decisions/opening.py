@@ -251,7 +251,7 @@ def enter(
     decision under the same agenda item, which this one may repeat. `withdraws` is the chair's action that it corrects.
     """
     decision, electorate = _freeze_decision(tx, body, draft, now)
-    earlier = again_of(tx, decision, after, under)
+    earlier = again_of(tx, decision, after, under, draft.asked_matter, adds=draft.is_additional)
     decision = apply_replaced_cost(tx, tx.terms(body.terms), decision, earlier, withdraws)
     decision = replace(decision, text_sha=text_digest(decision))
     matter = _choose_matter(tx, decision, draft.matter, earlier or tx.decision(after))

@@ -31,10 +31,13 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 
-def again_of(tx: Transaction, decision: Decision, after: str, under: str) -> Decision | None:
+def again_of(
+    tx: Transaction, decision: Decision, after: str, under: str, matter: str = "", *, adds: bool = False
+) -> Decision | None:
     """Return the ended decision that a new one reopens: the one with ID `after`, or `under` if it has the same text.
 
-    A chair's action can also follow a vote that is still open, if both are for the same spending.
+    A chair's action can also follow a vote that is still open, if both are for the same spending. The text is
+    not compared if the new decision `adds` to `under`, or if a `matter` is given and `under` is in another.
     """
     earlier = tx.decision(after) if after and decision.channel is Channel.URGENT else None
     if earlier is not None and earlier.body == decision.body and is_open_spending_vote(tx, earlier):
@@ -42,7 +45,9 @@ def again_of(tx: Transaction, decision: Decision, after: str, under: str) -> Dec
     if (earlier := find_reopened(tx, decision.body, after)) is not None:
         return earlier
     previous = find_reopened(tx, decision.body, under)
-    return previous if previous is not None and bare(previous.text) == bare(decision.text) else None
+    if previous is None or adds or matter not in ("", previous.matter):
+        return None
+    return previous if bare(previous.text) == bare(decision.text) else None
 
 
 def find_reopened(tx: Transaction, body: str, after: str) -> Decision | None:
