@@ -803,6 +803,8 @@ class Life:
         self._take_item(matter)
         if earlier and self.model.get_result(earlier) == "carried" and not self.model.books.versions[earlier].ended:
             fields["replaces"] = self.ids[earlier]
+        elif earlier and not rescinds and earlier is not self.model.list_decisions(matter)[-1]:
+            fields["replaces"] = self.ids[earlier]  # The screen asks this first, and the check on cost depends on it.
 
         def submit(**typed):
             return self.clerk.submit(
