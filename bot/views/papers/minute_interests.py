@@ -31,12 +31,7 @@ def list_declarations(part_one: Sequence[tuple[int, ItemBrief]], brief: MeetingB
 
     It says that there were no interests, or no others, only if the item was taken.
     """
-    parts: list[Part] = [
-        Para(runs=runs(_describe(number, entries, item, brief, words), words))
-        for number, item in part_one
-        for entries in _group_entries(item)
-        if not _is_minuted_elsewhere(entries, item, brief)
-    ]
+    parts = [part for number, item in part_one for part in describe_interests(number, item, brief, words)]
     scope = "part-one" if len(part_one) < len(brief.agenda) else "all"
     sentences = []
     if any(item.item.kind is ItemKind.DECLARATIONS and item.item.state is ItemState.DONE for _, item in part_one):
@@ -50,10 +45,14 @@ def list_declarations(part_one: Sequence[tuple[int, ItemBrief]], brief: MeetingB
     return [*parts, Para(runs=runs(" ".join(sentences), words))] if sentences else parts
 
 
-def _is_minuted_elsewhere(entries: Sequence[Entry], item: ItemBrief, brief: MeetingBrief) -> bool:
-    """Return whether the entries only repeat what was declared, and ruled, on the item's heading or on a part."""
-    sources = (_find_source(entry, item, brief) for entry in entries)
-    return all(source is not None and source.confidential is None for source in sources)
+def _cite_source(entries: Sequence[Entry], item: ItemBrief, brief: MeetingBrief) -> str:
+    """Return the number of the heading or part whose interest and rulings these entries only repeat, or ""."""
+    source = _find_source(entries[0], item, brief)
+    if source is None or any(_find_source(entry, item, brief) is None for entry in entries):
+        return ""
+    is_readable = source.confidential is None or (item.confidential is not None and not source.is_withheld)
+    label = brief.labels.get(source.item.id)
+    return label.cited if label and is_readable else ""
 
 
 def _find_source(entry: Entry, item: ItemBrief, brief: MeetingBrief) -> ItemBrief | None:
@@ -74,8 +73,9 @@ def _ended_before_declarations(brief: MeetingBrief) -> bool:
 
 
 def describe_interests(number: int, item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
-    """Return a paragraph for each interest in an item."""
-    return [Para(runs=runs(_describe(number, entries, item, brief, words), words)) for entries in _group_entries(item)]
+    """Return a paragraph for each interest in an item, unless it is set out under a heading or part."""
+    own_interests = (entries for entries in _group_entries(item) if not _cite_source(entries, item, brief))
+    return [Para(runs=runs(_describe(number, entries, item, brief, words), words)) for entries in own_interests]
 
 
 def recall_interests(item: ItemBrief, declared_at: int | None, brief: MeetingBrief, words: Words) -> list[str]:
@@ -84,6 +84,7 @@ def recall_interests(item: ItemBrief, declared_at: int | None, brief: MeetingBri
     `declared_at` is the number of the agenda item that gives the details, if there is one.
     """
     interests = _group_entries(item)
+    declarations = "" if declared_at is None else brief.label(declared_at).cited
     late = [entries for entries in interests if _is_after_the_vote(entries, item)]
     sentences = [_describe_late(entries[0], item, brief, words) for entries in late]
     sentences += [
@@ -91,10 +92,11 @@ def recall_interests(item: ItemBrief, declared_at: int | None, brief: MeetingBri
             "minute-happened.recalled" if _is_as_happened(entries[-1], item, brief) else "minute-interest-recalled",
             who=name_person(entries[-1].declared_by, brief, words),
             ruling=entries[-1].ruling.value if entries[-1].ruling else "none",
-            number=brief.label(declared_at).cited,
+            number=number,
         )
         for entries in interests
-        if declared_at is not None and entries[-1].in_error is not InError.AGREED and entries not in late
+        if (number := declarations or _cite_source(entries, item, brief))
+        if entries[-1].in_error is not InError.AGREED and entries not in late
     ]
     sentences += [
         words.say("minute-interest-after-earlier-vote", who=name_person(entries[-1].declared_by, brief, words))

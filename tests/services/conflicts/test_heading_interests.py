@@ -253,3 +253,17 @@ async def test_someone_who_missed_a_heading_missed_its_parts(world):
     await finish_meeting(world, meeting)
     await correct(world, meeting, was_there("pharmacy", items[0]))
     assert [(await get_count(world, motion))[1] for motion in motions] == [9, 9, 10]
+
+
+@pytest.mark.parametrize(("on", "number"), [(0, "3"), (1, "3.1")])
+async def test_part_two_minutes_one_declaration_once(world, on, number):
+    meeting, *items = await plan(world)
+    accepted(await world.do(keep_confidential, KeepConfidential, SECRETARY, item=items[0], reason="Tenders"))
+    await rule_out(world, items[on])
+    await start(world, meeting, 9)
+    for item in items:
+        await count(world, meeting, item)
+    await finish_meeting(world, meeting)
+    minutes = await read_minutes(world, meeting)
+    assert minutes.count("declared a financial interest") == 1
+    assert f"could take no part (see item {number})" in minutes
