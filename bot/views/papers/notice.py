@@ -134,6 +134,8 @@ def _redact_outcome(notice_brief: NoticeBrief, outcome: Outcome) -> Outcome:
     """Return the outcome without the findings that these readers may not see."""
     shows_choices = notice_brief.asked.within and not notice_brief.decision.withheld
     hidden = frozenset() if shows_choices else SAYS_CHOICES
+    if not shows_choices and any(finding.code == "proxies-counted" for finding in outcome.findings):
+        hidden |= {"unnamed-count"}  # Subtracting it from the totals would give the proxy votes.
     if notice_brief.asked.readers is Readers.PUBLIC:
         hidden |= SAYS_CONFLICTS
     findings = [finding for finding in outcome.findings if finding.code not in hidden]

@@ -83,7 +83,8 @@ def test_every_part_of_a_meeting_that_can_hold_a_confidential_matter_is_redacted
     never_confidential = {"budgets.unbudgeted", "reader_budgets.unbudgeted"}  # These are loaded for `EVERYONE`.
     # Only their own read models fill these in, and redact them. See `tests/services/corrections` and the write-ups.
     # A file of minutes is given whole or withheld. See `tests/services/minutes`.
-    added_later = ("correcting.", "entries_to_confirm", "motions_to_confirm", "file.")
+    # A member's own proxy votes are redacted as they are read. See `tests/services/meetings/test_proxy_agenda_changes.py`.
+    added_later = ("own_proxy_votes.", "correcting.", "entries_to_confirm", "motions_to_confirm", "file.")
     paths = {path for path in paths_to_matters(MeetingBrief) if not path.startswith(added_later)}
     assert paths == redacted | without_text | never_confidential, "Redact the new part in `told_to`"
 

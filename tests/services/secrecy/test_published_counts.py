@@ -1,0 +1,27 @@
+"""A notice for outsiders gives the totals of a count without names, and no one's vote."""
+
+from __future__ import annotations
+
+from bot.services.common.visibility import Readers
+from bot.services.read_models.documents import Document, DocumentQuery, document
+from bot.text import words
+from bot.views.papers.documents import drawn
+from tests.services.meeting_world import put
+from tests.services.meetings.proxy_world import instruct, plan, start
+from tests.services.meetings.test_unnamed_counts import count
+from tests.services.secrecy.months import accepted
+from tests.services.secrecy.outsiders import as_text
+from tests.services.world import SECRETARY
+
+
+async def test_the_public_cannot_subtract_the_hands_to_find_a_proxy_vote(world):
+    meeting, item, _ = await plan(world)
+    accepted(await instruct(world, meeting, {item: "against"}))
+    await start(world, meeting, 10)
+    motion = accepted(await put(world, meeting, item=item)).decision
+    await count(world, motion, 6, 3)
+    query = {"document": Document.NOTICE, "about": motion, "readers": Readers.PUBLIC}
+    notice = drawn(await world.ask(document, DocumentQuery, SECRETARY, **query), words())
+    assert "3 against" not in as_text(notice)
+    (totals,) = (part.rows[0] for part in notice.parts if hasattr(part, "rows"))
+    assert [cell[0].words for cell in totals] == ["6", "4", "0", "1", "0"]  # The fourth is "Did not vote".
