@@ -160,14 +160,34 @@ def _match_standing(
     names = {at: find_standing(lines[at].title) for at in main_first}
     for name in Standing:
         standing = Standing.WELCOME if name is Standing.APOLOGIES else name
-        for at in (at for at in main_first if names[at] is name):
-            free = (pair for pair in _list_unmatched(matches) if not (pair[1].title and positions[at].heading))
-            match = next((match for match, item in free if _can_be(tx, item, standing, lines[at])), None)
+        named = (at for at in main_first if names[at] is name)
+        options = {at: _list_options(tx, matches, standing, lines[at], positions[at]) for at in named}
+        # A line that gives the date of its minutes has fewer options, so it chooses before one that does not.
+        ranks = sorted((bool(positions[at].heading), not found, len(found), at) for at, found in options.items())
+        for *_, at in ranks:
+            match = next((match for match in options[at] if match.line is None), None)
             if match is not None:
                 match.standing = standing
                 match.line = at
             elif _can_add(meeting, matches, standing):
                 matches.append(Match(item=None, standing=standing, line=at))
+
+
+def _list_options(
+    tx: Transaction, matches: Sequence[Match], standing: Standing, line: AgendaLine, position: _Position
+) -> list[Match]:
+    """Return the unmatched items that a line can be, with the latest meeting's minutes first."""
+    minutes = []
+    others = []
+    for match, item in _list_unmatched(matches):
+        if (item.title and position.heading) or not _can_be(tx, item, standing, line):
+            continue
+        if item.kind is ItemKind.MINUTES and (earlier := tx.meeting(item.decision)):
+            minutes.append((earlier.held_at, match))
+        else:
+            others.append(match)
+    minutes.sort(key=lambda pair: pair[0], reverse=True)
+    return [*(match for _, match in minutes), *others]
 
 
 def _can_be(tx: Transaction, item: AgendaItem, standing: Standing, line: AgendaLine) -> bool:
