@@ -127,6 +127,8 @@ class CostDoubt:
     ref: str = ""
     pence: int | None = None
     """The largest amount that is named, or None if that is not known in the committee's currency."""
+    is_earlier: bool = False
+    """Whether `named` comes from the agenda item or an earlier proposal, and not from what the person typed."""
 
 
 def class_and_amount(terms: Terms, form: OpenDecision, before: Before, errors: dict[str, Finding]) -> int | None:
@@ -172,7 +174,15 @@ def find_cost_doubt(
     named, values = money_named(text, currency), [value for _, value in _find_sums(text, currency)]
     known = [value for value in values if isinstance(value, int)]
     pence = max(known, default=None) if len(known) == len(values) and not before.said_of else None
-    return CostDoubt(named=named, ref="" if named else before.said_of, pence=pence) if named or before.said_of else None
+    if named:
+        return CostDoubt(named=named, pence=pence, is_earlier=not _was_typed(form, named))
+    return CostDoubt(ref=before.said_of) if before.said_of else None
+
+
+def _was_typed(form: OpenDecision, named: str) -> bool:
+    """Return whether a sum is in the person's own words. A motion with no title is given its item's."""
+    title = "" if form.under.startswith(form.title) else form.title
+    return named in clean_text(f"{title}\n{form.text}\n{form.reason}", lines=True)
 
 
 def _adds_up(form: OpenDecision, amount: int, currency: str) -> bool:
@@ -204,7 +214,11 @@ def _check_cost(
     is_asked = doubt is not None or (is_alone and bool(spending_types) and not is_spending)
     if not is_asked or form.money == (SOME if is_spending else NONE):
         return {}
-    facts = {"named": doubt.named[:MAX_NAMED] if doubt else "", **({"ref": doubt.ref} if doubt and doubt.ref else {})}
+    facts: dict[str, str | bool] = {"named": doubt.named[:MAX_NAMED] if doubt else ""}
+    if doubt and doubt.ref:
+        facts["ref"] = doubt.ref
+    if doubt and doubt.is_earlier:
+        facts["is_earlier"] = True
     code = "cost-unconfirmed" if is_spending else "money-unsaid"
     return {MONEY: _build_error(code=code, clause=chosen.clause, **facts)}
 
@@ -213,5 +227,5 @@ def _list_spending_types(terms: Terms) -> tuple[str, ...]:
     return tuple(name for name, kind in terms.classes.items() if kind.financial)
 
 
-def _build_error(*, code: str, clause: str, **facts: str | tuple[str, ...]) -> Finding:
+def _build_error(*, code: str, clause: str, **facts: str | bool | tuple[str, ...]) -> Finding:
     return Finding(code=code, clause=clause, met=False, facts=facts, reading="entry")

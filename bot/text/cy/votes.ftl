@@ -397,6 +397,7 @@ money-told-passed = Mae hynny ar ôl cyfarfod { $date }. Os caiff ei dderbyn, by
 money-told-next = Dyddiad y cyfarfod hwnnw: { $date }.
 money-told-no-next = Nid yw’r cyfarfod hwnnw wedi’i alw eto.
 open-money-named = Rydych wedi sôn am “{ $named }”. A yw hyn yn cynnwys gwariant?
+open-money-earlier = Soniwyd am “{ $named }” yn gynharach yn y mater hwn. A yw’r cynnig hwn yn cynnwys gwariant?
 open-money-said = Dywedodd aelod fod { $ref } yn cynnwys gwariant. A yw hyn yn cynnwys gwariant hefyd?
 open-money-alone = A yw hyn yn cynnwys gwariant?
 open-money-none = Dim gwariant

@@ -431,6 +431,7 @@ money-told-passed = That is after the meeting on { $date }. If carried, it goes 
 money-told-next = That meeting is on { $date }.
 money-told-no-next = That meeting has not been called yet.
 open-money-named = You mentioned “{ $named }”. Does this involve spending?
+open-money-earlier = “{ $named }” came up earlier in this matter. Does this proposal involve spending?
 open-money-said = A member said { $ref } involves spending. Does this too?
 open-money-alone = Does this involve spending?
 open-money-none = No spending

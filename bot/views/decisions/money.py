@@ -171,6 +171,8 @@ def commits(finding: Finding, words: Words, entered: str = "") -> Block:
     """
     named, ref = str(finding.facts["named"]), str(finding.facts.get("ref", ""))
     label = words.say("open-money-named", named=named) if named else words.say("open-money-alone")
+    if finding.facts.get("is_earlier"):
+        label = words.say("open-money-earlier", named=named)
     if ref:
         label = words.say("open-money-said", ref=ref)
     key, answers = "open-money", ("none", "some")

@@ -132,20 +132,20 @@ async def test_whoever_decides_alone_always_says_whether_it_commits_money(world)
 async def test_at_a_meeting_a_sum_on_the_agenda_or_put_before_is_asked_about_too(world):
     meeting = await gathered(world, matters="A dressings fridge for £2,400\nFlu clinics")
     _, flu = [one.id for one in await matters(world, meeting)]
-    assert (await put(world, meeting)).errors["money"].facts == {"named": "£2,400"}
+    assert (await put(world, meeting)).errors["money"].facts == {"named": "£2,400", "is_earlier": True}
     assert wrong(await put(world, meeting, consensus="agreed")) == {"money": "money-unsaid"}
     silent = await put(world, meeting, money="none")
     assert (await close(world, silent.decision)).result == "lost"
     spent = await put(world, meeting, item=flu, decision_class="financial", amount="500")
     await close(world, spent.decision)
-    assert (await put(world, meeting, item=flu)).errors["money"].facts == {"named": "£500"}
+    assert (await put(world, meeting, item=flu)).errors["money"].facts == {"named": "£500", "is_earlier": True}
 
 
 async def test_what_was_about_money_is_not_opened_again_as_if_there_were_none(world):
     spent = await world.opened()
     await withdraws(world, spent)
     bare = ORDINARY | {"title": "The clinic", "text": "That we go ahead."}
-    assert (await world.open(**bare, after=spent)).errors["money"].facts == {"named": "£12,500"}
+    assert (await world.open(**bare, after=spent)).errors["money"].facts == {"named": "£12,500", "is_earlier": True}
 
 
 @pytest.mark.parametrize(

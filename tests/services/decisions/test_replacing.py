@@ -10,6 +10,7 @@ from bot.rules.facts.record import Ruling
 from bot.services.record.status_facts import read_status
 from bot.text import words
 from bot.views.decisions.card import card
+from bot.views.decisions.money import commits
 from bot.views.decisions.same_matter import render_question
 from tests.services import meeting_world as m
 from tests.services.bodies.test_budgets import enters
@@ -225,3 +226,14 @@ async def test_an_unconfirmed_defeat_stops_a_waiting_payment_from_being_confirme
     await finish_meeting(world, meeting)
     await answer(world, "lead", first.id)
     assert (await get_state(world, first.id) == "replaced") is is_defeated
+
+
+@pytest.mark.parametrize(
+    ("text", "label"),
+    [("Ask for a report", "“£80,000” came up earlier"), ("Report on the £80,000", "You mentioned “£80,000”")],
+)
+async def test_a_separate_motion_is_asked_about_a_sum_and_told_where_it_came_from(world, text, label):
+    meeting = await m.gathered(world, SEATS[1:])
+    await carry_motion(world, meeting, 80_000, STOCK)
+    asked = await m.put(world, meeting, text=text, can_ask=True, is_separate=True)
+    assert commits(asked.errors["money"], words())["label"]["text"].startswith(label)
