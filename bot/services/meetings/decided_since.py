@@ -45,11 +45,13 @@ def check_not_decided_since(tx: Transaction, meeting: MeetingFacts, earlier: Dec
 
 
 def mark_later_business(tx: Transaction, meeting: MeetingFacts, questions: FieldErrors) -> FieldErrors:
-    """Add to each question about another matter whether the decision that it names came after the meeting."""
+    """Add to each question about another matter which of the decisions that it names came after the meeting."""
     marked = {}
     for name, question in questions.errors.items():
         ref = question.facts.get("carried") or question.facts.get("ref")
-        named = (row for row in tx.matter_decisions(name.removeprefix(FIELD_PREFIX)) if row.ref == ref)
-        is_later = any(was_decided_since(tx, meeting, decision) for decision in named)
-        marked[name] = replace(question, facts={**question.facts, "is_later": is_later})
+        decisions = tx.matter_decisions(name.removeprefix(FIELD_PREFIX))
+        later = {decision.id: decision.ref for decision in decisions if was_decided_since(tx, meeting, decision)}
+        marked[name] = replace(
+            question, facts={**question.facts, "is_later": ref in later.values(), "later": tuple(later)}
+        )
     return FieldErrors(errors=marked)

@@ -12,6 +12,7 @@ from bot.services.common.fields import FieldErrors
 from bot.services.matters.headings import find_scope, list_parts
 from bot.services.matters.interests import list_interests
 from bot.services.matters.resemblance import Wording
+from bot.services.people.confidence import decision_told
 from bot.services.record.disputes import is_in_force
 from bot.services.record.entries import awaits_confirmation_to_stand
 from bot.services.record.rescissions import can_rescind, mentions_rescinding
@@ -43,6 +44,8 @@ FIELD_PREFIX = "same."
 SAME, REPLACES, DIFFERENT = "same", "replaces", "different"
 RESCINDS = "rescinds"
 """An answer. It also names the question of which decision is rescinded, whose answer is an ID or `DIFFERENT`."""
+REPLACES_OTHER = "replaces:"
+"""With a decision's ID, the answer that replaces one other than the decision that the question names."""
 MAX_OFFERED = 50
 """How many of the newest decisions that question looks through, besides those whose reference is in the text."""
 _AHEAD = (ItemState.PROPOSED, ItemState.ACCEPTED)
@@ -56,7 +59,7 @@ class NewBusiness:
     person: str
     wording: Wording
     answers: Mapping[str, str] = field(default_factory=dict)
-    """`SAME`, `REPLACES`, `RESCINDS` or `DIFFERENT`, by the ID of the earlier matter."""
+    """`SAME`, `REPLACES`, `REPLACES_OTHER`, `RESCINDS` or `DIFFERENT`, by the ID of the earlier matter."""
     can_ask: bool = False
     """Whether there is a form in which to ask the person."""
     matter: str = ""
@@ -152,25 +155,31 @@ def _match_matters(tx: Transaction, new: NewBusiness) -> Links:
         # Someone with an interest in a confidential matter already knows of it, so they are asked by its reference.
         knows_of_it = conflicted or (new.is_motion and earlier.is_namesake and earlier.conflicts(new.person))
         may_answer = knows_of_it or can_read(tx, earlier.occasion, new.person)
-        answer = new.answers.get(earlier.id) if may_answer else None
+        answer = new.answers.get(earlier.id, "") if may_answer else ""
         may_decide = new.can_replace and not earlier.rules_out(decider)
         mistaken = find_correctable(tx, earlier.decisions, decider) if decider and may_decide else None
-        carried = mistaken or (_find_replaceable(tx, earlier.decisions, new) if may_decide else None)
+        standing = _list_replaceable(tx, earlier.decisions, new)
+        carried = mistaken or (standing[0] if standing and may_decide else None)
         vote = _find_open_vote(tx, earlier) if may_decide and new.is_chairs_action else None
-        if answer == RESCINDS:
+        named = _choose_named(tx, earlier, new, [mistaken] if mistaken else standing, vote)
+        offered = standing if may_decide and not new.is_chairs_action else []
+        choices = {REPLACES_OTHER + decision.id: decision.id for decision in offered}
+        if answer.startswith(REPLACES_OTHER) and may_decide and answer not in choices:
+            questions[FIELD_PREFIX + earlier.id] = Finding(code="replaced-not-in-force", met=False, reading="entry")
+        elif answer == RESCINDS:
             same.append(earlier)
             original = find_in_force(tx, earlier.decisions)
             replaces, rescinds = original.id if original and not original.rescinds else "", True
-        elif answer in (SAME, REPLACES):
+        elif answer in (SAME, REPLACES) or answer.startswith(REPLACES_OTHER):
             same.append(earlier)
             replaceable = (vote or mistaken) if new.is_chairs_action else carried
-            replaces = replaces or (replaceable.id if replaceable and answer == REPLACES else "")
+            replaces = replaces or (replaceable.id if replaceable and answer == REPLACES else choices.get(answer, ""))
         elif earlier.id == new.matter or (not conflicted and _was_denied(tx, new, earlier)):
             continue
         elif answer == DIFFERENT:
-            doubts.append(Doubt(earlier=earlier, denied=True, conflicted=conflicted))
+            doubts.append(Doubt(earlier=replace(earlier, occasion=named), denied=True, conflicted=conflicted))
         elif new.can_ask and may_answer:
-            question = _build_question(tx, earlier.occasion, new, carried, vote)
+            question = _offer_each(tx, _build_question(tx, named, new, carried, vote), offered, new.person)
             questions[FIELD_PREFIX + earlier.id] = _preset_same(question) if due_back == [earlier.id] else question
         elif not new.can_ask and _is_obvious(tx, earlier, new):
             same.append(earlier)
@@ -223,7 +232,7 @@ def _list_other_wordings(motion: NewBusiness, item: AgendaItem) -> list[Wording]
 
 def _preset_same(question: Finding) -> Finding:
     """Preset "the same matter", unless that answer would also say that this is further spending."""
-    if question.facts.get("pence") or question.facts.get("vote"):
+    if any(question.facts.get(name) for name in ("pence", "vote", "has_costs")):
         return question
     return replace(question, facts={**question.facts, "preset": SAME})
 
@@ -249,10 +258,19 @@ def can_motion_replace(tx: Transaction, decision: Decision) -> bool:
     return is_in_force(tx, decision) or awaits_confirmation_to_stand(tx, decision)
 
 
-def _find_replaceable(tx: Transaction, decisions: tuple[Decision, ...], new: NewBusiness) -> Decision | None:
-    """Return the decision that the question offers to replace, which is also the one that its answer replaces."""
+def _list_replaceable(tx: Transaction, decisions: tuple[Decision, ...], new: NewBusiness) -> list[Decision]:
+    """Return the decisions that the question offers to replace, newest first. `REPLACES` means the first."""
     stands = can_motion_replace if new.may_recur else is_in_force
-    return next((decision for decision in reversed(decisions) if stands(tx, decision)), None)
+    return [decision for decision in reversed(decisions) if stands(tx, decision)]
+
+
+def _choose_named(
+    tx: Transaction, earlier: EarlierMatter, new: NewBusiness, standing: list[Decision], vote: Decision | None
+) -> Occasion:
+    """Return what names a matter, both in the question and in the review of its answer."""
+    if vote is None and standing and can_read(tx, standing[0], new.person):
+        return standing[0]
+    return earlier.occasion
 
 
 def _find_open_vote(tx: Transaction, earlier: EarlierMatter) -> Decision | None:
@@ -299,9 +317,7 @@ def find_in_force(tx: Transaction, decisions: tuple[Decision, ...]) -> Decision 
 def _build_question(
     tx: Transaction, occasion: Occasion, new: NewBusiness, carried: Decision | None, vote: Decision | None
 ) -> Finding:
-    """Build the finding from which a form renders its question. It names the decision that the answers are about."""
-    if vote is None and carried is not None and can_read(tx, carried, new.person):
-        occasion = carried
+    """Build the finding from which a form renders its question."""
     facts: dict[str, str | int] = {**describe_occasion(tx, occasion, new.person)}
     if vote is not None:
         facts["vote"] = vote.ref
@@ -312,3 +328,18 @@ def _build_question(
         facts["can_rescind"] = not carried.rescinds and is_in_force(tx, carried)
         facts |= describe_currency(get_currency(tx, carried.body))
     return Finding(code="same-matter-unanswered", met=False, facts=facts, reading="entry")
+
+
+def _offer_each(tx: Transaction, question: Finding, offered: list[Decision], person: str) -> Finding:
+    """Add the decisions that can be replaced to a question, if there is more than one."""
+    if len(offered) <= 1:
+        return question
+    shown = [decision_told(tx, decision, person) for decision in offered]
+    costs = [decision.amount_pence if can_read(tx, decision, person) else None for decision in offered]
+    columns = {
+        "ids": tuple(decision.id for decision in shown),
+        "refs": tuple(decision.ref for decision in shown),
+        "titles": tuple(decision.text or str(decision.title) for decision in shown),
+        "costs": tuple(str(pence or "") for pence in costs),
+    }
+    return replace(question, facts={**question.facts, **columns, "has_costs": any(costs)})

@@ -69,5 +69,7 @@ finding-replaced-unanswered = Dewiswch a yw hwn yn disodli penderfyniad arall
 same-matter-later = Busnes ers y cyfarfod hwn:
 same-matter-overtaken = Ie, ac mae { $ref } wedi disodli hwn
     .gloss = Dim ond hwnnw sy’n cyfrif. Cofnodwch hwn yn nodiadau’r eitem.
+same-matter-all-stand = Ie, ac mae’r penderfyniadau hynny i gyd yn dal i sefyll
+    .gloss = Mae hwn yn ychwanegol atynt.
 same-matter-both = Ie, ac mae { $ref } yn ychwanegol
     .gloss = Mae’r ddau benderfyniad yn gymwys, a chaiff unrhyw gostau eu hadio.

@@ -69,5 +69,7 @@ finding-replaced-unanswered = Choose whether this replaces another decision
 same-matter-later = Business since this meeting:
 same-matter-overtaken = Yes, and { $ref } replaced this
     .gloss = Only that decision counts. Record this in the item’s notes.
+same-matter-all-stand = Yes, and those decisions all still stand
+    .gloss = This is in addition to them.
 same-matter-both = Yes, and { $ref } is in addition
     .gloss = Both decisions apply, and any costs are added together.

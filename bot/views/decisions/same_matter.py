@@ -15,6 +15,7 @@ from bot.views.components.message_data import text_of
 from bot.views.decisions.funding import BALANCE
 from bot.views.decisions.replacing import ask_what_is_replaced, list_later_choices
 from bot.views.decisions.rescinding import ask_what_is_rescinded
+from bot.views.decisions.several_in_force import ask_among_several
 from bot.views.decisions.titles import by_names
 
 if TYPE_CHECKING:
@@ -45,7 +46,7 @@ def add_questions(view: Mapping[str, Any], questions: Mapping[str, Finding], wor
     It no longer gives the current budget's balance if it could replace spending, which an earlier budget may pay for.
     """
     blocks = [block for name, finding in questions.items() for block in render_question(name, finding, words)]
-    may_replace = any(text_of(finding.facts, "carried") and finding.facts["pence"] for finding in questions.values())
+    may_replace = any(finding.facts.get("pence") or finding.facts.get("has_costs") for finding in questions.values())
     filled = form.list_filled_blocks(view)
     blocks += [block for block in filled if not (may_replace and block.get("block_id", "").startswith(BALANCE))]
     return form.replace_blocks(view, blocks)
@@ -67,6 +68,12 @@ def render_question(name: str, finding: Finding, words: Words) -> list[Block]:
     facts = finding.facts
     when = words.say("same-matter-later" if facts.get("is_later") else "same-matter-earlier")
     heading = rich(paragraph(f"{when}\n"), paragraph(name_occasion(facts, words), bold=True))
+    ask = ask_among_several if "ids" in facts else _ask_about_one
+    return [{**heading, "block_id": f"{name}.title"}, ask(name, finding, words)]
+
+
+def _ask_about_one(name: str, finding: Finding, words: Words) -> Block:
+    facts = finding.facts
     effect = "same-matter-yes.due-back" if facts.get("preset") else "same-matter-yes.gloss"
     choices = [(SAME, words.say("same-matter-yes"), words.say(effect))]
     if vote := text_of(facts, "vote"):
@@ -96,7 +103,7 @@ def render_question(name: str, finding: Finding, words: Words) -> list[Block]:
             choices.insert(0, (REPLACES, label, words.say(f"same-matter-corrects.{gloss}", amount=amount)))
     choices.append((DIFFERENT, words.say("same-matter-no"), words.say("same-matter-no.gloss")))
     field = Field(name=name, label=words.say("same-matter-question"))
-    return [{**heading, "block_id": f"{name}.title"}, form.picked(field, choices, entered=text_of(facts, "preset"))]
+    return form.picked(field, choices, entered=text_of(facts, "preset"))
 
 
 def describe_denied_links(brief: DecisionBrief, words: Words) -> list[str]:
