@@ -22,8 +22,10 @@ from bot.services.record.outcomes import A_WORD, SETTLED, UNDECIDED, ended, list
 from bot.services.record.referrals import (
     RETURNING,
     find_passing_result,
+    has_moved,
     is_continuation,
     is_taken_over,
+    list_moved_versions,
     list_referrals,
 )
 from bot.services.record.rules_input import load_facts
@@ -67,13 +69,14 @@ def plan_matter(tx: Transaction, schedule: Schedule, matter: str) -> Move:
             item for item in pending if is_automatic(item) and not is_sent_to_meeting(tx, tx.decision(item.decision))
         ]
         obsolete = (item for item in pending if (is_finished and item in unasked) or _is_overtaken(tx, item))
-        return Move(remove=tuple(obsolete))
+        return Move(remove=tuple(item for item in obsolete if not _was_due_at_meeting(tx, schedule, item)))
 
     source = _combine_items(tx, sources)
-    target = _find_next_meeting(schedule, sources[-1], [_find_doubted_motion(tx, item) for item in sources])
+    last = _find_last_deferral(schedule, history, sources[-1]) or sources[-1]
+    target = _find_next_meeting(schedule, last, [_find_doubted_motion(tx, item) for item in sources])
     copies = [item for item in pending if is_automatic(item) or _is_copy_of(item, source)]
     in_time = [item for item in pending if item.state is ItemState.ACCEPTED and _is_no_later(schedule, item, target)]
-    too_soon = [item for item in copies if is_automatic(item) and _is_too_soon(schedule.by_id[item.meeting], source)]
+    too_soon = [item for item in copies if is_automatic(item) and _is_too_soon(schedule.by_id[item.meeting], last)]
     if in_time := [item for item in in_time if item not in too_soon]:
         survivor = min(in_time, key=lambda item: (schedule.by_id[item.meeting].meeting.held_at, is_automatic(item)))
         return Move(
@@ -267,6 +270,28 @@ def _select_latest(tx: Transaction, schedule: Schedule, history: Sequence[Agenda
     return [item for item in relevant if last is not None and item.meeting == last.meeting.id]
 
 
+def _find_last_deferral(schedule: Schedule, history: Sequence[AgendaItem], source: AgendaItem) -> AgendaItem | None:
+    """Return the item with which a later meeting last passed the matter on, if one has."""
+    held_at = {item.id: schedule.by_id[item.meeting].meeting.held_at for item in history}
+    deferred = (item for item in history if item.state in (ItemState.DEFERRED, ItemState.REFERRED))
+    later = (item for item in deferred if held_at[item.id] > held_at[source.id])
+    return max(later, key=lambda item: held_at[item.id], default=None)
+
+
+def _was_due_at_meeting(tx: Transaction, schedule: Schedule, item: AgendaItem) -> bool:
+    """Return whether an item's business was decided after its meeting, or at it under a heading or part."""
+    entry = schedule.by_id[item.meeting]
+    held_at = entry.meeting.held_at
+    own = {tabled.decision for tabled in tx.tabled_at(item.meeting)}
+    for decision in tx.matter_decisions(item.matter):
+        if any(version.id in own for version in list_moved_versions(tx, decision)):
+            return True
+        is_later = decision.id not in own and date_decision(tx, decision) > held_at
+        if is_later and (decision.opened_at > held_at or not entry.could_hear_of(decision)):
+            return True
+    return False
+
+
 def _is_awaiting_meeting(tx: Transaction, schedule: Schedule, item: AgendaItem) -> bool:
     """Return whether an item is unfinished, and no later decision has settled its matter."""
     ended_at = schedule.by_id[item.meeting].ended_at
@@ -277,7 +302,7 @@ def _is_awaiting_meeting(tx: Transaction, schedule: Schedule, item: AgendaItem) 
     decisions = tx.matter_decisions(item.matter)
     if motions := list_motions(tx, item):
         later = decisions[[decision.id for decision in decisions].index(motions[-1].id) + 1 :]
-        return not _has_settled(tx, later)
+        return not (_has_settled(tx, later) or any(has_moved(tx, motion) for motion in motions))
     return not _has_settled(tx, _list_opened_since(decisions, item.settled_at or ended_at or tx.now()))
 
 

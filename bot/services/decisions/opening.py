@@ -41,6 +41,7 @@ from bot.services.decisions.rescinding import check_rescinding, with_original_re
 from bot.services.decisions.urgent import declare_registered_interests, told_before
 from bot.services.decisions.withdrawing_actions import withdraw_action
 from bot.services.interests.suggestions import suggest_on
+from bot.services.matters.shared_interests import list_heading_matters
 from bot.services.people.on_decision import offices
 from bot.services.record.dispute_stage import still_in_dispute
 from bot.services.record.entries import hold_action_if_unchecked
@@ -280,13 +281,22 @@ def enter(
 
 
 def _choose_matter(tx: Transaction, decision: Decision, named: str, earlier: Decision | None) -> str:
-    """Return the matter of a new decision. If it continues two matters, they become one."""
+    """Return the matter of a new decision. If it continues two matters, they become one.
+
+    A heading and its part stay apart, or that part's interests would reach all the others.
+    """
+    if earlier is not None and decision.channel is Channel.MEETING and _are_heading_and_part(tx, named, earlier.matter):
+        return named
     occasions = (*tx.matter_decisions(named), *tx.matter_items(named)) if named else ()
     continued = (*occasions[:1], *([earlier] if earlier else ()))
     matters = [occasion.matter for occasion in continued if occasion.body == decision.body]
     if len(set(matters)) > 1:
         join_matters(tx, matters[1], matters[0])
     return matters[0] if matters else decision.id
+
+
+def _are_heading_and_part(tx: Transaction, one: str, other: str) -> bool:
+    return one != other and (other in list_heading_matters(tx, one) or one in list_heading_matters(tx, other))
 
 
 def _freeze_decision(tx: Transaction, body: Body, draft: Draft, now: datetime) -> tuple[Decision, tuple[Elector, ...]]:

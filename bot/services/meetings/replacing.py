@@ -17,8 +17,8 @@ from bot.services.record.dispute_stage import led_to_dispute
 from bot.services.record.disputes import is_disputed
 from bot.services.record.lost_before import bare
 from bot.services.record.matter_links import SAME, can_motion_replace
-from bot.services.record.outcomes import ended, list_motions, list_versions, put_before
-from bot.services.record.referrals import is_referred
+from bot.services.record.outcomes import ended, find_rescinded, list_motions, list_versions, put_before
+from bot.services.record.referrals import is_referred, list_related_referrals
 from bot.services.record.replaceable import build_question, is_waiting, needs_answer
 from bot.services.record.spending_reports import is_spending
 from bot.services.record.ties import is_waiting_tie
@@ -42,7 +42,8 @@ def list_replaceable(tx: Transaction, item: AgendaItem) -> tuple[Decision, ...]:
 
 def list_offered(tx: Transaction, item: AgendaItem, text: str) -> list[Decision]:
     """Return every decision that a motion in these words can be put in place of."""
-    return [decision for decision in tx.matter_decisions(item.matter) if _can_put_again(tx, decision, text)]
+    own = [decision for decision in tx.matter_decisions(item.matter) if _can_put_again(tx, decision, text)]
+    return [*own, *list_related_referrals(tx, item)]
 
 
 def _can_put_again(tx: Transaction, decision: Decision, text: str) -> bool:
@@ -65,10 +66,17 @@ def check_replaces(
     """Return a form error if the motion is put in place of a decision that it cannot replace."""
     if not replaces:
         return None
-    candidates = tx.matter_decisions(item.matter) if rescinds else list_offered(tx, item, text)
+    candidates = _list_rescindable(tx, item) if rescinds else list_offered(tx, item, text)
     if any(decision.id == replaces for decision in candidates):
         return None
     return FieldErrors(errors={"replaces": Finding(code="replaced-not-in-force", met=False, reading="entry")})
+
+
+def _list_rescindable(tx: Transaction, item: AgendaItem) -> list[Decision]:
+    """Return the decisions on an item's matter, and those whose referred rescission it can continue."""
+    own = tx.matter_decisions(item.matter)
+    named = (find_rescinded(tx, decision) for decision in (*own, *list_related_referrals(tx, item)))
+    return [*own, *filter(None, named)]
 
 
 def ask_if_replacing(

@@ -78,7 +78,7 @@ from bot.services.record.matter_links import (
 )
 from bot.services.record.matter_questions import record_links
 from bot.services.record.outcomes import find_rescinded, list_versions, put_before
-from bot.services.record.referrals import is_referred, list_attempts
+from bot.services.record.referrals import is_referred, list_attempts, list_related_referrals
 from bot.services.record.replaceable import find_chosen, list_answers
 from bot.services.record.rescissions import can_rescind
 from bot.services.record.roll import MeetingRoll, take_roll
@@ -165,7 +165,8 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
     finding = unfit_at(tx, "tabling", meeting, command.act.person) or _check_item(tx, meeting.at_item(item.id), item)
     if finding is not None:
         return refuse_at(tx, "decision", finding, meeting)
-    covers = choose_covered(tx, meeting.meeting, item, command.covers, can_ask=command.can_ask)
+    replaces = (command.replaces, *list_answers(command.same_matter))
+    covers = choose_covered(tx, meeting.meeting, item, command.covers, can_ask=command.can_ask, replaces=replaces)
     if isinstance(covers, FieldErrors):
         return covers
     item = replace(item, motion_covers=covers)
@@ -386,7 +387,7 @@ def _find_previous(tx: Transaction, item: AgendaItem, command: PutDecision) -> s
     if command.rescinds:
         return command.replaces
     replaced = tx.decision(command.replaces) if command.replaces else None
-    if replaced is None or replaced.matter != item.matter:
+    if replaced is None or (replaced.matter != item.matter and replaced not in list_related_referrals(tx, item)):
         return put_before(tx, item)
     return list_versions(tx, replaced)[-1].id
 

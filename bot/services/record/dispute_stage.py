@@ -72,10 +72,14 @@ def still_in_dispute(tx: Transaction, ident: str) -> Finding | None:
 
 def list_earlier_disputes(tx: Transaction, item: AgendaItem) -> list[InDispute]:
     """Return the disputes on an item's matter, except those of its own meeting, which can still find a compromise."""
+    return _list_disputes(tx, item.matter, item.meeting)
+
+
+def _list_disputes(tx: Transaction, matter: str, meeting: str) -> list[InDispute]:
     disputes = []
-    for decision in list_referrals(tx, item.matter, (Result.DISPUTED,)):
+    for decision in list_referrals(tx, matter, (Result.DISPUTED,)):
         tabled = tx.tabled(decision.id)
-        if (tabled is None or tabled.meeting != item.meeting) and (dispute := dispute_before(tx, decision.id)):
+        if (tabled is None or tabled.meeting != meeting) and (dispute := dispute_before(tx, decision.id)):
             disputes.append(dispute)
     return disputes
 
@@ -104,7 +108,7 @@ def check_motion_not_in_dispute(
 ) -> Finding | None:
     """Return a finding if a motion that replaces `earlier` would continue a proposal that is still in dispute."""
     versions = {version.id for version in list_versions(tx, earlier)} if earlier else set()
-    for dispute in list_earlier_disputes(tx, item):
+    for dispute in _list_disputes(tx, (earlier or item).matter, item.meeting):
         if dispute.ended is None and (dispute.decision.id in versions or not was_asked):
             return still_in_dispute(tx, dispute.decision.id)
     return None

@@ -1,6 +1,7 @@
 """Follow each proposal that the terms refer, defer or send to the dispute procedure. Read-only.
 
 A referral belongs to its motion. Other motions under the same agenda item neither settle it nor share its attempts.
+It can be continued under its item's heading or parts, which remain separate matters.
 """
 
 from __future__ import annotations
@@ -10,6 +11,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.decision.outcome import is_referred_to_parent
 from bot.rules.facts.findings import OPEN_QUESTIONS, Result
+from bot.services.matters.headings import find_scope, list_parts
 from bot.services.record.outcomes import SETTLED, can_replace, ended, list_motions, list_versions
 
 if TYPE_CHECKING:
@@ -49,7 +51,21 @@ def find_continued(tx: Transaction, decision: Decision) -> Decision | None:
 def list_continuations(tx: Transaction, decision: Decision) -> list[Decision]:
     decisions = tx.matter_decisions(decision.matter)
     position = [other.id for other in decisions].index(decision.id)
-    return [later for later in decisions[position + 1 :] if is_continuation(tx, later, decision)]
+    candidates = (*decisions[position + 1 :], *list_moved_versions(tx, decision))
+    return [later for later in candidates if is_continuation(tx, later, decision)]
+
+
+def list_moved_versions(tx: Transaction, decision: Decision) -> list[Decision]:
+    """Return a proposal's later versions that are on another matter: that of its heading, or of a part."""
+    versions = list_versions(tx, decision)
+    position = [version.id for version in versions].index(decision.id)
+    return [later for later in versions[position + 1 :] if later.matter != decision.matter]
+
+
+def has_moved(tx: Transaction, decision: Decision) -> bool:
+    """Return whether a motion under a heading or part has taken this referral over."""
+    is_passed_on = find_passing_result(tx, decision) is not None
+    return is_passed_on and is_taken_over(tx, decision, list_moved_versions(tx, decision))
 
 
 def is_taken_over(tx: Transaction, decision: Decision, among: Iterable[Decision] | None = None) -> bool:
@@ -87,6 +103,13 @@ def list_referrals(tx: Transaction, matter: str, results: tuple[Result, ...] = R
     ]
 
 
+def list_related_referrals(tx: Transaction, item: AgendaItem) -> list[Decision]:
+    """Return what was passed on under an item's headings and parts, and still stands."""
+    related = (*find_scope(tx, item).headings, *list_parts(tx.items(item.meeting), item.id))
+    matters = dict.fromkeys(other.matter for other in related if other.matter != item.matter)
+    return [referral for matter in matters for referral in list_referrals(tx, matter, PASSED_ON)]
+
+
 def led_to(tx: Transaction, item: AgendaItem) -> Result | None:
     """Return the result that gives an item its outcome: that of a motion which is passed on, or else of its last."""
     motions = list_motions(tx, item)
@@ -103,7 +126,8 @@ def list_attempts(tx: Transaction, matter: str, earlier: Decision | None) -> lis
     A proposal that was ever passed on has its own count. The rest of the matter shares one.
     """
     decisions = tx.matter_decisions(matter)
-    passed_on = (decision for decision in decisions if find_passing_result(tx, decision))
+    versions = (version for decision in filter(None, (*decisions, earlier)) for version in list_versions(tx, decision))
+    passed_on = (version for version in versions if find_passing_result(tx, version))
     apart = {version.id for decision in passed_on for version in list_versions(tx, decision)}
     if earlier is not None and earlier.id in apart:
         return list(list_versions(tx, earlier))

@@ -206,3 +206,14 @@ async def test_a_dispute_resumes_if_the_record_of_its_compromise_is_refused(worl
     await finish(world, group.meetings[0])
     accepted(await answer(world, CHIEF, compromise, is_correct=is_correct))
     assert await group.list_disputes() == disputes
+
+
+@pytest.mark.parametrize("is_next_called", [True, False])
+async def test_a_returned_referral_that_is_deferred_goes_only_to_a_later_meeting(world, group, is_next_called):
+    await group.vote("beds", SPLIT)
+    for _ in range(1 if is_next_called else 2):
+        assert await group.comes_back()
+    accepted(await world.do(settle_item, SettleItem, CHIEF, item=group.item, outcome=ItemState.DEFERRED))
+    assert not await list_business(world, group.meetings[0])
+    later = group.meetings[1] if is_next_called else await call_ordinary(world, "2027-04-07")
+    assert len(await list_business(world, later)) == 1
