@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 from enum import StrEnum
+from itertools import pairwise
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
@@ -114,7 +115,32 @@ def read_agenda(text: str) -> list[AgendaLine]:
         else:
             lines.append(AgendaLine(waiting or (SUB_ITEM if has_heading and typed != row else ""), row))
             waiting = ""
-    return [*lines, AgendaLine("", waiting_row)] if waiting else lines
+    if waiting:
+        lines.append(AgendaLine("", waiting_row))
+    return _number_headings(lines, starts_with_bullet=rows[:1] != texts[:1])
+
+
+def _number_headings(lines: list[AgendaLine], *, starts_with_bullet: bool) -> list[AgendaLine]:
+    """Give the number N to an unnumbered line directly before N.1. Copying often turns such numbers into bullets.
+
+    At least one must continue the count, or the lines may only be additions to an agenda that already has an N.
+    """
+    wholes = [int(match[0]) if (match := re.match(r"\d+", line.label)) else None for line in lines]
+    labels = {line.label.rstrip(".):").removesuffix(".0") for line in lines}
+    headings = {}
+    reached = 0
+    continues_count = False
+    for at, (line, following) in enumerate(pairwise(lines)):
+        reached = wholes[at] or reached + 1
+        first = re.fullmatch(r"(\d+)\.1[.):]?", following.label)
+        if first and line.label in ("", SUB_ITEM) and first[1] not in labels and int(first[1]) not in wholes[:at]:
+            headings[at] = AgendaLine(f"{first[1]}.", line.title)
+            continues_count = continues_count or int(first[1]) <= reached
+    if not continues_count:
+        return lines
+    if starts_with_bullet:
+        lines = [AgendaLine("", line.title) if line.label == SUB_ITEM else line for line in lines]
+    return [headings.get(at, line) for at, line in enumerate(lines)]
 
 
 def is_label(text: str) -> bool:

@@ -17,9 +17,12 @@ from bot.rules.parsing.agendas import is_whole_agenda
 from bot.services.agenda.leftovers import take_off
 from bot.services.agenda.line_matching import Match, list_headings, match_lines, normalise_title
 from bot.services.agenda.pasted import check_lines, enter_lines
+from bot.services.agenda.revised_matching import Revision
 from bot.services.agenda.sub_items import can_put_under
 from bot.services.common.fields import FieldErrors, wrong_fields
 from bot.services.meetings.agenda_renaming import check_title, find_title_links, rename
+from bot.services.people.proxy_instructions import list_voted_items
+from bot.services.people.proxy_items import list_with_headings
 from storage.facts import ItemKind
 
 if TYPE_CHECKING:
@@ -64,7 +67,7 @@ class Row:
     key: str
     match: Match
     preset: str
-    """It is empty for a confidential item with no match, which could otherwise be published as a new item."""
+    """It is empty for an unmatched item whose line would otherwise become a new item, without its safeguards."""
     otherwise: tuple[str, ...]
     """The answers that are offered besides the lines."""
 
@@ -104,12 +107,16 @@ def build_check(
     items = tx.items(meeting.meeting.id)
     is_first_paste = not any(item.label or (item.standing and item.title and not item.decision) for item in items)
     replaces_defaults = is_first_paste and is_whole_agenda(lines)
+    matches = match_lines(tx, meeting, lines, is_shown=True)
+    revision = Revision(matches, lines)
+    revision.match_reworded()
+    at_risk = {item.id for item in _list_acted_on(tx, meeting, items) if revision.may_repeat(item)}
     rows = []
-    for match in match_lines(tx, meeting, lines, is_shown=True):
+    for match in matches:
         otherwise = _list_other_answers(meeting, match.item, items)
         if match.line is not None:
             preset = line_keys[match.line]
-        elif match.item and match.item.confidential is not None:
+        elif match.item and (match.item.confidential is not None or match.item.id in at_risk):
             preset = ""
         else:
             preset = LEAVE_OFF if replaces_defaults and LEAVE_OFF in otherwise else KEEP
@@ -120,6 +127,13 @@ def build_check(
     excess = [row.key for row in rows if row.preset == KEEP][: max(len(rows) - MAX_ROWS, 0)]
     asked = tuple(row for row in rows if row.key not in excess)
     return AgendaCheck(meeting=meeting, lines=dict(zip(line_keys, lines, strict=True)), rows=asked, stored=stored)
+
+
+def _list_acted_on(tx: Transaction, meeting: MeetingFacts, items: Sequence[AgendaItem]) -> list[AgendaItem]:
+    """Return the items that have an interest or a proxy vote, whether their own or a heading's."""
+    acted_on = list_voted_items(tx, meeting.meeting) | {entry.item for entry in tx.item_conflicts(meeting.meeting.id)}
+    agenda = {item.id: item for item in items}
+    return [item for item in items if acted_on.intersection(list_with_headings(agenda, item.id))]
 
 
 def _list_other_answers(meeting: MeetingFacts, item: AgendaItem | None, items: Sequence[AgendaItem]) -> tuple[str, ...]:

@@ -9,7 +9,14 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.record import Choice
 from bot.services.common.cover import list_meeting_cover
 from bot.services.matters.headings import find_motion_scope
-from bot.services.people.proxy_items import PRECEDENCE, get_voted_title, is_votable, list_with_headings, match_to_agenda
+from bot.services.people.proxy_items import (
+    PRECEDENCE,
+    get_voted_title,
+    is_votable,
+    list_with_headings,
+    map_duplicates,
+    match_to_agenda,
+)
 from storage.facts import MandateKind
 from storage.facts.acting import ASSUMED, FREE, NO_VOTE
 
@@ -112,7 +119,18 @@ class Instructions:
     def keep(self, is_wanted: Callable[[ProxyInstruction], bool]) -> Instructions:
         return replace(self, rows=tuple(filter(is_wanted, self.rows)))
 
+    @cached_property
+    def _duplicates(self) -> dict[str, list[str]]:
+        return map_duplicates(self.agenda)
+
     def find_row(self, item: str) -> ProxyInstruction | None:
+        """Return the member's own vote on an item, or else the least favourable that applies to it or a duplicate."""
+        if item in self.current and not self.current[item].recorded_by:
+            return self.current[item]
+        rows = filter(None, map(self._find_nearest, (item, *self._duplicates.get(item, ()))))
+        return min(rows, key=lambda row: PRECEDENCE.index(row.answer), default=None)
+
+    def _find_nearest(self, item: str) -> ProxyInstruction | None:
         """Return the instruction on an item, or else on its nearest heading that has one."""
         return next(filter(None, map(self.current.get, list_with_headings(self.agenda, item))), None)
 
@@ -138,7 +156,8 @@ class Instructions:
         used = {item: row for item, row in rows.items() if row.answer == answer}
         origin = "parts"
         if scope.item.id in used:
-            origin = "" if scope.item.id in self.current else "heading"
+            above = list_with_headings(self.agenda, scope.item.id)[1:]
+            origin = "heading" if used[scope.item.id].item in above else ""
         is_assumed = answer == Choice.FOR and (has_gap or is_changed)
         return AppliedVote(answer=answer, rows=tuple(used.values()), origin=origin, is_assumed=is_assumed)
 
@@ -153,6 +172,8 @@ class Instructions:
     def _has_changed(self, item: str, row: ProxyInstruction) -> bool:
         """Return whether an item, or a heading through which it takes this vote, was added or renamed afterwards."""
         path = list_with_headings(self.agenda, item)
+        if row.item not in path:  # It was given on a duplicate, and it was not the member who linked the two.
+            return True
         titles = row.titles or {}
         return any(
             titles.get(ident) != get_voted_title(self.agenda[ident]) for ident in path[: path.index(row.item) + 1]

@@ -45,6 +45,15 @@ def list_with_headings(agenda: Agenda, item: str) -> list[str]:
     return path
 
 
+def map_duplicates(agenda: Agenda) -> dict[str, list[str]]:
+    """Return, by each item's ID, the other items on the agenda that are linked to it as the same matter."""
+    by_matter: dict[str, list[str]] = {}
+    for item in agenda.values():
+        if item.kind is ItemKind.MATTER and item.state is not ItemState.NOT_TAKEN:
+            by_matter.setdefault(item.matter, []).append(item.id)
+    return {ident: [other for other in same if other != ident] for same in by_matter.values() for ident in same}
+
+
 def match_to_agenda(rows: Iterable[ProxyInstruction], agenda: Agenda) -> tuple[ProxyInstruction, ...]:
     """Return the instructions with their titles filled in, and with the IDs that their items now have."""
     retyped = _map_retyped(agenda)

@@ -6,6 +6,7 @@ agenda-check = Pa un o’ch llinellau yw pob eitem? Daw eich llinellau eraill yn
     .keep = Ddim ar fy rhestr: ei chadw
     .off = Ddim ar fy rhestr: ei hepgor
     .confidential = Os yw ar eich rhestr, dewiswch ei llinell, neu bydd y llinell honno’n gyhoeddus.
+    .acted-on = Os yw ar eich rhestr, dewiswch ei llinell, neu ni fydd gan y llinell honno ei buddiannau na’i phleidleisiau procsi.
     .no-motions = Ni ellir rhoi cynnig o dan yr eitem hon.
     .fixed = Mae’r eitem hon yn cadw ei theitl.
     .matters-arising = Materion yn codi

@@ -6,6 +6,7 @@ agenda-check = Which of your lines is each item? Your other lines become new ite
     .keep = Not in my list: keep it
     .off = Not in my list: leave it off
     .confidential = If it’s in your list, choose its line, or that line will be public.
+    .acted-on = If it’s in your list, choose its line, or that line won’t have its interests or proxy votes.
     .no-motions = No motion can be put under this item.
     .fixed = This item keeps its title.
     .matters-arising = Matters arising

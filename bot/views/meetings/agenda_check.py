@@ -136,8 +136,8 @@ def _render_row(row: Row, answer: str, brief: AgendaCheckBrief, words: Words) ->
     if entry and (reasons := list_reason(entry)):
         label = words.say("item-confidential", title=label, reason=reasons[0])
     facts = _describe(entry, brief.meeting, words) if entry else []
-    if not row.preset:
-        facts.append(words.say("agenda-check.confidential"))
+    if item and not row.preset:
+        facts.append(words.say("agenda-check.acted-on" if item.confidential is None else "agenda-check.confidential"))
     if row.match.standing is Standing.DECLARATIONS:
         facts.append(words.say("agenda-check.no-motions"))
     choices = [(other, words.say(f"agenda-check.{other}")) for other in row.otherwise]
