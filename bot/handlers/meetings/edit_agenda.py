@@ -191,6 +191,7 @@ async def edit_item(desk: HandlerContext, tap: Interaction) -> Answer:
         item=tap.value,
         title=changes.get("title"),
         label=changes.get("label"),
+        leaves_heading=changes.get("leaves_heading"),
         position=changes.get("position"),
         presenter=changes.get("presenter"),
         minutes=changes.get("minutes"),

@@ -114,7 +114,8 @@ def _place_item(
     former = [known for known in dict.fromkeys((*item.titles, line.title)) if known and known != title]
     label = line.label if sets_numbers else item.label or line.label
     tx.update_item(item.id, title=title, label=label or None, former_titles="\n".join(former) or None)
-    tx.log(item.body, "slack:agenda:item-edited", {"item": item.id, "label": line.label, "title": tx.text(line.title)})
+    number = "" if line.label == SUB_ITEM else line.label
+    tx.log(item.body, "slack:agenda:item-edited", {"item": item.id, "label": number, "title": tx.text(line.title)})
     if match.standing is Standing.MATTERS_ARISING and is_place_for_minutes(replace(item, title=title)):
         tx.update_item(item.id, renamed_at=tx.now())  # So that minutes which come later don't take its place.
     return item

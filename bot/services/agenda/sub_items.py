@@ -75,7 +75,7 @@ def store_pasted_headings(tx: Transaction, meeting: str, pasted: Sequence[str]) 
         if label.heading:
             _change_heading(tx, item, by_id[label.heading])
         elif item.heading and (item.label or item.heading in pasted):
-            _change_heading(tx, item, _find_named_heading(tx, item))
+            _change_heading(tx, item, find_named_heading(tx, item))
     store_headings(tx, meeting)
     # Part I is already in the order of the lines.
     gather_parts(tx, meeting, {item.id for item in tx.items(meeting) if item.confidential and item.id in pasted})
@@ -83,7 +83,7 @@ def store_pasted_headings(tx: Transaction, meeting: str, pasted: Sequence[str]) 
 
 def can_renumber(tx: Transaction, item: AgendaItem, number: str | None) -> bool:
     """Return False if the number names another heading with safeguards, while the item must keep its present one."""
-    return not item.heading or can_put_under(tx, item, _find_named_heading(tx, replace(item, label=number)))
+    return not item.heading or can_put_under(tx, item, find_named_heading(tx, replace(item, label=number)))
 
 
 def can_put_under(tx: Transaction, item: AgendaItem, named: AgendaItem | None) -> bool:
@@ -94,13 +94,26 @@ def can_put_under(tx: Transaction, item: AgendaItem, named: AgendaItem | None) -
     return not (_loses_safeguards(tx, item, present, named) and _loses_safeguards(tx, item, named, present))
 
 
+def must_keep_heading(tx: Transaction, item: AgendaItem, named: AgendaItem | None) -> bool:
+    """Return whether an item that is numbered under `named` would stay under its heading, for its safeguards."""
+    return bool(item.heading) and _loses_safeguards(tx, item, tx.item(item.heading or ""), named)
+
+
+def would_spread_safeguards(tx: Transaction, item: AgendaItem, number: str | None) -> bool:
+    """Return whether a number would give an item new parts while it stays under a heading that it does not name."""
+    renumbered = replace(item, label=number)
+    items = [renumbered if other.id == item.id else other for other in tx.items(item.meeting)]
+    gains_parts = any(heading.id == item.id for _, heading in list_unstored(items))
+    return gains_parts and must_keep_heading(tx, item, find_named_heading(tx, renumbered))
+
+
 def follow_new_number(tx: Transaction, item_id: str, before: Sequence[AgendaItem]) -> None:
     """Renumber an item's parts to match it, and give it the heading that it now names. `before` is the old agenda."""
     item = tx.item(item_id)
     if item is None:
         return
     fix_heading_number(tx, before, item)
-    _change_heading(tx, item, _find_named_heading(tx, item))
+    _change_heading(tx, item, find_named_heading(tx, item))
     _renumber_parts(tx, item, before)
     store_headings(tx, item.meeting)
 
@@ -116,7 +129,7 @@ def _renumber_parts(tx: Transaction, heading: AgendaItem, before: Sequence[Agend
             tx.log(part.body, "slack:agenda:item-edited", {"item": part.id, "label": number})
 
 
-def _find_named_heading(tx: Transaction, item: AgendaItem) -> AgendaItem | None:
+def find_named_heading(tx: Transaction, item: AgendaItem) -> AgendaItem | None:
     """Return the heading that an item's number names, whichever is stored. A letter or a bullet names no new one."""
     items = tx.items(item.meeting)
     present = next((other for other in items if other.id == item.heading and is_listed(other)), None)

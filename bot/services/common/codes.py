@@ -81,6 +81,7 @@ AT_MEETINGS: Mapping[str, str] = {
     "not-editing-agenda": "Only the secretary and those who set the agenda or run the meeting can edit it.",
     "heading-confidential": "A sub-item can't be made open while its heading is confidential.",
     "heading-fixed": "A new number would move a sub-item between two headings that both have safeguards. Facts: none.",
+    "heading-spreads": "A renumbered sub-item would pass its old heading's safeguards to new parts. Facts: none.",
     "item-hidden": "The item is confidential, and this person may not read it.",
     "item-gone": "The item has been removed or dealt with.",
     "item-required": "Declarations, minutes, ratifications and notings cannot be renamed or removed.",

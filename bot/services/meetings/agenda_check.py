@@ -18,7 +18,7 @@ from bot.services.agenda.leftovers import take_off
 from bot.services.agenda.line_matching import Match, list_headings, match_lines, normalise_title
 from bot.services.agenda.pasted import check_lines, enter_lines
 from bot.services.agenda.revised_matching import Revision
-from bot.services.agenda.sub_items import can_put_under
+from bot.services.agenda.sub_items import can_put_under, find_named_heading, must_keep_heading
 from bot.services.common.fields import FieldErrors, wrong_fields
 from bot.services.meetings.agenda_renaming import check_title, find_title_links, rename
 from bot.services.people.proxy_instructions import list_voted_items
@@ -185,6 +185,7 @@ def check_answers(tx: Transaction, check: AgendaCheck, answers: LineAnswers | No
 def _check_rows(tx: Transaction, check: AgendaCheck, answers: LineAnswers) -> FieldErrors | None:
     uses = Counter(check.get_answer(row, answers) for row in check.rows)
     headings = _map_chosen_headings(check, answers)
+    spreading = _list_spreading(tx, check, answers)
     errors: dict[str, Finding | None] = {}
     for row in check.rows:
         answer = check.get_answer(row, answers)
@@ -194,6 +195,8 @@ def _check_rows(tx: Transaction, check: AgendaCheck, answers: LineAnswers) -> Fi
             errors[ROW_PREFIX + row.key] = Finding(code="line-chosen-twice", met=False, reading="entry")
         elif row.match.item and not can_put_under(tx, row.match.item, headings[answer]):
             errors[ROW_PREFIX + row.key] = Finding(code="heading-fixed", met=False, reading="entry")
+        elif answer in spreading:
+            errors[ROW_PREFIX + row.key] = Finding(code="heading-spreads", met=False, reading="entry")
         elif (item := _find_renamed(row.match, check.lines[answer])) and item.id in check.stored:
             errors[ROW_PREFIX + row.key] = check_title(check.meeting, item, check.lines[answer].title)
     return wrong_fields(errors)
@@ -208,6 +211,27 @@ def _map_chosen_headings(check: AgendaCheck, answers: LineAnswers) -> dict[str, 
         if above is not None:
             headings[key] = chosen.get(keys[above]) or headings[keys[above]]
     return headings
+
+
+def _list_spreading(tx: Transaction, check: AgendaCheck, answers: LineAnswers) -> set[str]:
+    """Return the lines whose items would pass on to new parts the safeguards of a heading that the paste has left."""
+    if not all(check.get_answer(row, answers) for row in check.rows):
+        return set()
+    chosen = {key: row.match.item for row in check.rows if (key := check.get_answer(row, answers)) in check.lines}
+    placed = {item.id for item in chosen.values() if item}
+    stored = {key: item.heading for key, item in chosen.items() if item}
+    headings = _map_chosen_headings(check, answers)
+    gaining = {heading.id for key, heading in headings.items() if heading and stored.get(key) != heading.id}
+    spreading = set()
+    for key, item in chosen.items():
+        if item is None or not item.heading or item.id not in gaining:
+            continue
+        named = headings[key]
+        if named is None and item.heading not in placed:
+            named = find_named_heading(tx, replace(item, label=check.lines[key].label or item.label))
+        if must_keep_heading(tx, item, named):
+            spreading.add(key)
+    return spreading
 
 
 def _find_renamed(match: Match, line: AgendaLine) -> AgendaItem | None:

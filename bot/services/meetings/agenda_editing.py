@@ -22,7 +22,8 @@ from bot.services.agenda.outside_minutes import (
 )
 from bot.services.agenda.paper_changes import replace_links
 from bot.services.agenda.pasted import MAX_ITEMS, check_lines, clean_agenda
-from bot.services.agenda.sub_items import can_renumber, follow_new_number, store_headings
+from bot.services.agenda.separating import separate_item
+from bot.services.agenda.sub_items import can_renumber, follow_new_number, store_headings, would_spread_safeguards
 from bot.services.common.fields import FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
@@ -82,6 +83,8 @@ class EditItem:
     papers: str | None = None
     same_matter: Mapping[str, str] = field(default_factory=dict)
     """As in `OpenDecision`."""
+    leaves_heading: str | None = None
+    """The ID of the heading that it is no longer a part of."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -185,8 +188,9 @@ def edit_item(tx: Transaction, command: EditItem) -> AgendaEdited | Refusal | Fi
     numbers = _list_numbers(tx, item)
     if command.position is not None and command.position not in numbers:
         errors["position"] = _build_error("position-unknown")
-    if "label" in details and not can_renumber(tx, item, clean_text(command.label or "") or None):
-        errors["label"] = errors["label"] or _build_error("heading-fixed")
+    is_separated = bool(item.heading) and command.leaves_heading == item.heading
+    if "label" in details and not is_separated:
+        errors["label"] = errors["label"] or _check_number(tx, item, clean_text(command.label or "") or None)
     if title is not None:
         errors["title"] = _check_title(meeting, item, title)
     if (error := wrong_fields(errors)) is not None:
@@ -197,19 +201,28 @@ def edit_item(tx: Transaction, command: EditItem) -> AgendaEdited | Refusal | Fi
 
     before = tx.items(item.meeting)
     is_changed = command.position is not None and _move_and_log(tx, item, numbers.index(command.position))
-    if details:
-        _store_details(tx, meeting, item, details)
-    if "label" in details:
+    _store_details(tx, meeting, item, details)
+    if is_separated:
+        separate_item(tx, tx.item(item.id) or item, before)
+    elif "label" in details:
         follow_new_number(tx, item.id, before)
     waits = title is not None and rename(tx, meeting, item, title, links)
-    if is_changed or details or title is not None:
+    if is_changed or is_separated or details or title is not None:
         note_edit(tx, meeting)
     return AgendaEdited(meeting=item.meeting, needs_agreement=waits)
+
+
+def _check_number(tx: Transaction, item: AgendaItem, number: str | None) -> Finding | None:
+    if not can_renumber(tx, item, number):
+        return _build_error("heading-fixed")
+    return _build_error("heading-spreads") if would_spread_safeguards(tx, item, number) else None
 
 
 def _store_details(
     tx: Transaction, meeting: MeetingFacts, item: AgendaItem, details: Mapping[str, str | int | None]
 ) -> None:
+    if not details:
+        return
     tx.update_item(item.id, **details)
     logged = {**details, **({"papers": tx.text(str(details["papers"]))} if details.get("papers") else {})}
     tx.log(item.body, "slack:agenda:item-edited", {"item": item.id, **logged})

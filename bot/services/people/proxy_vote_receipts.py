@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.services.people.at_meeting import load_meeting, retell_at
@@ -19,7 +20,12 @@ RECEIPT = "proxy-votes"
 
 
 def send_receipt(
-    tx: Transaction, meeting: MeetingFacts, instructions: Instructions, *, is_agenda_changed: bool = False
+    tx: Transaction,
+    meeting: MeetingFacts,
+    instructions: Instructions,
+    *,
+    is_agenda_changed: bool = False,
+    separated: str = "",
 ) -> None:
     """Show the member their proxy votes. Slack notifies no one of an edit, so only their own change is one."""
     mandate, recorded = instructions.mandate, instructions.recorded.values()
@@ -29,6 +35,8 @@ def send_receipt(
         _post(tx, meeting, mandate.given_by, len(sent) - 1, {**sent[-1].data, "state": "replaced"})
     data: dict[str, object] = {"mandate": mandate.id, "holder": mandate.person, "rest": instructions.rest}
     data["is_agenda_changed"] = is_agenda_changed
+    if separated:
+        data["separated"] = separated
     if (last := max(recorded, key=lambda row: row.at, default=None)) is not None:
         data |= {"by": last.recorded_by, "received": last.received, "received_on": str(last.received_on)}
     _post(tx, meeting, mandate.given_by, len(sent) - (not is_new), data)
@@ -45,6 +53,18 @@ def tell_proxy_voters(tx: Transaction, item: AgendaItem) -> None:
         meeting = load_meeting(tx, item.meeting, lock=False)
         if meeting is not None and meeting.sitting.state in (SittingState.CALLED, SittingState.SITTING):
             send_receipt(tx, meeting, instructions, is_agenda_changed=True)
+
+
+def tell_heading_voters(tx: Transaction, item: AgendaItem) -> None:
+    """Tell the members whose vote stopped applying when an item left its heading. `item` still has that heading."""
+    meeting = load_meeting(tx, item.meeting, lock=False)
+    if meeting is None:
+        return
+    for instructions in list_live_instructions(tx, meeting.meeting):
+        earlier = replace(instructions, agenda={**instructions.agenda, item.id: item}).find_row(item.id)
+        is_lost = earlier is not None and earlier != instructions.find_row(item.id)
+        if is_lost and not is_item_hidden(tx, item.id, instructions.mandate.given_by):
+            send_receipt(tx, meeting, instructions, is_agenda_changed=True, separated=item.id)
 
 
 def end_receipt(tx: Transaction, meeting: str, mandate: Mandate, state: str = "ended") -> None:

@@ -7,7 +7,13 @@ sub-items-to-part-one = Bydd ei his-eitemau’n symud i Ran I hefyd, heblaw am u
 sub-items-stay = Bydd ei his-eitemau’n aros, gyda’r un buddiannau, pleidleisiau procsi a chyfrinachedd.
 finding-heading-confidential = Ni all yr eitem hon symud i Ran I, am fod ei phennawd yn gyfrinachol
     .next = Symudwch y pennawd i Ran I yn gyntaf.
-finding-heading-fixed = Ychwanegwch hon fel eitem newydd o dan y pennawd arall. Mae gan ei phennawd presennol fuddiannau neu bleidleisiau procsi, neu mae’n gyfrinachol
+sub-item-separate = Pennawd
+    .choice = Ddim yn rhan o’r pennawd hwn mwyach
+    .hint = Mae’r eitem yn cadw ei buddiannau, ei dyfarniadau a’i chyfrinachedd. Ni fydd pleidleisiau procsi ar y pennawd yn cyfrif arni, a chaiff yr aelodau hynny wybod.
+sub-item-separated = Gwiriwch eich pleidleisiau procsi. Nid yw eitem yn rhan o’i phennawd mwyach.
+    .vote = Nid yw eich pleidlais ar y pennawd yn cyfrif ar yr eitem hon mwyach: { $title }
+finding-heading-spreads = Golygwch yr eitem hon yn gyntaf a thicio “Ddim yn rhan o’r pennawd hwn mwyach”. Fel arall byddai ei his-eitemau newydd yn rhan o’i hen bennawd hefyd
+finding-heading-fixed = Golygwch yr eitem hon yn gyntaf a thicio “Ddim yn rhan o’r pennawd hwn mwyach”. Mae gan ei phennawd presennol fuddiannau neu bleidleisiau procsi, neu mae’n gyfrinachol
 
 ## Whether the notice covered a sub-item that was added later
 

@@ -7,7 +7,13 @@ sub-items-to-part-one = Its sub-items move to Part I too, except any that were m
 sub-items-stay = Its sub-items stay, with the same interests, proxy votes and confidentiality.
 finding-heading-confidential = This item can’t move to Part I, because its heading is confidential
     .next = Move the heading to Part I first.
-finding-heading-fixed = Add this as a new item under the other heading. Its present heading has interests or proxy votes, or is confidential
+sub-item-separate = Heading
+    .choice = No longer part of this heading
+    .hint = The item keeps its interests, rulings and confidentiality. Proxy votes on the heading stop applying to it, and those members are told.
+sub-item-separated = Check your proxy votes. An item is no longer part of its heading.
+    .vote = Your vote on the heading no longer counts on this item: { $title }
+finding-heading-spreads = First edit this item and tick “No longer part of this heading”. Otherwise its new sub-items would be part of its old heading too
+finding-heading-fixed = First edit this item and tick “No longer part of this heading”. Its present heading has interests or proxy votes, or is confidential
 
 ## Whether the notice covered a sub-item that was added later
 

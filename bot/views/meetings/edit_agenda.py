@@ -163,6 +163,7 @@ def edit_item(brief: MeetingBrief, entry: ItemBrief, words: Words) -> Block:
         blocks = [form.typed(question("title", key, words), entered=entered, most=ITEM_TITLE_LIMIT)]
     label = question("label", "agenda-number", words, optional=True)
     blocks.append(form.typed(label, entered=item.label or "", most=LABEL_LIMIT))
+    blocks += _render_separation(brief, entry, words)
     if item.id in numbers:
         part = [numbers[sibling.id] for sibling in list_part([sibling.item for sibling in brief.items], item)]
         choices = [(str(number), brief.label(number).cited) for number in part]
@@ -176,6 +177,14 @@ def edit_item(brief: MeetingBrief, entry: ItemBrief, words: Words) -> Block:
         form.typed(papers, entered=item.papers, lines=True, most=PAPERS_LIMIT),
     ]
     return form.sheet("agenda.edit-item", "edit-item", blocks, words, about=item.id)
+
+
+def _render_separation(brief: MeetingBrief, entry: ItemBrief, words: Words) -> list[Block]:
+    heading = next((other for other in (*brief.items, *brief.left_off) if other.item.id == entry.item.heading), None)
+    if heading is None:
+        return []
+    choice = (heading.item.id, words.say("sub-item-separate.choice"), listed_title(heading, brief, words))
+    return [form.ticked(question("leaves_heading", "sub-item-separate", words, optional=True), [choice])]
 
 
 def _warn_of_parts(brief: MeetingBrief, entry: ItemBrief, key: str, words: Words) -> str:

@@ -22,6 +22,7 @@ from bot.views.components.blocks import (
     get_options,
     paragraph,
     rich,
+    section,
 )
 from bot.views.components.cover import MAX_NAME_LENGTH
 from bot.views.components.form import Field, question
@@ -209,6 +210,9 @@ def render_receipt(brief: MeetingBrief, data: Data, words: Words) -> Message:
         lead = words.say("proxy-votes-agenda-changed")
     row = _list_receipt_buttons(brief, is_recorded=bool(recorder), words=words)
     blocks = [*([rich(bullets(votes))] if votes else []), *([actions("proxyvotes", *row)] if row else [])]
+    if separated := next((entry for entry in brief.items if entry.item.id == data.get("separated")), None):
+        lead = words.say("sub-item-separated")
+        blocks.insert(0, section(words.say("sub-item-separated.vote", title=listed_title(separated, brief, words))))
     return render_about_meeting(brief, words, lead, notes, *blocks)
 
 

@@ -9,7 +9,7 @@ from bot.services.meetings.agenda_check import UNCHECKED
 from tests.services.agenda.test_agenda_check import KEPT, list_codes, show
 from tests.services.agenda.test_pasted import ids
 from tests.services.agenda.test_sub_items import find, mark, read_headings
-from tests.services.meeting_world import called, matters
+from tests.services.meeting_world import called, matters, put
 from tests.services.meetings.proxy_world import WAITING, agree, count_hands, instruct, list_errors, start
 from tests.services.write_up_world import get_result
 from tests.storage.released.moor import rule_out
@@ -65,11 +65,17 @@ async def plan_duplicate(world, number, vote, present):
     return meeting, items["3.1"], items["4.1"]
 
 
-@pytest.mark.parametrize(("number", "answer", "against"), [("3.1", "same", 1), ("3", "same", 1), ("3", "different", 0)])
-async def test_a_proxy_against_counts_on_a_duplicate_that_is_the_same_matter(world, number, answer, against):
+@pytest.mark.parametrize("number", ["3.1", "3"])
+async def test_a_proxy_against_counts_on_a_duplicate_that_is_the_same_matter(world, number):
     meeting, original, duplicate = await plan_duplicate(world, number, "against", 9)
-    motion = await count_hands(world, meeting, duplicate, can_ask=True, same_matter={original: answer})
-    assert await world.look(lambda tx: tx.decision(motion).outcome.votes_against) == against
+    motion = await count_hands(world, meeting, duplicate, can_ask=True, same_matter={original: "same"})
+    assert await world.look(lambda tx: tx.decision(motion).outcome.votes_against) == 1
+
+
+async def test_a_proxy_vote_does_not_reach_a_namesake_that_is_a_different_matter(world):
+    meeting, original, duplicate = await plan_duplicate(world, "3.1", "against", 9)
+    motion = await put(world, meeting, item=duplicate, can_ask=True, same_matter={original: "different"})
+    assert [proxy.instruction for proxy in await world.look(lambda tx: tx.proxies(motion.decision))] == [None]
 
 
 async def test_a_proxy_against_prevents_a_consensus_on_a_duplicate(world):
