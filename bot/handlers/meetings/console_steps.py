@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from bot.handlers.core.answers import read_matter_answers
@@ -29,6 +30,7 @@ from bot.services.console.commands import (
     set_progress,
     take_step,
 )
+from bot.services.console.overtaken import MotionNoted, PutOrNote, put_or_note
 from bot.services.console.reading import read_console
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.console.steps import Stage
@@ -68,6 +70,7 @@ from bot.views.components.boxes import read_boxes
 from bot.views.console import motions
 from bot.views.console.business import APOLOGIES, PRESENT, WELCOME, list_apologies, list_ticked
 from bot.views.console.interest_form import render_declarer
+from bot.views.console.overtaken import write_overtaken_note
 from bot.views.console.parts import Entered, get_item, get_motion
 from bot.views.console.position import Mode, Position
 from bot.views.console.screen import (
@@ -225,6 +228,8 @@ async def _render_next(desk: HandlerContext, tap: Interaction, result: object) -
         return await render_current(desk, tap, done=words.say(key, ratified="yes" if result.ratified else "no"))
     if isinstance(result, DecisionPut) and result.result and (row := await _find_finished_row(desk, tap)):
         return await render_current(desk, tap, done=words.say("write-up-recorded"), position=row)
+    if isinstance(result, MotionNoted):
+        return await render_current(desk, tap, done=words.say("overtaken-done", ref=result.replaced_by))
     done = _NOTICES.get(type(result))
     address = "" if isinstance(result, Refusal) else describe_typed_address(tap, words, "deputy")
     return await render_current(desk, tap, result, done=words.say(done) if done else address)
@@ -458,7 +463,11 @@ def _plan_put(
         can_ask=True,
     )
     chosen = choose_service(terms, command, how)
-    return Mistake("how", words.say("console-how-not-allowed")) if chosen is None else Call(*chosen)
+    if chosen is None:
+        return Mistake("how", words.say("console-how-not-allowed"))
+    service, motion = chosen
+    write_note = partial(write_overtaken_note, motion, how, terms.currency, words)
+    return Call(put_or_note, PutOrNote(act=act, service=service, motion=motion, write_note=write_note))
 
 
 def _plan_hands(console: Console, tap: Interaction, _words: Words) -> Plan:

@@ -1,0 +1,62 @@
+"""When a past meeting's motion goes into its item's notes, because a later decision replaced it."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import timedelta
+from functools import partial
+
+import pytest
+
+from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.console.overtaken import MotionNoted, PutOrNote, put_or_note
+from bot.services.meetings.tabling import PutDecision, put_decision
+from bot.text import words
+from bot.views.console.overtaken import write_overtaken_note
+from tests.services import meeting_world as m
+from tests.services.bodies.test_budgets import enters
+from tests.services.decisions.test_replacing import STOCK, costing, leave_waiting, read
+from tests.services.decisions.test_spending import carry, carry_motion, get_spent
+from tests.services.secrecy.months import accepted
+from tests.services.world import SEATS, SECRETARY, refused
+
+
+async def choose(world, item, decision, **changes):
+    """Enter a motion with this decision as the answer about replacing. Return the response and the item's notes."""
+
+    def put(tx, motion):
+        motion = replace(motion, same_matter={"replaces.": decision}, can_ask=True, **changes)
+        write = partial(write_overtaken_note, motion, "hands", "GBP", words())
+        return put_or_note(tx, PutOrNote(act=motion.act, service=put_decision, motion=motion, write_note=write))
+
+    form = {"title": "", "text": "Buy a van & trailer", "consensus": "vote", "declared": "none", **costing(6000)}
+    response = await world.do(put, PutDecision, SECRETARY, item=item.id, **form)
+    return response, await world.look(lambda tx: tx.item(item.id).note)
+
+
+@pytest.mark.parametrize("is_covered", [False, True])
+async def test_it_is_noted_unless_that_would_publish_a_confidential_part(world, is_covered):
+    await enters(world)
+    meeting = await m.gathered(world, SEATS[1:], matters="3. Transport\n3.1 Tenders")
+    heading, part = await m.matters(world, meeting)
+    accepted(await world.do(keep_confidential, KeepConfidential, SECRETARY, item=part.id, reason="Commercial"))
+    world.now += timedelta(days=2)
+    later = await read(world, await carry(world, 7000, matter=heading.matter))
+    response, notes = await choose(world, heading, later.id, covers=(part.id,) if is_covered else ())
+    if is_covered:
+        refused(response, "decided-since")
+        assert not notes
+    else:
+        assert response == MotionNoted(replaced_by=later.ref)
+        assert notes.startswith("Motion put to a vote: Buy a van & trailer\nCost: £6,000.")
+    assert await get_spent(world) == 7000
+
+
+async def test_replacing_an_older_version_does_not_say_that_a_later_one_replaced_the_motion(world):
+    meeting = await m.gathered(world, SEATS[1:])
+    first = await carry_motion(world, meeting, 5000, STOCK)
+    world.now += timedelta(days=2)
+    await leave_waiting(world, after=first)
+    response, notes = await choose(world, (await m.matters(world, meeting))[0], first)
+    refused(response, "decided-since")
+    assert not notes
