@@ -316,6 +316,8 @@ class Tabled:
     """True for a show of hands, False for "Agreed" (which is stored as the same votes), or else None."""
     covers: str | None = None
     """The IDs of the parts of its item that it covers, separated by spaces."""
+    covers_chosen: bool | None = None
+    """The recorder chose those parts. Otherwise they only lend it their safeguards, and are still to be taken."""
 
 
 EVERYONE = "everyone"

@@ -190,6 +190,7 @@ class TabledDecisions(Row, table=True):
     supported_by: str | None = column(Text(), nullable=True)
     counted: bool | None = None
     covers: str | None = None
+    covers_chosen: bool | None = None
     __table_args__ = (
         _reference_meeting(),
         owned("decisions", "decision"),

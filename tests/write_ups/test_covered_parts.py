@@ -22,3 +22,15 @@ async def test_the_clerk_says_which_parts_a_motion_covers(tmp_path, answer, in_f
         assert motion.outcome.votes_for == in_favour
         await close(screen, untouched="Dealt with")
         assert ("did not cover" in (await read_record(council)).part_one) == bool(answer)
+
+
+async def test_the_parts_that_she_chose_are_minuted_as_dealt_with(tmp_path):
+    async with open_write_up(tmp_path, AGENDA) as (council, screen):
+        await start(screen)
+        await screen.tap_row("Scouts", "Record interest")
+        await screen.submit(member=screen.options("member")[-1], kind="personal", ruling="withdraw")
+        await screen.add_decision("Grants", "That the application be supported")
+        assert "Dealt with under item 3." in await screen.submit(covers=["Choir"])
+        assert "Choir" not in await screen.submit()
+        await screen.submit(untouched="Not reached")
+        assert (await read_record(council)).part_one.count("Dealt with under item 3.") == 1

@@ -21,7 +21,7 @@ from bot.handlers.core.stored_minutes import approve_and_store, send_and_store
 from bot.services.agenda.agenda import AddItem, AgreeAgenda, LeaveOut, add_item, agree_agenda, leave_out
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.common.fields import clean_text
-from bot.services.console.reading import read_console
+from bot.services.console.reading import read_early_closing
 from bot.services.meetings.closing_checks import still_to_ask
 from bot.services.meetings.ending_votes import CloseVote, close_vote
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
@@ -147,9 +147,10 @@ async def end_asked(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def ask_to_close(desk: HandlerContext, tap: Interaction) -> Answer:
-    console = await desk.read(read_console, MeetingQuery(act=tap.act, meeting=tap.value, channel=tap.channel))
+    console = await desk.read(read_early_closing, MeetingQuery(act=tap.act, meeting=tap.value, channel=tap.channel))
+    moving = console.moving if console else frozenset()
     unput = console.unput_motions if console else frozenset()
-    await open_meeting_modal(desk, tap, lambda brief, words: closing.closing(brief, words, unput))
+    await open_meeting_modal(desk, tap, lambda brief, words: closing.closing(brief, words, unput, moving))
     return None
 
 

@@ -16,6 +16,7 @@ from bot.services.agenda.leftovers import CARRIED, last_tried
 from bot.services.agenda.paper_dates import date_links
 from bot.services.people.meeting_dates import date_decision
 from bot.services.record.confirmers import list_confirmers
+from bot.services.record.decided_parts import find_deciding_motion
 from bot.services.record.dispute_stage import ended_dispute, goes_to_dispute
 from bot.services.record.disputes import is_disputed
 from bot.services.record.outcomes import A_WORD, SETTLED, UNDECIDED, ended, list_later_votes, list_motions, opened_again
@@ -156,7 +157,14 @@ def is_unfinished(tx: Transaction, item: AgendaItem, *, is_over: bool) -> bool:
         return False
     if item.state is ItemState.ACCEPTED and not motions and label_items(tx.items(item.meeting))[item.id].is_heading:
         return False  # Its sub-items are the business.
-    return item.state in CARRIED
+    return item.state in CARRIED and find_deciding_motion(tx, item) is None
+
+
+def is_only_passed_on(tx: Transaction, item: AgendaItem) -> bool:
+    """Return whether an item was carried to its meeting and not dealt with there, so that it is as it was before."""
+    if not is_automatic(item) or item.state not in CARRIED:
+        return False
+    return not list_motions(tx, item) and find_deciding_motion(tx, item) is None
 
 
 def _has_referral(tx: Transaction, item: AgendaItem) -> bool:
@@ -261,9 +269,7 @@ def _is_history(schedule: Schedule, item: AgendaItem, items: Sequence[AgendaItem
 
 def _select_latest(tx: Transaction, schedule: Schedule, history: Sequence[AgendaItem]) -> list[AgendaItem]:
     """Return the items of the last meeting that dealt with the matter, ignoring copies that were only passed on."""
-    passed_on = [
-        item for item in history if is_automatic(item) and item.state in CARRIED and not list_motions(tx, item)
-    ]
+    passed_on = [item for item in history if is_only_passed_on(tx, item)]
     relevant = [item for item in history if item not in passed_on] or history
     entries = (schedule.by_id[item.meeting] for item in relevant)
     last = max(entries, key=lambda entry: (entry.ended_at or tx.now(), entry.meeting.held_at), default=None)

@@ -17,6 +17,7 @@ from bot.services.corrections.settling import check_settler, count_doubts
 from bot.services.meetings.beginning import can_hand_over
 from bot.services.meetings.closing_checks import Unheard, check_may_close, still_to_ask
 from bot.services.meetings.mistaken_hands import count_hands
+from bot.services.meetings.moving_items import list_moving
 from bot.services.meetings.quorum import count_uncounted_proxies
 from bot.services.meetings.ratification import AskedToRatify, find_ratifying_meeting
 from bot.services.meetings.recorded_casting import find_voter_to_record
@@ -27,7 +28,7 @@ from bot.services.minutes.arising import Arising, list_arising, load_arising
 from bot.services.minutes.minutes import will_approval_wait
 from bot.services.own_minutes import can_upload, has_file
 from bot.services.people.chair_order import find_late_officer
-from bot.services.people.confidence import is_item_hidden
+from bot.services.people.confidence import decision_told, is_item_hidden
 from bot.services.people.meeting_facts import ItemQuery
 from bot.services.people.meeting_hours import before_its_time
 from bot.services.people.places import roles_in
@@ -67,7 +68,7 @@ class Console:
     actor_name: str = ""
     item: ItemBrief | None = None
     is_hidden: bool = False
-    """The reader may not read the item, because it is confidential and they must withdraw."""
+    """The reader may not read the item or its motion, because it is confidential and they must withdraw."""
     is_early: bool = False
     """The meeting has started before its time, so nothing can be decided yet."""
     decision: DecisionBrief | None = None
@@ -133,6 +134,13 @@ class Console:
     """The changes of office that are outstanding at the start."""
     unrecorded_election: Decision | None = None
     """A likely election without an appointment, which may make this tie's casting vote someone else's."""
+    moving: frozenset[str] = frozenset()
+    """The items that move to the next agenda. Only filled in for closing the meeting."""
+
+    @property
+    def is_confidential(self) -> bool:
+        """Whether the item is minuted in Part II. A public heading is, once its motion covers a confidential part."""
+        return self.item is not None and self.item.confidential is not None
 
     @property
     def is_waiting(self) -> bool:
@@ -158,13 +166,14 @@ def read_console(tx: Transaction, query: MeetingQuery) -> Console | None:
         return None
     shown, step = brief_of_house(tx, meeting, reader, query.channel), find_step(tx, meeting)
     actor = tx.person(step.actor) if step.actor else None
+    item = next((entry for entry in shown.items if entry.item.id == step.item), None)
     console = Console(
         meeting=shown,
         step=step,
         reader=reader,
         actor_name=actor.name if actor else "",
-        item=next((entry for entry in shown.items if entry.item.id == step.item), None),
-        is_hidden=is_item_hidden(tx, step.item, reader),
+        item=item,
+        is_hidden=is_item_hidden(tx, step.item, reader) or _is_motion_hidden(tx, step, item, reader),
         has_dispersed=shown.has_dispersed,
         can_hand_over=can_hand_over(tx, meeting, query.act),
         late_officer=find_late_officer(tx, meeting),
@@ -178,11 +187,30 @@ def read_console(tx: Transaction, query: MeetingQuery) -> Console | None:
     has_arising = shown.is_recorded_afterwards and bool(list_arising(tx, meeting.meeting, reader))
     has_actions = has_arising or bool(shown.actions or tx.actions_open(meeting.body.id))
     console = replace(console, has_actions=has_actions, has_arising=has_arising)
+    if step.stage is Stage.END:
+        return replace(console, moving=list_moving(tx, query.meeting))
     if console.is_hidden:
         return console
     if step.stage is Stage.NOT_QUORATE and console.item is not None:
         console = replace(console, uncounted_proxies=count_uncounted_proxies(tx, meeting, console.item.item))
     return _add_details(tx, query, meeting, console)
+
+
+def _is_motion_hidden(tx: Transaction, step: MeetingStep, entry: ItemBrief | None, reader: str) -> bool:
+    """A motion that covers a confidential part is confidential, although its heading may be public."""
+    if entry is None:
+        return False
+    covers = (entry.item.motion_covers or "").split() if step.stage is Stage.MOTION else []
+    if (entry.put and entry.is_withheld) or any(is_item_hidden(tx, part, reader) for part in covers):
+        return True
+    motion = tx.decision(step.decision) if any(put.decision.id == step.decision for put in entry.put) else None
+    return motion is not None and decision_told(tx, motion, reader) is not motion
+
+
+def read_early_closing(tx: Transaction, query: MeetingQuery) -> Console | None:
+    """Return the data for the form that closes a meeting from any step."""
+    console = read_console(tx, query)
+    return None if console is None else replace(console, moving=list_moving(tx, query.meeting))
 
 
 def read_closing(tx: Transaction, query: MeetingQuery) -> tuple[Console, Unfinished] | None:

@@ -263,6 +263,7 @@ def _update_item(tx: Transaction, earlier: Decision) -> None:
     was_imposed = item.state is _ITEM_STATES.get(earlier.outcome.result) and not is_taken_over(tx, earlier, motions)
     if state is not None or was_imposed:
         tx.update_item(item.id, state=state or ItemState.DONE)
+        pass_on_deferral(tx, item)
 
 
 def _describe_effect(

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.decision.outcome import is_referred_to_parent
 from bot.rules.facts.findings import Refusal
+from bot.services.agenda.deferred_parts import pass_on_deferral
 from bot.services.agenda.items import AFTER_A_VOTE, find_imposed_state
 from bot.services.common.permissions import check_timing
 from bot.services.common.refusals import refuse_unknown
@@ -74,6 +75,7 @@ def close_now(tx: Transaction, house: MeetingFacts, decision: Decision, item: Ag
         state = ItemState.DONE  # it goes to the parent committee, not to the next meeting
     if state is not None:
         tx.update_item(item.id, state=find_imposed_state(tx, item) or state, settled_at=now)
+        pass_on_deferral(tx, item)
     data = {"meeting": house.meeting.id, "item": item.id, "result": closed.result.value}
     tx.log(house.body.id, "slack:vote:closed", data, decision=decision.id)
     apply_earlier_denials(tx, decision.id, house.meeting.id)

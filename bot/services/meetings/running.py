@@ -221,6 +221,7 @@ def take_item(tx: Transaction, command: TakeItem) -> ItemTaken | Refusal:
     if is_reopened:
         first_settled_at = item.first_settled_at or item.settled_at
         tx.update_item(item.id, state=ItemState.ACCEPTED, settled_at=None, first_settled_at=first_settled_at)
+        pass_on_deferral(tx, item)
     meeting = return_seats(tx, change(tx, meeting, item=item.id), item.id)
     tx.log(meeting.body.id, "slack:agenda:item-taken", {"item": item.id, **({"reopened": True} if is_reopened else {})})
     if is_reopened:

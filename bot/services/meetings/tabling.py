@@ -475,6 +475,7 @@ def _put(
         supported_by=",".join(dict.fromkeys(form.supported_by)) or None,
         counted=False if form.is_uncounted else form.is_counted or None,
         covers=item.motion_covers,
+        covers_chosen=form.covers is not None or None,
     )
     tx.add_tabled(tabled)
     if decision.again_of:  # Any sooner, the item would have no motion, and could be taken off as finished business.

@@ -12,6 +12,7 @@ from bot.services.agenda.labels import label_items, list_headings
 from bot.services.agenda.order import is_listed
 from bot.services.people.at_meeting import change, unsettled
 from bot.services.people.confidence import is_item_hidden
+from bot.services.record.decided_parts import find_deciding_motion
 from bot.services.record.outcomes import put_before
 from bot.services.record.referrals import led_to
 from storage.facts import ItemKind, ItemState, StandingItem
@@ -57,6 +58,8 @@ def sort_unfinished(tx: Transaction, meeting: MeetingFacts, person: str) -> Unfi
     from_below = {sent.item for sent in tx.sent_here(meeting.body.id)}
     entered, untouched, formal = [], [], []
     for item in unsettled(tx.items(ident)):
+        if find_deciding_motion(tx, item) is not None:
+            continue  # It stays open, so that it comes back if that motion does not stand.
         if led_to(tx, item) is not None or item.first_settled_at is not None:
             entered.append(item.id)
         elif item.id in from_below or not _is_ordinary(tx, item) or is_item_hidden(tx, item.id, person):

@@ -19,6 +19,7 @@ from bot.services.read_models.decision import Via
 from bot.services.read_models.seats import seat_briefs
 from bot.services.record.awaited_rulings import answered
 from bot.services.record.budgets import funding_of
+from bot.services.record.decided_parts import find_deciding_motion
 from bot.services.record.decision_status import NO_CONDITIONS, Conditions, DecisionStatus, derive_status
 from bot.services.record.dispute_stage import find_item_dispute
 from bot.services.record.disputes import dispute_on
@@ -233,6 +234,8 @@ class ItemBrief:
     outcome: Outcome | None = None
     """The current outcome of `about`."""
     conditions: Conditions = NO_CONDITIONS
+    dealt_with_under: str = ""
+    """The ID of the heading whose motion dealt with it."""
 
     @property
     def status(self) -> DecisionStatus | None:
@@ -485,7 +488,15 @@ def _describe_item(tx: Transaction, item: AgendaItem, put: list[PutBrief]) -> It
     referrals = tuple(decision.ref for decision in list_referrals(tx, item.matter, PASSED_ON))
     returning = tuple(decision.ref for decision in list_referrals(tx, item.matter)) if referrals else ()
     dispute = find_item_dispute(tx, item) if referrals else None
-    return ItemBrief(item=item, put=motions, in_dispute=dispute, referrals=referrals, returning=returning)
+    deciding = find_deciding_motion(tx, item)
+    return ItemBrief(
+        item=item,
+        put=motions,
+        in_dispute=dispute,
+        referrals=referrals,
+        returning=returning,
+        dealt_with_under=deciding.item if deciding else "",
+    )
 
 
 def _list_undeclared_voters(facts: DecisionFacts) -> frozenset[str]:

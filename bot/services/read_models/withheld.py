@@ -88,6 +88,8 @@ def _redact_item(tx: Transaction, brief: ItemBrief, person: str) -> ItemBrief:
     about = decision_told(tx, brief.about, person) if brief.about else None
     motions = tuple(_redact_motion(tx, motion, person) for motion in brief.put)
     motions_visible = all(new is old for new, old in zip(motions, brief.put, strict=True))
+    if item.confidential is None and not motions_visible:  # The notes of a public heading follow its motion to Part II.
+        item = replace(item, note="", motion_text=None, motion_cost=None)
     if item is not brief.item or about is not brief.about or not motions_visible:
         return replace(redact(brief), item=item, put=motions, about=about)
     if brief.in_dispute is not None and _is_hidden(tx, brief.in_dispute.decision, person):

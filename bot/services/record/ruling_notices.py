@@ -5,11 +5,12 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.services.common.messages import notify_about_body
+from bot.services.matters.interests import get_interest_id
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.confidence import decision_told, item_told
 from bot.services.people.item_rulings import asked_to_rule
 from bot.services.people.presiding import presiding_over
-from storage.facts import Conflict, Decision
+from storage.facts import Conflict, Decision, ItemKind, ItemState
 
 if TYPE_CHECKING:
     from storage.facts import AgendaItem, ItemConflict
@@ -67,7 +68,7 @@ def _notify(
         return
     shown = decision_told(tx, occasion, person) if isinstance(occasion, Decision) else item_told(tx, occasion, person)
     terms = tx.terms(body.terms)
-    data = {
+    data: dict[str, object] = {
         "conflict": entry.id,
         "title": shown.title,
         "confidential": occasion.confidential is not None,
@@ -81,4 +82,25 @@ def _notify(
         "words": dict(terms.words),
         "zone": terms.time_zone,
     }
-    notify_about_body(tx, "earlier-ruling", body, person, f"{entry.id}:{successor or ''}", data=data)
+    if isinstance(entry, Conflict):
+        notify_about_body(tx, "earlier-ruling", body, person, f"{entry.id}:{successor or ''}", data=data)
+        return
+    # One message lists all of an agenda's items under this ruling, and is edited as more are added.
+    items = _map_ruled_items(tx, entry)
+    data |= {
+        "items": [{"conflict": ident, "title": item_told(tx, item, person).title} for ident, item in items.items()],
+        "confidential": any(item.confidential is not None for item in items.values()),
+    }
+    about = f"{entry.meeting}:{get_interest_id(entry)}:{entry.ruling.value}:{successor or ''}"
+    notify_about_body(tx, "earlier-ruling", body, person, about, data=data, anew=True)
+
+
+def _map_ruled_items(tx: Transaction, entry: ItemConflict) -> dict[str, AgendaItem]:
+    """Return the items on an entry's agenda that have the same ruling on its interest, by their own entry's ID."""
+    alike = {
+        other.item: other.id
+        for other in tx.item_conflicts(entry.meeting)
+        if get_interest_id(other) == get_interest_id(entry) and other.ruling is entry.ruling
+    }
+    items = (item for item in tx.items(entry.meeting) if item.id in alike and item.kind is ItemKind.MATTER)
+    return {alike[item.id]: item for item in items if item.state is not ItemState.NOT_TAKEN}

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
+from bot.services.record.decided_parts import find_deciding_motion
 from bot.services.record.outcomes import SETTLED, ended
 from bot.services.record.referrals import PASSED_ON, list_referrals
 from storage.facts import ItemKind, ItemState, SittingState
@@ -26,7 +27,7 @@ def is_waiting(tx: Transaction, matter: str) -> bool:
         if outcome.result in SETTLED and last.channel is not Channel.MEETING:
             items = [item for item in items if (item.settled_at or item.proposed_at) > last.opened_at]
     for item in reversed(items):
-        if item.state is ItemState.DONE:
+        if item.state is ItemState.DONE or find_deciding_motion(tx, item) is not None:
             return False
         if _was_passed_on(tx, item):
             return True

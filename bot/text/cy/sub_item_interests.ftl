@@ -12,9 +12,12 @@ ruling-for-part = Newid ar gyfer is-eitem
 ## A motion under a heading
 
 motion-covers = Pa is-eitemau y mae’r cynnig hwn yn eu cynnwys?
-    .hint = Mae eu buddiannau, eu pleidleisiau drwy brocsi a’u cyfrinachedd yn berthnasol iddo.
+    .hint = Mae eu buddiannau, eu pleidleisiau drwy brocsi a’u cyfrinachedd yn berthnasol iddo. Ar ôl penderfynu arno, ystyrir yr ymdriniwyd â nhw.
 finding-covers-unanswered = Dewiswch yr is-eitemau y mae’r cynnig hwn yn eu cynnwys
+item-dealt-with-under = Ymdriniwyd â hyn o dan eitem { $number }.
 minute-not-covered = { $count ->
     [one] Nid oedd y cynnig yn cynnwys eitem { $numbers }.
    *[other] Nid oedd y cynnig yn cynnwys eitemau { $numbers }.
 }
+shared-ruling-items = Eitemau ar yr agenda: { $count }
+    .more = Eitemau eraill: { $count }

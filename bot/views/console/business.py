@@ -16,7 +16,7 @@ from bot.services.record.outcomes import settled_by
 from bot.text import body_words, holder_of, own, person, plainly, strong, title_of
 from bot.text.urgent import choose_urgent_key
 from bot.views.components import form
-from bot.views.components.blocks import Block, actions, bullets, button, paragraph, rich, section
+from bot.views.components.blocks import Block, actions, bullets, button, rich, section
 from bot.views.components.boxes import render_boxes
 from bot.views.components.fields import carrier
 from bot.views.components.form import Field, question
@@ -36,7 +36,13 @@ from bot.views.console.parts import (
 from bot.views.console.summons import render_unsummoned
 from bot.views.decisions.hindrances import way_out
 from bot.views.meetings.before_vote import dispute_line
-from bot.views.meetings.closing import render_log, render_ties, render_unput_motions, render_unrecorded_elections
+from bot.views.meetings.closing import (
+    render_log,
+    render_moving,
+    render_ties,
+    render_unput_motions,
+    render_unrecorded_elections,
+)
 from bot.views.meetings.items import declared_on, listed_title
 from bot.views.meetings.meeting import state_of
 from bot.views.meetings.pages import waiting
@@ -385,7 +391,7 @@ def _explain_no_consensus(console: Console, words: Words) -> str:
 def render_end(console: Console, _entered: Entered, words: Words) -> Middle:
     brief = console.meeting
     left = [item for item in brief.items if item.item.state == "accepted" and not item.decided]
-    left = [item for item in left if not item.item.standing]
+    left = [item for item in left if item.item.id in console.moving]
     decisions = sum(item.answer is not None for item in brief.items)
     decisions += sum(settled_by([motion.outcome]) for item in brief.items for motion in item.put)
     counts = words.say("console-counts", decisions=decisions, actions=len(brief.actions))
@@ -398,8 +404,6 @@ def render_end(console: Console, _entered: Entered, words: Words) -> Middle:
         *render_unput_motions(brief, console.unput_motions, words),
         *render_unrecorded_elections(brief, words),
         *waiting(brief, words),
+        *render_moving(brief, console.moving, words),
     ]
-    if left:
-        titles = bullets(listed_title(item, brief, words) for item in left)
-        blocks.append(rich(paragraph(words.say("closing-left"), bold=True), titles))
     return Middle(blocks=blocks, submit="title-closing")

@@ -200,7 +200,7 @@ def _render_top(console: Console, words: Words) -> Iterator[Block]:
     quorum = (motion and motion.quorum) or (item and item.quorum) or brief.quorum
     facts = [heading(brief, words) if brief.is_recorded_afterwards else own(brief.body.name, MAX_NAME)]
     facts += [] if stage is Stage.NOT_QUORATE else [strong(describe_item_quorum(quorum, brief.quorum, words))]
-    facts += [words.say("console-part-two")] if item is not None and item.item.confidential is not None else []
+    facts += [words.say("console-part-two")] if console.is_confidential else []
     yield context(" · ".join(facts), marked=True)
     if item is not None:
         yield header(number_item(item, brief, words))

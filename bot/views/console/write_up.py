@@ -181,7 +181,7 @@ def _describe_entries(entry: ItemBrief, console: Console, words: Words) -> list[
         if action.item == item.id
     ]
     return [
-        words.say("console-part-two") if item.confidential is not None else "",
+        words.say("console-part-two") if entry.confidential is not None else "",
         words.say(f"{get_message_prefix(brief)}-row") if entry.summoned is Summoned.NO else "",
         declared_on(entry, brief, words),
         *_shorten(decisions, words),
@@ -206,6 +206,8 @@ def _describe_motion(motion: PutBrief, words: Words) -> str:
 
 def _describe_state(entry: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     item = entry.item
+    if heading := brief.labels.get(entry.dealt_with_under):
+        return words.say("item-dealt-with-under", number=heading.cited)
     if item.state is ItemState.ACCEPTED:
         return words.say("write-up-state-done") if item.first_settled_at and not entry.put else ""
     if item.state is ItemState.DEFERRED and item.deferred_until:

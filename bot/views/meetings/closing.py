@@ -32,16 +32,22 @@ ASKED = frozenset({"matter", "declarations", "noting"})
 """The types of item that discussion alone can complete. Minutes and ratifications need a formal step."""
 
 
-def closing(brief: MeetingBrief, words: Words, unput_motions: Collection[str] = ()) -> Block:
+def closing(
+    brief: MeetingBrief, words: Words, unput_motions: Collection[str] = (), moving: Collection[str] | None = None
+) -> Block:
     """Render the form that closes a meeting.
 
     It asks whether the current item is finished, asks for the times and any financial log that the terms require, and
     lists the unfinished items. `unput_motions` has the items under which a motion was typed and not put.
+    `moving` has those that go on the next agenda, by default all that are still open.
     """
     words = words.in_currency(brief.terms.currency)
     unfinished = [
         entry for entry in brief.items if entry.item.state == "accepted" and not (entry.decided or entry.item.standing)
     ]
+    if moving is None:
+        moving = {entry.item.id for entry in unfinished}
+    unfinished = [entry for entry in unfinished if entry.item.id in moving or entry.item.kind != "matter"]
     current = next(
         (entry for entry in unfinished if entry.item.id == brief.sitting.item and entry.item.kind.value in ASKED), None
     )
@@ -56,10 +62,13 @@ def closing(brief: MeetingBrief, words: Words, unput_motions: Collection[str] = 
     blocks += render_times(brief, words)
     if brief.terms.meetings.closing.financial_log:
         blocks += render_log(brief, words)
-    if unfinished:
-        titles = bullets(listed_title(entry, brief, words) for entry in unfinished)
-        blocks.append(rich(paragraph(words.say("closing-left"), bold=True), titles))
+    blocks += render_moving(brief, moving, words)
     return form.sheet("meeting.close", "closing", blocks, words, about=brief.meeting.id)
+
+
+def render_moving(brief: MeetingBrief, items: Collection[str], words: Words) -> list[Block]:
+    titles = [listed_title(entry, brief, words) for entry in brief.items if entry.item.id in items]
+    return [rich(paragraph(words.say("closing-left"), bold=True), bullets(titles))] if titles else []
 
 
 def render_unput_motions(brief: MeetingBrief, items: Collection[str], words: Words) -> list[Block]:

@@ -517,7 +517,7 @@ def _describe_settlements(item: ItemBrief, words: Words) -> list[Part]:
 
 def _describe_ending(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
     """Return the line that says how an item ended, unless the line for one of its motions has said so."""
-    state, is_closed = item.item.state, brief.sitting.state is SittingState.CLOSED
+    state = item.item.state
     if item.minutes_of is not None and (item.minutes_approved or item.unconfirmed_entry is not None):
         day = _format_day(item.minutes_of.held_at, brief, words)
         result = "resolved" if item.minutes_approved else "unconfirmed"
@@ -532,9 +532,17 @@ def _describe_ending(item: ItemBrief, brief: MeetingBrief, words: Words) -> list
     is_said = not item.item.deferred_until and is_split(item.item, [put.outcome for put in item.put])
     if is_formality or is_covered or is_said or last in (Result.REFERRED, Result.DEFERRED):
         return []
+    if heading := brief.labels.get(item.dealt_with_under):
+        return _make_paragraph([words.say("item-dealt-with-under", number=heading.cited)], words)
     if state is ItemState.DEFERRED and (until := item.item.deferred_until):
         line = words.say("minute-deferred-until", day=words.plain_day(date.fromisoformat(until)))
         return [Para(runs=runs(line, words, bold=True), look="decision")]
+    key = _choose_ending(item, brief)
+    return [Para(runs=runs(words.say(key), words, bold=True), look="decision")] if key else []
+
+
+def _choose_ending(item: ItemBrief, brief: MeetingBrief) -> str:
+    state, is_closed = item.item.state, brief.sitting.state is SittingState.CLOSED
     if item.minutes_of is not None:
         key = "minutes-item-not-approved" if is_closed else ""
     elif state in (ItemState.DEFERRED, ItemState.REFERRED):
@@ -550,4 +558,4 @@ def _describe_ending(item: ItemBrief, brief: MeetingBrief, words: Words) -> list
         key = "minute-deferred" if item.put else "item-became-not-taken"
     else:
         key = ""
-    return [Para(runs=runs(words.say(key), words, bold=True), look="decision")] if key else []
+    return key

@@ -9,7 +9,7 @@ from bot.rules.conduct.acting import can_deputies_vote
 from bot.rules.facts.record import Ruling
 from bot.text import HOME_ZONE, body_words, own, own_lines, person
 from bot.views.components import form, pages
-from bot.views.components.blocks import Block, Message, actions, button, discreetly, paragraph, quote, rich
+from bot.views.components.blocks import Block, Message, actions, button, discreetly, paragraph, quote, rich, section
 from bot.views.components.form import Field, question
 from bot.views.components.message_data import Data, text_of
 from bot.views.components.rulers import name_directors
@@ -20,6 +20,7 @@ if TYPE_CHECKING:
     from bot.text import Words
 
 TITLE_LIMIT, TEXT_LIMIT = 150, 500
+MAX_ITEMS = 16
 _LABELS = {
     Ruling.TAKE_PART: "button-take-part",
     Ruling.SPEAK: "button-speak",
@@ -48,9 +49,28 @@ def render_notice(_brief: object, data: Data, words: Words) -> Message | None:
     lines = [words.say(f"earlier-ruling-{reader}", **facts)]
     if text_of(data, "ruling") == Ruling.SEND_ALTERNATE and not successor:
         lines.append(words.say("earlier-ruling-alternate", **facts))
-    row = [change_button(text_of(data, "conflict") or "-", words)] if reader == "member" else []
-    notice = compose(Heading(heading), title, *lines, *row)
+    items = data.get("items")
+    if isinstance(items, list) and len(items) > 1:
+        notice = _compose_list(Heading(heading), lines, items, words, can_change=reader == "member")
+    else:
+        row = [change_button(text_of(data, "conflict") or "-", words)] if reader == "member" else []
+        notice = compose(Heading(heading), title, *lines, *row)
     return discreetly(notice, heading) if data.get("confidential") else notice
+
+
+def _compose_list(heading: Heading, lines: list[str], items: list[Data], words: Words, *, can_change: bool) -> Message:
+    """Each item has its own button, because changing the ruling on one part leaves the others as they are."""
+    subject = words.say("shared-ruling-items", count=len(items))
+    titles = {
+        text_of(item, "conflict"): words.called(own(text_of(item, "title"), TITLE_LIMIT)) for item in items[:MAX_ITEMS]
+    }
+    more = words.say("shared-ruling-items.more", count=len(items) - MAX_ITEMS) if len(items) > MAX_ITEMS else ""
+    notice = compose(heading, subject, *lines, *titles.values(), more)
+    if not can_change:
+        return notice
+    label = words.say("title-change-ruling")
+    rows = [section(title, accessory=button("ruling.change", label, entry)) for entry, title in titles.items()]
+    return Message(notice.text, compose(heading, subject, *lines, *rows, more).blocks)
 
 
 def change_button(conflict: str, words: Words) -> Block:

@@ -1,0 +1,15 @@
+"""Mark the motions whose recorder chose the parts that they cover."""
+
+from __future__ import annotations
+
+import sqlalchemy as sa
+from alembic import op
+
+revision = "0134"
+down_revision = "0133"
+branch_labels = None
+depends_on = None
+
+
+def upgrade() -> None:
+    op.add_column("tableddecisions", sa.Column("covers_chosen", sa.Boolean(), nullable=True))
