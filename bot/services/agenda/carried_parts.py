@@ -6,10 +6,10 @@ from typing import TYPE_CHECKING
 
 from bot.rules.parsing.agendas import SUB_ITEM
 from bot.services.agenda.items import is_automatic, is_withdrawn, lies_ahead
-from bot.services.agenda.labels import label_items
 from bot.services.agenda.order import gather_parts, is_listed
 from bot.services.agenda.sub_items import set_heading
 from bot.services.matters.headings import find_scope
+from bot.services.matters.labels import label_items
 from storage.facts import ItemKind
 
 if TYPE_CHECKING:

@@ -6,10 +6,10 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.services.agenda.items import is_automatic, lies_ahead
-from bot.services.agenda.labels import label_items, list_headings
 from bot.services.agenda.order import gather_parts, is_listed, place_item
 from bot.services.common.messages import get_body, refresh_result, send_confidential_copies
 from bot.services.matters.headings import find_motion_scope, find_scope, list_parts
+from bot.services.matters.labels import label_items, list_headings
 from bot.services.people.at_meeting import (
     load_meeting,
 )

@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING
 
 from bot.rules.parsing.agendas import SUB_ITEM, AgendaLine
 from bot.services.agenda.items import is_automatic, is_other_business
-from bot.services.agenda.labels import is_relative, label_items, list_headings
 from bot.services.agenda.order import is_listed
 from bot.services.common.visibility import Shown, can_see
+from bot.services.matters.labels import is_relative, label_items, list_headings
 from bot.services.people.at_meeting import load_meeting, roles_at
 from storage.facts import Act, ItemKind
 

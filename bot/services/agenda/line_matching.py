@@ -11,8 +11,8 @@ from bot.rules.days.local_times import day_of
 from bot.rules.parsing.agendas import Standing, can_mean_day, find_standing, get_subject, is_whole_agenda
 from bot.services.agenda.coming import takes_other_business
 from bot.services.agenda.items import lies_ahead
-from bot.services.agenda.labels import is_part_of, label_in_order, label_items
 from bot.services.agenda.standing import is_place_for_minutes
+from bot.services.matters.labels import is_part_of, label_in_order, label_items
 from bot.services.people.confidence import item_told
 from storage.facts import ItemKind, StandingItem
 

@@ -13,7 +13,6 @@ from typing import TYPE_CHECKING
 from bot.rules.parsing.agendas import AgendaLine, read_agenda
 from bot.services.agenda.agenda import ItemAdded
 from bot.services.agenda.coming import update_agendas
-from bot.services.agenda.labels import Label, get_sort_key, is_part_of, label_items, list_headings
 from bot.services.agenda.order import list_with_parts, store_order
 from bot.services.agenda.pasted import check_lines
 from bot.services.agenda.sub_items import set_heading, store_headings
@@ -27,6 +26,7 @@ from bot.services.common.fields import (
     wrong_fields,
 )
 from bot.services.common.refusals import refuse_unknown
+from bot.services.matters.labels import Label, get_sort_key, is_part_of, label_items, list_headings
 from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
 from bot.services.people.meeting_hours import was_observed

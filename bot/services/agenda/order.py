@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.parsing.agendas import SUB_ITEM, Standing, find_standing
 from bot.services.agenda.appointment_motions import find_office_named
-from bot.services.agenda.labels import get_sort_key, is_part_of, label_items, list_headings, strip_marks
+from bot.services.matters.labels import get_sort_key, is_part_of, label_items, list_headings, strip_marks
 from storage.facts import ItemKind, ItemState, SittingState, StandingItem
 
 if TYPE_CHECKING:

@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING
 
 from bot.services.agenda.confidential_parts import inherit_confidentiality
 from bot.services.agenda.item_interests import apply_to_item
-from bot.services.agenda.labels import find_by_number, is_part_of, is_relative, label_items, strip_marks
 from bot.services.agenda.order import fix_heading_number, gather_parts, is_listed
 from bot.services.matters.headings import find_scope, list_parts
 from bot.services.matters.interests import list_interests
+from bot.services.matters.labels import find_by_number, is_part_of, is_relative, label_items, strip_marks
 from storage.facts import ItemKind, ItemState
 
 if TYPE_CHECKING:

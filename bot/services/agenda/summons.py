@@ -17,11 +17,11 @@ from bot.rules.facts.findings import Finding
 from bot.rules.parsing.agendas import Standing, find_standing
 from bot.rules.parsing.lists import lines_typed
 from bot.services.agenda.items import is_in_notice, is_other_business, matters_of, names_matters, not_in_notice
-from bot.services.agenda.labels import label_items, list_headings
 from bot.services.agenda.order import is_listed
 from bot.services.common.agenda_posts import list_agenda_posts
 from bot.services.common.refusals import refuse_unknown
 from bot.services.matters.headings import find_scope
+from bot.services.matters.labels import label_items, list_headings
 from bot.services.people.at_meeting import days_off, load_meeting, refuse_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
 from bot.services.record.outcomes import list_motions

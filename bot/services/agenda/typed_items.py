@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from bot.services.agenda.labels import find_by_number, label_items, strip_marks
 from bot.services.agenda.leftovers import bring
+from bot.services.matters.labels import find_by_number, label_items, strip_marks
 from bot.services.matters.resemblance import Wording
 from bot.services.record.matter_links import Doubt, NewBusiness, find_links
 from bot.services.record.matter_questions import record_links

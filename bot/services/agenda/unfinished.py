@@ -11,9 +11,9 @@ from bot.rules.decision.outcome import is_referred_to_parent
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Channel
 from bot.services.agenda.items import is_automatic, is_withdrawn, lies_ahead
-from bot.services.agenda.labels import label_items
 from bot.services.agenda.leftovers import CARRIED, last_tried
 from bot.services.agenda.paper_dates import date_links
+from bot.services.matters.labels import label_items
 from bot.services.people.meeting_dates import date_decision
 from bot.services.record.confirmers import list_confirmers
 from bot.services.record.decided_parts import find_deciding_motion

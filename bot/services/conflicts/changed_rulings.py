@@ -6,7 +6,6 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.agenda.labels import label_items
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.refusals import refuse_unknown
 from bot.services.conflicts.on_decisions import ConflictRuled, RuleOnConflict, rule_on_conflict
@@ -15,6 +14,7 @@ from bot.services.conflicts.ruling import check_can_rule
 from bot.services.conflicts.standing_rulings import find_pending_entry, get_occasion, is_reason_needed
 from bot.services.conflicts.subjects import load_subject
 from bot.services.matters.interests import find_entry
+from bot.services.matters.labels import label_items
 from bot.services.people.confidence import decision_told, item_told
 from bot.services.people.item_rulings import list_part_entries
 from storage.facts import Act, Conflict, Decision, ItemConflict

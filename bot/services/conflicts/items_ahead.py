@@ -8,10 +8,10 @@ from typing import TYPE_CHECKING
 
 from bot.services.agenda.declarations import seat_at
 from bot.services.agenda.items import too_late
-from bot.services.agenda.labels import label_items
 from bot.services.common.roles import Phase
 from bot.services.common.visibility import Shown, can_see
 from bot.services.matters.headings import has_business_ahead
+from bot.services.matters.labels import label_items
 from bot.services.people.at_meeting import load_meeting, out_of_phase
 from bot.services.people.confidence import item_told
 from bot.services.people.in_body import bodies_for

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from datetime import datetime
 from typing import TYPE_CHECKING
 
+from bot.services.agenda.order import is_listed
 from bot.services.common.fields import FieldErrors
 from bot.services.common.permissions import not_met
 from bot.services.people.meeting_dates import date_decision
@@ -13,6 +15,7 @@ from bot.services.record.matter_links import FIELD_PREFIX, can_motion_replace
 from bot.services.record.outcomes import list_versions
 from bot.services.record.referrals import is_referred
 from bot.services.record.replaceable import is_waiting
+from bot.services.record.similar_matters import can_read, describe_with_number
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Finding
@@ -51,7 +54,20 @@ def mark_later_business(tx: Transaction, meeting: MeetingFacts, questions: Field
         ref = question.facts.get("carried") or question.facts.get("ref")
         decisions = tx.matter_decisions(name.removeprefix(FIELD_PREFIX))
         later = {decision.id: decision.ref for decision in decisions if was_decided_since(tx, meeting, decision)}
+        if not ref and "held_at" in question.facts:
+            marked[name] = _place_item(tx, meeting, name.removeprefix(FIELD_PREFIX), question)
+            continue
         marked[name] = replace(
             question, facts={**question.facts, "is_later": ref in later.values(), "later": tuple(later)}
         )
     return FieldErrors(errors=marked)
+
+
+def _place_item(tx: Transaction, meeting: MeetingFacts, matter: str, question: Finding) -> Finding:
+    """Name a matter by its item on this agenda if it has one, and not by a copy that was carried forward."""
+    for item in tx.matter_items(matter):
+        if item.meeting == meeting.meeting.id and is_listed(item) and can_read(tx, item, tx.act.person):
+            facts = describe_with_number(tx, item, tx.act.person)
+            return replace(question, facts={**question.facts, **facts, "is_beside": True})
+    is_later = datetime.fromisoformat(str(question.facts["held_at"])) > meeting.meeting.held_at
+    return replace(question, facts={**question.facts, "is_later": is_later})

@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.days.hours import morning, working_day
-from bot.services.agenda.labels import label_items
 from bot.services.common.messages import notify
+from bot.services.matters.labels import label_items
 from bot.services.people.at_meeting import days_off
 from bot.services.record.outdated_notices import NOTICE, find_meeting_change, retire_outdated_notices
 from bot.services.record.ratification_meetings import list_prompted

@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result
 from bot.services.agenda.items import AFTER_A_VOTE, is_automatic, note_outcome
-from bot.services.agenda.labels import label_items, list_headings
 from bot.services.agenda.order import is_listed
+from bot.services.matters.labels import label_items, list_headings
 from bot.services.people.at_meeting import change, unsettled
 from bot.services.people.confidence import is_item_hidden
 from bot.services.record.decided_parts import find_deciding_motion

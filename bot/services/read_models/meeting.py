@@ -8,10 +8,10 @@ from typing import TYPE_CHECKING
 from bot.rules.calendar.notice import check_notice
 from bot.rules.conduct.meetings import stands_down
 from bot.services.agenda.agenda import agenda_waits_for
-from bot.services.agenda.labels import Label, label_items
 from bot.services.agenda.order import is_listed
 from bot.services.common.currency import with_own_currency
 from bot.services.common.visibility import Readers, Shown, can_see
+from bot.services.matters.labels import Label, label_items
 from bot.services.meetings.quorum import out_of_reach, quorum_at
 from bot.services.meetings.replacing import list_replaceable
 from bot.services.meetings.standing_down import agreed_to_stand_down

@@ -8,7 +8,7 @@ from bot.services.common.messages import notify_about_body
 from bot.services.matters.interests import list_interests
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.seats import seated_under
-from bot.services.record.similar_matters import can_read, describe_occasion, find_occasion, has_conflict
+from bot.services.record.similar_matters import can_read, describe_with_number, find_occasion, has_conflict
 from storage.facts import Decision
 from storage.facts.matter_questions import MatterQuestion
 
@@ -118,13 +118,14 @@ def describe_question(tx: Transaction, question: MatterQuestion, person: str) ->
     body = tx.body(question.body) if form else None
     return {
         "question": question.id,
-        "earlier": describe_occasion(tx, earlier, person),
-        "later": describe_occasion(tx, later, person) if later else {"title": form.get("title", "")},
+        "earlier": describe_with_number(tx, earlier, person),
+        "later": describe_with_number(tx, later, person) if later else {"title": form.get("title", "")},
         "text": form.get("text", ""),
         "person": question.typed_by,
         "denied": question.denied,
         "held": question.form is not None,
         "delegated": body is not None and tx.terms(body.terms).is_urgent_delegated,
+        "has_no_interests": not list_interests(tx, earlier.matter),
         "same": question.same,
         "by": question.answered_by or "",
     }

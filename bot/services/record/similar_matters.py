@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Result
 from bot.rules.parsing.motion_titles import get_stored_title
 from bot.services.matters.interests import list_interests
+from bot.services.matters.labels import label_items
 from bot.services.matters.resemblance import Wording
 from bot.services.people.confidence import decision_told, item_told
 from bot.services.record.outcomes import ended, outcome_now
@@ -221,3 +222,9 @@ def describe_occasion(tx: Transaction, occasion: Occasion, person: str) -> dict[
     if meeting is None:
         raise LookupError(occasion.meeting)
     return {"title": title, "held_at": meeting.held_at.isoformat(), "zone": meeting.zone}
+
+
+def describe_with_number(tx: Transaction, occasion: Occasion, person: str) -> dict[str, str]:
+    """Describe an occasion, adding an item's number because two on one agenda can have the same title."""
+    label = label_items(tx.items(occasion.meeting)).get(occasion.id) if isinstance(occasion, AgendaItem) else None
+    return {**describe_occasion(tx, occasion, person), "number": label.cited if label else ""}

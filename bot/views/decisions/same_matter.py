@@ -36,6 +36,8 @@ def name_occasion(occasion: Mapping[str, object], words: Words) -> str:
         return words.say("same-matter-decision", title=title, ref=own(ref, TITLE))
     if held_at := text_of(occasion, "held_at"):
         date = words.past(datetime.fromisoformat(held_at), text_of(occasion, "zone"))
+        if number := text_of(occasion, "number"):
+            return words.say("same-matter-numbered", title=title, number=own(number, TITLE), date=date)
         return words.say("same-matter-item", title=title, date=date)
     return title
 
@@ -67,6 +69,8 @@ def render_question(name: str, finding: Finding, words: Words) -> list[Block]:
         return [ask_what_is_replaced(name, finding, words)]
     facts = finding.facts
     when = words.say("same-matter-later" if facts.get("is_later") else "same-matter-earlier")
+    if facts.get("is_beside"):
+        when = words.say("same-matter-beside")
     heading = rich(paragraph(f"{when}\n"), paragraph(name_occasion(facts, words), bold=True))
     ask = ask_among_several if "ids" in facts else _ask_about_one
     return [{**heading, "block_id": f"{name}.title"}, ask(name, finding, words)]

@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING, Any
 from urllib.parse import quote
 
 from bot.rules.parsing.agendas import Standing
-from bot.services.agenda.labels import label_in_order
 from bot.services.agenda.line_matching import is_about_decision
+from bot.services.matters.labels import label_in_order
 from bot.services.meetings.agenda_check import ROW_PREFIX, LineAnswers
 from bot.text import own
 from bot.views.components import form

@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
-from bot.services.agenda.labels import is_part_of
 from bot.services.common.fields import ITEM_TITLE_LIMIT
 from bot.services.common.visibility import Shown
+from bot.services.matters.labels import is_part_of
 from bot.services.record.decision_status import MayAct
 from bot.text import Words, holder_of, own, stress
 from bot.text.urgent import choose_variant

@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.papers.paper import Paper, Part, Runs
-    from bot.services.agenda.labels import Label
+    from bot.services.matters.labels import Label
     from bot.services.read_models.agenda_papers import Enclosure
     from bot.services.read_models.items import ItemBrief
     from bot.services.read_models.meeting import MeetingBrief

@@ -42,15 +42,17 @@ def _render_answer(answer: str, question: str, words: Words) -> Block:
 
 def _describe_question(data: Data, words: Words) -> str:
     key = "held" if data.get("held") else "denied" if data.get("denied") else "open"
-    return words.say(
-        _choose_key(f"same-matter-ask-{key}", data), who=person(text_of(data, "person"), words.say("somebody"))
-    )
+    who = person(text_of(data, "person"), words.say("somebody"))
+    if data.get("has_no_interests") and key != "held":
+        return words.say(f"same-matter-no-interests.{key}", who=who)
+    return words.say(_choose_key(f"same-matter-ask-{key}", data), who=who)
 
 
 def _describe_answer(data: Data, words: Words) -> str:
     key = "same" if data.get("same") else "different"
     answer = words.say(f"same-matter-reviewed-{key}", who=person(text_of(data, "by"), words.say("somebody")))
-    outcome = text_of(data, "outcome") or ("joined" if data.get("same") else "")
+    joined = "no-interests" if data.get("has_no_interests") else "joined"
+    outcome = text_of(data, "outcome") or (joined if data.get("same") else "")
     return f"{answer} {words.say(_choose_key(f'same-matter-{outcome}', data))}" if outcome else answer
 
 

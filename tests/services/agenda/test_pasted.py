@@ -10,9 +10,9 @@ import pytest
 from bot.rules.facts.record import Ruling
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.agenda.items import not_in_notice
-from bot.services.agenda.labels import label_in_order
 from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
 from bot.services.agenda.missing_items import AddMissingItem, add_missing_item
+from bot.services.matters.labels import label_in_order
 from bot.services.meetings.agenda_editing import AddItems, EditItem, add_items, edit_item
 from bot.services.meetings.agenda_heading import EditHeading, edit_heading
 from bot.services.meetings.beginning import Begin, begin

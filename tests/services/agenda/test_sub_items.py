@@ -10,11 +10,11 @@ import pytest
 
 from bot.rules.facts.record import Ruling
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.agenda.labels import label_items
 from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
 from bot.services.agenda.summons import AnswerSummons, answer_summons
 from bot.services.console.opening_items import OpenItem
 from bot.services.console.undoing import undo_deferral
+from bot.services.matters.labels import label_items
 from bot.services.meetings.agenda_editing import EditItem, MoveItem, RemoveItem, edit_item, move_item, remove_item
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import SettleItem, settle_item
