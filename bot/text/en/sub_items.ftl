@@ -12,8 +12,8 @@ sub-item-separate = Heading
     .hint = The item keeps its interests, rulings and confidentiality. Proxy votes on the heading stop applying to it, and those members are told.
 sub-item-separated = Check your proxy votes. An item is no longer part of its heading.
     .vote = Your vote on the heading no longer counts on this item: { $title }
-finding-heading-spreads = First edit this item and tick “No longer part of this heading”. Otherwise its new sub-items would be part of its old heading too
-finding-heading-fixed = First edit this item and tick “No longer part of this heading”. Its present heading has interests or proxy votes, or is confidential
+finding-heading-spreads = Choose “No longer part of this heading” in Edit item first. Otherwise its new sub-items would be part of its old heading too
+finding-heading-fixed = Choose “No longer part of this heading” in Edit item first. Its present heading has interests or proxy votes, or is confidential
 
 ## Whether the notice covered a sub-item that was added later
 
