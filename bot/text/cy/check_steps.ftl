@@ -31,4 +31,4 @@ release-minutes-yes = Rhyddhau’r cofnodion
 matter-same-title = Ai’r un mater ydyw?
 matter-same-sure = Bydd buddiannau a dyfarniadau ar y naill neu’r llall yn berthnasol i’r ddau. Ni allwch ddadwneud hyn.
 matter-different-title = Ai mater gwahanol ydyw?
-matter-different-sure = Byddant yn aros ar wahân, gydag unrhyw fuddiannau a dyfarniadau sydd ganddynt, a bydd unrhyw beth a fu’n aros am eich ateb yn mynd rhagddo. Ni allwch ddadwneud hyn.
+matter-different-sure = Ni fydd unrhyw fuddiannau na dyfarniadau ar y naill yn berthnasol i’r llall, a bydd unrhyw beth a fu’n aros am eich ateb yn mynd rhagddo. Ni allwch ddadwneud hyn.

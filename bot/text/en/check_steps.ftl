@@ -31,4 +31,4 @@ release-minutes-yes = Release minutes
 matter-same-title = Is it the same matter?
 matter-same-sure = Any interests and rulings on either will apply to both. You can’t undo this.
 matter-different-title = Is it a different matter?
-matter-different-sure = They stay separate, with any interests and rulings of their own, and anything that waited for your answer goes ahead. You can’t undo this.
+matter-different-sure = Any interests and rulings on one will not apply to the other, and anything that waited for your answer goes ahead. You can’t undo this.
