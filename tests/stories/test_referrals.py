@@ -30,8 +30,17 @@ async def test_a_referral_outlasts_an_unrelated_motion_and_ends_in_a_compromise(
     await chair.start()
     await chair.open_business()
     assert f"Still to be decided: pmg-{YEAR}-" in await chair.go_to("Flu clinics")
-    assert "dispute procedure" in await split("That we fund nine clinics.", "54000", replaces="ten clinics")
+    await chair.discuss()
+    assert "Does this continue a referral" in await chair.submit(text="That we fund nine clinics.", amount="54000")
+    await chair.submit(how="hands", replaces=f"Continues pmg-{YEAR}-")
+    assert "dispute procedure" in await chair.submit(**SPLIT)
     await chair.put("That we fund seven clinics.", "agreed", "45000", replaces="nine clinics")
     await story.do(chair.close_meeting())
     minutes = (await story.type(SECRETARY, "/quorate minutes", PMG)).text
     assert f"This motion was put in place of pmg-{YEAR + 1}-1." in minutes
+    await story.type(SECRETARY, "/quorate decisions", PMG)
+    log = str(story.slack.messages(PMG, SECRETARY)[-1]["blocks"])
+    explanation = (await story.type(SECRETARY, f"/quorate explain pmg-{YEAR + 1}-1", PMG)).text
+    for screen in (minutes, log, explanation):
+        assert f"Not agreed, then replaced by pmg-{YEAR + 1}-2" in screen
+        assert "dispute procedure" not in screen

@@ -121,7 +121,7 @@ AROUND_MATTERS: Mapping[str, str] = {
     "spending-not-refused": "The decision is not spending that was stopped or reduced.",
     "rescinding-has-cost": "A rescission was given a cost.",
     "rescinded-unanswered": "The wording mentions rescinding, but names no decision. Facts: ids, refs, titles.",
-    "replaced-unanswered": "It may replace a decision on its own matter. Facts: ids, refs, titles, later.",
+    "replaced-unanswered": "It may replace a decision on its own matter. Facts: ids, refs, titles, later, referred_on.",
     "replaced-not-in-force": "The decision that the motion would replace is not in force on this matter.",
     "move-not-spending": "Nothing counts under the decision that is to be moved to another budget.",
     "move-same-budget": "The spending is already in the chosen budget.",

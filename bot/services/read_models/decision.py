@@ -307,6 +307,7 @@ class DecisionBrief:
     waiting_answer: MeetingEntry | None = None
     """A meeting's answer on ratification that is still to be confirmed."""
     is_unannounced: bool = False
+    compromise: str = ""
     can_withdraw_entry: bool = False
     confirmers: tuple[str, ...] = ()
     cost_confirmed_by: str = ""
@@ -341,6 +342,7 @@ class DecisionBrief:
             has_casting_lapsed=self.casting_by == "",
             loses_ties=loses_ties(terms),
             is_unannounced=self.is_unannounced,
+            compromise=self.compromise,
         )
 
     @property

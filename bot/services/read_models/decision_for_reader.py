@@ -48,6 +48,7 @@ from bot.services.record.periods import Periods, periods_of
 from bot.services.record.presence_denials import ratified_since
 from bot.services.record.ratification_meetings import may_be_asked
 from bot.services.record.ratification_votes import count_refusal
+from bot.services.record.referrals import find_compromise
 from bot.services.record.rescissions import can_rescind
 from bot.services.record.rules_input import build_record, load_facts
 from bot.services.record.signatories import naming_of
@@ -123,6 +124,7 @@ def brief_of(
         **_describe_recorded(tx, facts, recorded),
         presiding=presiding.person if presiding else None,
         dispute=dispute_of(tx, facts),
+        compromise=find_compromise(tx, decision, outcome),
         **signing,
         **_describe_casting(tx, facts, outcome, now),
         **_describe_entry(tx, facts, reader) | (_describe_unchecked(tx, facts, reader) if terms.unchecked else {}),

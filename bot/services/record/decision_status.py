@@ -130,6 +130,8 @@ class Conditions:
     """The terms have no way to break a tie."""
     is_unannounced: bool = False
     """It is spending, and its meeting's receipts have not been sent, so no one has had the chance to object."""
+    compromise: str = ""
+    """The reference of the motion that its meeting put in its place, so that it needs no dispute procedure."""
 
 
 NO_CONDITIONS = Conditions()

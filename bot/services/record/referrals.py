@@ -12,11 +12,12 @@ from typing import TYPE_CHECKING
 from bot.rules.decision.outcome import is_referred_to_parent
 from bot.rules.facts.findings import OPEN_QUESTIONS, Result
 from bot.services.matters.headings import find_scope, list_parts
-from bot.services.record.outcomes import SETTLED, can_replace, ended, list_motions, list_versions
+from bot.services.record.outcomes import SETTLED, can_replace, ended, list_motions, list_versions, opened_again
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
+    from bot.rules.facts.findings import Outcome
     from storage.facts import AgendaItem, Decision
     from storage.transaction import Transaction
 
@@ -92,6 +93,16 @@ def _can_take_over(tx: Transaction, later: Decision, earlier: Decision) -> bool:
 def is_referred(tx: Transaction, decision: Decision) -> bool:
     """Return whether a decision was passed on, and nothing has taken its place."""
     return find_passing_result(tx, decision) is not None and not is_taken_over(tx, decision)
+
+
+def find_compromise(tx: Transaction, decision: Decision, outcome: Outcome | None) -> str:
+    """Return the reference of the motion that replaced a last failed attempt at its own meeting, or ""."""
+    tabled = tx.tabled(decision.id) if outcome is not None and outcome.result is Result.DISPUTED else None
+    if tabled is None:
+        return ""
+    own = {motion.decision for motion in tx.tabled_at(tabled.meeting)}
+    motions = (later for later in opened_again(tx, decision) if later.id in own)
+    return next((later.ref for later in motions if _can_take_over(tx, later, decision)), "")
 
 
 def list_referrals(tx: Transaction, matter: str, results: tuple[Result, ...] = RETURNING) -> list[Decision]:

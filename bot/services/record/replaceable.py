@@ -4,12 +4,16 @@ from __future__ import annotations
 
 from hashlib import sha256
 from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
 
+from bot.rules.days.local_times import day_of
 from bot.rules.facts.findings import OPEN_QUESTIONS, Finding, Result
 from bot.services.common.fields import FieldErrors
 from bot.services.people.confidence import decision_told
+from bot.services.people.meeting_dates import date_decision
 from bot.services.record.matter_links import DIFFERENT, FIELD_PREFIX
 from bot.services.record.outcomes import ended, opened_again, outcome_now
+from bot.services.record.referrals import is_referred
 from bot.services.record.rules_input import load_facts
 
 if TYPE_CHECKING:
@@ -53,8 +57,15 @@ def needs_answer(answers: Mapping[str, str], about: Sequence[Decision]) -> bool:
     return bool(about) and answers.get(name_question(about)) != DIFFERENT
 
 
+def _date_referral(tx: Transaction, decision: Decision) -> str:
+    """Return the day (ISO) on which a decision was passed on, or "" if it is not a referral."""
+    if not is_referred(tx, decision):
+        return ""
+    return day_of(date_decision(tx, decision), ZoneInfo(decision.zone)).isoformat()
+
+
 def build_question(
-    tx: Transaction, about: Iterable[Decision], offered: Iterable[Decision], later: Iterable[Decision] = ()
+    tx: Transaction, about: Iterable[Decision], offered: Sequence[Decision], later: Iterable[Decision] = ()
 ) -> FieldErrors:
     """Build the question that `about` give rise to. `later` were decided after the meeting that is being entered."""
     shown = [decision_told(tx, decision, tx.act.person) for decision in offered]
@@ -66,6 +77,7 @@ def build_question(
         "refs": tuple(decision.ref for decision in shown),
         "titles": tuple(titles),
         "later": tuple(decision.id for decision in later),
+        "referred_on": tuple(_date_referral(tx, decision) for decision in offered),
     }
     question = Finding(code="replaced-unanswered", met=False, facts=facts, reading="entry")
     return FieldErrors(errors={FIELD_PREFIX + name_question(about): question})

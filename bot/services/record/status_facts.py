@@ -13,6 +13,7 @@ from bot.services.record.disputes import dispute_on
 from bot.services.record.facts import get_entry
 from bot.services.record.meeting_entries import has_waiting_refusal
 from bot.services.record.outcomes import outcome_now
+from bot.services.record.referrals import find_compromise
 from bot.services.record.rules_input import load_facts
 from bot.services.record.spending_reports import find_later_report, is_spending
 from bot.services.record.ties import find_casting_end, is_waiting_tie
@@ -82,6 +83,7 @@ def read_conditions(tx: Transaction, decision: Decision, outcome: Outcome | None
         has_casting_lapsed=casting_end is not None,
         loses_ties=loses_ties(terms),
         is_unannounced=is_unannounced(tx, decision),
+        compromise=find_compromise(tx, decision, outcome),
     )
 
 

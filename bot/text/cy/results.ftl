@@ -15,6 +15,7 @@ outcome-is-tie-falls = Pleidlais gyfartal, felly ni dderbyniwyd
 outcome-is-no-consensus = Dim consensws
 outcome-is-deferred = Gohiriwyd
 outcome-is-dispute-procedure = Dim cytundeb: y weithdrefn anghydfod sydd nesaf
+    .replaced = Dim cytundeb, ac yna fe’i disodlwyd gan { $ref }
 outcome-is-ruling = Canlyniad yn aros am ddyfarniad
 outcome-is-member = Canlyniad yn aros am ateb aelod
 outcome-is-signature = Canlyniad yn aros am lofnod

@@ -15,6 +15,7 @@ outcome-is-tie-falls = Tied, so not carried
 outcome-is-no-consensus = No consensus
 outcome-is-deferred = Deferred
 outcome-is-dispute-procedure = Not agreed: dispute procedure applies
+    .replaced = Not agreed, then replaced by { $ref }
 outcome-is-ruling = Result awaiting a ruling
 outcome-is-member = Result awaiting a member’s answer
 outcome-is-signature = Result awaiting a signature

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import date
 from typing import TYPE_CHECKING
 
 from bot.services.record.matter_links import DIFFERENT, REPLACES, SAME
@@ -19,11 +20,22 @@ MAX_OPTION_TITLE = 40
 def ask_what_is_replaced(name: str, finding: Finding, words: Words) -> Block:
     """Nothing is preset, because one wrong answer cancels a decision and the other counts its cost twice."""
     columns = {key: column for key, column in finding.facts.items() if isinstance(column, tuple)}
-    choices = [(DIFFERENT, words.say("replaced-question.none"))]
+    days = dict(zip(columns["ids"], columns.get("referred_on", ()), strict=False))
+    referrals, others = [], []
     for ident, ref, title in zip(columns["ids"], columns["refs"], columns["titles"], strict=True):
-        key = "replaced-question.later" if ident in columns["later"] else "put-option-replaces"
-        choices.append((ident, words.say(key, ref=ref, title=own(words.called(title), MAX_OPTION_TITLE))))
-    return form.chosen(form.question(name, "replaced-question", words), choices)
+        named = own(words.called(title), MAX_OPTION_TITLE)
+        if ident in columns["later"]:
+            others.append((ident, words.say("replaced-question.later", ref=ref, title=named)))
+        elif days.get(ident):
+            day = words.past(date.fromisoformat(days[ident]))
+            referrals.append((ident, words.say("referral-question.option", ref=ref, date=day, title=named)))
+        else:
+            others.append((ident, words.say("put-option-replaces", ref=ref, title=named)))
+    separate = (DIFFERENT, words.say("replaced-question.none"))
+    if not referrals:
+        return form.chosen(form.question(name, "replaced-question", words), [separate, *others])
+    key = "referral-or-replaced-question" if others else "referral-question"
+    return form.chosen(form.question(name, key, words), [*referrals, *others, separate])
 
 
 def list_later_choices(ref: str, words: Words) -> list[tuple[str, str, str]]:

@@ -116,6 +116,8 @@ def list_reasons(brief: DecisionBrief, outcome: Outcome) -> list[Finding]:
             for part in _split_by_reason(brief.reached.explain(finding), brief)
         ]
     )
+    if brief.compromise:
+        findings = [finding for finding in findings if finding.code not in {"failed-again", "may-escalate"}]
     if outcome.result is not Result.CARRIED:
         findings.sort(key=lambda finding: not is_unmet_reason(finding))
     return findings

@@ -59,6 +59,8 @@ def name_status(status: DecisionStatus, words: Words) -> str:
 def _name_state(status: DecisionStatus, words: Words) -> str:
     if status.awaits_nomination:
         return words.say("nomination-status")
+    if status.state is State.DISPUTE_PROCEDURE and status.conditions.compromise:
+        return words.say("outcome-is-dispute-procedure.replaced", ref=status.conditions.compromise)
     key = _KEYS.get(status.state, f"outcome-is-{status.state}")
     return words.say(choose_variant(key, is_delegated=status.conditions.is_delegated))
 

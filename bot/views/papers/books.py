@@ -177,7 +177,8 @@ def describe_result(line: DecisionLine, words: Words) -> str:
 def describe_line(line: DecisionLine, words: Words) -> str:
     """Give a decision's status in a paper for people, with any later decision on the same proposal."""
     text, later = label_status(line.status, words), line.decision.corrected_as or line.again
-    return text if line.status.successor or not later else words.say("standing-put-again", status=text, ref=later)
+    is_named = line.status.successor or line.conditions.compromise
+    return text if is_named or not later else words.say("standing-put-again", status=text, ref=later)
 
 
 def status(line: DecisionLine, words: Words) -> str:

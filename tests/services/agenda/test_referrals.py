@@ -205,6 +205,7 @@ async def test_a_dispute_resumes_if_the_record_of_its_compromise_is_refused(worl
     await record_hands(world, compromise)
     await finish(world, group.meetings[0])
     accepted(await answer(world, CHIEF, compromise, is_correct=is_correct))
+    assert bool((await world.brief(group.ids["fewer beds"])).compromise) is is_correct
     assert await group.list_disputes() == disputes
 
 
