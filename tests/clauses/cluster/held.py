@@ -103,7 +103,8 @@ async def money_needs_three_quarters_and_a_signatory(room):
 async def what_the_plan_has_names_its_line(room):
     """Planned spending needs no vote, but must cite its line of the plan and be signed."""
     console = await room.runs("LEAD")
-    asked = await console.put("That the falls classes go on as planned.", "agreed", "4,000", **{"class": "planned"})
+    answers = {"class": "planned", "replaces": "separate decision"}
+    asked = await console.put("That the falls classes go on as planned.", "agreed", "4,000", **answers)
     assert "line of the agreed plan (Quorate’s reading of clause 3.2.3)" in asked
     await room.sends("LEAD", plan_line="3.4 Falls")
     assert "That the falls classes go on as planned." in console.text

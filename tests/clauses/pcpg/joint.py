@@ -51,7 +51,8 @@ async def delegated_budgets_are_watched(room):
     year = {"begins": "2026-04-01", "ends": "2027-03-31", "source": "Health Board"}
     await room.sends(CHAIR, name="Joint equipment", amount="80,000", **year)
     await room.sends(CHAIR)
-    await puts(room, title="Hoists", text="That we buy hoists.", amount="30,000", consensus="vote")
+    hoists = {"title": "Hoists", "text": "That we buy hoists.", "amount": "30,000"}
+    await puts(room, **hoists, consensus="vote", replaces="separate decision")
     await vote(room, "we buy hoists", dict.fromkeys((VICE, "LEAD", CHAIR), "for"))
     explained = await room.explains("SENIORAHP", "Carried and final: Hoists")
     assert "Joint equipment: £50,000 left after this" in explained
@@ -61,9 +62,8 @@ async def delegated_budgets_are_watched(room):
 async def commissioning_principles_are_read_and_answered(room):
     """The commissioning principles appear with the clauses. Commissioning decisions record who was consulted."""
     assert "Mapping the fullest possible range of providers" in await room.types("SENIORAHP", "/quorate clauses")
-    await puts(
-        room, title="Night sitters", text="That we ask for night sitters.", consensus="agreed", consulted="Carers"
-    )
+    sitters = {"title": "Night sitters", "text": "That we ask for night sitters.", "consulted": "Carers"}
+    await puts(room, **sitters, consensus="agreed", replaces="separate decision")  # Jones Ltd is still unconfirmed.
     await room.sends(CHAIR, money="none")  # The motion before it had a cost, so this answer needs confirming.
     explanation = await room.explains("SENIORAHP", "To be confirmed: Night sitters")
     assert "Gwenllian Parry to confirm what Dr Kwame Boateng recorded" in explanation
