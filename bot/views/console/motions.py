@@ -134,7 +134,7 @@ def render_motion(console: Console, _entered: Entered, words: Words) -> Middle:
     if DETAILS in values:
         details = [*(type_field if is_type_implied else []), *ask_details(item, terms, words)]
         if console.replacing:  # That question has no answer that rescinds.
-            details += ask_replaces(item, words)
+            details += ask_replaces(item, words, only_rescinds=True)
         blocks += form.more_options(reveal, details, is_open=True)
     else:
         add.append(reveal)

@@ -183,7 +183,7 @@ def read_replaces(value: str) -> tuple[str, bool]:
     return value.removeprefix(RESCINDS_PREFIX), value.startswith(RESCINDS_PREFIX)
 
 
-def ask_replaces(item: ItemBrief, words: Words) -> list[Block]:
+def ask_replaces(item: ItemBrief, words: Words, *, only_rescinds: bool = False) -> list[Block]:
     """Ask whether the motion replaces or rescinds an earlier decision, if there is one in force."""
     titles = Counter(decision.title for decision in item.replaceable)
     names = {row.id: row.title if titles[row.title] == 1 else row.text or row.title for row in item.replaceable}
@@ -191,6 +191,7 @@ def ask_replaces(item: ItemBrief, words: Words) -> list[Block]:
         (prefix + decision.id, words.say(f"put-option-{effect}", ref=decision.ref, title=own(names[decision.id], 40)))
         for decision in item.replaceable
         for effect, prefix in (("replaces", ""), ("rescinds", RESCINDS_PREFIX))
+        if prefix or not only_rescinds
         if not (prefix and (decision.rescinds or decision.id in item.not_rescindable))
     ]
     return [form.chosen(question("replaces", "put-replaces", words, optional=True), choices)] if choices else []
