@@ -237,7 +237,10 @@ class AgendaItem:
     heading: str | None = None
     """The ID of the item that it is a part of. Read it through `find_scope`."""
     motion_covers: str | None = None
-    """The IDs of the parts that a motion under it covers, separated by spaces, until that motion is decided."""
+    """The IDs of the parts that a motion under it covers, separated by spaces, until that motion is decided.
+
+    It is then empty. None means that no motion has been put under it as a heading.
+    """
     inherits_confidentiality: bool | None = None
     """Whether it is confidential only because its heading is."""
 

@@ -138,7 +138,7 @@ def set_progress(tx: Transaction, command: SetProgress) -> ProgressSet | Refusal
         tx.update_item(item.id, motion_text=text, motion_cost=cost)
         forget_motions(tx, item.meeting, item.id)
     if item.motion_covers and not open_at(tx, item.meeting):
-        tx.update_item(item.id, motion_covers=None)
+        tx.update_item(item.id, motion_covers="")
     tx.update_item(item.id, progress="" if command.stage is Stage.VOTE else command.stage.value)
     for motion in open_at(tx, item.meeting) if command.stage is Stage.VOTE else ():
         if not is_too_late_for_card(tx, motion):

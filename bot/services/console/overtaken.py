@@ -53,7 +53,7 @@ def put_or_note(tx: Transaction, command: PutOrNote) -> object:
     settled = settle_item(tx, SettleItem(act=command.act, item=item.id, outcome=ItemState.DONE, note=notes))
     if not isinstance(settled, ItemSettled):
         return result
-    tx.update_item(item.id, progress="", motion_text=None, motion_cost=None, motion_covers=None)
+    tx.update_item(item.id, progress="", motion_text=None, motion_cost=None, motion_covers=item.motion_covers and "")
     forget_motions(tx, item.meeting, item.id)
     return MotionNoted(replaced_by=ref)
 

@@ -126,7 +126,7 @@ def _chair_current_item(tx: Transaction, meeting: MeetingFacts, seat: str) -> Me
         if meeting.sitting.presiding not in take_roll(tx, meeting, replace(item, motion_covers=None)).ruled_out:
             parts = ()
         if not open_at(tx, item.meeting):  # The new chair is asked what the motion covers.
-            tx.update_item(item.id, motion_covers=None)
+            tx.update_item(item.id, motion_covers="")
     chaired = [meeting.sitting.item, *(part.id for part in parts if not list_motions(tx, part))]
     for item_id in chaired:
         _record_chair(tx, meeting, seat, item_id)

@@ -69,7 +69,7 @@ def close_now(tx: Transaction, house: MeetingFacts, decision: Decision, item: Ag
     closed = close_and_announce(tx, decision, now, early=closes_at)
     tell_earlier_voters(tx, house, decision)
     if item.motion_covers:
-        tx.update_item(item.id, motion_covers=None)
+        tx.update_item(item.id, motion_covers="")
     state = AFTER_A_VOTE.get(closed.result)
     if (ended := tx.decision(decision.id)) and ended.outcome and is_referred_to_parent(ended.outcome):
         state = ItemState.DONE  # it goes to the parent committee, not to the next meeting

@@ -63,9 +63,18 @@ def marks_told(tx: Transaction, marks: Iterable[Marked], person: str) -> tuple[M
 
 
 def is_item_hidden(tx: Transaction, item_id: str, person: str) -> bool:
-    """Return whether there is such an agenda item and `person` may not read it."""
+    """Return whether there is such an agenda item and `person` may not read it, or its notes and actions.
+
+    A public heading's are confidential once a motion under it covers a confidential part.
+    """
     item = tx.item(item_id) if item_id else None
-    return item is not None and item_told(tx, item, person) is not item
+    if item is None:
+        return False
+    if item_told(tx, item, person) is not item:
+        return True
+    tabled = () if item.motion_covers is None else tx.tabled_at(item.meeting)
+    motions = filter(None, (tx.decision(row.decision) for row in tabled if row.item == item.id))
+    return any(decision_told(tx, motion, person) is not motion for motion in motions)
 
 
 def can_read_shared_paper(tx: Transaction, items: Iterable[AgendaItem], person: str) -> bool:

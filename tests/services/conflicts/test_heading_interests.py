@@ -14,7 +14,7 @@ from bot.services.corrections.late_entries import BackdateInterest, backdate_int
 from bot.services.matters.interests import has_interest, list_ruled_out
 from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.running import TakeItem, take_item
-from bot.services.people.confidence import decision_told
+from bot.services.people.confidence import decision_told, is_item_hidden
 from storage.facts import ItemState
 from storage.facts.record_corrections import InterestChange
 from tests.services.bodies.boards import sweep
@@ -199,6 +199,7 @@ async def test_a_covering_motion_takes_a_parts_proxy_vote_and_confidentiality(wo
     assert list(list_errors(await agree(world, meeting, heading))) == ["consensus"]
     motion = accepted(await agree(world, meeting, heading, covers=(second,))).decision
     assert "flu" not in await world.look(lambda tx: decision_told(tx, tx.decision(motion), "").text)
+    assert await world.look(lambda tx: [is_item_hidden(tx, heading, reader) for reader in ("", LEAD)]) == [True, False]
 
 
 @pytest.mark.parametrize(("is_on_heading", "chair"), [(True, "gp"), (False, "lead")])
