@@ -262,7 +262,7 @@ def test_every_code_that_a_service_gives_is_listed_with_its_meaning_and_no_other
     }
     measured |= {"words-empty", "words-too-long", "agreed-empty", "agreed-too-long"}
     measured |= {"hands-most", "hands-proxy", "hands-twice", "hands-unseen"}  # These are kept in variables.
-    measured |= {"amount-missing", "amount-or-not-stated"}
+    measured |= {"amount-missing", "amount-or-not-stated", "agenda-unchecked", "heading-confidential"}
     measured |= {"correction-unchanged", "move-same-budget", "move-too-far"}
     measured |= {"minutes-altered", "minutes-now-confidential", "earlier-second-table"}
     given |= {row.otherwise for row in PERMISSIONS.values()} | {matter.value for matter in Matter} | measured
