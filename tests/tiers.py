@@ -66,6 +66,16 @@ POSTGRES_REPEATS = (
     "tests/stories/test_restore.py",
 )
 """Here a test that runs on both databases leaves PostgreSQL to the long tier, so that CI keeps to its time."""
+RELEASE_REPEATS = (
+    "tests/evidence/test_released.py",
+    "tests/services/minutes/test_stored_earlier.py",
+    "tests/storage/test_released_erasing.py",
+    "tests/storage/test_released_go_on.py",
+    "tests/storage/test_released_messages.py",
+)
+REPEATED_RELEASES = ("0085", "0110")
+LATEST_RELEASE = "0130"
+"""There a test that CI runs on the latest release's database leaves these two, which hold less, to the long tier."""
 
 SLOWEST = (
     "tests/faults",
@@ -165,6 +175,7 @@ def _names_postgres(value: object) -> bool:
 @pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(config, items):
     _mark_postgres_repeats(items)
+    _mark_release_repeats(items)
     selected = _select_tier(config, items) if config.option.tier else items
     kept = set(selected)
     config.hook.pytest_deselected(items=[item for item in items if item not in kept])
@@ -177,6 +188,13 @@ def _mark_postgres_repeats(items: Sequence[pytest.Item]) -> None:
     on_sqlite = {get_function_id(item) for item in in_ci if not item.get_closest_marker("postgres")}
     for item in candidates:
         if item.get_closest_marker("postgres") and get_function_id(item) in on_sqlite:
+            item.add_marker("long")
+
+
+def _mark_release_repeats(items: Sequence[pytest.Item]) -> None:
+    in_ci = {item.nodeid: item for item in items if item.nodeid.startswith(RELEASE_REPEATS) and get_tier(item) != LONG}
+    for name, item in in_ci.items():
+        if any(release in name and name.replace(release, LATEST_RELEASE) in in_ci for release in REPEATED_RELEASES):
             item.add_marker("long")
 
 
