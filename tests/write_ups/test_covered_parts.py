@@ -17,6 +17,9 @@ async def test_the_clerk_says_which_parts_a_motion_covers(tmp_path, answer, in_f
         await screen.submit(member=screen.options("member")[-1], kind="personal", ruling="withdraw")
         await screen.add_decision("Grants", "That the applications be supported")
         assert screen.options("covers") == ["3.1 Scouts", "3.2 Choir"]
+        scouts, choir = screen.field("covers")["element"]["options"]
+        assert "must withdraw" in scouts["description"]["text"]
+        assert "description" not in choir
         await screen.submit(**answer)
         (motion,) = await council.read(lambda tx: [tx.decision(row.decision) for row in tx.tabled_at(council.meeting)])
         assert motion.outcome.votes_for == in_favour

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from bot.services.matters.headings import list_parts
 from bot.services.meetings.covered_parts import COVERS
 from bot.views.components import form
-from bot.views.meetings.items import numbered_title
+from bot.views.meetings.items import declared_on, numbered_title
 
 if TYPE_CHECKING:
     from bot.services.read_models.meeting import MeetingBrief
@@ -30,4 +30,5 @@ def ask_covered(heading: str, brief: MeetingBrief, words: Words) -> Block:
     )
     if len(names) > MAX_CHECKBOXES:
         return form.several(field, names.items(), all_=True)
-    return form.ticked(field, ((part, name, "") for part, name in names.items()), entered=parts)
+    interests = {entry.item.id: declared_on(entry, brief, words) for entry in brief.items if entry.item.id in parts}
+    return form.ticked(field, ((part, name, interests[part]) for part, name in names.items()), entered=parts)
