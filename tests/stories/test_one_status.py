@@ -293,7 +293,7 @@ async def test_a_second_failure_to_agree_has_one_name(story):
     chair = await start_meeting(story, "pmg", PMG_CHAIR, PMG)
     for is_first in (True, False):
         await chair.go_to("Flu clinics")
-        answers = {} if is_first else {"replaces": "Replaces"}
+        answers = {} if is_first else {"replaces": "Continues"}
         await story.do(chair.put("That we fund flu clinics.", "hands", "80000", **answers))
         await story.do(chair.submit(most="For", against=["ccg-chief-finance-officer"]))
         await story.do(chair.submit())
