@@ -58,7 +58,7 @@ async def the_second_time_it_follows_the_dispute_procedure(room):
     """After a second disagreement, the Chair must give notice of a dispute. No further vote is allowed meanwhile."""
     moment = await called(room, 30)
     await begun(room, moment)
-    assert "dispute procedure" in await voted(room, "Falls pilot", replaces="Replaces")
+    assert "dispute procedure" in await voted(room, "Falls pilot", replaces="Continues")
     await room.leaves(CHAIR)
     assert "otice of a dispute" in await room.types(CHAIR, "/quorate duties")
     await closed(room)
@@ -82,7 +82,7 @@ async def a_vote_after_the_dispute_procedure_ends_the_dispute(room):
     await room.sends(CHAIR, duty=room.choice(CHAIR, "Falls pilot"), note="The council pays a third.")
     moment = await called(room, 30)
     await begun(room, moment)
-    await voted(room, "Falls pilot", ccg="for", card="This vote settles the dispute about", replaces="Replaces")
+    await voted(room, "Falls pilot", ccg="for", card="This vote settles the dispute about", replaces="Continues")
     await closed(room)
 
 
