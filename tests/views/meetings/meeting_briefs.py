@@ -51,6 +51,8 @@ def item(ident, kind=ItemKind.MATTER, own="Winter pressures", **changes):
         team="T0", id=ident, body="B0", meeting="M0", place=int(ident[1:]), kind=kind, title=own, words=own, papers=own,
         proposed_by="U0LEAD", proposed_at=b.OPENED, late=False, state=ItemState.ACCEPTED, note=own,
     )  # fmt: skip
+    if kind in (ItemKind.DECLARATIONS, ItemKind.MINUTES):  # These have no title unless a pasted line gives them one.
+        changes.setdefault("title", "")
     return dataclasses.replace(default, **changes)
 
 
