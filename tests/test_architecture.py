@@ -178,7 +178,7 @@ def test_only_a_few_files_name_a_message_to_redraw():
     names = re.compile(r"\b(tx|outbox)\.redraw\w*\(")
     assert {_name(path) for path in SOURCES if names.search(path.read_text(encoding="utf-8"))} == {
         # Their messages have no decision or meeting, or must change even if they are history.
-        "bot/services/agenda/confidences.py",
+        "bot/services/agenda/confidential_parts.py",
         "bot/services/bodies/channels.py",
         "bot/services/reminders/redrawn_digests.py",
         "bot/services/restore/sent_messages.py",
@@ -208,7 +208,7 @@ INTEREST_READERS = {
     # They store entries and rulings, or keep the requests up to date.
     *("conflicts/subjects", "matters/entries", "agenda/item_interests", "people/ruling_requests"),
     *("decisions/matter_interests", "decisions/ruling_effects", "decisions/successors", "decisions/urgent"),
-    *("corrections/interests", "people/item_rulings"),
+    *("corrections/interests", "people/item_rulings", "agenda/separating", "record/ruling_notices"),
     # They show or prefetch the record.
     *("interests/register", "interests/publication_notices", "duties/reading_ahead", "people/missed"),
     *("read_models/items", "read_models/minutes_editions", "read_models/outside", "read_models/minuted"),

@@ -23,6 +23,7 @@ from bot.services.common.fields import FieldErrors, wrong_fields
 from bot.services.meetings.agenda_renaming import check_title, find_title_links, rename
 from bot.services.people.proxy_instructions import list_voted_items
 from bot.services.people.proxy_items import list_with_headings
+from bot.services.people.recusals import list_declared_at
 from storage.facts import ItemKind
 
 if TYPE_CHECKING:
@@ -131,7 +132,8 @@ def build_check(
 
 def _list_acted_on(tx: Transaction, meeting: MeetingFacts, items: Sequence[AgendaItem]) -> list[AgendaItem]:
     """Return the items that have an interest or a proxy vote, whether their own or a heading's."""
-    acted_on = list_voted_items(tx, meeting.meeting) | {entry.item for entry in tx.item_conflicts(meeting.meeting.id)}
+    declared = {entry.item for entry in list_declared_at(tx, meeting.meeting.id)}
+    acted_on = list_voted_items(tx, meeting.meeting) | declared
     agenda = {item.id: item for item in items}
     return [item for item in items if acted_on.intersection(list_with_headings(agenda, item.id))]
 
