@@ -1,4 +1,4 @@
-"""The note that stands in the minutes for a motion that a later decision replaced."""
+"""The note that appears in the minutes for a motion that a later decision replaced."""
 
 from __future__ import annotations
 
