@@ -60,7 +60,13 @@ async def load_message_data(
         # A deputy's receipt names the member. Other receipts name no one, and are sent in bursts.
         by_name = parcel.kind in KINDS_NEEDING_NAMES or parcel.data.get("capacity") == "alternate"
         query = BriefQuery(
-            act=act, decision=parcel.decision, reader=person or None, outlook=with_forecast, names=by_name, owed=owed
+            act=act,
+            decision=parcel.decision,
+            reader=person or None,
+            outlook=with_forecast,
+            names=by_name,
+            owed=owed,
+            certainty=False,
         )
         about = await store.read(brief, query)
     elif parcel.kind in AT_MEETINGS or parcel.kind in ABOUT_CORRECTIONS:

@@ -93,11 +93,18 @@ class Outlook:
 
 
 def outlook(
-    terms: Terms, record: Record, at: datetime | None = None, seat: str | None = None, *, pending: Collection[str] = ()
+    terms: Terms,
+    record: Record,
+    at: datetime | None = None,
+    seat: str | None = None,
+    *,
+    pending: Collection[str] = (),
+    certainty: bool = True,
 ) -> Outlook:
     """Return a decision's progress at the aware time `at`, ignoring ballots cast later.
 
-    `seat` is the reader's seat. `pending` lists the seats with a declared interest that has no ruling yet.
+    `seat` is the reader's seat. `pending` lists the seats with a declared interest that has no ruling yet. Without
+    `certainty`, an open vote's `can_change` and `nothing_more_needed` are not worked out, which saves most of the time.
     """
     terms, record = apply_cost(in_edition(terms, record.edition), record)
     terms = as_for(terms, record.decision_class, record.opened_as)
@@ -111,6 +118,7 @@ def outlook(
     unmet_offices = [finding for finding in quorum.findings if finding.code == "quorum-office" and finding.met is False]
     outcome = decide(terms, record, at) if phase == "closed" else None
     taking_part = next(enumerate_rulings(terms, open_now := _cut_off_at(record, until)))
+    can_change = _can_change(terms, taking_part, sets) if certainty and outcome is None else None
     return Outlook(
         present=quorum.present,
         quorum=quorum.needed,
@@ -128,8 +136,8 @@ def outlook(
         missing=() if quorum.met else missing(needs, sets, _find_able_seats(terms, record, roll)),
         can_come=0 if outcome is not None else _weigh_outstanding(terms, taking_part),
         has_too_few_votes=phase == "open" and _lacks_votes(terms, taking_part, {*answered, *roll.proxied}, numbers),
-        can_change=False if outcome is not None else _can_change(terms, taking_part, sets),
-        nothing_more_needed=outcome is None and phase == "open" and _is_sure_to_carry(terms, open_now, until),
+        can_change=False if outcome is not None else can_change,
+        nothing_more_needed=certainty and phase == "open" and _is_sure_to_carry(terms, open_now, until),
         rulings=tuple(
             _forecast_ruling(terms, record, seat_id, until) for seat_id in pending if seat_id in roll.in_post
         ),

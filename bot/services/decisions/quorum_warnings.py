@@ -65,7 +65,7 @@ def _is_closing(tx: Transaction, decision: Decision) -> bool:
 def _lacks_votes(tx: Transaction, facts: DecisionFacts) -> bool:
     if facts.needs_no_vote:
         return False
-    progress = outlook(tx.terms_on(facts.decision), build_record(facts))
+    progress = outlook(tx.terms_on(facts.decision), build_record(facts), certainty=False)
     return progress.quorate is False or (progress.has_too_few_votes and not facts.consenting)
 
 

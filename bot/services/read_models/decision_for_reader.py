@@ -89,7 +89,14 @@ def _read_terms(tx: Transaction, decision: Decision) -> Terms:
 
 
 def brief_of(
-    tx: Transaction, decision: Decision, reader: str | None, now: datetime, *, reckon: bool = True, names: bool = False
+    tx: Transaction,
+    decision: Decision,
+    reader: str | None,
+    now: datetime,
+    *,
+    reckon: bool = True,
+    names: bool = False,
+    certainty: bool = True,
 ) -> DecisionBrief:
     """Return a decision as `reader` may see it, or as everyone may if `reader` is None.
 
@@ -100,10 +107,11 @@ def brief_of(
     facts, body, terms = load_facts(tx, decision), get_body(tx, decision), _read_terms(tx, decision)
     outcome, presiding, recorded = outcome_now(tx, facts), presider(tx, decision, terms), _recorded(tx, facts, reader)
     signing, reached = _describe_signing(tx, facts, terms, outcome), _read_reached(tx, decision, outcome)
+    has_outlook = reckon and decision.state is DecisionState.OPEN
     brief = DecisionBrief(
         **_describe_opening(tx, decision, terms),
         funding=funding_of(tx, decision, reader=viewer),
-        outlook=_build_outlook(facts, terms, reader, now) if reckon and decision.state is DecisionState.OPEN else None,
+        outlook=_build_outlook(facts, terms, reader, now, certainty=certainty) if has_outlook else None,
         outcome=outcome,
         announced=decision.outcome,
         seats=seat_briefs(facts, terms, outcome, displaced=find_displaced_seats(tx, facts) if outcome else frozenset()),
@@ -407,7 +415,9 @@ def _describe_reader(
     return add_extending(tx, facts, terms, replace(brief, adds_papers=adds_papers))
 
 
-def _build_outlook(facts: DecisionFacts, terms: Terms, reader: str | None, now: datetime) -> Outlook:
+def _build_outlook(
+    facts: DecisionFacts, terms: Terms, reader: str | None, now: datetime, *, certainty: bool
+) -> Outlook:
     """Return the outlook for the reader's seat, timed after the last ballot and before the deadline."""
     held = [seat for seat, person in facts.holders.items() if person == reader and reader is not None]
     held.sort(key=lambda seat: not terms.seat(seat).votes)
@@ -415,7 +425,7 @@ def _build_outlook(facts: DecisionFacts, terms: Terms, reader: str | None, now: 
     if facts.decision.closes_at is not None:
         at = min(at, facts.decision.closes_at - _MOMENT)
     pending = sorted({conflict.seat for conflict in facts.conflicts if conflict.ruling is None})
-    return outlook(terms, build_record(facts), at, held[0] if held else None, pending=pending)
+    return outlook(terms, build_record(facts), at, held[0] if held else None, pending=pending, certainty=certainty)
 
 
 def _list_conflicts(tx: Transaction, facts: DecisionFacts, terms: Terms) -> tuple[ConflictBrief, ...]:

@@ -52,6 +52,8 @@ class BriefQuery:
     outlook: bool = True
     names: bool = False
     owed: bool = False
+    certainty: bool = True
+    """Whether the forecast says if the result is already certain. That is slow, and no message shows it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -96,10 +98,10 @@ class Moment:
 def brief(tx: Transaction, query: BriefQuery) -> DecisionBrief | None:
     """Return a decision as the reader may see it, or None if it doesn't exist or the user may not see it."""
     decision = find_visible_decision(tx, query.decision, "" if query.owed else query.act.person, query.channel)
-    return (
-        None
-        if decision is None
-        else brief_of(tx, decision, query.reader, tx.now(), reckon=query.outlook, names=query.names)
+    if decision is None:
+        return None
+    return brief_of(
+        tx, decision, query.reader, tx.now(), reckon=query.outlook, names=query.names, certainty=query.certainty
     )
 
 
