@@ -29,9 +29,10 @@ class DaysOff(Container[date]):
 
     def __contains__(self, day: object) -> bool:
         """Return whether a day is a holiday or a named day off. The working week is not considered."""
-        return isinstance(day, date) and (
-            day.isoformat() in self.named or f"{day:%m-%d}" in self.named or day in self.holidays
-        )
+        if not isinstance(day, date):
+            return False
+        is_named = bool(self.named) and (day.isoformat() in self.named or f"{day:%m-%d}" in self.named)
+        return is_named or day in self.holidays
 
 
 def is_working(day: date, holidays: Container[date]) -> bool:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Mapping
 from dataclasses import fields, replace
+from functools import lru_cache
 from typing import Any
 
 from pydantic import ValidationError
@@ -65,14 +66,27 @@ def form_of(data: Mapping[str, Any], fill: Mapping[str, object]) -> TermsForm:
 
 def _validate(data: Mapping[str, Any]) -> TermsForm:
     try:
-        form = TermsForm.model_validate_json(json.dumps(data))
+        text = json.dumps(data)
+    except (TypeError, ValueError) as error:
+        raise _as_unreadable(error) from None
+    return _validate_json(text)
+
+
+@lru_cache(maxsize=32)  # Set-up reads the same terms many times for each screen, with different answers.
+def _validate_json(text: str) -> TermsForm:
+    try:
+        form = TermsForm.model_validate_json(text)
     except ValidationError as error:
         raise TermsError(problems_of(error, TermsForm)) from None
     except (TypeError, ValueError) as error:
-        raise TermsError((Problem((), f"cannot be read: {error}"),)) from None
-    if problems := problems_in(form, data):
+        raise _as_unreadable(error) from None
+    if problems := problems_in(form, json.loads(text)):
         raise TermsError(problems)
     return form
+
+
+def _as_unreadable(error: Exception) -> TermsError:
+    return TermsError((Problem((), f"cannot be read: {error}"),))
 
 
 def _serialise(data: Mapping[str, Any], fill: Mapping[str, object]) -> bytes:
