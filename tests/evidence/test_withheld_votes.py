@@ -101,6 +101,7 @@ async def test_a_ratification_and_its_correction_keep_a_secret_proxy_vote(world,
     log, texts = await read_file(world, tmp_path)
     assert [entry["type"] for entry in log].count("slack:ratification:recorded") == 2
     assert ("against" in list_values([log, texts])) is (shown != "never")
+    assert ("abstain" in list_values([log, texts])) is (shown != "never")
     assert "Taken first." in texts
 
 
