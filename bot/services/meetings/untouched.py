@@ -44,7 +44,7 @@ class Unfinished:
     untouched: tuple[str, ...] = ()
     """Ordinary items with nothing entered. One question covers them all."""
     formal: tuple[str, ...] = ()
-    """These are never presumed to have been dealt with."""
+    """These are never presumed to have been dealt with. A heading is left out if one of its parts was reached."""
 
 
 def fingerprint(items: Iterable[str]) -> str:
@@ -72,7 +72,7 @@ def sort_unfinished(tx: Transaction, meeting: MeetingFacts, person: str) -> Unfi
     return Unfinished(
         entered=(*entered, *(item for item in untouched if item in reached)),
         untouched=tuple(item for item in untouched if item not in reached),
-        formal=tuple(formal),
+        formal=tuple(item for item in formal if item not in reached),
     )
 
 

@@ -6,6 +6,8 @@ import pytest
 
 from bot.services.agenda.sub_items import set_heading
 from bot.services.matters.interests import has_interest
+from bot.services.meetings.untouched import sort_unfinished
+from bot.services.people.at_meeting import load_meeting
 from tests.services.agenda.test_referrals import AGREE, REFUSE, SPLIT, Partnership
 from tests.services.agenda.test_unfinished import finish, list_titles
 from tests.services.conflicts.test_heading_interests import declare
@@ -79,3 +81,14 @@ async def test_a_part_cannot_continue_what_its_heading_has_in_dispute(group):
     assert await group.comes_back()
     await go_to_relative(group, "part")
     refused(await group.answer("two beds", "fewer beds"), "still-in-dispute")
+
+
+async def test_a_returned_heading_is_not_called_unreached_once_its_part_is_decided(world, group):
+    def list_unreached(tx):
+        return sort_unfinished(tx, load_meeting(tx, group.meetings[0], lock=False), CHIEF).formal
+
+    heading = group.item
+    await go_to_relative(group, "part")
+    assert heading in await world.look(list_unreached)
+    await group.vote("fewer beds", AGREE, "beds")
+    assert heading not in await world.look(list_unreached)
