@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding
 from bot.rules.forecast.ratified import RULING_NEEDED
 from bot.services.agenda.appointment_motions import looks_like_appointment
+from bot.services.common.fields import parse_amount
 from bot.services.common.permissions import PERMISSIONS
 from bot.services.console.elections import Incoming, find_unrecorded_election, list_incoming, may_carry
 from bot.services.console.note_drafts import TypedHands, find_draft, find_hands_draft, find_motion_draft
@@ -252,7 +253,8 @@ def _add_details(tx: Transaction, query: MeetingQuery, meeting: MeetingFacts, co
 
 def _add_motion(tx: Transaction, meeting: MeetingFacts, console: Console, entry: ItemBrief) -> Console:
     item = entry.item
-    question = ask_if_replacing(tx, meeting, item, item.motion_text or "", {}, has_cost=bool(item.motion_cost))
+    has_cost = parse_amount(item.motion_cost or "0", meeting.terms.currency) != 0
+    question = ask_if_replacing(tx, meeting, item, item.motion_text or "", {}, has_cost=has_cost)
     entry = add_motion_facts(tx, meeting, entry, console.reader)
     return replace(console, item=entry, replacing=question.errors if question else {})
 
