@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-import inspect
 import json
+import sys
+import traceback
 from collections.abc import Awaitable, Callable, Coroutine
 from datetime import datetime, timedelta
 from pathlib import Path
@@ -32,9 +33,10 @@ class Story:
         await self.steps.settle()
         await self.workspace.demo.bot.sweep()
         await self.steps.settle()
-        caller = next(frame for frame in inspect.stack(0) if frame.filename != __file__)
+        stack = list(traceback.walk_stack(sys._getframe()))
+        line = next(line for frame, line in stack if frame.f_code.co_filename != __file__)
         for problem in await self.steps.agreement.list_problems():
-            self.problems.setdefault(problem, f"line {caller.lineno}")
+            self.problems.setdefault(problem, f"line {line}")
         return result
 
     async def type(self, person: str, text: str, channel: str = CHANNEL) -> Console:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import AsyncIterator, Callable
-from contextlib import AsyncExitStack, asynccontextmanager
+from contextlib import AsyncExitStack, asynccontextmanager, nullcontext
 from datetime import datetime, timedelta
 from email.message import EmailMessage
 from pathlib import Path
@@ -24,6 +24,7 @@ from bot.views.decisions.card import CARD_BLOCK
 from bot.web import demo_clock
 from bot.web.demo_clock import PATH
 from tests.databases import copy_of, run_folder, sqlite_url
+from tests.stories.first_messages import FirstMessages
 from tests.stories.years import START
 from tests.views.reading import read
 from tests.waiting import TIMEOUT_SECONDS, until
@@ -188,10 +189,13 @@ async def open_workspace(
 async def open_prepared_workspace(folder: Path, *, with_email: bool = False) -> AsyncIterator[Workspace]:
     """Like `open_workspace`, on a copy of a SQLite database that already holds the demo's committees and votes."""
     if with_email not in _prepared:
-        _prepared[with_email] = await _prepare_demo(with_email=with_email)
+        _prepared[with_email] = await (_prepare_demo(with_email=True) if with_email else _prepare_delivered_demo())
     prepared = _prepared[with_email]
     database = copy_of(prepared.database, folder)
-    async with open_workspace(database, begins=prepared.stopped_at, with_email=with_email) as workspace:
+    async with AsyncExitStack() as stack:
+        with prepared.messages.copy_to_next_simulator() if prepared.messages else nullcontext():
+            opening = open_workspace(database, begins=prepared.stopped_at, with_email=with_email)
+            workspace = await stack.enter_async_context(opening)
         workspace.demo.opened = prepared.opened
         workspace.slack.guide.steps = prepared.guide_steps
         yield workspace
@@ -202,13 +206,25 @@ class _PreparedDemo(NamedTuple):
     stopped_at: datetime
     opened: str
     guide_steps: tuple[Step, ...]
+    messages: FirstMessages | None = None
 
 
 _prepared: dict[bool, _PreparedDemo] = {}
 
 
+async def _prepare_delivered_demo() -> _PreparedDemo:
+    with patch.object(delivery, "CHANNEL_PACE_SECONDS", 0.0):
+        async with open_workspace(sqlite_url(run_folder())) as workspace:
+            await workspace.move(seconds=0, settle=True)
+    demo = workspace.demo
+    stopped_at = demo.clock.now() + timedelta(seconds=1)
+    return _PreparedDemo(
+        demo.database, stopped_at, demo.opened, demo.rehearsal.guide.steps, FirstMessages(demo.rehearsal)
+    )
+
+
 async def _prepare_demo(*, with_email: bool = False) -> _PreparedDemo:
-    """Build the demo without delivering anything, so that each copy sends the messages to its own simulator."""
+    """Build the demo without delivering anything, so that each copy sends its own messages, and emails that link to it."""
     demo = _make_demo(sqlite_url(run_folder()), START)
     demo.with_email = with_email
     with patch.object(delivery.Delivery, "run", AsyncMock()):
