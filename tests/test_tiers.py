@@ -5,6 +5,7 @@ import re
 import shlex
 import subprocess
 import sys
+from types import SimpleNamespace
 
 import pytest
 
@@ -137,6 +138,15 @@ def test_folder_and_marker_decide_what_runs(tmp_path, arguments, expected):
 def test_the_slowest_tests_start_first(tmp_path):
     write_suite(tmp_path, FILES | {"tests/simulation/test_slow.py": "def test_slow(): pass"})
     assert collect(tmp_path, "--tier", "e2e")[:4] == ["many[1]", "kill[postgres-1]", "kill[postgres-2]", "slow"]
+
+
+@pytest.mark.parametrize("others", [0, 1, 12])
+def test_workers_share_the_slowest_tests_and_none_is_lost(others):
+    slow = [f"{path}::test" for path in SLOWEST[:3]]
+    names = [*(f"tests/other.py::test_{number}" for number in range(others)), *slow]
+    ordered = [item.nodeid for item in tiers._put_slowest_first([SimpleNamespace(nodeid=name) for name in names], 3)]
+    assert sorted(ordered) == sorted(names)
+    assert ordered[:: len(names) // 3][:3] == slow
 
 
 def test_ci_runs_every_tier_but_the_long_one():

@@ -13,6 +13,7 @@ CI runs the quick and e2e tiers.
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from itertools import chain, islice
 from pathlib import Path
 
 import pytest
@@ -55,13 +56,16 @@ POSTGRES_REPEATS = (
     "tests/faults/outgoing",
     "tests/faults/test_absence.py",
     "tests/faults/test_lost_answers.py",
+    "tests/faults/test_repeats.py",
     "tests/faults/test_slow_slack.py",
     "tests/faults/test_undeliverable.py",
+    "tests/operating/test_restore_changes.py",
     "tests/operating/test_restore_records.py",
     "tests/outside/test_story.py",
     "tests/services/minutes/test_stored_earlier.py",
     "tests/storage/test_released_erasing.py",
     "tests/storage/test_released_go_on.py",
+    "tests/storage/test_released_matters.py",
     "tests/stories/test_erasing.py",
     "tests/stories/test_restore.py",
 )
@@ -71,6 +75,7 @@ RELEASE_REPEATS = (
     "tests/services/minutes/test_stored_earlier.py",
     "tests/storage/test_released_erasing.py",
     "tests/storage/test_released_go_on.py",
+    "tests/storage/test_released_matters.py",
     "tests/storage/test_released_messages.py",
 )
 REPEATED_RELEASES = ("0085", "0110")
@@ -85,8 +90,8 @@ SLOWEST = (
     "tests/model",
     "tests/simulation",
     "tests/gallery",
-    "tests/test_installed.py",
     "tests/stories/browser",
+    "tests/test_installed.py",
 )
 """These hold the tests that take a minute or more. They start first, so that no run ends by waiting for one.
 
@@ -179,7 +184,7 @@ def pytest_collection_modifyitems(config, items):
     selected = _select_tier(config, items) if config.option.tier else items
     kept = set(selected)
     config.hook.pytest_deselected(items=[item for item in items if item not in kept])
-    items[:] = sorted(selected, key=_get_start_order)
+    items[:] = _put_slowest_first(selected, getattr(config, "workerinput", {}).get("workercount", 1))
 
 
 def _mark_postgres_repeats(items: Sequence[pytest.Item]) -> None:
@@ -198,8 +203,20 @@ def _mark_release_repeats(items: Sequence[pytest.Item]) -> None:
             item.add_marker("long")
 
 
+def _put_slowest_first(items: Sequence[pytest.Item], workers: int) -> list[pytest.Item]:
+    """Each worker gets an equal slice of the list and runs it from the front, so start each slice with slow tests."""
+    groups: list[list[pytest.Item]] = [[] for _ in range(len(SLOWEST) + 1)]
+    for item in items:
+        groups[_get_start_order(item)].append(item)
+    others, ordered = iter(groups.pop()), []
+    for worker in range(workers):
+        share = (len(items) - len(ordered)) // (workers - worker)
+        slowest = list(chain(*groups[worker::workers]))
+        ordered += [*slowest, *islice(others, max(0, share - len(slowest)))]
+    return ordered
+
+
 def _get_start_order(item: pytest.Item) -> int:
-    """A worker runs its queue from the front, and idle workers take tests from the back."""
     return next((place for place, path in enumerate(SLOWEST) if _is_in(item, path)), len(SLOWEST))
 
 

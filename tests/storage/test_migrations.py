@@ -17,6 +17,7 @@ from storage.tables import METADATA
 from tests.databases import postgres_url, sqlite_url
 from tests.storage.acting import BODY, DECISION, Cast, Do, act, cast, found_body, open_decision
 from tests.storage.raw import REFUSED, execute
+from tests.tiers import in_long_tier
 
 pytestmark = pytest.mark.e2e
 
@@ -94,7 +95,7 @@ def test_the_revisions_make_the_tables_that_the_program_declares(empty):
     store.dispose()
 
 
-@pytest.mark.parametrize("stops", [revisions(), []], ids=["one at a time", "all at once"])
+@pytest.mark.parametrize("stops", [*in_long_tier([revisions()]), []], ids=["one at a time", "all at once"])
 async def test_the_first_revisions_data_go_through_every_other_to_the_newest(empty, stops):
     store = open_store(empty)
     database = store._engine.database
