@@ -7,7 +7,13 @@ import pytest
 import structlog
 from hypothesis import settings
 
-pytest_plugins = ["tests.tiers", "tests.timings", "tests.cores", "tests.log_guard", "tests.ways_back.witness"]
+pytest_plugins = [
+    "tests.tiers",
+    "tests.timings",
+    "tests.threads",
+    "tests.log_guard",
+    "tests.ways_back.witness",
+]
 
 # No deadline, because a busy machine is not a bug, and the same examples on every run.
 settings.register_profile("repeatable", deadline=None, derandomize=True)

@@ -12,7 +12,6 @@ from tests.bench import PEOPLE, SECRET, TEAM
 from tests.bench.load import click, lines
 from tests.bench.servers import stand_in
 from tests.cluster import open_cluster
-from tests.cores import use_every_core
 
 
 async def _run_bot_once() -> None:
@@ -34,5 +33,4 @@ async def _run_bot_once() -> None:
         await bot.stop()
 
 
-use_every_core()
 asyncio.run(_run_bot_once())

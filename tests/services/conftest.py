@@ -2,8 +2,10 @@ from __future__ import annotations
 
 import pytest
 
+from bot.evidence.verifier import log as verifier_log
 from bot.services.duties import owed
 from bot.services.duties.names import SETTLED_BY
+from storage.proof import phrases
 from tests.beside_neighbour import beside_neighbour
 from tests.databases import skip_disk_flushes
 from tests.services.logged import hold_to_the_log
@@ -12,6 +14,14 @@ from tests.tiers import SERVICE_DATABASES
 from tests.waiting import patient
 
 __all__ = ["beside_neighbour", "patient", "skip_disk_flushes"]
+
+
+@pytest.fixture(autouse=True)
+def quick_codes(request, monkeypatch):
+    """Verification codes are slow on purpose. They would take a tenth of these tests' time."""
+    if not request.node.get_closest_marker("real_codes"):
+        for module in (phrases, verifier_log):
+            monkeypatch.setattr(module, "ROUNDS", 1)
 
 
 @pytest.fixture(autouse=True)

@@ -7,6 +7,7 @@ from itertools import count
 from typing import TYPE_CHECKING, NamedTuple
 from unittest.mock import patch
 
+from storage.proof import phrases
 from storage.queries.scope import TransactionScope
 from tests.beside_neighbour import has_neighbour
 from tests.databases import copy_of, new_database, run_folder
@@ -28,13 +29,13 @@ class _Snapshot(NamedTuple):
     request: int
 
 
-_snapshots: dict[tuple[str, bool], _Snapshot] = {}
+_snapshots: dict[tuple[str, bool, int], _Snapshot] = {}
 
 
 @asynccontextmanager
 async def settled(kind: str, tmp_path: Path) -> AsyncIterator[World]:
     """Yield a new world on a `kind` of database, with its people and its body but no decisions."""
-    key = kind, has_neighbour()
+    key = kind, has_neighbour(), phrases.ROUNDS
     if key not in _snapshots:
         _snapshots[key] = await _create_snapshot(kind)
     snapshot = _snapshots[key]

@@ -10,6 +10,7 @@ from importlib import import_module
 from pathlib import Path
 from pkgutil import iter_modules
 
+from storage.proof import phrases
 from tests.write_ups import checks
 from tests.write_ups.corrected import compare_corrected_with_right
 from tests.write_ups.description import make_gap, make_meeting
@@ -36,6 +37,8 @@ def main() -> int:
     parser.add_argument("--seed", type=int, default=0, help="the first meeting's seed")
     options, failures, compared, tried = parser.parse_args(), 0, 0, Counter()
     seed = options.seed
+    if options.check in STORY_CHECKS:
+        phrases.ROUNDS = 1  # Verification codes are slow on purpose, and these checks compare none.
     with tempfile.TemporaryDirectory() as folder:
         while compared < options.meetings:
             try:

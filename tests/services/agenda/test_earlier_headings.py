@@ -18,6 +18,8 @@ from tests.storage.raw import count, execute
 from tests.storage.released import moor
 from tests.storage.released.kept import upgraded
 
+pytestmark = pytest.mark.real_codes
+
 
 @pytest.fixture
 def upgrade(world, monkeypatch):

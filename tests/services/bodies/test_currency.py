@@ -56,6 +56,8 @@ from tests.services.meeting_world import HELD, LEAD, attended, called, close, pu
 from tests.services.minutes.random_meeting import succeed
 from tests.services.world import FILL, PEOPLE, SEATS, SECRETARY, SIGNATORY, Query, terms_data
 
+pytestmark = pytest.mark.real_codes
+
 POUND = re.compile(r"£|\bGBP\b|\bpounds?\b|\bpence\b|punnoedd|bunnoedd|\b[pb]unt\b", re.IGNORECASE)
 TODAY, LATER = "2026-11-24", "2026-11-25"
 

@@ -34,6 +34,8 @@ from tests.services.world import SECRETARY
 from tests.storage.released.kept import EACH, opened
 from tests.storage.released.story import Told
 
+pytestmark = pytest.mark.real_codes
+
 
 async def issue_in_first_layout(world, held):
     """Issue the secretary's English copy, as the released version did."""

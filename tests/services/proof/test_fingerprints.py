@@ -17,6 +17,8 @@ from tests.services.world import PEOPLE, SECRETARY, TEAM, World
 from tests.storage.raw import count, execute
 from tests.storage.released import kept
 
+pytestmark = pytest.mark.real_codes
+
 MARK_BACKLOG = f"INSERT INTO fingerprints VALUES ('{TEAM}', '', '', '', '')"  # noqa: S608 - a constant
 ADD_OFFICER = "INSERT INTO offices SELECT team, id, 'secretariat', 'U99' FROM bodies"
 
