@@ -47,7 +47,8 @@ FIRST = (
     *(f"tests/rules/days/test_{name}.py" for name in ("notice", "around_a_vote")),
 )
 """The tests that detect the most mutations in the least time."""
-UNIT_TESTS = ("-x", "-q", "-p", "no:cacheprovider", "-m", "not long")
+UNIT_TESTS = ("-x", "-q", "-p", "no:cacheprovider", "-p", "no:faulthandler", "-m", "not long")
+"""A forked child lacks the thread that times its parent's test, so it would wait for ever to cancel that time limit."""
 REASONS = dict(re.findall(r"^- `(.+)`: (.+)$", Path(__file__).with_name("mutants.md").read_text("utf-8"), re.MULTILINE))
 """Why each surviving mutation is harmless, keyed by part of its source line."""
 
