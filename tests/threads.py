@@ -4,7 +4,7 @@ SQLite releases the GIL at every row, so its threads hand it to each other all t
 quarter of its time. Other tasks still run before and after each read or commit.
 """
 
-import asyncio
+from asyncio import sleep  # Some tests replace `asyncio.sleep`.
 
 import pytest
 
@@ -18,9 +18,9 @@ _run_in_thread = SqliteEngine._on_disk
 
 
 async def _run_on_loop(function, *arguments):
-    await asyncio.sleep(0)
+    await sleep(0)
     result = function(*arguments)
-    await asyncio.sleep(0)
+    await sleep(0)
     return result
 
 
