@@ -79,9 +79,13 @@ async def machine(tmp_path, slack):
     await machine.stop()
 
 
-def require_commit(commit):
+def has_commit(commit):
     find = ["git", "cat-file", "-e", f"{commit}^{{commit}}"]
-    if not shutil.which("git") or subprocess.run(find, cwd=ROOT, capture_output=True, check=False).returncode:
+    return bool(shutil.which("git")) and not subprocess.run(find, cwd=ROOT, capture_output=True, check=False).returncode
+
+
+def require_commit(commit):
+    if not has_commit(commit):
         pytest.skip(f"This checkout lacks commit {commit}. Use a full clone, or run `git fetch --unshallow`.")
 
 
@@ -102,16 +106,19 @@ async def test_a_release_upgraded_by_the_guide_finishes_its_open_vote(machine, s
     await upgrade_during_vote(machine, slack, has_backup=commit != FIRST_RELEASE)
 
 
-async def test_a_mixed_installation_is_repaired_as_it_advises_and_then_upgraded(machine, slack):
-    """This needs no history, so the guide's commands are tested in every checkout."""
+@pytest.mark.parametrize("repeats_upgrade", [False, *in_long_tier([True])])
+async def test_a_mixed_installation_is_repaired_as_it_advises_and_then_upgraded(machine, slack, repeats_upgrade):
+    """This needs no history, so it tests the guide's upgrade in a checkout where the test above is skipped."""
     copy_source(machine.source)
     await machine.follow(read_commands((ROOT / GUIDE).read_text("utf-8"), "Install"))
     (find_packages(machine.venv) / "bot/text/en/removed.ftl").write_text("removed = Removed\n")
     refusal = await machine.run(machine.venv / "bin/quorate", "serve", status=2)
     assert "removed.ftl does not belong" in refusal
     await machine.run("sh", "-ec", refusal.split("run this there: ")[1])
-    add_leftovers(machine.source)
-    await upgrade_during_vote(machine, slack)
+    assert hash_files(find_packages(machine.venv)) == hash_files(ROOT)
+    if repeats_upgrade or not has_commit([*INSTALL_SECTIONS][-1]):
+        add_leftovers(machine.source)
+        await upgrade_during_vote(machine, slack)
 
 
 async def upgrade_during_vote(machine, slack, *, has_backup=True):

@@ -17,6 +17,7 @@ from storage.facts import Act, OfferState, SittingState
 from tests.databases import sqlite_url
 from tests.stories.browser.visitor import SUBJECTS, Visitor
 from tests.stories.workspace import open_workspace
+from tests.tiers import in_long_tier
 
 pytestmark = pytest.mark.browser
 
@@ -102,8 +103,9 @@ async def take_and_check(visitor, demo, title, expected=None):
     await demo.demo.bot.store.read(check_latest, SimpleNamespace(act=act))
 
 
-@pytest.mark.parametrize("title", TOURS)
+@pytest.mark.parametrize("title", [*TOURS][:1] + in_long_tier([*TOURS][1:]))
 async def test_a_tour_leads_to_the_outcome_that_it_describes(visitor, demo, title):
+    """CI takes every tour twice, in the last test of this file."""
     await take_and_check(visitor, demo, title)
 
 

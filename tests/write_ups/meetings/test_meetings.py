@@ -24,16 +24,10 @@ def test_at_least_78_of_the_84_events_need_no_workaround():
 
 
 @pytest.mark.parametrize("letter", STORIES)
-async def test_the_secretary_writes_it_up_alone(letter, tmp_path):
+async def test_the_secretary_writes_it_up_alone_with_the_same_record_as_the_live_meeting(letter, tmp_path_factory):
     story = STORIES[letter]
-    late = await play(story, tmp_path, is_late=True)
+    live, late = [await play(story, tmp_path_factory.mktemp(letter), is_late=is_late) for is_late in (False, True)]
     assert [event.what for event in story.events if event.judge(late.record) is Label.FALSE] == []
     assert late.confirmations <= 1
     assert letter != "A" or late.taps <= MAX_TAPS_FOR_A
-
-
-@pytest.mark.parametrize("letter", STORIES)
-async def test_the_write_up_has_the_same_record_as_the_live_meeting(letter, tmp_path_factory):
-    story = STORIES[letter]
-    live, late = [await play(story, tmp_path_factory.mktemp(letter), is_late=is_late) for is_late in (False, True)]
     assert list_differences(live.record, late.record) == {}
