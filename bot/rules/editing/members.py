@@ -6,12 +6,12 @@ import re
 from collections import Counter
 from dataclasses import replace
 from difflib import SequenceMatcher
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING
 
-from bot.rules.editing.officers import MAX_CHOICES, REMOVED, find_chair_word, follow_chair_title, name_line
+from bot.rules.editing.officers import ALTERNATES, MAX_CHOICES, REMOVED, find_chair_word, follow_chair_title, name_line
 from bot.rules.editing.questions import NEW, NO, Question, Topic, UnfitAnswerError, choose, make_id, put
 from bot.rules.editing.required import check_roles_kept
-from bot.rules.parsing.lists import lines_typed
+from bot.rules.editing.role_lines import Line, find_organisation, read_lines, rename_organisations
 from bot.rules.schema.basics import MAX_SEATS, Office
 from bot.rules.terms.labels import label_seats
 from bot.rules.terms.numbered import list_copy_ids
@@ -23,34 +23,14 @@ if TYPE_CHECKING:
     from bot.rules.terms.seats import Seat
 
 LISTS = ("voters", "voteless", "attendees")
-MAX_TITLE, MAX_LIST = 150, 3000
+MAX_LIST = 3000
 _ALIKE = 50
 """A title that is less like the old one is a new role, so that no one is moved into it unnoticed."""
 _OFFICES = {"chair": Office.CHAIR, "vice-chair": Office.VICE_CHAIR}
 _SECOND = re.compile(r"\b(?:vice|deputy|is-|dirprwy)", re.IGNORECASE)
 OFFICERS = "officers"
 """The subject of the form that leaves out the lists, and follows a committee's first one."""
-_NUMBERED = re.compile(r"([0-9]{1,6}) ?(?:[x*] |× ?)(.+)", re.IGNORECASE)
-_COUNTS = r"[0-9]+|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|fifteen|twenty|dau|dwy|tri|tair|pedwar"
-_MAYBE_NUMBERED = re.compile(
-    rf"^(?:(?:up to|at least|hyd at|o leiaf) )?(?:{_COUNTS})(?:x?\b|x(?=(?-i:[A-Z])))"
-    rf"|(?: [x×*] ?|×|[:–-] )[0-9]+$|\([x×]? ?(?:{_COUNTS})\)$|s [0-9]+$",
-    re.IGNORECASE,
-)
-"""A count in any other form, as in "6 Trustees" or "Trustees (6)". It could also be part of one role's title."""
 _VICE_CHAIR = re.compile(r"(?:vice|deputy|is|dirprwy)[ -]?(?:chair(?:person|man|woman)?|[cg]adeirydd)", re.IGNORECASE)
-
-
-class _Line(NamedTuple):
-    """One line of a list: `3 x Trustee`, or `Director / Health Board`."""
-
-    title: str
-    number: int
-    organisations: tuple[str, ...]
-
-    def __str__(self) -> str:
-        text = f"{self.number} x {self.title}" if self.number > 1 else self.title
-        return f"{text} / {' + '.join(self.organisations)}" if self.organisations else text
 
 
 def _list_seats(source: Source) -> list[Data]:
@@ -85,9 +65,9 @@ def _group_entries(source: Source) -> dict[str, list[Data]]:
     }
 
 
-def _describe(entry: Data, source: Source) -> _Line:
+def _describe(entry: Data, source: Source) -> Line:
     organisations = (str(source.terms.organisations[name]) for name in entry.get("organisations", ()))
-    return _Line(" ".join(entry["title"].split()), entry.get("number") or 1, tuple(organisations))
+    return Line(" ".join(entry["title"].split()), entry.get("number") or 1, tuple(organisations))
 
 
 def _ask(source: Source) -> Iterator[Question]:
@@ -101,12 +81,29 @@ def _ask(source: Source) -> Iterator[Question]:
     titles = dict(list(single.items())[:MAX_CHOICES])
     if source.is_placeholder:
         return
+    alternates = _map_alternates(source)
+    for name, seat in alternates.items():
+        yield choose(name, seat, titles, titles=titles, takes_new=True)
     for name, office in _OFFICES.items():
         held = source.terms.offices.get(office, ())
         value = held[0] if len(held) == 1 else None if held else NO
         options = (*titles, NO) if name != "chair" or not held else titles
-        yield choose(name, value, options, titles=titles, takes_new=True)
+        yield choose(name, value, options, titles=titles, takes_new=True, is_rare=bool(alternates))
     yield choose("unit", source.terms.ballots.unit, ("seat", "organisation"))
+
+
+def _map_alternates(source: Source) -> dict[str, str]:
+    """Return the roles that take turns to chair, by their questions."""
+    return dict(zip(ALTERNATES, source.terms.offices.get(Office.ALTERNATE_CHAIR, ()), strict=False))
+
+
+def _map_offices(data: Data) -> dict[str, Data]:
+    """Return the written offices that the form asks about, by their questions."""
+    entries = data.get("offices", ())
+    alternates = (entry for entry in entries if entry["office"] == Office.ALTERNATE_CHAIR)
+    return {entry["office"]: entry for entry in entries if entry["office"] in _OFFICES} | dict(
+        zip(ALTERNATES, alternates, strict=False)
+    )
 
 
 def _write(source: Source, answers: Answers) -> None:
@@ -117,9 +114,15 @@ def _write(source: Source, answers: Answers) -> None:
     for name, office in _OFFICES.items():
         if answers.has_changed(name):
             _write_office(source, answers, name, office)
+    for name in filter(answers.has_changed, ALTERNATES):
+        _settle_chosen_seat(source, answers, name)
+        old = _map_offices(data)[name]
+        data["offices"] = [
+            answers.cite(old, seat=answers[name]) if entry is old else entry for entry in data["offices"]
+        ]
     if answers.has_changed("unit"):
         data["ballots"] = answers.cite(data.get("ballots"), unit=answers["unit"])
-    if answers.has_changed(*LISTS, *_OFFICES, "unit"):
+    if answers.has_changed(*LISTS, *_OFFICES, *ALTERNATES, "unit"):
         _check_roles(source, answers)
     if answers.has_changed(*LISTS):
         check_roles_kept(source)
@@ -137,7 +140,7 @@ def _list_single_roles(source: Source, answers: Answers) -> dict[str, str]:
     seats = source.data["seats"] if answers.has_changed(*LISTS) else _list_seats(source)
     names = {**source.terms.organisations, **{row["id"]: row["title"] for row in source.data.get("organisations", ())}}
     return {
-        seat["id"]: str(_Line(seat["title"], 1, tuple(str(names[name]) for name in seat.get("organisations", ()))))
+        seat["id"]: str(Line(seat["title"], 1, tuple(str(names[name]) for name in seat.get("organisations", ()))))
         for seat in seats
         if (seat.get("number") or 1) == 1
     }
@@ -145,17 +148,21 @@ def _list_single_roles(source: Source, answers: Answers) -> dict[str, str]:
 
 def _identify_officers(source: Source, answers: Answers) -> Answers:
     """Return the answers with a role's ID in place of any that names a line of the list."""
-    named = [name for name in _OFFICES if answers.values.get(name, "").startswith(NEW)]
+    named = [name for name in (*_OFFICES, *ALTERNATES) if answers.values.get(name, "").startswith(NEW)]
     ids = {name_line(line): seat for seat, line in _list_single_roles(source, answers).items()} if named else {}
     return replace(
         answers, values={**answers.values, **{name: ids.get(answers[name], answers[name]) for name in named}}
     )
 
 
-def _write_office(source: Source, answers: Answers, name: str, office: Office) -> None:
+def _settle_chosen_seat(source: Source, answers: Answers, name: str) -> None:
     # A new list is already written out, and doing so again would bring back the roles that it removed.
     if not answers.has_changed(*LISTS) and answers[name] not in (NO, *(entry["id"] for entry in source.data["seats"])):
         _settle_seats(source, _list_seats(source))
+
+
+def _write_office(source: Source, answers: Answers, name: str, office: Office) -> None:
+    _settle_chosen_seat(source, answers, name)
     entries = source.data.get("offices", [])
     old = next((entry for entry in entries if entry["office"] == office), None)
     new = [] if answers[name] == NO else [answers.cite(old, office=office.value, seat=answers[name])]
@@ -182,7 +189,7 @@ def _write_roles(source: Source, answers: Answers) -> None:
         [] if source.is_placeholder else [seat["id"] for seat in _list_seats(source)],
     )
     old = {name: [(_describe(entry, source), entry) for entry in entries] for name, entries in groups.items()}
-    new = {name: _read_lines(answers, name, [line for line, _ in old[name]]) for name in LISTS}
+    new = {name: read_lines(answers, name, [line for line, _ in old[name]]) for name in LISTS}
     if (total := sum(line.number for name in ("voters", "voteless") for line in new[name])) > MAX_SEATS:
         raise UnfitAnswerError("voters", "too-many-roles", count=total, most=MAX_SEATS)
     _check_distinct(new, old)
@@ -191,13 +198,17 @@ def _write_roles(source: Source, answers: Answers) -> None:
         {*source.terms.places, *(row["id"] for rows in groups.values() for row in rows)},
     )
     _keep_officers(source, answers, old["voters"], new["voters"], matches)
+    _keep_alternates(source, answers, new, matches)
     _settle_seats(source, [])
+    pairs = [(entry, new[name][at]) for (name, at), entry in matches.items() if name != "attendees"]
+    renamed = rename_organisations(source.data, pairs, new["voters"])
     entries: dict[str, list[Data]] = {name: [] for name in LISTS}
     for name, lines in new.items():
         for at, line in enumerate(lines):
             entry = dict(matches.get((name, at)) or {"id": make_id(line.title, taken)})
             taken.add(entry["id"])
-            entries[name].append(_build_entry(source, entry, line, name))
+            homes = tuple(renamed.get(home.casefold(), home) for home in line.organisations)
+            entries[name].append(_build_entry(source, entry, line._replace(organisations=homes), name))
     seats = [*entries["voters"], *entries["voteless"]]
     source.data["seats"] = sorted(
         seats, key=lambda seat: order.index(seat["id"]) if seat["id"] in order else len(order)
@@ -219,26 +230,7 @@ def _appoint_vice_chair(source: Source, answers: Answers, added: list[Data]) -> 
         source.data["offices"] = [*source.data.get("offices", ()), answers.cite(office="vice-chair", seat=named[0])]
 
 
-def _read_lines(answers: Answers, name: str, old: list[_Line]) -> list[_Line]:
-    """A line that is unchanged is not parsed again, because its title may look like a number or an organisation."""
-    if not answers.has_changed(name):
-        return old
-    known, lines = {str(line): line for line in old}, []
-    typed = [" ".join(row.split()) for row in answers[name].splitlines() if row.strip()]
-    for row, unmarked in zip(typed, lines_typed("\n".join(typed)), strict=True):
-        text = row if row in known or _NUMBERED.fullmatch(row) else unmarked
-        title, _, homes = text.partition(" / ") if name != "attendees" else (text, "", "")
-        numbered = _NUMBERED.fullmatch(title) if name != "attendees" else None
-        number, title = (int(numbered[1]), numbered[2]) if numbered else (1, title)
-        if text not in known and not (number >= 1 and len(text) <= MAX_TITLE):
-            raise UnfitAnswerError(name, "role-unreadable", line=text[:60], most=MAX_TITLE)
-        if text not in known and name != "attendees" and not numbered and _MAYBE_NUMBERED.search(title):
-            raise UnfitAnswerError(name, "role-count", line=text[:60])
-        lines.append(known.get(text) or _Line(title, number, tuple(filter(None, homes.split(" + ")))))
-    return lines
-
-
-def _check_distinct(new: dict[str, list[_Line]], old: dict[str, list[tuple[_Line, Data]]]) -> None:
+def _check_distinct(new: dict[str, list[Line]], old: dict[str, list[tuple[Line, Data]]]) -> None:
     before = Counter(line._replace(number=1) for rows in old.values() for line, _ in rows)
     after = Counter(line._replace(number=1) for lines in new.values() for line in lines)
     for name, lines in new.items():
@@ -247,7 +239,7 @@ def _check_distinct(new: dict[str, list[_Line]], old: dict[str, list[tuple[_Line
                 raise UnfitAnswerError(name, "role-twice", line=line.title)
 
 
-def _match_roles(old: dict[str, list[tuple[_Line, Data]]], new: dict[str, list[_Line]]) -> dict[tuple[str, int], Data]:
+def _match_roles(old: dict[str, list[tuple[Line, Data]]], new: dict[str, list[Line]]) -> dict[tuple[str, int], Data]:
     """Find each line's earlier entry, so that its holder stays: one with its title, or a similar one in its place."""
     free = {entry["id"]: (line, entry) for rows in old.values() for line, entry in rows}
     matches: dict[tuple[str, int], Data] = {}
@@ -279,8 +271,8 @@ def _compare_titles(old: str, new: str) -> int:
 def _keep_officers(
     source: Source,
     answers: Answers,
-    old: list[tuple[_Line, Data]],
-    new: list[_Line],
+    old: list[tuple[Line, Data]],
+    new: list[Line],
     matches: dict[tuple[str, int], Data],
 ) -> None:
     """Give an officer's role that no line names to a new line, so that its holder stays.
@@ -304,7 +296,19 @@ def _keep_officers(
                 matches["voters", at] = entry
 
 
-def _build_entry(source: Source, entry: Data, line: _Line, name: str) -> Data:
+def _keep_alternates(
+    source: Source, answers: Answers, new: dict[str, list[Line]], matches: dict[tuple[str, int], Data]
+) -> None:
+    """Give an alternate Chair's role that no line names to the new line that was chosen, so that its holder stays."""
+    places = {name_line(str(line)): (name, at) for name in ("voters", "voteless") for at, line in enumerate(new[name])}
+    roles = {entry["id"]: entry for entry in _list_seats(source)}
+    for question, seat in _map_alternates(source).items():
+        place = places.get(answers.values[question])
+        if place is not None and seat in roles and roles[seat] not in matches.values():
+            matches.setdefault(place, roles[seat])
+
+
+def _build_entry(source: Source, entry: Data, line: Line, name: str) -> Data:
     if " ".join(entry.get("title", "").split()) != line.title:
         entry["title"] = line.title
     if name == "attendees":
@@ -314,19 +318,10 @@ def _build_entry(source: Source, entry: Data, line: _Line, name: str) -> Data:
         put(entry, "number", line.number if line.number > 1 else None)
         entry.pop("skipped_numbers", None)
         entry.pop("first_unnumbered", None)
-    put(entry, "organisations", [_find_organisation(source.data, title) for title in line.organisations])
+    put(entry, "organisations", [find_organisation(source.data, title) for title in line.organisations])
     if name == "voteless" or entry.get("leads") not in entry.get("organisations", ()):
         entry.pop("leads", None)
     return entry | ({"votes": False} if name == "voteless" else {})
-
-
-def _find_organisation(data: Data, title: str) -> str:
-    known = data.setdefault("organisations", [])
-    for entry in known:
-        if entry["title"].casefold() == title.casefold():
-            return str(entry["id"])
-    known.append({"id": make_id(title, (entry["id"] for entry in known), "organisation"), "title": title})
-    return str(known[-1]["id"])
 
 
 def _pass_on_tasks(data: Data, removed: set[str]) -> None:
@@ -347,8 +342,8 @@ def _are_all_numbered(seats: Iterable[Data]) -> bool:
 def _describe_choices(source: Source, answers: Answers) -> dict[str, str]:
     """Return what `ask_again` needs: the roles to choose from, and the answer for each office that is still held."""
     lines = _list_single_roles(source, answers)
-    held = {entry["office"]: str(entry["seat"]) for entry in source.data.get("offices", ())}
-    known = {name: name_line(lines[seat]) for name, seat in held.items() if name in _OFFICES and seat in lines}
+    held = {name: str(entry["seat"]) for name, entry in _map_offices(source.data).items()}
+    known = {name: name_line(lines[seat]) for name, seat in held.items() if seat in lines}
     return {"roles": "\n".join(lines.values()), **known, **{name: NO for name in _OFFICES if name not in held}}
 
 
@@ -358,11 +353,13 @@ def _check_roles(source: Source, answers: Answers) -> None:
         if isinstance(entry["seat"], str) and (entry["seat"] not in seats or seats[entry["seat"]].get("number", 1) > 1):
             if entry["office"] == Office.CHAIR and (source.is_placeholder or _are_all_numbered(seats.values())):
                 raise UnfitAnswerError("voters", "no-chair")
-            if entry["office"] not in _OFFICES:
+            question = next((name for name, office in _map_offices(source.data).items() if office is entry), None)
+            if question is None:
                 raise UnfitAnswerError("voters", REMOVED)
-            raise UnfitAnswerError(entry["office"], REMOVED, **_describe_choices(source, answers))
-    if answers["chair"] == answers["vice-chair"] and answers["chair"] in seats:
-        raise UnfitAnswerError("vice-chair", "same-officer")
+            raise UnfitAnswerError(question, REMOVED, **_describe_choices(source, answers))
+    for first, second in (tuple(_OFFICES), ALTERNATES):
+        if answers[first] == answers[second] and answers[first] in seats:
+            raise UnfitAnswerError(second, "same-officer")
     for seat in seats.values() if answers["unit"] == "organisation" else ():
         if seat.get("votes", True) is True and len(seat.get("organisations", ())) != 1:
             raise UnfitAnswerError("voters", "no-organisation", line=seat["title"])

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from dataclasses import replace
 from typing import TYPE_CHECKING
 from zlib import crc32
 
@@ -15,7 +16,9 @@ if TYPE_CHECKING:
 
 REMOVED = "officer-removed"
 """Why a list was not saved, if the form can't tell which of its roles has an office."""
-ASKED_AGAIN = {"new-chair": "chair", "new-vice-chair": "vice-chair"}
+ALTERNATES = ("first-alternate", "second-alternate")
+"""The questions for the roles that take turns to chair, as in a partnership."""
+ASKED_AGAIN = {f"new-{name}": name for name in ("chair", "vice-chair", *ALTERNATES)}
 """The questions that then offer the list's own roles, and the ones that they replace."""
 MAX_CHOICES = 98
 _WELSH = {
@@ -68,4 +71,4 @@ def ask_again(questions: Iterable[Question], facts: Mapping[str, str | int]) -> 
             continue
         options = (*titles, *([NO] if NO in question.options else []))
         value = str(facts.get(question.name, ""))
-        yield Question(name=names[question.name], kind="choice", value=value, options=options, titles=titles)
+        yield replace(question, name=names[question.name], value=value, options=options, titles=titles, takes_new=False)

@@ -374,6 +374,9 @@ rule-own-notice = Rhybudd: { $rule }
 rule-not-between = Nid drwy bleidlais rhwng cyfarfodydd
 
 rule-voting = Pleidleisio
+rule-vote-cast-by = { $organisation }: yn cael ei bwrw gan { $who }
+rule-vote-shared-by = { $organisation }: yn cael ei rhannu gan { $who }
+rule-more-organisations = Sefydliadau eraill: { $count }
 rule-by-organisation = Mae gan bob sefydliad 1 bleidlais
 rule-shown = { $shown ->
     [never] Mae’r pleidleisiau’n gudd

@@ -392,6 +392,9 @@ rule-own-notice = Notice: { $rule }
 rule-not-between = Not by a vote between meetings
 
 rule-voting = Voting
+rule-vote-cast-by = { $organisation }: cast by { $who }
+rule-vote-shared-by = { $organisation }: shared by { $who }
+rule-more-organisations = Other organisations: { $count }
 rule-by-organisation = Each organisation has 1 vote
 rule-shown = { $shown ->
     [never] Votes are secret

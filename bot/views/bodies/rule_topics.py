@@ -8,6 +8,7 @@ from bot.interview.summary import list_left_to_people
 from bot.rules.editing.edit import list_questions, separate_limits
 from bot.rules.editing.questions import KEEP
 from bot.rules.facts.record import Channel
+from bot.rules.schema.basics import Office
 from bot.rules.terms.filling import filled_with
 from bot.rules.terms.numbered import group_roles
 from bot.text import body_words, own, title_of
@@ -78,7 +79,8 @@ def _join(lines: list[str]) -> str:
 def _describe_members(terms: Terms, words: Words) -> Iterator[str]:
     voters = sum(seat.votes for seat in terms.seats)
     yield words.say("rules-member-count", count=voters, others=len(terms.seats) - voters)
-    for office, seat in (("chair", terms.chair), ("vice-chair", terms.vice_chair)):
+    alternates = (("alternate-chair", seat) for seat in terms.offices.get(Office.ALTERNATE_CHAIR, ()))
+    for office, seat in (("chair", terms.chair), ("vice-chair", terms.vice_chair), *alternates):
         if seat:
             title = words.called(own(title_of(terms, seat), 100))
             yield words.say(f"review-office-{office}", who=title, **body_words(terms))

@@ -48,6 +48,7 @@ _TOPICS = (
     *("members", "quorum", "majority", "business", "spending", "interests"),
     *("deputies", "remote", "urgent", "notice", "tasks"),
 )
+_MAX_ORGANISATIONS = 12
 _LISTED_DEADLINES = ("agenda-items", "papers", "minutes")
 
 
@@ -248,10 +249,25 @@ class _Writer:
         ballots = self.terms.ballots
         if ballots.unit == "organisation" and ballots.by is None:
             yield self._cite(self._say("rule-by-organisation"), ballots.clause)
+        if ballots.unit == "organisation":
+            yield from self._write_organisations()
         if ballots.shown != "after-the-close":
             yield self._cite(self._say("rule-shown", shown=ballots.shown), ballots.clause)
         if not self.terms.channels[Channel.MEETING].allowed:
             yield self._say("rule-not-at-meetings")
+
+    def _write_organisations(self) -> Iterator[str]:
+        """Say who casts each vote, so that a mistyped name is seen to have a vote of its own."""
+        terms, words = self.terms, self.words
+        names = [name for name in terms.organisations if name in terms.units]
+        for name in names[:_MAX_ORGANISATIONS]:
+            voters = [seat for seat in terms.seats if seat.votes and seat.organisation == name]
+            voters = [seat for seat in voters if seat.leads == name] or voters
+            titles = count_titles([words.called(own(seat.shown_title, 100)) for seat in voters], words)
+            key = "rule-vote-cast-by" if len(voters) == 1 else "rule-vote-shared-by"
+            yield self._say(key, organisation=own(terms.organisations[name], 100), who=words.listing(titles))
+        if len(names) > _MAX_ORGANISATIONS:
+            yield self._say("rule-more-organisations", count=len(names) - _MAX_ORGANISATIONS)
 
     def _write_tie(self) -> list[str]:
         tie = self.terms.tie

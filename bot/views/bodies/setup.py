@@ -12,6 +12,7 @@ from bot.rules.terms.labels import label_seats
 from bot.rules.terms.numbered import group_roles
 from bot.services.people.by_email import list_invitees, parse_invitee
 from bot.services.people.on_decision import SECRETARIAT
+from bot.services.people.places import as_written
 from bot.services.setup.blanks import list_defaults
 from bot.services.setup.drafts import ASKED, COPY, DOCUMENT, INTERVIEW, NOTHING, OWN, VOTES
 from bot.services.setup.people import ALL, Post, list_secretaries_by_role, posts
@@ -141,11 +142,12 @@ def blanks(brief: DraftBrief, words: Words, *, later: bool = False, is_short: bo
     if brief.terms is None:
         return step(brief, "blanks", [], words)
     draft, defaults = brief.draft, list_defaults(brief.draft, brief.terms)
-    groups = {key: [blank for blank in brief.terms.blanks if _get_heading(blank) == key] for key in _HEADINGS}
+    asked = _list_asked(brief.terms)
+    groups = {key: [blank for blank in asked if _get_heading(blank) == key] for key in _HEADINGS}
     pages = paginate(*groups.values())
     needed = [blank for blank in groups[""] if blank.name not in defaults]
     needed += [blank for blank in groups["setup-readings"] if blank.no_preset]
-    if is_short := is_short and 0 < len(needed) < len(brief.terms.blanks):
+    if is_short := is_short and 0 < len(needed) < len(asked):
         pages = [required for page in pages if (required := [blank for blank in page if blank in needed])]
     page = Page(number=min(number, len(pages)), count=len(pages), is_short=is_short, later=later)
     shown, draft = pages[page.number - 1], replace(draft, fill={**defaults, **draft.fill})
@@ -157,6 +159,15 @@ def blanks(brief: DraftBrief, words: Words, *, later: bool = False, is_short: bo
     if not later and any(not (blank.optional or _get_heading(blank) or draft.fill.get(blank.name)) for blank in shown):
         buttons.append(button("setup.later", words.say("button-setup-later"), draft.id))
     return step(brief, "blanks", [*inputs, *([actions("later", *buttons)] if buttons else [])], words, page)
+
+
+def _list_asked(terms: Terms) -> list[Blank]:
+    """Where organisations vote, roles are added under Members, which shows their names. Another name adds a vote."""
+    more = as_written(terms)[0].get("more_members") if terms.ballots.unit == "organisation" else None
+    asked = [
+        blank for blank in terms.blanks if not more or blank.name != more["blank"] or blank.value or not blank.optional
+    ]
+    return asked or list(terms.blanks)
 
 
 def render_named_blanks(brief: DraftBrief, names: Collection[str], words: Words) -> list[Block]:

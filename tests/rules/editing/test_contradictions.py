@@ -35,8 +35,9 @@ def test_the_chair_cannot_also_be_the_vice_chair():
 
 
 def test_the_role_of_an_officer_who_is_not_on_the_form_cannot_be_removed():
+    roles = ("bursar", "dean", "warden")
     written = vary_own(
-        seats=[*start_own().data["seats"], {"id": "warden", "title": "Warden"}],
-        offices=[*start_own().data["offices"], {"office": "alternate-chair", "seat": "warden"}],
+        seats=[*start_own().data["seats"], *({"id": role, "title": role.title()} for role in roles)],
+        offices=[*start_own().data["offices"], *({"office": "alternate-chair", "seat": role} for role in roles)],
     )
-    assert refuse(written, "members", voters="Chair\n7 x Member") == ("voters", "officer-removed")
+    assert refuse(written, "members", voters="Chair\n7 x Member\nBursar\nDean") == ("voters", "officer-removed")

@@ -73,7 +73,9 @@ def test_the_list_follows_the_answers_that_complete_the_cluster():
 def test_the_planning_group():
     rules = rules_of(load_terms("pcpg", {"quorum": 7}))
     assert rules["Quorum for decisions"] == "7 of 13 members (clause 6)"
-    assert rules["Voting"] == "Each organisation has 1 vote (clause 6)"
+    assert rules["Voting"].startswith("Each organisation has 1 vote (clause 6)")
+    assert "Health Board: cast by County / Locality Director" in rules["Voting"]
+    assert rules["Voting"].count("cast by") == 7
     assert rules["Tied vote"] == "The Chair has a casting vote (clause 6)"
     assert rules["Votes between meetings"] == rules["Chair’s action"] == "Not allowed"
     assert rules["Alternates and proxies"] == "Alternates only (clause 3)"
