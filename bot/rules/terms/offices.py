@@ -19,6 +19,8 @@ if TYPE_CHECKING:
 
 CHAIR, VICE_CHAIR = "chair", "vice-chair"
 _OFFICE_WORDS = "chair(?:man|woman|person)?|convene?o?r|president|mayor|moderator|[cg]adeirydd|llywydd|maer"
+_BEFORE_OFFICE = "(?:(?:vice|deputy|is|dirprwy|independent|town|board|club)[- ]?){0,2}"
+_AFTER_OFFICE = "(?: of (?:the )?(?:board|council|governors|trustees))?"
 
 
 class Meaning(NamedTuple):
@@ -48,12 +50,12 @@ def list_role_filters(node: Any) -> Iterator[dict[str, Any]]:
 
 
 def is_named_after_office(terms: Terms, seat: Seat) -> bool:
-    """Return whether a role's title is just its office, such as "Independent Chair" or "Deputy Mayor"."""
+    """Return whether a role's title is just its office, such as "Deputy Mayor". "Healthwatch Chair" is a job."""
     if seat.office is None or sum(other.shown_title == seat.shown_title for other in terms.seats) > 1:
         return False
     word = re.escape(dict(terms.words).get("chair", CHAIR))
     return bool(
-        re.fullmatch(rf"(?:\w+[- ]){{0,2}}(?:{_OFFICE_WORDS}|{word})(?: of .+| \(.+)?", seat.shown_title, re.IGNORECASE)
+        re.fullmatch(f"{_BEFORE_OFFICE}(?:{_OFFICE_WORDS}|{word}){_AFTER_OFFICE}", seat.shown_title, re.IGNORECASE)
     )
 
 

@@ -44,7 +44,7 @@ from bot.services.bodies.seating import (
     forecast_succession,
     get_title,
     is_election,
-    list_ordinary_seats,
+    list_numbered_seats,
 )
 from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.messages import describe_body, notify_about_body, notify_channel
@@ -281,7 +281,7 @@ def choose_place(tx: Transaction, body: Body, command: Entry) -> Entry:
     command = choose_election(tx, body, command)
     terms, is_any = tx.terms(body.terms), command.place.startswith(ANY_OF)
     seat = command.place.removeprefix(ANY_OF if is_any else "seat:")
-    group = find_role_group(terms, seat) if seat in list_ordinary_seats(terms) else None
+    group = find_role_group(terms, seat) if seat in list_numbered_seats(terms) else None
     if group is None:
         return command
     held = tx.holders(body.id)
@@ -433,7 +433,7 @@ def _check_start(
 
 def _is_unplaced(terms: Terms, command: Appoint | EndAppointment) -> bool:
     """Return whether `choose_place` found no seat in a numbered role."""
-    return command.place.startswith(ANY_OF) and command.place.removeprefix(ANY_OF) in list_ordinary_seats(terms)
+    return command.place.startswith(ANY_OF) and command.place.removeprefix(ANY_OF) in list_numbered_seats(terms)
 
 
 def _explain_no_place(tx: Transaction, body: Body, command: Appoint) -> dict[str, Finding]:
@@ -641,10 +641,7 @@ def follow_chair(tx: Transaction, body: Body, made: Appointment) -> None:
 
 
 def _find_parent_seat(tx: Transaction, above: Body, body: Body, new_chair: Appointment) -> str | None:
-    """Return the parent body's seat for this body's new Chair, or None if they need none.
-
-    Prefer the seat that the former Chair holds, and then a vacant seat named after the body.
-    """
+    """Return the parent body's seat that this body's former Chair holds, or None if the new one needs none."""
     seats = [seat for seat in tx.terms(above.terms).seats if seat.chair_of == tx.terms(body.terms).id]
     holders = tx.holders(above.id)
     if any(holders.get(seat.id) == new_chair.person for seat in seats):
@@ -657,14 +654,4 @@ def _find_parent_seat(tx: Transaction, above: Body, body: Body, new_chair: Appoi
     ]
     former = ended[-1].person if ended else None
     inherited = (seat.id for seat in seats if former is not None and holders.get(seat.id) == former)
-    vacant = (
-        seat.id
-        for seat in seats
-        if holders.get(seat.id) is None and seat.named and _get_qualifier(seat.shown_title) in body.name
-    )
-    return next(inherited, None) or next(vacant, None)
-
-
-def _get_qualifier(title: str) -> str:
-    """Return the bracketed part of a seat's title: "Rhydfelin" for "Cluster Lead (Rhydfelin)"."""
-    return title.rpartition("(")[2].rstrip(")")
+    return next(inherited, None)

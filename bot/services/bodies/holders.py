@@ -21,6 +21,7 @@ from bot.services.bodies.seating import (
     find_promised,
     get_title,
     list_coming_elections,
+    list_numbered_seats,
     list_ordinary_seats,
     outlasts_office,
 )
@@ -319,11 +320,12 @@ def settle_places(tx: Transaction, command: SettlePlaces) -> tuple[Appointment, 
 def _find_room(tx: Transaction, body: Body, post: Appointment) -> Appointment | None:
     """Return a due appointment, moved to a free seat if its numbered one was taken meanwhile. Cancel it if none is."""
     terms = tx.terms(body.terms)
-    group = find_role_group(terms, post.place) if post.place in list_ordinary_seats(terms) else None
+    group = find_role_group(terms, post.place) if post.place in list_numbered_seats(terms) else None
     if group is None or post.kind is not PlaceKind.SEAT:
         return post
     holders, zone = tx.holders(body.id), ZoneInfo(terms.time_zone)
-    if any(holders.get(seat.id) == post.person for seat in terms.seats if seat.office is not None):
+    is_officer = any(holders.get(seat.id) == post.person for seat in terms.seats if seat.office is not None)
+    if is_officer and post.place in list_ordinary_seats(terms):
         cancel(tx, post)  # They have joined already, as an officer.
         return None
     held = current(tx, Place(body=body.id, kind=post.kind, name=post.place))

@@ -13,6 +13,7 @@ from bot.rules.terms.labels import label_seats
 from bot.rules.terms.numbered import find_role_group
 from bot.rules.terms.offices import map_attached_offices, may_move_to
 from bot.rules.terms.parts import Terms
+from bot.terms.reading import SHIPPED
 from storage.facts import Appointment, AppointmentState, PlaceKind
 from storage.facts.bodies import Handover
 from storage.transaction import Transaction
@@ -65,9 +66,14 @@ class Succession:
     """The references of that meeting's later motions whose casting vote no longer counts."""
 
 
-def list_ordinary_seats(terms: Terms) -> tuple[str, ...]:
+def list_numbered_seats(terms: Terms) -> tuple[str, ...]:
     """Return the numbered seats that carry no office, such as the councillors'."""
     return tuple(seat.id for seat in terms.seats if seat.kind and seat.office is None)
+
+
+def list_ordinary_seats(terms: Terms) -> tuple[str, ...]:
+    """Return the ordinary members' seats. In the health models every role is a job, even one that two people have."""
+    return () if terms.id in SHIPPED else list_numbered_seats(terms)
 
 
 def get_title(terms: Terms, seat: str) -> str:
@@ -75,11 +81,15 @@ def get_title(terms: Terms, seat: str) -> str:
 
 
 def is_election(terms: Terms, holders: Holders, seat: str, person: str) -> bool:
-    """Return whether a seat is an office, or is a single role such as Treasurer that an ordinary member is taking."""
+    """Return whether a seat is an office, or is a single role such as Treasurer that a member is taking.
+
+    Another officer who fills such a vacancy only gains a second role.
+    """
     ordinary = list_ordinary_seats(terms)
     if seat in ordinary or seat not in terms.seat_by_id:
         return False
-    return terms.seat(seat).office is not None or any(holders.get(other) == person for other in ordinary)
+    candidates = holders.keys() if ordinary and holders.get(seat) not in (None, person) else ordinary
+    return terms.seat(seat).office is not None or any(holders.get(other) == person for other in candidates)
 
 
 def list_coming_elections(terms: Terms, posts: Iterable[Appointment]) -> list[Appointment]:
@@ -140,7 +150,8 @@ def _seat_one(
     # Someone who sits for a profession or an organisation goes on doing so.
     attached = map_attached_offices(terms).values()
     titled = [seat.id for seat in own if seat.office and not seat.organisations and seat.id not in attached]
-    given_up = [seat.id for seat in own if seat.id in ordinary or seat.id in titled]
+    is_office = terms.seat(election.seat).office is not None  # A Chair who is elected Treasurer is still Chair.
+    given_up = [seat.id for seat in own if seat.id in ordinary or (is_office and seat.id in titled)]
     seats = {**holders, **dict.fromkeys(given_up), election.seat: election.person}
     if officer is None or officer in seats.values() or election.outgoing == LEAVES:
         return seats

@@ -11,6 +11,7 @@ from bot.imports.people import readings
 from bot.rules.facts.problems import near
 from bot.rules.terms.numbered import RoleGroup, group_roles
 from bot.rules.terms.titles import names_of
+from bot.services.bodies.seating import list_ordinary_seats
 from bot.services.imports.organisations import Organisations
 from bot.services.people.names import near_names, plain_name
 from bot.services.people.places import list_needed_places
@@ -83,7 +84,9 @@ class KnownPeople:
 def find_ordinary_role(terms: Terms) -> RoleGroup | None:
     """Return the ordinary members' role: the only numbered one that votes, if its votes are all alike."""
     groups = [group for group in group_roles(terms) if (seat := terms.seat(group.seats[0])).kind and seat.votes]
-    if len(groups) != 1 or terms.weights or terms.seat(groups[0].seats[0]).organisations:
+    if len(groups) != 1 or not list_ordinary_seats(terms):
+        return None
+    if terms.weights or terms.seat(groups[0].seats[0]).organisations:
         return None
     return groups[0] if sum(bool(seat.kind) and seat.votes for seat in terms.seats) == len(groups[0].seats) else None
 

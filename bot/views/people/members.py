@@ -12,7 +12,7 @@ from bot.rules.terms.offices import map_attached_offices
 from bot.services.bodies.appointments import Appointed, AppointmentEnded
 from bot.services.bodies.handovers import HandoverAsked
 from bot.services.bodies.office_moves import OFFICE_PLACES
-from bot.services.bodies.seating import ANY_OF, Succession, list_ordinary_seats
+from bot.services.bodies.seating import ANY_OF, Succession, list_numbered_seats
 from bot.text import Words, body_words, own, person, stress
 from bot.text.naming import count_titles
 from bot.views.bodies.setup import office_title
@@ -258,7 +258,7 @@ def _list_attached_offices(brief: MembersBrief) -> list[Held]:
 def _ask_for_role(brief: MembersBrief, offered: Sequence[Held], entered: str, words: Words) -> Block:
     """Offer each role with its holder. A numbered role is offered once, because its places are interchangeable."""
     numbered = {seat: group for group in group_roles(brief.terms) for seat in group.seats}
-    shared = {f"seat:{seat}": f"{ANY_OF}{numbered[seat].seats[0]}" for seat in list_ordinary_seats(brief.terms)}
+    shared = {f"seat:{seat}": f"{ANY_OF}{numbered[seat].seats[0]}" for seat in list_numbered_seats(brief.terms)}
     offices = {_format_title(held, words) for held in offered if held.kind is PlaceKind.OFFICE}
     places = {}
     for held in offered:

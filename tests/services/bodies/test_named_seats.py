@@ -108,8 +108,8 @@ class TestTheLeadsSeatElsewhere:
         await world.store.run(settle, SettlePlaces(act=world.act("", ""), body=world.body))
         assert (await holders(world, body))["cluster-lead"] == COLLEAGUE
 
-    async def test_a_vacant_seat_that_is_called_after_the_body_is_taken_and_no_other(self, world):
+    async def test_a_vacant_seat_that_is_called_after_the_body_is_left_for_an_officer_to_fill(self, world):
         body = await above(world, cluster_leads="Blaenau\nCwm Taf North")
         await give(world, COLLEAGUE, "seat:lead")
         found = await holders(world, body)
-        assert (found["cluster-lead-cwm-taf-north"], found[BLAENAU]) == (COLLEAGUE, None)
+        assert (found["cluster-lead-cwm-taf-north"], found[BLAENAU]) == (None, None)
