@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 
 from bot.rules.facts.findings import Finding
-from bot.rules.facts.record import Ruling
+from bot.rules.facts.record import Choice, Ruling
 from bot.services.agenda.agenda import AddItem, add_item
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.common.fields import FieldErrors
@@ -15,11 +15,14 @@ from bot.services.decisions.amounts import NONE
 from bot.services.decisions.matter_answers import AnswerMatterQuestion, answer_matter_question
 from bot.services.meetings.absences import PROXY, ReportAbsence, report_absence
 from bot.services.meetings.calling import CallMeeting, call_meeting
+from bot.services.meetings.recorded_casting import RecordCastingVote, record_casting_vote
 from bot.services.meetings.running import TakeItem, take_item
 from bot.services.meetings.tabling import PutDecision, put_decision
 from bot.services.record.matter_links import DIFFERENT, FIELD_PREFIX
 from bot.services.record.matter_questions import list_reviewers
+from bot.services.record.outcomes import ended
 from bot.services.record.similar_matters import find_occasion
+from bot.services.record.ties import is_waiting_tie
 from storage.facts import ItemKind, ItemState
 from tests.model.reference import SECRETARY
 from tests.write_ups.description import Motion
@@ -111,6 +114,11 @@ class Player:
         self.motions[motion.subject] = put.decision
         if motion.hands is not None:
             record_hands(self.entry, put.decision, motion.hands)
+        tx = self.entry.database.read()
+        if is_waiting_tie(ended(tx, tx.decision(put.decision))):
+            self.entry.require(
+                record_casting_vote, RecordCastingVote, SECRETARY, decision=put.decision, choice=Choice.FOR
+            )
 
     def submit(self, service, command_class, /, **form):
         """Submit a form as the secretary until it has no more questions. Return None if it is refused."""
