@@ -442,3 +442,32 @@ async def test_a_wholly_new_list_of_roles_is_asked_once_which_of_them_chair(work
     terms = terms_of(await read_draft(workspace))
     assert (terms.chair, terms.vice_chair) == ("chair", "vice-chair")
     assert [terms.seat(seat).organisation for seat in ("chair", "vice-chair")] == ["mill", "inn"]
+
+
+async def test_a_partnership_enters_its_own_roles_and_sees_who_chairs_and_votes(workspace):
+    details = {"fill.approved_on": "2026-10-01", "fill.authorised_officers": "Both", "fill.monitoring": "Appendix 2"}
+    await start(workspace, "pmg", details)
+    await open_rule(workspace, "members")
+    roles = ("Head of Finance / Taf UHB", "Leader / Cwm Council")
+    await save_rule(workspace, "members", {"voters": "\n".join(roles), "voteless": ""})
+    fields, answers = list_fields(workspace, USER), {}
+    for name, line in zip(("new-first-alternate", "new-second-alternate"), roles, strict=True):
+        options = {row["text"]["text"]: row["value"] for row in fields[f"members.{name}"]["element"]["options"]}
+        answers[name] = options[line]
+    await save_rule(workspace, "members", answers)
+    page = read_page(workspace, USER)
+    for line in ("Alternate Chair: Head of Finance", "Alternate Chair: Leader", "Taf UHB: cast by Head of Finance"):
+        assert line in page
+
+
+async def test_a_planning_groups_details_cannot_add_an_organisation(workspace):
+    await workspace.slack.command(USER, "C0PCPG", "/quorate terms")
+    await workspace.slack.press_view(USER, "setup.to.blanks")
+    asked, limit = set(), LoopLimit()
+    while get_form(workspace) == "setup.blanks":
+        limit.count_turn()
+        asked.update(list_fields(workspace, USER))
+        assert not (await submit(workspace, USER)).errors
+    assert "fill.team_leaders" in asked
+    assert "fill.other_members" not in asked
+    assert read_page(workspace, USER).count(": cast by ") == 7

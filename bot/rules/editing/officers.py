@@ -18,7 +18,12 @@ REMOVED = "officer-removed"
 """Why a list was not saved, if the form can't tell which of its roles has an office."""
 ALTERNATES = ("first-alternate", "second-alternate")
 """The questions for the roles that take turns to chair, as in a partnership."""
-ASKED_AGAIN = {f"new-{name}": name for name in ("chair", "vice-chair", *ALTERNATES)}
+ASKED_AGAIN = {
+    "new-chair": "chair",
+    "new-vice-chair": "vice-chair",
+    "new-first-alternate": "first-alternate",
+    "new-second-alternate": "second-alternate",
+}
 """The questions that then offer the list's own roles, and the ones that they replace."""
 MAX_CHOICES = 98
 _WELSH = {

@@ -70,8 +70,9 @@ def _render_rows(brief: DraftBrief, terms: Terms, words: Words) -> Iterator[Bloc
         heading = words.say("rules-changed", topic=strong(name)) if topic in changed else strong(name)
         action, value = ("setup.to.blanks", draft.id) if topic == "details" else ("rules.change", f"{draft.id}:{topic}")
         accessible = words.say("colon", label=words.say(label), said=name)
-        shown = [own(line[:1].upper() + line[1:], _MAX_LINE) for line in lines[:_MAX_LINES]]
-        shown += [words.say("change-more", count=len(lines) - _MAX_LINES)] if len(lines) > _MAX_LINES else []
+        limit = len(lines) if topic == "members" else _MAX_LINES  # A mistyped organisation would come last.
+        shown = [own(line[:1].upper() + line[1:], _MAX_LINE) for line in lines[:limit]]
+        shown += [words.say("change-more", count=len(lines) - limit)] if len(lines) > limit else []
         return section(heading, *shown, accessory=button(action, words.say(label), value + subject, accessible))
 
     for topic, lines in topics.items():
