@@ -44,7 +44,6 @@ from bot.services.bodies.seating import (
     forecast_succession,
     get_title,
     is_election,
-    list_numbered_seats,
 )
 from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.messages import describe_body, notify_about_body, notify_channel
@@ -55,7 +54,7 @@ from bot.services.people.address_checks import request_address_checks
 from bot.services.people.held_meetings import list_held
 from bot.services.people.in_body import may_sit
 from bot.services.people.parents import parent_here
-from bot.services.people.places import in_charge, places_of
+from bot.services.people.places import in_charge, list_numbered_seats, places_of
 from bot.services.people.seats import is_signatory
 from storage.facts import Act, AppointmentState, PersonKind, PlaceKind
 from storage.queries.inbox import service_result

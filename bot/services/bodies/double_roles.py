@@ -13,12 +13,12 @@ from bot.rules.facts.findings import Refusal
 from bot.services.bodies.appointments import tell_appointed
 from bot.services.bodies.holders import is_meeting_under_way
 from bot.services.bodies.moving import map_current_posts, reseat
-from bot.services.bodies.seating import find_promised, get_title, list_ordinary_seats
+from bot.services.bodies.seating import find_promised, get_title
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.came import get_first_day
 from bot.services.people.in_body import may_sit
-from bot.services.people.places import roles_in, tell_those_in_charge
+from bot.services.people.places import list_ordinary_seats, roles_in, tell_those_in_charge
 from storage.facts import Act, Appointment, AppointmentState, Body, PlaceKind
 from storage.queries.inbox import service_result
 from storage.transaction import Transaction

@@ -16,14 +16,9 @@ from bot.services.bodies.holders import (
     tell_not_appointed,
 )
 from bot.services.bodies.moving import Reseated, get_membership_end, map_current_posts, reseat
-from bot.services.bodies.seating import (
-    Election,
-    find_free_seat,
-    find_promised,
-    list_ordinary_seats,
-    seat_elected,
-)
+from bot.services.bodies.seating import Election, find_free_seat, find_promised, seat_elected
 from bot.services.people.came import get_first_day
+from bot.services.people.places import list_ordinary_seats
 from storage.facts import Appointment, AppointmentState, Body
 from storage.facts.bodies import HandoverState
 from storage.transaction import Transaction

@@ -13,18 +13,11 @@ from bot.rules.terms.offices import map_offices
 from bot.services.bodies.appointing_rights import has_lapsed
 from bot.services.bodies.election_results import is_awaited, list_requests_beside
 from bot.services.bodies.office_moves import OFFICE_PLACES, forecast_move
-from bot.services.bodies.seating import (
-    Election,
-    forecast_holders,
-    forecast_succession,
-    get_title,
-    list_ordinary_seats,
-    seat_elected,
-)
+from bot.services.bodies.seating import Election, forecast_holders, forecast_succession, get_title, seat_elected
 from bot.services.common.messages import describe_body, notify_about_body
 from bot.services.people.addresses import are_independent
 from bot.services.people.on_decision import SECRETARIAT
-from bot.services.people.places import in_charge
+from bot.services.people.places import in_charge, list_ordinary_seats
 from bot.services.people.seats import signing_office
 from bot.services.record.signatories import naming_body
 from storage.facts import AppointmentState, PlaceKind

@@ -16,15 +16,7 @@ from bot.services.bodies.election_results import has_fallen, is_awaited, list_re
 from bot.services.bodies.handover_requests import refresh_handover_requests
 from bot.services.bodies.leavers import end_earlier_cover, end_leavers_cover
 from bot.services.bodies.office_moves import OFFICE_PLACES, is_office_move, list_coming_moves
-from bot.services.bodies.seating import (
-    find_free_seat,
-    find_promised,
-    get_title,
-    list_coming_elections,
-    list_numbered_seats,
-    list_ordinary_seats,
-    outlasts_office,
-)
+from bot.services.bodies.seating import find_free_seat, find_promised, get_title, list_coming_elections, outlasts_office
 from bot.services.common.messages import describe_body, notify_about_body
 from bot.services.decisions.proposals import reassign_proposals
 from bot.services.decisions.successors import reseat_interests
@@ -33,6 +25,7 @@ from bot.services.meetings.attendance import note, noted
 from bot.services.people.at_meeting import load_meeting, open_at
 from bot.services.people.meeting_hours import dispersed
 from bot.services.people.on_decision import SECRETARIAT
+from bot.services.people.places import list_numbered_seats, list_ordinary_seats
 from bot.services.people.seats import BY_TERMS, find_start
 from bot.services.petitions.single_requests import reassign_requests
 from bot.services.record.awaited_rulings import forward_all_requests

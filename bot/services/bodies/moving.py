@@ -11,10 +11,11 @@ from bot.rules.days.local_times import day_of
 from bot.rules.terms.parts import Terms
 from bot.services.bodies.holders import leave, pass_on_requests, today
 from bot.services.bodies.leavers import end_earlier_cover
-from bot.services.bodies.seating import Holders, list_ordinary_seats
+from bot.services.bodies.seating import Holders
 from bot.services.common.cover import list_current_cover
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.came import get_first_day
+from bot.services.people.places import list_ordinary_seats
 from storage.facts import Appointment, AppointmentState, Body, Mandate, PlaceKind, Presence, SittingState
 from storage.transaction import Transaction
 

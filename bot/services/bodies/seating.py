@@ -13,7 +13,7 @@ from bot.rules.terms.labels import label_seats
 from bot.rules.terms.numbered import find_role_group
 from bot.rules.terms.offices import map_attached_offices, may_move_to
 from bot.rules.terms.parts import Terms
-from bot.terms.reading import SHIPPED
+from bot.services.people.places import list_ordinary_seats
 from storage.facts import Appointment, AppointmentState, PlaceKind
 from storage.facts.bodies import Handover
 from storage.transaction import Transaction
@@ -64,16 +64,6 @@ class Succession:
     """Whether a Chair who was elected at a meeting has taken the chair there. None for any other election."""
     set_aside: tuple[str, ...] = ()
     """The references of that meeting's later motions whose casting vote no longer counts."""
-
-
-def list_numbered_seats(terms: Terms) -> tuple[str, ...]:
-    """Return the numbered seats that carry no office, such as the councillors'."""
-    return tuple(seat.id for seat in terms.seats if seat.kind and seat.office is None)
-
-
-def list_ordinary_seats(terms: Terms) -> tuple[str, ...]:
-    """Return the ordinary members' seats. In the health models every role is a job, even one that two people have."""
-    return () if terms.id in SHIPPED else list_numbered_seats(terms)
 
 
 def get_title(terms: Terms, seat: str) -> str:

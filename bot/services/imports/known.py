@@ -11,10 +11,9 @@ from bot.imports.people import readings
 from bot.rules.facts.problems import near
 from bot.rules.terms.numbered import RoleGroup, group_roles
 from bot.rules.terms.titles import names_of
-from bot.services.bodies.seating import list_ordinary_seats
 from bot.services.imports.organisations import Organisations
 from bot.services.people.names import near_names, plain_name
-from bot.services.people.places import list_needed_places
+from bot.services.people.places import list_needed_places, list_ordinary_seats
 from storage.facts import PlaceKind
 
 if TYPE_CHECKING:

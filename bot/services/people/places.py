@@ -11,6 +11,7 @@ from bot.services.common.messages import notify_about_body
 from bot.services.common.roles import Role
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.seats import signing_office
+from bot.terms.reading import SHIPPED
 from storage.facts import PlaceKind
 
 if TYPE_CHECKING:
@@ -93,3 +94,13 @@ def tell_those_in_charge(tx: Transaction, kind: str, body: Body, about: str, dat
     for person in recipients:
         notify_about_body(tx, kind, body, person, about, data=data)
     return len(recipients)
+
+
+def list_numbered_seats(terms: Terms) -> tuple[str, ...]:
+    """Return the numbered seats that carry no office, such as the councillors'."""
+    return tuple(seat.id for seat in terms.seats if seat.kind and seat.office is None)
+
+
+def list_ordinary_seats(terms: Terms) -> tuple[str, ...]:
+    """Return the ordinary members' seats. In the health models every role is a job, even one that two people have."""
+    return () if terms.id in SHIPPED else list_numbered_seats(terms)

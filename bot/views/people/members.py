@@ -12,7 +12,8 @@ from bot.rules.terms.offices import map_attached_offices
 from bot.services.bodies.appointments import Appointed, AppointmentEnded
 from bot.services.bodies.handovers import HandoverAsked
 from bot.services.bodies.office_moves import OFFICE_PLACES
-from bot.services.bodies.seating import ANY_OF, Succession, list_numbered_seats
+from bot.services.bodies.seating import ANY_OF, Succession
+from bot.services.people.places import list_numbered_seats
 from bot.text import Words, body_words, own, person, stress
 from bot.text.naming import count_titles
 from bot.views.bodies.setup import office_title

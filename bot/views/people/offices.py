@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING
 
 from bot.rules.terms.offices import has_distinct_roles, map_attached_offices
 from bot.services.bodies.double_roles import VACANT, DoubleRole, MembersChecked
-from bot.services.bodies.seating import LEAVES, STAYS, list_ordinary_seats
+from bot.services.bodies.seating import LEAVES, STAYS
+from bot.services.people.places import list_ordinary_seats
 from bot.text import Words, own, person
 from bot.views.bodies.setup import office_title
 from bot.views.components import form, pages
