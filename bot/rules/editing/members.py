@@ -198,7 +198,6 @@ def _write_roles(source: Source, answers: Answers) -> None:
         {*source.terms.places, *(row["id"] for rows in groups.values() for row in rows)},
     )
     _keep_officers(source, answers, old["voters"], new["voters"], matches)
-    _keep_alternates(source, answers, new, matches)
     _settle_seats(source, [])
     pairs = [(entry, new[name][at]) for (name, at), entry in matches.items() if name != "attendees"]
     renamed = rename_organisations(source.data, pairs, new["voters"])
@@ -294,18 +293,6 @@ def _keep_officers(
             titled = titled if len(titled) == 1 and not answers.has_changed(name) else []
             for at in (chosen or alike or titled or (free if source.is_placeholder else []))[:1]:
                 matches["voters", at] = entry
-
-
-def _keep_alternates(
-    source: Source, answers: Answers, new: dict[str, list[Line]], matches: dict[tuple[str, int], Data]
-) -> None:
-    """Give an alternate Chair's role that no line names to the new line that was chosen, so that its holder stays."""
-    places = {name_line(str(line)): (name, at) for name in ("voters", "voteless") for at, line in enumerate(new[name])}
-    roles = {entry["id"]: entry for entry in _list_seats(source)}
-    for question, seat in _map_alternates(source).items():
-        place = places.get(answers.values[question])
-        if place is not None and seat in roles and roles[seat] not in matches.values():
-            matches.setdefault(place, roles[seat])
 
 
 def _build_entry(source: Source, entry: Data, line: Line, name: str) -> Data:

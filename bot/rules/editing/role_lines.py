@@ -74,10 +74,10 @@ def rename_organisations(data: Data, kept: Sequence[tuple[Data, Line]], voters: 
         lines = [line for role, line in kept if organisation["id"] in role.get("organisations", ())]
         lines = [line for line in lines if line in voters] or lines
         old, shared = organisation["title"].casefold(), _map_shared_names(lines)
-        new = next((name for key, name in shared.items() if key not in taken), None)
-        if new is not None and old not in shared:
-            organisation["title"] = renamed[old] = new
-            taken.add(new.casefold())
+        new = [name for key, name in shared.items() if key not in taken]
+        if len(new) == 1 and old not in shared:
+            organisation["title"] = renamed[old] = new[0]
+            taken.add(new[0].casefold())
     return renamed
 
 

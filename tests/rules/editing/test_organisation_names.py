@@ -68,13 +68,14 @@ def test_the_partnership_can_have_a_health_board_instead_of_a_ccg():
     [
         ("Chair / North\nNurse / East\nGP / South", ["north", "east", "south"]),
         ("Chair / West\nNurse / East\nGP / South", ["west", "east", "south"]),
+        ("Chair / North\nNurse / North\nGP / East + West", ["north", "north", "east", "west"]),
         ("Chair / North\nNurse / North\nGP / North", ["north", "north", "north"]),
         ("Chair / North\nNurse / North\nGP / East\nVet / South", ["north", "north", "east", "south"]),
     ],
 )
 def test_moving_a_role_renames_nothing(voters, expected):
     terms = read(change(start_own(voters="Chair / North\nNurse / North\nGP / South"), "members", voters=voters))
-    assert [seat.organisation for seat in terms.seats] == expected
+    assert [name for seat in terms.seats for name in seat.organisations] == expected
 
 
 def test_a_partnership_with_its_own_roles_is_asked_who_chairs_and_needs_both_partners():
@@ -85,7 +86,9 @@ def test_a_partnership_with_its_own_roles_is_asked_who_chairs_and_needs_both_par
         "second_alternate": name_line("Leader / Cwm Council"),
     }
     terms = read(change(load("pmg"), "members", **OWN_ROLES, **chairs))
-    assert terms.offices == read(load("pmg")).offices
+    assert terms.places.isdisjoint(read(load("pmg")).offices["alternate-chair"]), (
+        "no one is moved by the order of the answers"
+    )
     assert [terms.seat(seat).title for seat in terms.offices["alternate-chair"]] == ["Programme Manager", "Leader"]
     first, second = sorted(terms.voters)
     assert hold_vote(terms, (first, second))[0] == "carried"
