@@ -6,7 +6,6 @@ from dataclasses import asdict, dataclass, replace
 from hashlib import sha256
 from typing import TYPE_CHECKING
 
-from bot.rules.terms.by_class import has_secret_ballots
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.corrections import notices
@@ -14,6 +13,7 @@ from bot.services.corrections.applying import apply_corrections, preview_correct
 from bot.services.corrections.confirmers import list_confirmers
 from bot.services.minutes.minutes import update_draft
 from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
+from bot.services.record.ratification_log import is_vote_secret
 from bot.services.record.ratification_roll import load_as_held
 from storage.canonical import canonical
 from storage.facts.record_corrections import (
@@ -144,11 +144,8 @@ def log_entered(tx: Transaction, correction: RecordCorrection) -> None:
 def _has_secret_votes(tx: Transaction, correction: RecordCorrection) -> bool:
     votes = correction.change.votes if isinstance(correction.change, ResultChange | VotesChange) else ()
     for decision in filter(None, map(tx.decision, {vote.decision for vote in votes})):
-        if tx.terms_on(decision).ballots.shown == "never":
-            return True
-        # Ballots may have become secret between a decision and its ratification.
-        meeting = tx.meeting(correction.meeting) if tx.tabled(decision.id) is None else None
-        if meeting is not None and has_secret_ballots(load_as_held(tx, meeting).terms):
+        ratifying = tx.meeting(correction.meeting) if tx.tabled(decision.id) is None else None
+        if is_vote_secret(tx, decision, load_as_held(tx, ratifying).body.terms if ratifying else ""):
             return True
     return False
 

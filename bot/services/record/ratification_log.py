@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
 def build_vote_fields(tx: Transaction, decision: Decision | None, vote: MeetingVote | None) -> dict[str, object]:
     """Return an event's fields for the vote. If ballots are secret, the log holds only a commitment to it."""
-    if decision is not None and vote is not None and _is_secret(tx, decision, vote):
+    if decision is not None and vote is not None and is_vote_secret(tx, decision, vote.terms):
         return {"vote": None, "secret_vote": tx.text(json.dumps(on_record(vote)))}
     return {"vote": on_record(vote)}
 
@@ -31,8 +31,8 @@ def read_logged_vote(tx: Transaction, data: Mapping[str, Any]) -> object:
     return json.loads(text) if text else None
 
 
-def _is_secret(tx: Transaction, decision: Decision, vote: MeetingVote) -> bool:
+def is_vote_secret(tx: Transaction, decision: Decision, ratifying_terms: str) -> bool:
     """The terms may have made ballots secret between the decision and the meeting."""
     if tx.terms_on(decision).ballots.shown == "never":
         return True
-    return bool(vote.terms) and has_secret_ballots(tx.terms(vote.terms))
+    return bool(ratifying_terms) and has_secret_ballots(tx.terms(ratifying_terms))
