@@ -21,7 +21,7 @@ from bot.services.bodies.channels import reachable
 from bot.services.common.fields import FieldErrors
 from bot.services.common.refusals import refuse_unknown
 from bot.services.read_models.drafts import DraftBrief, DraftQuery, draft_brief, remarks_on
-from bot.services.setup.blanks import has_given_details
+from bot.services.setup.blanks import has_given_details, list_details
 from bot.services.setup.drafts import KEPT
 from bot.services.setup.listed import ListQuery, listed
 from bot.services.setup.old_drafts import is_old
@@ -106,7 +106,7 @@ async def _render_step(desk: HandlerContext, brief: DraftBrief, step: str, words
             return setup.terms(brief, _list_shipped_terms(), words)
         case "own":
             return setup.own_terms(brief, words, is_short=page.is_short)
-        case "blanks" if brief.terms is None or brief.terms.blanks:
+        case "blanks" if brief.terms is None or list_details(brief.draft, brief.terms):
             # A model asks wherever its sources differ.
             is_short = (
                 page.is_short and brief.draft.body is None and brief.draft.source not in set(MODELS) - set(SHIPPED)

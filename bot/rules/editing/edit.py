@@ -188,10 +188,16 @@ def apply_answers(
         written.fill,
         source.phrases.get("own-rule", _OWN_RULE),
     )
-    data["varied"] = list(dict.fromkeys((*data.get("varied", ()), "confirmed" if name == "left" else name)))
+    data["varied"] = list(dict.fromkeys((*data.get("varied", ()), _name_varied(name, changed))))
     mark_answered(data, name)
     first = next((row.name for row in questions if row.name in changed), questions[0].name)
     return replace(written, data=data, fill=_check_terms(written, source, data, first)), answers
+
+
+def _name_varied(topic: str, changed: set[str]) -> str:
+    """A limit on spending adds a rule that a person confirms, and leaves the model's clauses on spending true."""
+    is_limit = topic == "spending" and changed == {"limit"}
+    return "confirmed" if is_limit or topic == "left" else topic
 
 
 def tidy_answer(question: Question, value: str) -> str:

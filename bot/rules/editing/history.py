@@ -12,6 +12,7 @@ from contextlib import suppress
 from dataclasses import asdict, dataclass, field, replace
 from typing import TYPE_CHECKING, Any
 
+from bot.rules.editing.classes import OWN_LIMIT, read_limits
 from bot.rules.editing.edit import Written, apply_answers, list_questions, list_unset, tidy_answer
 from bot.rules.editing.questions import CLAUSE, KEEP, NO, UnfitAnswerError
 from bot.rules.terms.following import following, proposed
@@ -116,6 +117,8 @@ def save_answers(
     If applying the forms afresh would lose an answer or a role, the form is applied to the current terms instead.
     """
     current = history.current
+    if _is_removing_limit(current, topic, values):
+        return save_answers(history, "spending", {"limit": ""}, phrases)
     typed = {
         question.name: KEEP if answer == ORIGINAL and answer in question.options else answer
         for question in list_form(history, topic)
@@ -138,6 +141,12 @@ def save_answers(
         return history
     appended = replace(history, steps=(*history.steps, saved), current=edited)
     return _amend(history, saved, edited) or _cancel_entries(appended, topic) or appended
+
+
+def _is_removing_limit(written: Written, topic: str, values: Mapping[str, str]) -> bool:
+    """The limit on spending also has a row of its own, and clearing that takes back the answer under Spending."""
+    is_cleared = topic == f"confirmed:{OWN_LIMIT}" and "words" in values and not values["words"].strip()
+    return is_cleared and read_limits(written.open(topic).data).own is not None
 
 
 def _read_form(written: Written, topic: str) -> dict[str, str]:
@@ -173,7 +182,7 @@ def _record(written: Written, step: Step) -> tuple[Written, Step]:
     )
 
 
-def _replay(written: Written, steps: Iterable[Step]) -> Written:
+def replay(written: Written, steps: Iterable[Step]) -> Written:
     """Apply saved forms in order. Raise UnfitAnswerError if the question or entry that one answered has gone."""
     for step in steps:
         source = replace(written, left=tuple(step.left)) if step.topic == "left" else written
@@ -209,7 +218,7 @@ def _amend(history: History, step: Step, edited: Written | None) -> History | No
     shown = _read_form(edited, step.topic) if edited else {}
     wanted = {name: shown.get(name, answer) for name, answer in step.answers.items()}
     try:
-        written = _replay(history.start, history.steps[: places[0]])
+        written = replay(history.start, history.steps[: places[0]])
         first = _read_form(written, step.topic)
         is_undone = bool(wanted) and _has_answers(first, wanted)
         steps = list(history.steps[: places[0]])
@@ -217,7 +226,7 @@ def _amend(history: History, step: Step, edited: Written | None) -> History | No
             _check_asked(written, replace(amended, replaced=first))
             before, (written, saved) = written, _record(written, amended)
             steps += [] if written is before else [_drop_details(before, saved, written)]
-        written = _replay(written, later)
+        written = replay(written, later)
     except (UnfitAnswerError, TermsError):
         return None
     form = _read_form(written, step.topic)
@@ -235,7 +244,7 @@ def _drop_details(before: Written, step: Step, after: Written) -> Step:
     for name in step.answers if NO in step.answers.values() else ():
         shorter = replace(step, answers=_leave_out(step.answers, [name]))
         with suppress(UnfitAnswerError, TermsError):
-            if shorter.answers and _replay(before, [shorter]) == after:
+            if shorter.answers and replay(before, [shorter]) == after:
                 step = shorter
     return step
 
@@ -306,7 +315,7 @@ def _cancel_entries(history: History, topic: str) -> History | None:
     if not subject or not any(step.is_fixed and step.topic == name for step in history.steps):
         return None
     try:
-        written = _replay(history.start, others)
+        written = replay(history.start, others)
     except (UnfitAnswerError, TermsError):
         return None
     is_same = _list_entries(written) == _list_entries(history.current)

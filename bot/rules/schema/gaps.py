@@ -16,4 +16,9 @@ _EMPTY = re.compile(rf"[\W_]*(?:{'|'.join(_PLACEHOLDERS)})?[\W_]*", re.IGNORECAS
 
 def is_gap(value: str) -> bool:
     """Return whether a value entered for a blank is empty or is still a placeholder."""
-    return GAP.search(value) is not None or _EMPTY.fullmatch(value) is not None
+    return GAP.search(value) is not None or is_no_answer(value)
+
+
+def is_no_answer(value: str) -> bool:
+    """Return whether a value is nothing but a placeholder, such as "n/a"."""
+    return _EMPTY.fullmatch(value) is not None

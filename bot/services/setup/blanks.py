@@ -4,10 +4,14 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
 
+from bot.rules.editing.edit import Written
+from bot.rules.editing.history import History, load_history
+from bot.rules.editing.settled import choose_again, list_settled
 from bot.rules.facts.findings import Finding, Refusal
+from bot.rules.schema.gaps import is_no_answer
 from bot.rules.terms.filling import filled_with
 from bot.rules.terms.following import following, proposed
 from bot.rules.terms.reading import TermsError, read_terms
@@ -17,6 +21,7 @@ from bot.services.setup.drafts import DraftSaved, draft_of, saved
 from storage.facts import Act
 
 if TYPE_CHECKING:
+    from bot.rules.terms.blanks import Blank
     from bot.rules.terms.parts import Terms
     from storage.facts import Draft
     from storage.transaction import Transaction
@@ -39,11 +44,18 @@ def fill_blanks(tx: Transaction, command: FillBlanks) -> DraftSaved | FieldError
     draft = draft_of(tx, command.draft, command.act.person)
     if isinstance(draft, Refusal):
         return draft
+    revised = _revise_settled(draft, command.values)
+    if isinstance(revised, FieldErrors):
+        return revised
+    changes = {} if revised is draft else {"terms": revised.terms, "history": revised.history}
+    draft = revised
 
     blanks = {blank["name"]: blank for blank in _blanks(draft)}
     typed = {name: clean_text(value, lines=True) for name, value in command.values.items() if name in blanks}
     fill: dict[str, object] = {name: value for name, value in draft.fill.items() if name not in typed}
     for name, value in typed.items():
+        if blanks[name].get("optional") and blanks[name].get("kind", "text") == "text" and is_no_answer(value):
+            continue
         number = blanks[name].get("kind") == "number" and re.fullmatch(r"\d{1,6}", value)
         if value and value != _get_default(blanks[name]):
             fill[name] = int(value) if number else value
@@ -54,8 +66,32 @@ def fill_blanks(tx: Transaction, command: FillBlanks) -> DraftSaved | FieldError
     if result:
         return FieldErrors(errors=result)
     if draft.body is None and not fill and draft.terms:  # Default answers aren't stored.
-        return saved(tx, draft, fill=fill, history={**draft.history, _DETAILS_OF: draft.terms["id"]})
-    return saved(tx, draft, fill=fill)
+        changes["history"] = {**draft.history, _DETAILS_OF: draft.terms["id"]}
+    return saved(tx, draft, fill=fill, **changes)
+
+
+def list_details(draft: Draft, terms: Terms) -> list[Blank]:
+    """Return the blanks that a draft can answer, with the choices that its forms have written into the terms."""
+    return [*terms.blanks, *list_settled(_load_history(draft))]
+
+
+def _load_history(draft: Draft) -> History:
+    return load_history(draft.history, Written(data=draft.terms, fill=draft.fill))
+
+
+def _revise_settled(draft: Draft, values: Mapping[str, str]) -> Draft | FieldErrors:
+    history = _load_history(draft)
+    for blank in list_settled(history):
+        default, answer = next(iter(blank.answers)), values.get(blank.name, "")
+        if answer not in blank.answers or answer == (blank.value or default):
+            continue
+        revised = choose_again(history, blank.name, answer if blank.no_preset or answer != default else "")
+        if revised is None:
+            finding = Finding(code="blank-overruled", met=False, reading="entry")
+            return FieldErrors(errors={f"fill.{blank.name}": finding})
+        history = revised
+        draft = replace(draft, terms=history.current.data, fill=history.current.fill, history=history.dump())
+    return draft
 
 
 def has_given_details(draft: Draft) -> bool:

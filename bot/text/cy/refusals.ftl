@@ -946,6 +946,7 @@ finding-terms-text-unreadable = Cywirwch y cylch gorchwyl (problemau: { $problem
 finding-terms-line-unreadable = { $problem }
 finding-terms-faults-unreadable = Cywirwch y cylch gorchwyl yn gyntaf (gwallau: { $count })
 finding-blank-open-asked = Cwblhewch y manylyn hwn yn y cylch gorchwyl: { $question }
+finding-blank-overruled = Cadwch yr ateb blaenorol, a gwnewch y newid hwn yn Eich rheolau. Mae’n gwrthdaro â rheol a newidiwyd gennych yno
 finding-blank-unfit = Newidiwch yr ateb hwn: { $problem }
 finding-seat-unknown = Nid oes rôl aelod o’r enw { $name } yn y cylch gorchwyl
 finding-attendee-unknown = Nid oes rôl mynychwr o’r enw { $name } yn y cylch gorchwyl

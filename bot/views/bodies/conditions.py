@@ -85,7 +85,7 @@ class Describer:
         """Of several minimums for the same people, keep only the one that decides: the highest or the lowest.
 
         A share of those who can vote falls when someone is barred, so another minimum may decide then. Where shares are
-        shown, both are kept unless they come to the same number.
+        shown, that one becomes a note if both must be met, and is kept if either will do.
         """
         sets = count_full_turnout(self.terms)
         kept: dict[object, Condition] = {}
@@ -105,15 +105,8 @@ class Describer:
             count.counted_set,
             count.among,
             count.counts_organisations,
-            self.gives_shares and count.base == "eligible" and not self._is_matched(count),
+            self.gives_shares and count.base == "eligible" and count not in self.minimums,
         )
-
-    def _is_matched(self, count: Count) -> bool:
-        """Return whether a minimum with another base needs as many of the same people."""
-        sets = count_full_turnout(self.terms)
-        others = (part for part in self.minimums if part.base != count.base)
-        needs = ((part.what, part.among, part.weigh(sets).limit) for part in others)
-        return (count.what, count.among, count.weigh(sets).limit) in needs
 
     def _describe_count(self, count: Count) -> str:
         say = self.words.say

@@ -13,7 +13,7 @@ from bot.rules.terms.numbered import group_roles
 from bot.services.people.by_email import list_invitees, parse_invitee
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.places import as_written
-from bot.services.setup.blanks import list_defaults
+from bot.services.setup.blanks import list_defaults, list_details
 from bot.services.setup.drafts import ASKED, COPY, DOCUMENT, INTERVIEW, NOTHING, OWN, VOTES
 from bot.services.setup.people import ALL, Post, list_secretaries_by_role, posts
 from bot.services.setup.title_bands import COSTS, add_title_bands
@@ -142,7 +142,7 @@ def blanks(brief: DraftBrief, words: Words, *, later: bool = False, is_short: bo
     if brief.terms is None:
         return step(brief, "blanks", [], words)
     draft, defaults = brief.draft, list_defaults(brief.draft, brief.terms)
-    asked = _list_asked(brief.terms)
+    asked = _list_asked(list_details(draft, brief.terms), brief.terms)
     groups = {key: [blank for blank in asked if _get_heading(blank) == key] for key in _HEADINGS}
     pages = paginate(*groups.values())
     needed = [blank for blank in groups[""] if blank.name not in defaults]
@@ -161,13 +161,11 @@ def blanks(brief: DraftBrief, words: Words, *, later: bool = False, is_short: bo
     return step(brief, "blanks", [*inputs, *([actions("later", *buttons)] if buttons else [])], words, page)
 
 
-def _list_asked(terms: Terms) -> list[Blank]:
+def _list_asked(details: list[Blank], terms: Terms) -> list[Blank]:
     """Where organisations vote, roles are added under Members, which shows their names. Another name adds a vote."""
     more = as_written(terms)[0].get("more_members") if terms.ballots.unit == "organisation" else None
-    asked = [
-        blank for blank in terms.blanks if not more or blank.name != more["blank"] or blank.value or not blank.optional
-    ]
-    return asked or list(terms.blanks)
+    asked = [blank for blank in details if not more or blank.name != more["blank"] or blank.value or not blank.optional]
+    return asked or details
 
 
 def render_named_blanks(brief: DraftBrief, names: Collection[str], words: Words) -> list[Block]:
@@ -207,7 +205,7 @@ def _render_blank(blank: Blank, terms: Terms, draft: Draft, words: Words, *, lat
         case "choice":
             choices = [(name, words.called(title)) for name, title in blank.answers.items()]
             preset = "" if blank.no_preset and draft.body is None else choices[0][0]
-            return form.chosen(field, choices, entered=entered or preset)
+            return form.chosen(field, choices, entered=entered or str(blank.value or preset))
         case "names":
             return form.typed(field, entered=entered, lines=True, most=PART)
         case _:
