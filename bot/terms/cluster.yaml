@@ -308,8 +308,8 @@ blanks:
         title: "Yes, if present"
         reading: recusal-leaves-the-base-alone
         instead: {conflicts.counts_as_present: true, conflicts.reading: recusal-leaves-the-base-alone}
-  - {name: agreed_on, clause: end, kind: date, question: "“Date Agreed:” When were the terms of reference agreed?"}
-  - {name: review_on, clause: end, kind: date, question: "“Date of Review:” When is the review due?"}
+  - {name: agreed_on, clause: end, kind: date, optional: true, question: "“Date Agreed:” When were the terms of reference agreed?"}
+  - {name: review_on, clause: end, kind: date, optional: true, question: "“Date of Review:” When is the review due?"}
 
 # 2.2 "The core membership of the Cluster shall comprise of representation from all local services"
 seats:

@@ -144,11 +144,11 @@ readings:
     setting: duties.needs-assessment.owner
 
 blanks:
-  - {name: county, clause: "1", question: "Which county?"}
-  - {name: health_board, clause: "1", question: "Which Health Board is the group a sub-group of?"}
-  - {name: regional_partnership_board, clause: "1", question: "Which Regional Partnership Board?"}
-  - {name: local_authority_departments, clause: "1", question: "Which departments of the local authority take part?"}
-  - {name: clusters, clause: "2", question: "Which clusters' plans does the county plan build upon?"}
+  - {name: county, clause: "1", optional: true, question: "Which county?"}
+  - {name: health_board, clause: "1", optional: true, question: "Which Health Board is the group a sub-group of?"}
+  - {name: regional_partnership_board, clause: "1", optional: true, question: "Which Regional Partnership Board?"}
+  - {name: local_authority_departments, clause: "1", optional: true, question: "Which departments of the local authority take part?"}
+  - {name: clusters, clause: "2", optional: true, question: "Which clusters' plans does the county plan build upon?"}
   - name: cluster_leads
     clause: "3"
     kind: names
@@ -164,12 +164,12 @@ blanks:
     kind: names
     optional: true
     question: "Who else is a member? One per line: title, organisation. A new organisation gets its own vote."
-  - {name: delegated_budgets, clause: "2", question: "“As defined in Appendix XXX”: which budgets are delegated?"}
+  - {name: delegated_budgets, clause: "2", optional: true, question: "“As defined in Appendix XXX”: which budgets are delegated?"}
   - {name: executive_sponsor_organisation, clause: "3", kind: organisation, question: "The Executive Sponsor's organisation is “TBC”. Which is it (or none)?"}
   - {name: chair, clause: "3", kind: seat, question: "Which role is the Chair?"}
   - {name: vice_chair, clause: "3", kind: seat, question: "Which role is the Vice-Chair?"}
-  - {name: meeting_day, clause: "5", question: "On which day do meetings normally take place?"}
-  - {name: secretariat, clause: "5", question: "Who provides the secretariat?"}
+  - {name: meeting_day, clause: "5", optional: true, question: "On which day do meetings normally take place?"}
+  - {name: secretariat, clause: "5", optional: true, question: "Who provides the secretariat?"}
   - {name: quorum, clause: "6", kind: number, at_least: 1, at_most: members, question: "“A meeting quorum will be XXX of members.” How many?"}
   # Interpretations. The first answer is the default.
   - name: majority_of
@@ -230,7 +230,7 @@ blanks:
         title: Only before the meeting starts
         reading: alternate-is-named-before
         instead: {alternates.confirmed_later: false, alternates.reading: alternate-is-named-before}
-  - {name: reports_to, clause: "7", question: "Which Health Board sub-group does the group report to?"}
+  - {name: reports_to, clause: "7", optional: true, question: "Which Health Board sub-group does the group report to?"}
 
 organisations:
   - {id: local-authority, title: Local Authority}

@@ -122,9 +122,9 @@ readings:
     setting: duties.alternate.due
 
 blanks:
-  - {name: approved_on, clause: version, kind: date, question: "“Current Version approved on: TBC.” When was it approved?"}
-  - {name: authorised_officers, clause: "4.5", question: "Which Authorised Officers receive the minutes?"}
-  - {name: monitoring, clause: "10.4", question: "The table “as detailed below and reported as below” is missing. Where can it be found?"}
+  - {name: approved_on, clause: version, kind: date, optional: true, question: "“Current Version approved on: TBC.” When was it approved?"}
+  - {name: authorised_officers, clause: "4.5", optional: true, question: "Which Authorised Officers receive the minutes?"}
+  - {name: monitoring, clause: "10.4", optional: true, question: "The table “as detailed below and reported as below” is missing. Where can it be found?"}
   # Interpretations. The first answer is the default.
   - name: abstentions
     clause: "4.3"

@@ -45,6 +45,13 @@ async def send_for_activation(workspace, user):
     assert (await workspace.slack.submit(user, {})).result == "clear"
 
 
+async def start_setup(workspace, source, user="U0SECRETARY"):
+    world = workspace.slack.stage.world
+    world.join(world.channels[GENERAL], world.app.bot_user)
+    await workspace.slack.command(user, GENERAL, "/quorate setup")
+    assert (await workspace.slack.submit(user, {"source": source, "name": "Blaenau"})).result == "update"
+
+
 async def open_details(workspace, user):
     """Go from "Your rules" to the details that the terms of reference leave open."""
     await workspace.slack.press_view(user, "setup.to.blanks")

@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.views.bodies import setup
 from bot.views.components.blocks import actions, button
 from tests.services.bodies.interviewed import hall
-from tests.stories.body_set_up import GENERAL, send_for_activation, shown, workspace
+from tests.stories.body_set_up import send_for_activation, shown, start_setup, workspace
 from tests.stories.forms import list_fields, read_page, read_store, submit_pages
 from tests.stories.interviews import add_old_draft, name_people, resume
 from tests.stories.your_rules import change_rule
@@ -15,13 +15,6 @@ __all__ = ["workspace"]
 
 USER = "U0SECRETARY"
 DATES = {"fill.agreed_on": "2026-04-14", "fill.review_on": "2027-04-14"}
-
-
-async def start(workspace, source):
-    world = workspace.slack.stage.world
-    world.join(world.channels[GENERAL], world.app.bot_user)
-    await workspace.slack.command(USER, GENERAL, "/quorate setup")
-    assert (await workspace.slack.submit(USER, {"source": source, "name": "Blaenau"})).result == "update"
 
 
 def enter(workspace, values):
@@ -51,7 +44,7 @@ async def read_draft(workspace):
 
 async def test_a_button_saves_the_page_and_stays_on_it_if_an_answer_is_wrong(workspace):
     slack = workspace.slack
-    await start(workspace, "cluster")
+    await start_setup(workspace, "cluster")
     assert read_page(workspace, USER).startswith("Step 2 of 6\n")
     enter(workspace, DATES)
     await press_review_defaults(workspace)
@@ -70,7 +63,7 @@ async def test_a_button_saves_the_page_and_stays_on_it_if_an_answer_is_wrong(wor
 
 async def test_an_answer_that_makes_one_on_another_page_wrong_brings_that_field_here(workspace):
     slack = workspace.slack
-    await start(workspace, "cluster")
+    await start_setup(workspace, "cluster")
     enter(workspace, {**DATES, "fill.other_members": "Carers’ Champion"})
     await press_review_defaults(workspace)
     enter(workspace, {"fill.majority": "13"})
@@ -84,8 +77,9 @@ async def test_an_answer_that_makes_one_on_another_page_wrong_brings_that_field_
 
 async def test_complete_later_lasts_for_every_page_and_back_leaves_the_review(workspace):
     slack = workspace.slack
-    await start(workspace, "pcpg")
+    await start_setup(workspace, "pcpg")
     enter(workspace, {"fill.county": "Gwynedd"})
+    await slack.submit(USER, {})
     await slack.press_view(USER, "setup.later")
     assert "You’ll need these details before approval." in str(slack.view(USER))
     assert (await submit_pages(workspace, USER, {"fill.meeting_day": "Thursday"})).errors == {}
@@ -103,7 +97,7 @@ async def test_complete_later_lasts_for_every_page_and_back_leaves_the_review(wo
 
 
 async def test_a_form_from_before_there_were_pages_saves_everything_and_ends_the_step(workspace):
-    await start(workspace, "cluster")
+    await start_setup(workspace, "cluster")
     modals = workspace.slack.stage.modals
     pages = (setup.blanks(brief(), SAY, number=number)["blocks"] for number in (1, 2, 3))
     fields = [block for page in pages for block in page if block["type"] == "input"]
@@ -115,7 +109,7 @@ async def test_a_form_from_before_there_were_pages_saves_everything_and_ends_the
 
 
 async def test_more_parts_keeps_the_parts_that_were_pasted(workspace):
-    await start(workspace, "own")
+    await start_setup(workspace, "own")
     enter(workspace, {"own.1": "id: hall"})
     await workspace.slack.press_view(USER, "setup.more")
     assert len(list_fields(workspace, USER)) == setup.OWN_PARTS

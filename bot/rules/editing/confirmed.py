@@ -40,7 +40,9 @@ def _build_scope(data: Data, answer: str) -> dict[str, Any]:
 
 def _ask_rule(source: Source) -> Iterator[Question]:
     rule = next((rule for rule in source.terms.unchecked if rule.id == source.subject), None)
-    scope = "" if rule is None else f"{_CLASS}{rule.of_class}" if rule.of_class else rule.applies
+    scope = "every"
+    if rule is not None:
+        scope = f"{_CLASS}{rule.of_class}" if rule.of_class else rule.applies
     yield Question(name="words", kind="lines", value=rule.words if rule else "", optional=rule is not None)
     yield _ask_scope(source, "applies", scope)
     yield Question(name=CLAUSE, kind="text", value=rule.clause if rule else "", optional=True)
@@ -52,7 +54,7 @@ def _write_rule(source: Source, answers: Answers) -> None:
     rules = list(source.data.get("unchecked", ()))
     at = next((at for at, rule in enumerate(rules) if rule["id"] == source.subject), len(rules))
     rule = dict(rules[at]) if at < len(rules) else {"id": make_id(f"rule {at + 1}", (row["id"] for row in rules))}
-    if answers.has_changed("applies"):
+    if at == len(rules) or answers.has_changed("applies"):
         rule.pop("of_class", None)
         rule |= _build_scope(source.data, answers["applies"])
     rules[at : at + 1] = [answers.cite(rule) | {"words": answers["words"]}] if answers["words"] else []

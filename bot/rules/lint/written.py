@@ -94,7 +94,8 @@ def _check_blanks(form: TermsForm, filled: frozenset[str]) -> Iterator[Remark]:
     for _, comparison, _ in _list_comparisons(form):
         needed |= {threshold.blank for threshold in _list_thresholds(comparison) if isinstance(threshold, BlankRef)}
     for index, blank in enumerate(form.blanks):
-        if blank.name not in filled and not blank.optional and blank.kind != "choice":
+        leaves_gap = blank.kind in ("text", "date") or not (blank.optional or blank.kind == "choice")
+        if blank.name not in filled and leaves_gap:
             blocks_decisions = blank.name in needed and blank.while_open == "undetermined"
             kind = "blank-needed" if blocks_decisions else "blank-open"
             yield remark(kind, ("blanks", index), blank.clause, blank=blank.name, question=blank.question)

@@ -6,10 +6,12 @@ from datetime import date
 from typing import TYPE_CHECKING
 
 from bot.rules.editing.business import list_business
+from bot.rules.editing.classes import OWN_LIMIT
 from bot.rules.editing.edit import list_unset
+from bot.services.setup.blanks import list_details
 from bot.services.setup.checks import AGREED_LIMIT
 from bot.services.setup.drafts import NOTHING
-from bot.text import own, strong
+from bot.text import body_words, own, strong
 from bot.views.bodies.model_gaps import describe_model_gaps
 from bot.views.bodies.rule_topics import describe_topics, name_topic
 from bot.views.bodies.setup import number_step
@@ -35,6 +37,7 @@ def render_page(brief: DraftBrief, terms: Terms, words: Words) -> Block:
     if brief.changes_on and not brief.superseded_on:
         blocks.append(section(words.say("rules-intro-coming", day=words.due(date.fromisoformat(brief.changes_on)))))
     blocks += _render_rows(brief, terms, words)
+    blocks += _render_openness(terms, words)
     if gaps := describe_model_gaps(terms, words):
         blocks.append(section(strong(words.say("model-gaps")), gaps))
     if is_change:
@@ -79,7 +82,7 @@ def _render_rows(brief: DraftBrief, terms: Terms, words: Words) -> Iterator[Bloc
         if topic in unset:
             yield render_row(topic, [words.say("rules-unset")], "button-rules-set")
         elif topic in ("confirmed", "business"):
-            yield render_row(topic, [words.say(f"rules-{topic}-ask")], "button-rules-add")
+            yield render_row(topic, [words.say(f"rules-{topic}-ask", **body_words(terms))], "button-rules-add")
             ids = {
                 "confirmed": [row.id for row in terms.unchecked],
                 "business": [row.id for row in list_business(terms)],
@@ -91,16 +94,24 @@ def _render_rows(brief: DraftBrief, terms: Terms, words: Words) -> Iterator[Bloc
             yield render_row(topic, [words.say("rules-left-count", count=len(lines))], "button-left-sort")
         elif lines:
             yield render_row(topic, lines)
-    if terms.blanks:
+    if list_details(draft, terms):
         yield render_row("details", [words.say("rules-details-line")])
     if draft.body is None and not list_unset(draft.terms):
         yield context(words.say("review-full-strength"))
 
 
+def _render_openness(terms: Terms, words: Words) -> Iterator[Block]:
+    """No form offers a secret ballot, so a committee that needs one must be told that its votes are open."""
+    secret = [(kind.shown or terms.ballots.shown) == "never" for kind in terms.classes.values()]
+    if not all(secret):
+        yield section(words.say("rules-votes-open.some" if any(secret) else "rules-votes-open"))
+
+
 def _list_changed(brief: DraftBrief, terms: Terms, words: Words) -> set[str]:
     """A new committee's rules are compared with their model, and a running one's with those that they replace."""
     if brief.replaced is None:
-        return set() if brief.draft.source == NOTHING else set(terms.varied)
+        limited = ["spending" for rule in terms.unchecked if rule.id == OWN_LIMIT]
+        return set() if brief.draft.source == NOTHING else {*terms.varied, *limited}
     old, new = (describe_topics(version, words, gives_shares=True) for version in (brief.replaced, terms))
     has_new_roles = (brief.replaced.seats, brief.replaced.attendees) != (terms.seats, terms.attendees)
     return {topic for topic in new if old[topic] != new[topic] or (topic == "members" and has_new_roles)}

@@ -62,8 +62,6 @@ class TestShipped:
             "quorum": 4,
             "majority": 7,
             "three_quarters": 9,
-            "agreed_on": None,
-            "review_on": None,
         }
 
     def test_a_body_with_every_blank_filled_has_none_open(self):

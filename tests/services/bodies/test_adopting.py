@@ -29,7 +29,7 @@ async def test_a_body_with_every_blank_filled_goes_live(empty):
     assert (await empty.events())[0] == "setup:body:adopted"
 
 
-@pytest.mark.parametrize("blank", sorted(FILL))
+@pytest.mark.parametrize("blank", sorted(FILL.keys() - {"agreed_on", "review_on"}))
 async def test_a_body_cannot_go_live_with_a_blank_open(empty, blank):
     answer = await empty.adopt(fill={name: value for name, value in FILL.items() if name != blank})
     assert isinstance(answer, FieldErrors)

@@ -60,8 +60,6 @@ async def test_a_secretary_sets_a_body_up_and_the_chair_activates_it(demo, visit
 
 
 async def _complete_details(window):
-    await expect(window.field("fill.agreed_on")).not_to_contain_text("optional")
-    await window.tap(window.dialog, "setup.later")
     await expect(window.field("fill.agreed_on")).to_contain_text("optional")
     await window.fill(**{"fill.agreed_on": "2026-04-14", "fill.review_on": "2027-04-14"})
     await window.send()

@@ -26,12 +26,16 @@ def test_only_what_can_stay_empty_is_said_to_be_optional_unless_not_all_of_it_is
         blocks = founding.blanks(brief(fill={}), SAY, **more)["blocks"]
         return {one["block_id"] for one in blocks if one["type"] == "input" and one["optional"]}
 
-    assert optional() == {"fill.other_members"}
+    assert optional() == {"fill.other_members", "fill.agreed_on", "fill.review_on"}
     assert {"fill.cluster_name", "fill.agreed_on"} <= optional(later=True)
     later = [
-        [one["action_id"] for one in buttons(founding.blanks(brief(), SAY, later=way)["blocks"])] for way in (0, 1)
+        [
+            one["action_id"]
+            for one in buttons(founding.blanks(brief(source="pcpg", fill={}), SAY, later=way, number=2)["blocks"])
+        ]
+        for way in (0, 1)
     ]
-    assert later == [["setup.later"], []]
+    assert later == [["setup.back", "setup.later"], ["setup.back"]]
 
 
 def test_whoever_sets_a_body_up_without_a_seat_is_taken_to_be_its_secretariat():
