@@ -24,6 +24,7 @@ from bot.services.bodies.appointments import settle
 from bot.services.bodies.double_roles import CheckMembers, ask_to_check, needs_asking
 from bot.services.bodies.holders import SettlePlaces
 from bot.services.bodies.practice import EndPractice, end_practice
+from bot.services.bodies.signatory_contacts import CheckSignatories, has_unreported_contacts, report_contacts
 from bot.services.bodies.terms_versions import BringIntoForce, bring_into_force
 from bot.services.deadlines.cover_periods import update_cover
 from bot.services.deadlines.due_votes import close_due
@@ -130,12 +131,15 @@ async def report_changed_balances(store: Store) -> None:
 
 
 async def ask_to_check_members(store: Store) -> None:
-    """After an upgrade, ask once about each committee in which someone holds an office and an ordinary place."""
+    """Ask once about anyone who holds an office and an ordinary place, and about any signatory who can't sign."""
     with contextlib.suppress(NotStoredError):
         for body in await store.bodies():
             query = CheckMembers(act=_system_act(body.team), body=body.id)
             if await store.read(needs_asking, query):
                 await _run_step(store, ask_to_check, query)
+            check = CheckSignatories(act=_system_act(body.team), body=body.id)
+            if await store.read(has_unreported_contacts, check):
+                await _run_step(store, report_contacts, check)
 
 
 async def store_outstanding_headings(store: Store) -> None:

@@ -157,7 +157,7 @@ class MemberMail:
             is_emailed = message.sent_channel.startswith(EMAILED)
             await self.store.mark_sent(message, location if is_emailed else message.sent_channel, message.sent_ts)
             return None
-        languages = tongues(BOTH if envelope.address.both_languages else language)
+        languages = tongues(BOTH if envelope.both_languages else language)
         languages = tuple(words.at(self.clock.now()).away() for words in languages)
         texts = tuple((words, text) for words in languages if (text := views.write_text(kind, about, data, words)))
         is_overtaken = message.tried_at and views.is_overtaken(kind, about, data, message.tried_at, self.clock.now())

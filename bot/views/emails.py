@@ -374,7 +374,7 @@ def _write_small_print(kind: str, envelope: Envelope, words: Words, *, has_link:
     who = who if envelope.contacts else words.say("email-secretary")
     who = words.say("contact-called", name=who, email=envelope.reply_to) if envelope.reply_to else who
     keys = ["email-sign-in"] if kind == WELCOME and has_link else []
-    keys += ["email-language"] if has_link and envelope.address.both_languages else []
+    keys += ["email-language"] if has_link and envelope.both_languages else []
     keys += ["email-invitation"] if envelope.meeting is not None and not envelope.meeting.cancelled else []
     lines = [words.say(key) for key in (*keys, "email-not-a-vote")]
     return "\n".join(

@@ -58,7 +58,8 @@ async def test_a_body_is_set_up_in_steps_and_goes_live_by_a_second_person(worksp
     members = (await slack.command("U0LEAD", GENERAL, "/quorate members")).as_json()["text"]
     assert "Members of Blaenau Cluster" in members
     assert "9 vacancies" in members
-    assert "Ann Lee (ann@example.org), not in Slack" in members
+    assert "Ann Lee (by email)" in members
+    assert "not in Slack" not in members
     await slack.command("U0LEAD", GENERAL, "/quorate report")
     assert "Regional Board isn’t in this workspace." in shown(workspace, "U0LEAD")[1]
 
@@ -200,16 +201,16 @@ async def test_somebody_outside_slack_is_entered_changed_and_ended(workspace):
         await slack.command(user, CHANNEL, "/quorate outside")
         return await slack.submit(user, {"agreed": "Minute 3", **values})
 
-    entered = {"contact": "new", "office": "signatory", "name": "Ann Lee"}
+    entered = {"contact": "new", "office": "secretariat", "name": "Ann Lee"}
     assert "has no email address" in (await outside(**entered, email="ann")).errors["email"]
     await slack.close(user)
     await outside(**entered, email="ann@example.org")
-    await workspace.whispered(user, "Officer added. Authorised signatory: Ann Lee (ann@example.org)")
+    await workspace.whispered(user, "Officer added. Secretary: Ann Lee (ann@example.org)")
     await slack.command(user, CHANNEL, "/quorate outside")
     (who,) = (one for one in slack.view(user)["blocks"] if one.get("block_id") == "contact")
     ident = who["element"]["options"][-1]["value"]
     await slack.submit(user, {"agreed": "Minute 4", "contact": ident, "email": "a.lee@example.org"})
-    await workspace.whispered(user, "Officer updated. Authorised signatory: Ann Lee (a.lee@example.org)")
+    await workspace.whispered(user, "Officer updated. Secretary: Ann Lee (a.lee@example.org)")
     members = (await slack.command(user, CHANNEL, "/quorate members")).as_json()["text"]
     assert "a.lee@example.org" in members
     assert "ann@example.org" not in members

@@ -124,7 +124,7 @@ async def _render_step(desk: HandlerContext, brief: DraftBrief, step: str, words
             remarks, channel = await asyncio.gather(
                 remarks_in_time(desk, brief.draft), look_at(desk, brief.draft.channel)
             )
-            return review(brief, remarks, words, public=channel.public)
+            return review(brief, remarks, words, public=channel.public, can_email=desk.can_email)
 
 
 def _list_shipped_terms() -> list[tuple[str, str]]:

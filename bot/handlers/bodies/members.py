@@ -109,6 +109,8 @@ async def record(desk: HandlerContext, tap: Interaction) -> Answer:
     text = handovers.receipt(result, words) if isinstance(result, HandoverAsked) else _describe_change(result, words)
     if not isinstance(result, AppointmentEnded) and (address := describe_typed_address(tap, words)):
         text = f"{text} {address}"
+        if not desk.can_email:
+            text = f"{text} {words.say('email-off', who=own(tap.entered('person'), 100))}"
     if isinstance(result, Appointed) and result.succession is None and tap.entered("is_present"):
         act = replace(tap.act, request=f"{tap.act.request}:present")
         seated = await desk.run(take_seat, TakeSeat(act=act, meeting=get_meeting_below(tap), person=result.person))

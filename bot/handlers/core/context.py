@@ -20,6 +20,7 @@ from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.open_homes import OpenHomes
 from bot.handlers.core.vote_rate import VoteRate
 from bot.oauth.accounts import Accounts
+from bot.page_links import can_serve_pages
 from bot.rules.facts.findings import Refusal
 from bot.services.bodies.audience import Audience, AudienceQuery, read_private_audience
 from bot.services.common.fields import FieldErrors
@@ -113,6 +114,11 @@ class HandlerContext:
     def reads_files(self) -> bool:
         """Whether the app may download files that people upload in this workspace."""
         return self.files if self.accounts is None else self.accounts.may(TEAM.get(), "files:read")
+
+    @property
+    def can_email(self) -> bool:
+        """Whether people can take part by email, which needs both a mail server and their web page."""
+        return self.mails and can_serve_pages(self.site)
 
     def begin(self) -> None:
         """Reset the state for a new request, and start its deadline."""

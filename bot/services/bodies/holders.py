@@ -17,6 +17,7 @@ from bot.services.bodies.handover_requests import refresh_handover_requests
 from bot.services.bodies.leavers import end_earlier_cover, end_leavers_cover
 from bot.services.bodies.office_moves import OFFICE_PLACES, is_office_move, list_coming_moves
 from bot.services.bodies.seating import find_free_seat, find_promised, get_title, list_coming_elections, outlasts_office
+from bot.services.bodies.signatory_contacts import end_appointed_contacts
 from bot.services.common.messages import describe_body, notify_about_body
 from bot.services.decisions.proposals import reassign_proposals
 from bot.services.decisions.successors import reseat_interests
@@ -388,6 +389,8 @@ def _take_place(tx: Transaction, appointment: Appointment) -> None:
             tx.attend(appointment.body, appointment.place, appointment.person)
         case PlaceKind.OFFICE:
             tx.name_officer(appointment.body, appointment.place, appointment.person)
+            if (body := tx.body(appointment.body)) is not None:
+                end_appointed_contacts(tx, body)
     pass_on_requests(tx, appointment)
 
 

@@ -10,11 +10,15 @@ from bot.rules.facts.findings import Refusal
 from bot.services.common.permissions import check_role
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.places import roles_in
+from bot.terms.bank_holidays import split_calendar, why_unknown
 from storage.facts import Act, Person
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
+    from collections.abc import Iterable
+
     from storage.facts import Body
+    from storage.facts.addresses import Address
     from storage.transaction import Transaction
 
 ENGLISH = "en"
@@ -134,3 +138,13 @@ def channel_language(tx: Transaction, query: ChannelLanguageQuery) -> str:
     """Return the language for a channel message: that of its body, or of the channel's body, or English."""
     body = (tx.body(query.body) if query.body else None) or tx.body_in_channel(query.channel)
     return body.language if body is not None else ENGLISH
+
+
+def gets_both_languages(tx: Transaction, address: Address, bodies: Iterable[Body]) -> bool:
+    """Return whether a reader has chosen no language, and one of these committees is in Wales or uses Welsh."""
+    return address.both_languages and any(body.language != ENGLISH or _is_in_wales(tx, body) for body in bodies)
+
+
+def _is_in_wales(tx: Transaction, body: Body) -> bool:
+    calendar = tx.terms(body.terms).holidays
+    return not why_unknown(calendar) and split_calendar(calendar)[0] == "Wales"

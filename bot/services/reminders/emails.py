@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 from bot.services.bodies.channels import ALERTS
 from bot.services.bodies.contacts import REPLIES
 from bot.services.bodies.holders import today
+from bot.services.bodies.languages import gets_both_languages
 from bot.services.common.messages import notify_about_body
 from bot.services.common.outside_copies import list_outside, select_outside
 from bot.services.people.in_body import bodies_of, has_part
@@ -86,6 +87,7 @@ class Envelope:
     due_at: datetime
     is_unasked: bool = False
     """Whether this withdraws a vote about which the reader was sent nothing."""
+    both_languages: bool = False
 
 
 def read_envelope(tx: Transaction, query: EmailQuery) -> Envelope | None:
@@ -94,7 +96,8 @@ def read_envelope(tx: Transaction, query: EmailQuery) -> Envelope | None:
     is_old = message.kind == TO_OLD_ADDRESS
     if (address := tx.address(str(message.data["address"])) if is_old else tx.address_of(message.to)) is None:
         return None
-    body = next(iter(_list_bodies(tx, message)), None)
+    concerned = _list_bodies(tx, message)
+    body = next(iter(concerned), None)
     chairs, secretaries = in_charge(tx, body.id, tx.terms(body.terms)) if body else (frozenset(), frozenset())
     officers = tx.people(sorted(secretaries - {message.to} or chairs - {message.to}))
     replies = tx.contacts(body.id, REPLIES) if body else ()
@@ -109,6 +112,7 @@ def read_envelope(tx: Transaction, query: EmailQuery) -> Envelope | None:
         meeting=build_invitation(tx, body, message) if body else None,
         needs_welcome=not is_old and body is not None and tx.posted_at(f"{WELCOME}:{address.id}:{message.to}") is None,
         due_at=tx.posted_at(message.key) or tx.now(),
+        both_languages=gets_both_languages(tx, address, concerned),
         is_unasked=message.kind == "withdrawn" and not _has_heard_of_vote(tx, message),
     )
 

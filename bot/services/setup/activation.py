@@ -18,9 +18,10 @@ from bot.services.bodies.terms_versions import NewVersion, add_version, check_cu
 from bot.services.common.fields import FieldErrors, clean_text
 from bot.services.common.messages import describe_body, notify_channel
 from bot.services.common.refusals import refuse_in, refuse_unknown
-from bot.services.people.by_email import list_invitees
+from bot.services.people.by_email import check_invitees, list_invitees
 from bot.services.people.parents import find_parent_by_terms
 from bot.services.people.places import as_written, list_needed_offices
+from bot.services.record.signatories import bar_in_draft
 from bot.services.setup.approval import (
     Approval,
     Difference,
@@ -45,6 +46,7 @@ from bot.services.setup.drafts import (
 from bot.services.setup.offers import changes_of
 from bot.services.setup.people import ALL, first_days, posts, told_days
 from bot.services.setup.role_ids import rename_in_cases
+from bot.services.setup.signatories import invite_signatories
 from bot.services.setup.title_bands import COSTS
 from storage.facts import Act, Body, Draft, DraftState
 from storage.queries.inbox import service_result
@@ -129,6 +131,7 @@ def _queue_request(tx: Transaction, draft: Draft, terms: Terms, person: str, ext
 
     `extra` is added to the message's data, and must include the draft's `state`.
     """
+    draft = invite_signatories(draft, terms)
     body = _as_body(draft)
     data = {
         **describe_body(body, terms),
@@ -256,7 +259,7 @@ def _activate(tx: Transaction, draft: Draft, terms: Terms) -> str | Finding:
     """Create the body or add its new terms. Return the body's ID, or a problem that arose since submission."""
     if draft.body is not None:
         return _add_terms_version(tx, draft)
-    draft = _drop_removed_roles(draft, terms)
+    draft = _invite_if_allowed(tx, _drop_removed_roles(draft, terms), terms)
     command = AdoptBody(
         act=tx.act,
         key=draft.key,
@@ -282,6 +285,13 @@ def _activate(tx: Transaction, draft: Draft, terms: Terms) -> str | Finding:
         notify_channel(tx, "body-live", body, body.id, describe_body(body, terms))
         welcome_members(tx, body, terms)
     return adopted.body
+
+
+def _invite_if_allowed(tx: Transaction, draft: Draft, terms: Terms) -> Draft:
+    """Earlier releases sent typed signatories for approval unchecked. If they fail the checks, they stay contacts."""
+    invited = invite_signatories(draft, terms)
+    errors = check_invitees(tx, ((post.name, post.person) for post in posts(invited, terms)))
+    return draft if errors or bar_in_draft(tx, invited, terms) is not None else invited
 
 
 def _drop_removed_roles(draft: Draft, terms: Terms) -> Draft:

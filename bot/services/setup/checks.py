@@ -17,6 +17,7 @@ from bot.services.people.places import in_charge
 from bot.services.record.signatories import bar_in_draft
 from bot.services.setup.drafts import has_unfinished_interview
 from bot.services.setup.people import posts
+from bot.services.setup.signatories import invite_signatories
 from storage.facts import DraftState
 
 if TYPE_CHECKING:
@@ -38,6 +39,7 @@ def wanting(tx: Transaction, draft: Draft, terms: Terms | None) -> dict[str, Fin
         errors["source"] = Finding(code="rules-unset", met=False, reading="entry")
     if draft.body is not None:
         return errors | _check_change(tx, draft, terms)
+    draft = invite_signatories(draft, terms)
     errors |= _check_pending(tx, draft)
     errors |= identity_errors(tx, key=draft.key, name=draft.name, channel=draft.channel)
     errors |= check_invitees(tx, ((post.name, post.person) for post in posts(draft, terms)))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from typing import TYPE_CHECKING, Any
 
@@ -14,10 +14,12 @@ from bot.rules.terms.reading import read_terms
 from bot.services.bodies.holders import today
 from bot.services.bodies.parent_naming import read_parent
 from bot.services.common.fields import FieldErrors, clean_text, explain_bad_email
-from bot.services.people.by_email import parse_invitee
+from bot.services.people.by_email import check_invitees, parse_invitee
 from bot.services.people.in_body import may_sit
 from bot.services.people.on_decision import SECRETARIAT
+from bot.services.people.seats import signing_office
 from bot.services.setup.drafts import DraftSaved, draft_of, saved
+from bot.services.setup.signatories import list_typed_signatories
 from storage.facts import Act
 
 if TYPE_CHECKING:
@@ -144,15 +146,16 @@ def name_officers(tx: Transaction, command: NameOfficers) -> DraftSaved | FieldE
         for person in people:
             if not _can_hold_role(tx, person, looked_up=command.looked_up):
                 errors[f"officers.{office}"] = _report_unknown(person)
+    terms = read_terms(draft.terms, draft.fill) if draft.terms else None
+    if terms is not None:
+        typed = list_typed_signatories(replace(draft, outside=outside), terms)
+        errors |= check_invitees(tx, ((f"outside.{signing_office(terms)}", person) for person in typed))
     above = read_parent(tx, command.above, draft.body or "") if any(command.above.values()) else {}
     if isinstance(above, FieldErrors):
         errors |= above.errors
     if errors or isinstance(above, FieldErrors):
         return FieldErrors(errors=errors)
-    named = {
-        SECRETARIAT: list_secretaries_by_role(draft, read_terms(draft.terms, draft.fill) if draft.terms else None),
-        **command.officers,
-    }
+    named = {SECRETARIAT: list_secretaries_by_role(draft, terms), **command.officers}
     officers = {office: list(people) for office, people in named.items() if people}
     return saved(
         tx, draft, officers=officers, outside={o: contacts for o, contacts in outside.items() if contacts}, above=above

@@ -10,6 +10,7 @@ from datetime import timedelta
 from hmac import compare_digest
 from typing import TYPE_CHECKING
 
+from bot.services.bodies.languages import gets_both_languages
 from bot.services.common.messages import notify_about_body
 from bot.services.people.addresses import CODE_LIFETIME
 from bot.services.web.address_changes import apply_change, list_own_changes
@@ -130,7 +131,7 @@ def ask_for_code(tx: Transaction, command: AskForCode) -> CodeToSend | None:
         email=(change or address).email,
         body_name=bodies[0].name,
         language=person.language,
-        both_languages=address.both_languages,
+        both_languages=gets_both_languages(tx, address, bodies),
         person=person.id,
     )
 
@@ -210,11 +211,12 @@ def find_visitor(tx: Transaction, query: BrowserQuery) -> Visitor | None:
     if browser is None or not is_signed_in(browser, tx.now()) or (person := tx.person(browser.person)) is None:
         return None
     address = tx.address_of(person.id)
+    bodies = list_own_bodies(tx, person.id)
     return Visitor(
         browser=browser,
         person=person,
-        bodies=list_own_bodies(tx, person.id),
-        has_chosen_language=address is None or not address.both_languages,
+        bodies=bodies,
+        has_chosen_language=address is None or not gets_both_languages(tx, address, bodies),
         now=tx.now(),
     )
 

@@ -26,3 +26,16 @@ members-address-never = { $who }: { $email }. Heb fewngofnodi erioed
 members-address-seen = { $who }: { $email }. Mewngofnodi diwethaf: { $day }
 members-address-none = { $who }: dim cyfeiriad e-bost, felly nid yw’n cael negeseuon
 members-address-failing = Nid yw e-byst yn cyrraedd y cyfeiriad hwn
+
+## People who would be unable to do their job
+
+email-off = Ni all { $who } gymryd rhan drwy e-bost nes i’ch gweinyddwr Quorate osod e-bost a’r dudalen we.
+    .sign = Ni all { $who } lofnodi nes i’ch gweinyddwr Quorate osod e-bost a’r dudalen we.
+    .more = { $count } arall
+contact-cannot-act = Gall { $who } gael copïau, ond nid gwneud tasgau. I newid hynny ar ôl cymeradwyo, defnyddiwch Newid aelodau, yna Ychwanegu drwy e-bost.
+contact-cannot-sign = { $body }: ni all { $who } lofnodi, am fod y person ar y rhestr fel cyswllt yn unig.
+    .next = Penodwch y person yn llofnodwr awdurdodedig: defnyddiwch Newid aelodau, yna Ychwanegu drwy e-bost.
+    .ask = Gofynnwch i swyddog arall ({ $body }) benodi’r person yn llofnodwr awdurdodedig gan ddefnyddio Ychwanegu drwy e-bost.
+    .listed = { $who }. Ni all lofnodi heb benodiad
+contact-only-copies = Dim ond copïau y gall y bobl hyn eu cael. Ar gyfer rhywun sy’n llofnodi neu sydd â thasgau, defnyddiwch Newid aelodau, yna Ychwanegu drwy e-bost.
+add-to-channel = Ychwanegwch aelodau newydd sy’n defnyddio Slack at sianel y pwyllgor. Nid yw eu dewis yma yn eu hychwanegu.

@@ -26,3 +26,16 @@ members-address-never = { $who }: { $email }. Has never signed in
 members-address-seen = { $who }: { $email }. Last signed in on { $day }
 members-address-none = { $who }: no email address, so gets no messages
 members-address-failing = Emails to this address are failing
+
+## People who would be unable to do their job
+
+email-off = { $who } can’t take part by email until your Quorate administrator sets up email and the web page.
+    .sign = { $who } can’t sign until your Quorate administrator sets up email and the web page.
+    .more = { $count } more
+contact-cannot-act = { $who } can get copies, but can’t do tasks. To change that after approval, use Change members, then Add someone by email.
+contact-cannot-sign = { $who } can’t sign for { $body }, because they are listed only as a contact.
+    .next = Appoint them as authorised signatory: use Change members, then Add someone by email.
+    .ask = Ask another officer, from { $body }, to appoint them as authorised signatory with Add someone by email.
+    .listed = { $who }. Can’t sign until appointed
+contact-only-copies = These people can only get copies. For someone who signs or has tasks, use Change members, then Add someone by email.
+add-to-channel = Add new members who use Slack to the committee’s channel. Choosing them here doesn’t add them.

@@ -39,6 +39,8 @@ def person_alert(_brief: DecisionBrief | None, data: Data, words: Words) -> Mess
     """Tell the officers that a person can't be reached, which roles they hold and what to do."""
     if "trouble" in data:
         return render_alert(data, words)
+    if "signatory" in data:
+        return _render_contact_alert(data, words)
     seats = data.get("seats")
     titles = [own(str(seat), 100) for seat in seats] if isinstance(seats, list | tuple) else []
     who = person(text_of(data, "person"))
@@ -49,6 +51,15 @@ def person_alert(_brief: DecisionBrief | None, data: Data, words: Words) -> Mess
         return note([*lines, words.say("person-alert-mend")])
     give = button("address.change", words.say("button-address-give"), f"{data['body']}:{data['person']}")
     return note([*lines, words.say("person-alert-email"), words.say("person-alert-mend")], actions("address", give))
+
+
+def _render_contact_alert(data: Data, words: Words) -> Message:
+    """Say that a signatory is only a contact, and who can appoint them."""
+    problem = words.say("contact-cannot-sign", who=own(text_of(data, "signatory"), 300), body=_get_body_name(data))
+    if named_by := text_of(data, "named_by"):
+        return note([problem, words.say("contact-cannot-sign.ask", body=own(named_by, 100))])
+    appoint = button("members.appoint", words.say("button-appoint"), text_of(data, "body"))
+    return note([problem, words.say("contact-cannot-sign.next")], actions("appoint", appoint))
 
 
 def message_alert(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:

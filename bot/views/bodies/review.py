@@ -11,6 +11,7 @@ from bot.services.people.by_email import list_invitees
 from bot.services.setup.drafts import ASKED, NOTHING
 from bot.services.setup.people import ALL, posts, told_days
 from bot.services.setup.reseating import list_unplaced
+from bot.services.setup.signatories import invite_signatories
 from bot.text import Words, body_words, own, person, stress, strong, title_of
 from bot.text.naming import facts_in_words
 from bot.views.bodies.rule_examples import render_examples
@@ -24,6 +25,7 @@ from bot.views.bodies.summary import (
     list_other_entries,
     render_entries,
 )
+from bot.views.bodies.unable import list_unable
 from bot.views.components import form
 from bot.views.components.blocks import (
     Block,
@@ -53,10 +55,13 @@ AS_THEY_ARE = frozenset({"blank", "question", "found", "words", "count", "base",
 """Facts of a linter remark that are shown as written. Other names are replaced by their titles."""
 
 
-def review(brief: DraftBrief, looked: Sequence[Remark] | None, words: Words, *, public: bool = False) -> Block:
+def review(
+    brief: DraftBrief, looked: Sequence[Remark] | None, words: Words, *, public: bool = False, can_email: bool = True
+) -> Block:
     """Render the last set-up step, which reviews the draft.
 
     `looked` holds the linter's remarks, or None while it runs. `public` is whether the channel is public.
+    `can_email` is whether this installation lets people take part by email.
     """
     summary = _summarise(brief, words, is_public=public)
     remarks = looked or ()
@@ -72,6 +77,7 @@ def review(brief: DraftBrief, looked: Sequence[Remark] | None, words: Words, *, 
     blocks += render_entries([Entry(words.say("review-not-ready"), problems)])
     blocks += [_render_buttons(brief, words)] if problems else []
     blocks += [section(gap) for gap in (*list_gaps(summary, words), *_check_people(brief, summary, words))]
+    blocks += map(section, list_unable(summary, words, can_email=can_email))
     blocks.append(section(words.say("review-check")))
     leavers, *entries = list_main_entries(summary, words)
     blocks += [*render_entries([leavers]), context(words.say("review-leavers-next"))] if leavers.lines else []
@@ -80,6 +86,7 @@ def review(brief: DraftBrief, looked: Sequence[Remark] | None, words: Words, *, 
         next_step = _describe_next_step(brief, summary, words, is_checked=looked is not None)
         blocks += render_examples(brief, words) if brief.asked else []
         blocks += [_render_buttons(brief, words), context(next_step)]
+        blocks += [context(words.say("add-to-channel"))] if summary.roles else []
     others = [Entry(words.say("review-warnings"), warnings[:MAX_REMARKS]), *list_other_entries(summary, words)]
     submit = words.say("submit-setup-look" if looked is None else "submit-setup-review")
     return form.modal(
@@ -123,6 +130,7 @@ def _summarise(brief: DraftBrief, words: Words, *, is_public: bool) -> Summary:
             superseded_on=brief.superseded_on,
             about=about,
         )
+    draft = invite_signatories(draft, terms) if terms else draft
     about += [words.say("review-key", key=own(draft.key, 40))] if draft.key else []
     parent = next((body.name for body in brief.parents if body.id == draft.above.get("parent")), None)
     if parent := parent or str(draft.above.get("name") or ""):

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.services.bodies.contacts import REPLIES
+from bot.services.people.seats import signing_office
 from bot.text import Words, own
 from bot.views.bodies.setup import office_title
 from bot.views.components import form
@@ -31,6 +32,7 @@ def keeping(brief: MembersBrief, words: Words) -> Block:
     offices = [
         (office, words.say("office-capital", office=office_title(office, words)))
         for office in (*(held.place for held in brief.places if held.kind is PlaceKind.OFFICE), REPLIES)
+        if office != signing_office(brief.terms)
     ]
     fields = [
         form.chosen(Field(name="contact", label=words.say("contact-who")), people, entered=NEW if not named else ""),
@@ -39,6 +41,7 @@ def keeping(brief: MembersBrief, words: Words) -> Block:
         form.typed(_make_field("name", words), most=NAME),
         form.typed(_make_field("email", words), most=ADDRESS),
         form.typed(Field(name="agreed", label=words.say("appoint-agreed")), lines=True, most=AGREED),
+        context(words.say("contact-only-copies")),
     ]
     intro = context(words.say("contact-intro", body=own(brief.body.name, 100)))
     return form.sheet("members.outside", "contact", [intro, *fields], words, about=brief.body.id)

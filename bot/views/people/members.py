@@ -14,6 +14,7 @@ from bot.services.bodies.handovers import HandoverAsked
 from bot.services.bodies.office_moves import OFFICE_PLACES
 from bot.services.bodies.seating import ANY_OF, Succession
 from bot.services.people.places import list_numbered_seats
+from bot.services.people.seats import signing_office
 from bot.text import Words, body_words, own, person, stress
 from bot.text.naming import count_titles
 from bot.views.bodies.setup import office_title
@@ -140,6 +141,8 @@ def _describe_contact(brief: MembersBrief, number: int, words: Words) -> str:
     contact = brief.contacts[number]
     name, email = own(contact.name, 80), own(contact.email, 80)
     who = words.say("members-outside", name=name, email=email) if email else name
+    if contact.office == signing_office(brief.terms):
+        who = words.say("contact-cannot-sign.listed", who=who)
     return words.say("officer-line", office=office_title(contact.office, words), who=who)
 
 
@@ -244,6 +247,8 @@ def appointing(
                 [("yes", words.say("appoint-present"), "")],
             )
         )
+    if not (signatories_only or words.is_away):
+        fields.append(context(words.say("add-to-channel")))
     intro = context(words.called(own(brief.body.name, 100)))
     about = f"{brief.body.id}:{motion}" if motion else brief.body.id
     return form.sheet("members.appoint", "appoint", [intro, *fields], words, about=about)

@@ -32,8 +32,9 @@ async def test_a_body_goes_live_when_the_second_person_activates_it(either):
     assert (body.id, body.channel) == (live.body, "C0NORTH")
     holders = await either.look(lambda tx: tx.holders(body.id))
     assert (holders["lead"], holders["dental"]) == (PEOPLE["lead"], None)
-    (contact,) = await either.look(lambda tx: tx.contacts(body.id, "signatory"))
-    assert (contact.name, contact.email) == ("Ann Lee", "ann@example.org")
+    (signatory,) = await either.look(lambda tx: tx.officers(body.id, "signatory"))
+    assert (await either.look(lambda tx: tx.address_of(signatory))).email == "ann@example.org"
+    assert await either.look(lambda tx: tx.contacts(body.id)) == ()
     (version,) = await either.look(lambda tx: tx.versions(body.id))
     assert (version.version, version.terms, version.confirmed_by) == (1, body.terms, PEOPLE["lead"])
     assert version.entered_by == SECRETARY

@@ -33,7 +33,7 @@ SHOP = {
 
 OUTSIDER = {
     "contact": "Someone new",
-    "office": "ignatory",
+    "office": "Secretary",
     "name": "Ann Lee",
     "email": "ann@council.example",
     "agreed": "Minute 5",

@@ -41,12 +41,13 @@ def test_a_complete_review_names_the_people_and_the_approver():
     assert view["submit"]["text"] == "Send for approval"
     lines = read(view["blocks"])
     assert lines[1] == "Check these rules against your terms of reference."
-    assert lines[lines.index("People") :][:7] == [
+    assert lines[lines.index("People") :][:8] == [
         "People",
         "1 member, 11 vacancies",
         "Lead: Carys Llewellyn",
         "Secretary: @U0SIGNATORY",
-        "Signatory: Blaenau Cluster (ann@example.org)",
+        "Signatory: Blaenau Cluster",
+        "Taking part by email: Blaenau Cluster (ann@example.org)",
         "The numbers above assume that every role is filled.",
         "Test these rules. What do your own terms of reference say?",
     ]
@@ -111,3 +112,12 @@ def test_a_request_queued_without_the_rules_still_shows_its_answers_and_buttons(
 
 def test_the_released_confirmation_page_names_the_approver():
     assert "You’ll get a message when @U0LEAD responds." in read(submitted(["U0LEAD"], SAY)["blocks"])
+
+
+def test_the_review_names_everyone_who_could_not_do_their_job():
+    outside = {"signatory": [["Ann Lee", "ann@example.org"]], "secretariat": [["Cai Rees", "cai@example.org"]]}
+    draft = ready(outside=outside, seats={"lead": "U0LEAD", "gp": "Bob Ray <bob@example.org>"})
+    warnings = ("Ann Lee can’t sign", "Bob Ray can’t take part", "Cai Rees can get copies, but", "Add new members")
+    for can_email in (False, True):
+        text = " ".join(read(review(draft, (), SAY, can_email=can_email)["blocks"]))
+        assert [warning in text for warning in warnings] == [not can_email, not can_email, True, True]
