@@ -20,7 +20,7 @@ async def test_a_body_is_set_up_in_steps_and_goes_live_by_a_second_person(worksp
     assert (await slack.submit(user, {"roster": listed})).result == "update"
     name, seen = shown(workspace, user)
     assert name == "setup.list"
-    assert "3 rows are unclear" in seen
+    assert "2 rows are unclear" in seen
     assert "Row 6: there’s no role called “dentl”. The closest is “Dental Collaborative Lead”." in seen
     assert "Carys Llewellyn, since 1 Apr" in seen
     said = {"place.6": "nobody", "person.7": "nobody", "person.8": "U0NURSING"}

@@ -11,9 +11,11 @@ from bot.imports.people import readings
 from bot.rules.facts.problems import near
 from bot.rules.terms.numbered import RoleGroup, group_roles
 from bot.rules.terms.titles import names_of
+from bot.services.imports.closest import RoleTitles
 from bot.services.imports.organisations import Organisations
 from bot.services.people.names import near_names, plain_name
 from bot.services.people.places import list_needed_places, list_ordinary_seats
+from bot.services.people.seats import signing_office
 from storage.facts import PlaceKind
 
 if TYPE_CHECKING:
@@ -112,6 +114,9 @@ class KnownPlaces:
         ordinary = find_ordinary_role(terms)
         self.ordinary = self.copies[PlaceKind.SEAT, ordinary.seats[0]] if ordinary else []
         self.ordinary_title = ordinary.title if ordinary else ""
+        self.has_ordinary_seats = bool(list_ordinary_seats(terms))
+        self.titles = RoleTitles((name, self._get_first(place)) for name, place in _called(terms))
+        self.signatory = (PlaceKind.OFFICE, signing_office(terms))
         self.organisations = Organisations(terms)
         self.chair = (PlaceKind.SEAT, terms.chair or "")
         self._voting = {(PlaceKind.SEAT, seat.id) for seat in terms.seats if seat.votes}

@@ -23,7 +23,7 @@ from bot.rules.facts.findings import Finding
 from bot.rules.parsing.addresses import has_stray_words, straighten, to_sendable
 from bot.services.imports.known import KnownPeople, KnownPlaces
 from bot.services.imports.roles import Kind, Role, RoleFinder, is_bare_role
-from bot.services.imports.rosters import IN_POST, NOBODY, OUTSIDE, Claim, Doubt, Entry, Place, Roster
+from bot.services.imports.rosters import BOTH, IN_POST, NOBODY, OUTSIDE, Claim, Doubt, Entry, Place, Roster
 from bot.services.imports.seating import Seating
 from bot.services.people.by_email import format_invitee, is_usable
 from bot.services.people.in_body import may_sit
@@ -33,7 +33,7 @@ from bot.terms.date_order import find_date_order
 from storage.facts import PersonKind, PlaceKind
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
+    from collections.abc import Collection, Iterable, Sequence
 
     from bot.rules.facts.findings import Fact
     from bot.rules.terms.parts import Terms
@@ -43,6 +43,7 @@ if TYPE_CHECKING:
 Named = tuple[str, str]
 """A name and an email address, either of which may be missing."""
 _AND = re.compile(r"^(?:and|&) ")
+_CLASHES = frozenset({"row-place-taken", "row-place-vacant"})
 MAX_SUGGESTED = 100
 _MAX_QUOTED = 100
 _MAX_SHARING = 4
@@ -59,6 +60,9 @@ def read_roster(
     *,
     owners: Mapping[str, str] | None = None,
     can_add_roles: bool = False,
+    shareable: Collection[Place] = (),
+    is_on_form: bool = False,
+    is_preview: bool = False,
 ) -> Roster:
     """Parse a table of people and their places. Headings are optional, and columns may be in any order.
 
@@ -70,6 +74,10 @@ def read_roster(
     already has each address, and such a person is matched by address only.
 
     With `can_add_roles`, people for whom the terms have no room get provisional places, which the caller must create.
+    So does a second person in a `shareable` role, if an answer says so.
+
+    On the set-up form, a signatory is read as a member is. In a committee file, they can be a contact.
+    Only a preview presets the closest role. It is saved when the form sends it back as an answer, and so never unseen.
     """
     try:
         table = read_table(text)
@@ -80,7 +88,18 @@ def read_roster(
     dates = find_file_order((cell for row in table.rows for cell in row.cells), find_date_order(terms))
     places, said = KnownPlaces(terms), said or {}
     make_seating = partial(Seating, places, said, can_add_roles and bool(places.ordinary))
-    make_reader = partial(_Reader, places, known, said, now, owners or {}, dates=dates)
+    make_reader = partial(
+        _Reader,
+        places,
+        known,
+        said,
+        now,
+        owners or {},
+        dates=dates,
+        shareable=shareable,
+        is_on_form=is_on_form,
+        is_preview=is_preview,
+    )
     first = make_reader(make_seating())
     roster = _read_rows(first, table)
     # What an address or a name means can depend on later rows, so the list may be read twice.
@@ -119,7 +138,7 @@ def _read_rows(reader: _Reader, table: Table) -> Roster:
     standings.enter_section(table.title)
     for row in columns.titles:
         reader.skip(row, standings)
-    finder = RoleFinder(reader.places, columns, rows, reader.is_person) if reader.places.copies else None
+    finder = RoleFinder(reader.places, columns, rows, reader.is_person) if places.has_ordinary_seats else None
     for written in rows:
         row, role = finder.read(written) if finder else (written, Role(kind=Kind.KNOWN, called=written[columns.place]))
         role = reader.match_organisation(row, columns, role)
@@ -151,6 +170,9 @@ class _Reader:
     invitees: dict[str, str] = field(default_factory=dict)
     """Each person who could take part by email, by address, as the first of their rows spells them."""
     dates: FileDates = field(default_factory=FileDates)
+    shareable: Collection[Place] = ()
+    is_on_form: bool = False
+    is_preview: bool = False
     roster: Roster = field(default_factory=Roster)
     asked: set[str] = field(default_factory=set)
     """The field names of the questions so far."""
@@ -194,7 +216,8 @@ class _Reader:
             return True
         if self.places.copies and len(cells) == 1 and (is_group_heading(cells[0]) or column_kind(cells[0])):
             return not role.title or not name
-        is_vacancy = role.kind is Kind.ORDINARY and is_nobody(name) and any(map(str.isalpha, name))
+        says_vacant = is_nobody(name) and any(map(str.isalpha, name))
+        is_vacancy = says_vacant and (role.kind is Kind.ORDINARY or self._has_preset(row, columns, role))
         if is_vacancy or self.is_place(called) or (len(cells) == 1 and self.is_person(called)):
             return False
         is_repeat = any(columns.headings) and len(cells) > 1 and all(map(column_kind, (called, name)))
@@ -224,6 +247,7 @@ class _Reader:
         plain |= {columns.person, columns.first, columns.last} if self.is_person(name) else set()
         no_vote = standings.find_non_voting_words(row, plain)
         sign = standings.sign_in(row, plain)
+        role = replace(role, is_non_voting=bool(no_vote))
         if no_vote and self.seating.can_add_roles and role.kind is not Kind.KNOWN:
             role = replace(role, kind=Kind.ATTENDING)
         elif sign is None and no_vote and (role.kind is Kind.NAMED or self._has_vote(role)):
@@ -259,7 +283,26 @@ class _Reader:
                 )
         else:
             claim = Claim(row.number, name or email, is_vacant=is_nobody(name) and not email)
-            self._read_claim(row, columns, role, claim, written=(name, email), named=() if claim.is_vacant else named)
+            named = () if claim.is_vacant else named
+            for part, each in enumerate(self._split_role(role) if len(named) == 1 else [role]):
+                self._read_claim(row, columns, each, claim._replace(part=part), written=(name, email), named=named)
+
+    def _split_role(self, role: Role) -> list[Role]:
+        """Return a row's role, or one for each of the two that its title seems to name."""
+        if role.places or self.is_place(role.called) or not self.suggests:
+            return [role]
+        return [replace(role, one_of_two=place) for place in self.places.titles.find_two(role.called)] or [role]
+
+    def _has_preset(self, row: Row, columns: Columns, role: Role) -> bool:
+        return self.is_on_form and self._find_closest(row, columns, role) is not None
+
+    def _find_closest(self, row: Row, columns: Columns, role: Role) -> Place | None:
+        if not self.suggests:
+            return None
+        personal = {columns.person, columns.first, columns.last, columns.email}
+        beside = " ".join(cell for at, cell in enumerate(row.cells) if at not in personal)
+        place = role.one_of_two or self.places.titles.find_closest(role.called or role.title, beside)
+        return None if place and role.is_non_voting and self.places.is_voting_seat(place) else place
 
     def _read_claim(
         self, row: Row, columns: Columns, role: Role, claim: Claim, *, written: Named, named: tuple[Named, ...]
@@ -271,13 +314,21 @@ class _Reader:
         if matches is None:
             self.roster.repeated.append((row.number, claim.name))
             return
+        if not matches and (alike := self.places.alike(role.called)) and alike[0] in self.shareable:
+            matches = (alike[0],)  # The role is full, so the question is whether to make room.
         if not matches and claim.is_vacant and (self.places.alike(role.called) or role.kind is not Kind.KNOWN):
             self.roster.left_out.append((row.number, " · ".join(filter(None, row.cells))))
             return
         self.roster.states_vacancy |= claim.is_vacant and bool(name)
-        place = matches[0] if len(matches) == 1 else self._ask_place(claim.at, role.called or role.title, matches)
-        if place is None:
+        if len(matches) == 1:
+            place = matches[0]
+        elif (chosen := self._ask_place(claim.at, role, matches, self._find_closest(row, columns, role))) is None:
             return
+        elif self.seating.has_copy(chosen, person):
+            self.roster.repeated.append((row.number, claim.name))
+            return
+        else:
+            place = self.seating.find_free(self.places.copies.get(chosen, ())) or chosen
         self.seating.take(self.roster, place, claim, person)
         since = self._parse_start(row.number, row[columns.since])
         if since is None:
@@ -302,14 +353,15 @@ class _Reader:
     def _identify(self, row: int, name: str, email: str, role: Role) -> tuple[str, str]:
         """Return what tells a row's person from others, and their invitee if they only share a name with someone here.
 
-        Two rows with the name of one person in Slack, and different addresses, may be two people.
+        Two rows with the name of one person in Slack, and different addresses, may be two people. So may two names
+        with one address.
         """
         written, _ = addresses_in(name)
         bare = written[0][0] if len(written) == 1 else name
         address = " ".join(address.lower() for _, address in written or addresses_in(email)[0])
         people = self.people.called(bare) if self.places.copies else ()
         if len(people) != 1:
-            return address, ""
+            return address and f"{plain_name(_tidy_name(bare))} {address}", ""
         if not address or not (role.kind is not Kind.KNOWN or self._has_vote(role)):
             return people[0], ""
         rows = self.seating.addresses.setdefault(people[0], {})
@@ -325,12 +377,19 @@ class _Reader:
             return (people[0] if rows[address] == min(rows.values()) else address), ""
         return (address, answer) if answer == invitees.get(address) else (people[0], "")
 
-    def _ask_place(self, at: str, called: str, matches: tuple[Place, ...]) -> Place | None:
+    def _ask_place(self, at: str, role: Role, matches: tuple[Place, ...], closest: Place | None) -> Place | None:
         """Ask which place a row means. Return None if that is unanswered, or the row is to be left out."""
+        called = role.called or role.title
         near = self.places.near(called) if self.suggests else ()
+        preset = None
+        if closest and (closest in matches or not matches) and not self.places.alike(called):
+            near = (closest, *near)
+            preset = ":".join(closest) if self.is_preview else None
         code = "row-place-several" if matches else "row-place-unknown"
         if not called:
             code = "row-place-missing"
+        if role.one_of_two:
+            code = "row-two-roles"
         facts: dict[str, Fact] = {"name": called, "near": near[0][1] if near else "none"} if called else {}
         if alike := self.places.alike(called):
             code = "row-places-full"
@@ -339,8 +398,7 @@ class _Reader:
         choices = (
             tuple(dict.fromkeys((*likely, *self.places.choices))) if likely and self.suggests else self.places.choices
         )
-        place = self.places.by_choice.get(self._ask(at, "place", choices, code=code, **facts) or "")
-        return place and (self.seating.find_free(self.places.copies.get(place, ())) or place)
+        return self.places.by_choice.get(self._ask(at, "place", choices, preset, code=code, **facts) or "")
 
     def _parse_start(self, row: int, cell: str) -> str | None:
         """Parse a start date to ISO, or "" if there is none. Return None if it is invalid and not yet corrected."""
@@ -381,7 +439,8 @@ class _Reader:
         """Give a place to the named person, or ask who is meant. `at` identifies the row and the person in it."""
         matches = self.people.called(name or email.partition("@")[0])
         near = matches or (self.people.near(name) if self.suggests else ())
-        office = entry.place[0] is PlaceKind.OFFICE
+        must_act = self.is_on_form and entry.place == self.places.signatory
+        office = entry.place[0] is PlaceKind.OFFICE and not must_act
         if not office and not matches:  # The address may have a colleague's name in it, although the row has another.
             near = tuple(dict.fromkeys((*near, *self.people.called(email.partition("@")[0]))))
         outside = (name or straighten(email), straighten(email))
@@ -428,11 +487,21 @@ class _Reader:
         return {plain_name(self.owners[address])} if address in self.owners else set()
 
     def _ask_holder(self, entry: Entry, named: tuple[tuple[str, str], ...], at: str) -> None:
-        """Ask which of several people named in a row holds the seat, because it can have only one holder."""
+        """Ask which of several people named in a row holds the role, or whether they all do."""
         near = self.people.near if self.suggests and len(named) <= _MAX_SHARING else lambda _: ()
         choices = dict.fromkeys(ident for name, _ in named for ident in self.people.called(name) or near(name))
         names = " / ".join(name or email for name, email in named)
-        self._add_entry(entry, self._ask(at, "person", tuple(choices), code="row-two-people", name=names), at)
+        both = (BOTH,) if entry.place in self.shareable else ()
+        code = "row-role-shared" if both else "row-two-people"
+        answer = self._ask(at, "person", (*choices, *both), code=code, name=names)
+        if answer != BOTH:
+            self._add_entry(entry, answer, at)
+            return
+        self._add_person(entry, *named[0], f"{at}.1")
+        for number, (name, email) in enumerate(named[1:], start=2):
+            free = self.seating.find_free(self.places.copies.get(entry.place, ()))
+            further = replace(entry, place=free) if free else self.roster.share(entry, f"{at}.{number}")
+            self._add_person(further, name, email, f"{at}.{number}")
 
     def _add_entry(self, entry: Entry, person: str | None, at: str, outside: tuple[str, str] = ("", "")) -> None:
         """Add an entry to the roster, asking first if an earlier row gave the place to someone else.
@@ -440,14 +509,31 @@ class _Reader:
         `person` is None while a question about them is unanswered, and nothing is added until then. `at` identifies the
         row in questions. `outside` is the name and email address of someone outside Slack.
         """
+        if person is None or self.roster.is_sharing(entry.place, person):
+            return
         held = self.roster.held(entry.place)
-        if person is not None and held and held != person and f"person.{at}" not in self.asked:
-            name, choices = self.people.names.get(held, held), tuple(ident for ident in (held, person) if ident)
-            person = self._ask(at, "person", choices, code="row-place-taken", name=name)
-        if person == OUTSIDE:
+        answer = self._ask_if_taken(entry.place, "" if person == NOBODY else person, at)
+        if answer == BOTH:
+            entry = self.roster.share(entry, at)
+            answer = person
+        elif held and answer == held and (person != held or not entry.since):
+            return  # The earlier row stands, with its date.
+        if answer == OUTSIDE:
             self.roster.enter(replace(entry, outside=(outside,)))
-        elif person is not None:
-            self.roster.enter(replace(entry, people=(person,) if person not in {"", NOBODY} else ()))
+        elif answer is not None:
+            self.roster.enter(replace(entry, people=(answer,) if answer not in {"", NOBODY} else ()))
+
+    def _ask_if_taken(self, place: Place, person: str, at: str) -> str | None:
+        """Return who has a place: this row's person, unless an earlier row differs and an answer says otherwise."""
+        held = self.roster.held(place)
+        both = (BOTH,) if place in self.shareable else ()
+        if place not in self.roster.entered or held == person or not (held or both):
+            return person
+        about = "holder" if f"person.{at}" in self.asked else "person"
+        choices = (*filter(None, (held, person)), *both)
+        if not held:
+            return self._ask(at, about, choices, code="row-place-vacant")
+        return self._ask(at, about, choices, code="row-place-taken", name=self.people.names.get(held, held))
 
     def _ask(
         self, at: str, about: str, choices: tuple[str, ...], usual: str | None = None, /, *, code: str, **facts: Fact
@@ -455,10 +541,12 @@ class _Reader:
         """Record a question about a row, and return its answer, or `usual` if it has none yet."""
         finding = Finding(code=code, met=False, facts={"row": int(at.partition(".")[0]), **facts}, reading="entry")
         answer = self.said.get(f"{about}.{at}", usual)
+        if (answer == BOTH or code in _CLASHES) and answer not in {*choices, NOBODY}:
+            answer = None  # It was given before a row's role was changed.
         if about == "day" and f"day.{at}" in self.asked:  # The people in one row share its date.
             return answer
         self.asked.add(f"{about}.{at}")
-        self.roster.states_vacancy |= about == "person" and answer == NOBODY
+        self.roster.states_vacancy |= about in {"person", "holder"} and answer == NOBODY
         self.roster.questions.append(Doubt(at=at, about=about, finding=finding, choices=choices, answer=answer))
         return answer
 

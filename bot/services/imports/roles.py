@@ -62,6 +62,10 @@ class Role:
     """With a vote, they would have a role with this title, and not be an ordinary member."""
     places: tuple[Place, ...] = ()
     """The roles that the row's organisation points to, if its title alone names none."""
+    one_of_two: Place | None = None
+    """The role to suggest, if the title seems to name this one and another."""
+    is_non_voting: bool = False
+    """The list says that they have no vote, so no role with one is preset."""
 
 
 def is_role(cell: str, places: KnownPlaces) -> bool:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, NamedTuple
 
 from bot.rules.facts.findings import Finding
@@ -18,6 +18,8 @@ Place = tuple[PlaceKind, str]
 _KEPT_UNDER = {PlaceKind.SEAT: "seats", PlaceKind.ATTENDEE: "attendees", PlaceKind.OFFICE: "officers"}
 NOBODY, OUTSIDE = "nobody", "outside"
 """The possible answers to a question, other than a person or a place."""
+BOTH = "both"
+"""The answer that a role has room for everyone who is listed for it."""
 IN_POST = "in-post"
 """The answer that someone who seemed to have left, or to be a deputy, does hold the role."""
 CHAIR_FIELD, VOTES_FIELD, VACANCIES_FIELD = "chair.0", "votes.0", "vacancies.0"
@@ -56,7 +58,7 @@ class Claim(NamedTuple):
 class Doubt:
     """A question about an unclear row, or about the whole list as row 0.
 
-    `about` is `standing`, `place`, `person`, `namesake` or `day`, or else `chair`, `votes` or `vacancies`.
+    `about` is `standing`, `place`, `person`, `holder`, `namesake` or `day`, or else `chair`, `votes` or `vacancies`.
     """
 
     at: str
@@ -128,6 +130,8 @@ class Roster:
     """The title of each other place that the terms lack. Its ID is provisional."""
     claimed_by: dict[Place, str] = field(default_factory=dict)
     """The name in the row that called for each of those places."""
+    shared: dict[Place, Place] = field(default_factory=dict)
+    """The role that each further place is added to, by that place's provisional ID."""
     unfit: UnfitAnswerError | None = None
     """Why the terms can't have the roles that the list needs."""
 
@@ -157,6 +161,8 @@ class Roster:
         if kind is not PlaceKind.OFFICE:
             if entry.place in self.entered:
                 self.entries = [earlier for earlier in self.entries if earlier.place != entry.place]
+                (self.seats if kind is PlaceKind.SEAT else self.attendees).pop(ident, None)
+                self.since.pop(f"{_KEPT_UNDER[kind]}.{ident}", None)
             self.entered.add(entry.place)
         self.entries.append(entry)
         days = {}
@@ -170,6 +176,16 @@ class Roster:
             (self.seats if kind is PlaceKind.SEAT else self.attendees)[ident] = entry.people[0]
             days = {f"{_KEPT_UNDER[kind]}.{ident}": entry.since}
         self.since |= {name: day for name, day in days.items() if day}
+
+    def share(self, entry: Entry, at: str) -> Entry:
+        """Return an entry with a further place in its role. `at` identifies the row and the person in it."""
+        place = (entry.place[0], f"+{at}")
+        self.shared[place] = entry.place
+        return replace(entry, place=place)
+
+    def is_sharing(self, place: Place, person: str) -> bool:
+        """Tell whether someone already has a place that was added to this role."""
+        return bool(person) and any(self.held(added) == person for added, role in self.shared.items() if role == place)
 
     def drop_second_entries(self) -> None:
         """Add no role without a vote for someone who has another place."""

@@ -23,7 +23,7 @@ _ATTENDEE = "Attendee"
 
 @dataclass(slots=True)
 class Seating:
-    """The places that one reading of a list has given out. A person is a member ID or an address, or "" if unknown."""
+    """The places that one reading of a list has given out. A person is a member ID, a name and address, or ""."""
 
     places: KnownPlaces
     said: Mapping[str, str]
@@ -125,6 +125,10 @@ class Seating:
             roster.read_as.setdefault(role.called, {})[role.title] = None
         return (place,)
 
+    def has_copy(self, place: Place, person: str) -> bool:
+        """Tell whether an earlier row gave someone a seat in this numbered role."""
+        return place in self.places.copies and (self.places.copies[place][0], person) in self._numbered
+
     def find_free(self, alike: Sequence[Place]) -> Place | None:
         """Return the next of some interchangeable seats that no row has taken."""
         seats = self._free.setdefault((alike[0], alike[-1]), iter(alike)) if alike else ()
@@ -138,6 +142,8 @@ class Seating:
     def take(self, roster: Roster, place: Place, claim: Claim, person: str) -> None:
         """Record that a row has a place."""
         self._taken[place] = person
+        if person and place in self.places.copies:
+            self._numbered.add((self.places.copies[place][0], person))
         if place in self.places.copies and self.places.copies[place] is self.places.ordinary:
             roster.ordinary[place] = self.places.ordinary_title
         if self.places.is_voting_seat(place) or (place[0] is PlaceKind.SEAT and place[1].startswith("+")):

@@ -18,6 +18,7 @@ from bot.services.setup.listed_roles import TOPIC, RolePlan, can_fit_roles, move
 from bot.services.setup.people import seated
 from bot.services.setup.reseating import vacate_earlier
 from bot.services.setup.rule_changes import ChangeRule, change_rule
+from bot.services.setup.shared_roles import list_shareable, move_to_shared_roles, plan_shared_roles
 from storage.facts import Act, PlaceKind
 
 if TYPE_CHECKING:
@@ -49,7 +50,7 @@ def listed(tx: Transaction, query: ListQuery) -> Roster | None:
     draft = tx.draft(query.draft)
     if draft is None or draft.started_by != query.act.person or not draft.listed:
         return None
-    return _read(tx, draft, query.said)[0]
+    return _read(tx, draft, query.said, is_preview=True)[0]
 
 
 def take_list(tx: Transaction, command: TakeList) -> DraftSaved | FieldErrors | Refusal:
@@ -66,7 +67,12 @@ def take_list(tx: Transaction, command: TakeList) -> DraftSaved | FieldErrors | 
         fitted = _fit_roles(tx, draft, plan) if roster.unfit is None else None
         if fitted is None:
             return FieldErrors(errors={"roster": ROLES_UNFIT})
-        draft, roster = fitted, move_to_new_roles(roster, plan, read_terms(fitted.terms, fitted.fill))
+        after = read_terms(fitted.terms, fitted.fill)
+        if roster.shared:
+            roster = move_to_shared_roles(roster, plan, read_terms(draft.terms, draft.fill), after)
+        else:
+            roster = move_to_new_roles(roster, plan, after)
+        draft = fitted
 
     vacant = {kind: {entry.place[1]: "" for entry in roster.entries if entry.place[0] is kind} for kind in PlaceKind}
     terms, places = read_terms(draft.terms, draft.fill), roster.seats | roster.attendees
@@ -93,10 +99,23 @@ def _fit_roles(tx: Transaction, draft: Draft, plan: RolePlan) -> Draft | None:
     return replace(fitted, seats={seat: person for seat, person in fitted.seats.items() if seat in seats})
 
 
-def _read(tx: Transaction, draft: Draft, answers: Mapping[str, str]) -> tuple[Roster, RolePlan | None]:
+def _read(
+    tx: Transaction, draft: Draft, answers: Mapping[str, str], *, is_preview: bool = False
+) -> tuple[Roster, RolePlan | None]:
     terms = read_terms(draft.terms, draft.fill)
     can_fit, day = can_fit_roles(draft, terms), today(tx.now(), terms)
     roster = read_roster(
-        draft.listed or "", terms, tx.everybody(), answers, day, owners=read_owners(tx), can_add_roles=can_fit
+        draft.listed or "",
+        terms,
+        tx.everybody(),
+        answers,
+        day,
+        owners=read_owners(tx),
+        can_add_roles=can_fit,
+        shareable=() if can_fit else list_shareable(draft, terms),
+        is_on_form=True,
+        is_preview=is_preview,
     )
+    if roster.shared:
+        return roster, plan_shared_roles(roster, draft, terms)
     return roster, plan_roles(roster, draft, terms, answers) if can_fit and roster.was_read else None

@@ -41,12 +41,12 @@ def can_fit_roles(draft: Draft, terms: Terms) -> bool:
     """Tell whether a list can change the roles: the form can edit them, and one of them is the ordinary members'."""
     if draft.is_interviewed or find_ordinary_role(terms) is None:
         return False
-    return {"voters", "attendees"} <= _read_form(draft, terms).keys()
+    return {"voters", "attendees"} <= read_roles_form(draft, terms).keys()
 
 
 def plan_roles(roster: Roster, draft: Draft, terms: Terms, said: Mapping[str, str]) -> RolePlan:
     """Work out the roles that a list needs, and add the questions about the list as a whole to the roster."""
-    group, form = find_ordinary_role(terms), _read_form(draft, terms)
+    group, form = find_ordinary_role(terms), read_roles_form(draft, terms)
     if group is None:
         return RolePlan()
     plan = RolePlan(ordinary=group.title, titles=_name_new_roles(roster, terms, group))
@@ -57,11 +57,16 @@ def plan_roles(roster: Roster, draft: Draft, terms: Terms, said: Mapping[str, st
     if roster.claims:
         _add_chosen(roster, draft, terms, group)
         plan.values |= _plan_voters(roster, draft, terms, plan, said)
+    check_plan(roster, draft, terms, plan)
+    return plan
+
+
+def check_plan(roster: Roster, draft: Draft, terms: Terms, plan: RolePlan) -> None:
+    """Note on the roster why the form for roles would refuse a plan, if it would."""
     try:
         edit_rule(open_rules(draft, terms), TOPIC, plan.values)
     except UnfitAnswerError as error:
         roster.unfit = error
-    return plan
 
 
 def move_to_new_roles(roster: Roster, plan: RolePlan, terms: Terms) -> Roster:
@@ -83,7 +88,7 @@ def move_to_new_roles(roster: Roster, plan: RolePlan, terms: Terms) -> Roster:
     return moved
 
 
-def _read_form(draft: Draft, terms: Terms) -> dict[str, str]:
+def read_roles_form(draft: Draft, terms: Terms) -> dict[str, str]:
     return {question.name: question.value for question in list_questions(open_rules(draft, terms), TOPIC)}
 
 
@@ -138,7 +143,7 @@ def _plan_voters(roster: Roster, draft: Draft, terms: Terms, plan: RolePlan, sai
     if asks_chair and terms.chair in empty and CHAIR_FIELD not in said:
         empty.remove(terms.chair)
         ordinary = max(ordinary - 1, 0)
-    lines = _read_form(draft, terms)["voters"].splitlines()
+    lines = read_roles_form(draft, terms)["voters"].splitlines()
     vice = terms.vice_chair if terms.vice_chair in empty else None
     spare = terms.seat(vice).shown_title if vice and (PlaceKind.SEAT, vice) not in roster.claims else ""
     spare = spare if spare in lines and _can_remove(draft, terms, lines, spare) else ""

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from bot.imports.cells import column_letter
 from bot.imports.list_headings import DEPUTY, column_kind
 from bot.rules.terms.labels import label_seats
-from bot.services.imports.rosters import IN_POST, NAMES_NOBODY, NOBODY, OUTSIDE, ROLES_UNFIT
+from bot.services.imports.rosters import BOTH, IN_POST, NAMES_NOBODY, NOBODY, OUTSIDE, ROLES_UNFIT
 from bot.services.people.by_email import list_invitees, parse_invitee
 from bot.text import Words, own, stress
 from bot.text.naming import count_titles
@@ -39,6 +39,7 @@ if TYPE_CHECKING:
     from bot.services.imports.rosters import Doubt, Entry, Roster
 
 ROWS_OF_A_SECTION = 5
+_NO_ADDRESS = frozenset({"row-person-unknown", "row-email-taken", "row-email-undeliverable"})
 _MAX_TITLES = 30
 MAX_LEFT_OUT = 10
 """How many skipped rows of each type are quoted. The rest are given by number."""
@@ -49,6 +50,7 @@ def listed(draft: str, roster: Roster, terms: Terms, words: Words) -> Block:
     """Render the form that confirms how a list of members was read. Nothing is saved until it is submitted."""
     titles = {(kind, ident): title for kind, ident, title in _list_places(terms, words)}
     titles |= {place: words.called(title) for place, title in (roster.ordinary | roster.new_roles).items()}
+    titles |= {added: titles[place] for added, place in roster.shared.items()}
     blocks = [number_step("list", words), section(_introduce(roster, words))]
     if roster.unfit is not None:
         why = words.say(f"rules-unfit.{roster.unfit.why}", **roster.unfit.facts)
@@ -119,14 +121,24 @@ def _render_question(
         meant = [(choice, choice.partition(":")) for choice in doubt.choices]
         choices = [(choice, _get_title((kinds[kind], ident), titles, words)) for choice, (kind, _, ident) in meant]
         choices = [(NOBODY, words.say("setup-list-skip")), *choices]
-        return form.chosen(Field(name=doubt.field, label=label), choices, entered=entered)
+        hint = "" if entered else words.say("list-role-hint")
+        return form.chosen(Field(name=doubt.field, label=label, hint=hint), choices, entered=entered)
+    return _render_people(doubt, label, roster, words)
+
+
+def _render_people(doubt: Doubt, label: str, roster: Roster, words: Words) -> Block:
+    """Render the question of who a row means, or of who has a role that is listed twice."""
+    entered = doubt.answer or ""
+    needs_address = doubt.finding.code in _NO_ADDRESS and not list_invitees(doubt.choices)
+    advice = words.say("list-add-address") if needs_address else ""
     people = [(choice, _name_person(choice, roster, words)) for choice in doubt.choices if choice != OUTSIDE]
     if not people or len({name for _, name in people}) < len(people):
-        field = Field(name=doubt.field, label=label, hint=words.say("setup-list-empty"), optional=True)
+        hint = f"{advice} {words.say('setup-list-empty')}".strip()
+        field = Field(name=doubt.field, label=label, hint=hint, optional=True)
         return form.somebody(field, entered="" if entered == NOBODY else entered)
     outside = [(OUTSIDE, words.say("setup-list-outside"))] if OUTSIDE in doubt.choices else []
     choices = [*people, *outside, (NOBODY, words.say("setup-list-nobody"))]
-    return form.chosen(Field(name=doubt.field, label=label), choices, entered=entered)
+    return form.chosen(Field(name=doubt.field, label=label, hint=advice), choices, entered=entered)
 
 
 def _render_choice(doubt: Doubt, label: str, words: Words) -> Block:
@@ -163,6 +175,8 @@ def _list_rows(roster: Roster, titles: Mapping[tuple[PlaceKind, str], str], word
 
 
 def _name_person(person: str, roster: Roster, words: Words) -> str:
+    if person == BOTH:
+        return words.say("list-both")
     return label_invitee(person, words) if parse_invitee(person) else own(roster.names.get(person, person), 100)
 
 

@@ -118,8 +118,13 @@ def typed(field: Field, *, entered: str = "", lines: bool = False, most: int = M
     if least:
         element["min_length"] = least
     if entered:
-        element["initial_value"] = cut(clean(entered), most, "")
+        element["initial_value"] = cut(_clean_table(entered) if lines and "\t" in entered else clean(entered), most, "")
     return _build_input(field, element)
+
+
+def _clean_table(text: str) -> str:
+    """Clean a pasted table, and keep the tabs between its cells."""
+    return "\n".join("\t".join(map(clean, line.split("\t"))) for line in text.splitlines())
 
 
 def report_typing(block: Block, action: str) -> Block:
