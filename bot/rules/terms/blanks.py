@@ -34,3 +34,8 @@ class Blank:
         if self.optional and self.value is None:
             return False
         return self.value is None or (self.kind == "text" and is_gap(str(self.value)))
+
+    @property
+    def is_answered(self) -> bool:
+        """Whether there is an answer to show. A choice always has one."""
+        return not self.open and (self.value is not None or self.kind == "choice")

@@ -30,7 +30,7 @@ lint-blank-needed = Mae’r bwlch “{ $blank }” yn wag, ac mae penderfyniadau
     .why = Nid oes modd penderfynu dim nes ei lenwi.
     .mend = Llenwch y bwlch wrth sefydlu’r pwyllgor. I roi cynnig ar werth nawr, ychwanegwch --fill { $blank }=….
 lint-blank-open = Mae’r bwlch “{ $blank }” yn wag: { $question }
-    .why = Nid oes modd sefydlu pwyllgor nes bod ateb i bob cwestiwn.
+    .why = Nid oes modd sefydlu pwyllgor nes bod ateb i bob cwestiwn gofynnol.
     .mend = Llenwch y bwlch wrth sefydlu’r pwyllgor. I roi cynnig ar werth nawr, ychwanegwch --fill { $blank }=….
 lint-blank-in-words = Mae bwlch o hyd yng ngeiriau’r cymal: “{ $found }”.
     .why = Ni fydd neb yn cael cais am yr hyn sydd ar goll, am nad yw’r cylch gorchwyl yn ei restru fel bwlch.

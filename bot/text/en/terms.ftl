@@ -29,7 +29,7 @@ lint-blank-needed = The blank “{ $blank }” is empty, and decisions depend on
     .why = Nothing can be decided until it’s filled in.
     .mend = Fill it in during set-up. To try a value now, add --fill { $blank }=….
 lint-blank-open = The blank “{ $blank }” is empty: { $question }
-    .why = A committee can’t be set up until every question has an answer.
+    .why = A committee can’t be set up until every required question has an answer.
     .mend = Fill it in during set-up. To try a value now, add --fill { $blank }=….
 lint-blank-in-words = The clause still contains a placeholder: “{ $found }”.
     .why = It’s not listed as a blank, so no one will be asked to fill it in.

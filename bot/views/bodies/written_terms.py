@@ -84,7 +84,7 @@ def nobody(words: Words) -> Block:
 
 
 def _collect_clauses(terms: Terms) -> set[str]:
-    named = {blank.clause for blank in terms.blanks if not blank.open}
+    named = {blank.clause for blank in terms.blanks if blank.is_answered}
     return {*terms.clauses, *(reading.clause for reading in terms.readings.values()), *named}
 
 

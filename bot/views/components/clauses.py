@@ -39,7 +39,7 @@ def clause_text(terms: Terms, clause: str) -> str:
 def beside(terms: Terms, clause: str) -> list[Blank]:
     """Return a clause's filled-in blanks whose values cannot be inserted into its text."""
     text = terms.clauses.get(clause, "")
-    filled = (blank for blank in terms.blanks if blank.clause == clause and not blank.open)
+    filled = (blank for blank in terms.blanks if blank.clause == clause and blank.is_answered)
     return [blank for blank in filled if _fill_blank(text, blank) == text]
 
 

@@ -64,6 +64,10 @@ class TestShipped:
             "three_quarters": 9,
         }
 
+    def test_an_optional_blank_has_no_answer_until_it_is_filled(self):
+        answered = {blank.name for blank in load_terms("pmg", {"monitoring": "Annex 2"}).blanks if blank.is_answered}
+        assert answered == {"monitoring", "abstentions", "deputy_notified", "clear_days"}
+
     def test_a_body_with_every_blank_filled_has_none_open(self):
         values = {
             "cluster_name": "Rhydfelin",

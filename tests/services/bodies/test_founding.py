@@ -49,10 +49,10 @@ async def test_whoever_only_looked_has_begun_nothing(world):
 
 async def test_nothing_goes_live_with_a_blank_open_and_each_is_named(world):
     draft = await started(world)
-    await world.do(fill_blanks, FillBlanks, SECRETARY, draft=draft, values={**VALUES, "review_on": ""})
+    await world.do(fill_blanks, FillBlanks, SECRETARY, draft=draft, values={**VALUES, "cluster_name": ""})
     answer = await world.do(submit_draft, SubmitDraft, SECRETARY, draft=draft)
     assert isinstance(answer, FieldErrors)
-    assert set(answer.errors) == {"fill.review_on", "seats", "officers"}
+    assert set(answer.errors) == {"fill.cluster_name", "seats", "officers"}
     assert len(await world.look(lambda tx: tx.bodies())) == 1
 
 

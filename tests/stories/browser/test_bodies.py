@@ -59,6 +59,20 @@ async def test_a_secretary_sets_a_body_up_and_the_chair_activates_it(demo, visit
     await _appoint(window)
 
 
+async def test_a_required_detail_can_be_left_until_later(demo, visit):
+    world = demo.slack.stage.world
+    world.join(world.channels[GENERAL], world.app.bot_user)
+    window = await visit("U0SECRETARY", GENERAL)
+    await window.type("/quorate setup")
+    await window.fill(source="Pan Cluster Planning Group", name="Powys")
+    await window.send()
+    await expect(window.field("fill.county")).to_contain_text("optional")
+    await window.send()
+    await expect(window.field("fill.executive_sponsor_organisation")).not_to_contain_text("optional")
+    await window.tap(window.dialog, "setup.later")
+    await expect(window.field("fill.executive_sponsor_organisation")).to_contain_text("optional")
+
+
 async def _complete_details(window):
     await expect(window.field("fill.agreed_on")).to_contain_text("optional")
     await window.fill(**{"fill.agreed_on": "2026-04-14", "fill.review_on": "2027-04-14"})
