@@ -14,7 +14,7 @@ if TYPE_CHECKING:
 
     from bot.services.imports.rosters import Place
 
-_JOINING = word_set("of the and for or a ac y yr")
+_JOINING = word_set("of the and for in or a ac y yr")
 _GENERAL = word_set("lead leads rep representative member arweinydd cynrychiolydd aelod")
 """Words that suit any role, and so only break a tie."""
 _JUNIOR = re.compile(rf"vice|assistant|associate|to|is|{DEPUTY_WORDS}")
@@ -50,18 +50,17 @@ class RoleTitles:
 
     def find_two(self, title: str) -> tuple[Place, ...]:
         """Return both roles in a title such as "Cluster Lead and GP Lead", or none."""
-        for joint in _AND.finditer(title[:MAX_LENGTH]):
-            first = self._find_whole(title[: joint.start()])
-            second = first and self._find_whole(title[joint.end() :])
-            if first and second and first != second and not self._find_whole(title):
+        title = title[:MAX_LENGTH].replace("(", "/")
+        for joint in _AND.finditer(title):
+            first = self.find_closest(title[: joint.start()])
+            second = first and self.find_closest(title[joint.end() :])
+            if first and second and first != second and not self._is_one_role(title):
                 return first, second
         return ()
 
-    def _find_whole(self, title: str) -> Place | None:
-        """Return the closest role if it has all of a title's words."""
-        place = self.find_closest(title)
+    def _is_one_role(self, title: str) -> bool:
         words = _find_key_words(title)
-        return place if place and self._count(words, place) == len(words) else None
+        return any(self._count(words, place) == len(words) for place in self._words)
 
     def _count(self, words: set[str], place: Place) -> int:
         return sum(any(_is_same_word(word, known) for known in self._words[place]) for word in words)
