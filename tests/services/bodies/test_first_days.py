@@ -35,8 +35,10 @@ async def test_who_has_no_day_of_their_own_begins_on_the_day_it_goes_live(either
     world = either
     draft = await ready(world)
     assert isinstance(await set_days(world, draft, seats_lead="2026-04-01"), DraftSaved)
-    days = await since(world, await live(world, draft))
-    assert days == {
+    body = await live(world, draft)
+    (signatory,) = await world.look(lambda tx: tx.officers(body, "signatory"))
+    assert await since(world, body) == {
+        ("signatory", signatory): TODAY,
         ("lead", PEOPLE["lead"]): "2026-04-01",
         ("gp", PEOPLE["gp"]): TODAY,
         ("secretariat", SECRETARY): TODAY,
