@@ -163,6 +163,8 @@ async def test_the_approver_sees_changes_that_leave_the_numbers_as_they_were(wor
         "Third Sector", "Charity Sector"
     )
     await save_rule(workspace, "members", {"voters": roles})
+    dental = next(name for name in list_fields(workspace, USER) if name.startswith("members.became.dental"))
+    await workspace.slack.submit(USER, {dental: "no"})  # The similar title is preset as a renaming.
     review = await send_change(workspace)
     assert "Was: All members in post who can vote. Now: All voting roles, even vacant ones." in review
     assert "Dental Collaborative Lead: @U0DENTAL" in review.partition("will lose their role")[2]
@@ -450,6 +452,7 @@ async def test_a_partnership_enters_its_own_roles_and_sees_who_chairs_and_votes(
     await open_rule(workspace, "members")
     roles = ("Head of Finance / Taf UHB", "Leader / Cwm Council")
     await save_rule(workspace, "members", {"voters": "\n".join(roles), "voteless": ""})
+    await workspace.slack.submit(USER, {name: "no" for name in list_fields(workspace, USER) if ".became." in name})
     fields, answers = list_fields(workspace, USER), {}
     for name, line in zip(("new-first-alternate", "new-second-alternate"), roles, strict=True):
         options = {row["text"]["text"]: row["value"] for row in fields[f"members.{name}"]["element"]["options"]}

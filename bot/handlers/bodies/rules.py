@@ -11,12 +11,15 @@ from bot.interview.document import Document
 from bot.interview.documents.read import MAX_BYTES, UnreadableDocumentError, read_in_background, read_text
 from bot.rules.editing.edit import is_placeholder, list_unset
 from bot.rules.editing.history import list_form
+from bot.rules.editing.leads import has_newly_shared_vote
 from bot.rules.editing.members import OFFICERS
 from bot.rules.editing.officers import ASKED_AGAIN, REMOVED, ask_again
+from bot.rules.editing.questions import pick_renamings
+from bot.rules.editing.renaming import ask_about_names
 from bot.rules.editing.shares import name_typed
 from bot.rules.editing.voteless import has_more_voteless_counted
 from bot.rules.facts.findings import Refusal
-from bot.services.common.fields import FieldErrors
+from bot.services.common.fields import FieldErrors, clean_text
 from bot.services.read_models.drafts import DraftQuery, draft_brief
 from bot.services.setup.rule_changes import (
     ChangeRule,
@@ -27,6 +30,7 @@ from bot.services.setup.rule_changes import (
     date_change,
     keep_document,
     open_history,
+    open_rules,
 )
 from bot.text import own
 from bot.views.bodies import rule_clauses, rule_forms
@@ -39,6 +43,7 @@ if TYPE_CHECKING:
     from bot.handlers.bodies.founding_steps import View
     from bot.handlers.core.context import Answer, HandlerContext
     from bot.handlers.core.interactions import Interaction
+    from bot.rules.editing.questions import Question
     from bot.services.read_models.drafts import DraftBrief
     from bot.text import Words
 
@@ -61,6 +66,15 @@ async def _save_date(desk: HandlerContext, tap: Interaction, draft: str) -> obje
     return await desk.run(date_change, DateChange(act=tap.act, draft=draft, **entered))
 
 
+async def _ask_about_names(brief: DraftBrief | None, topic: str, values: Mapping[str, str]) -> list[Question]:
+    if topic != "members" or brief is None or brief.terms is None:
+        return []
+    draft = brief.draft
+    has_people = bool(draft.body) or any((*draft.seats.values(), *draft.attendees.values()))
+    values = {name: clean_text(value, lines=True) for name, value in values.items()}
+    return await asyncio.to_thread(ask_about_names, open_rules(draft, brief.terms), values, has_people=has_people)
+
+
 async def open_form(desk: HandlerContext, tap: Interaction) -> Answer:
     """Show a topic's form in place of the page, first keeping what was entered at the foot of the page."""
     draft, _, topic = tap.value.partition(":")
@@ -79,6 +93,8 @@ async def redraw_form(desk: HandlerContext, tap: Interaction) -> Answer:
         return None
     entered = under(tap, topic.partition(":")[0]) | ({MORE: MORE} if tap.value == MORE else {})
     questions = await asyncio.to_thread(list_form, open_history(brief.draft, brief.terms), topic)
+    if pick_renamings(entered):
+        questions = (*await _ask_about_names(brief, topic, entered), *questions)
     words = await desk.words(tap)
     await desk.update_modal(tap, rule_forms.render_form(draft, topic, questions, brief.terms, words, entered=entered))
     return None
@@ -91,14 +107,19 @@ async def save_form(desk: HandlerContext, tap: Interaction) -> Answer:
     values = under(tap, topic.partition(":")[0])
     answers = {ASKED_AGAIN.get(name, name): value for name, value in values.items()}
     before = await _read_draft(desk, tap)
+    entered = {name: value for name, value in values.items() if name not in ASKED_AGAIN}
+    renamings = await _ask_about_names(before, topic, values)
+    if before and before.terms and any(values.get(row.name) not in row.options for row in renamings):
+        questions = await asyncio.to_thread(list_form, open_history(before.draft, before.terms), topic)
+        asked = (*renamings, *questions)
+        return _update(rule_forms.render_form(draft, topic, asked, before.terms, words, entered=entered))
     result = await desk.run(
         change_rule, ChangeRule(act=tap.act, draft=draft, topic=topic, values=answers, phrases=phrases)
     )
     if isinstance(result, RuleUnfit):
         if result.why == REMOVED and "roles" in result.facts and before is not None and before.terms is not None:
             questions = await asyncio.to_thread(list_form, open_history(before.draft, before.terms), topic)
-            asked = tuple(ask_again(questions, result.facts))
-            entered = {name: value for name, value in values.items() if name not in ASKED_AGAIN}
+            asked = (*renamings, *ask_again(questions, result.facts))
             return _update(rule_forms.render_form(draft, topic, asked, before.terms, words, entered=entered))
         name = result.name if result.name in values else result.name.removesuffix(name_typed(""))
         name = next((new for new, old in ASKED_AGAIN.items() if old == name and new in values), name)
@@ -107,12 +128,20 @@ async def save_form(desk: HandlerContext, tap: Interaction) -> Answer:
     if isinstance(result, Refusal):
         return _update(pages.refusal(result.finding, None, words))
     look_ahead(desk, brief := await _read_draft(desk, tap))
-    unset = list_unset(brief.draft.terms) if brief else ()
-    if before is not None and topic == "members" and is_placeholder(before.draft.terms, topic):
-        unset = (f"{topic}:{OFFICERS}",)  # These can be chosen only now that the roles exist.
-    elif before and brief and before.terms and brief.terms and has_more_voteless_counted(before.terms, brief.terms):
-        unset = ("quorum",)
-    return _update(await view_of(desk, tap, draft, f"rule:{unset[0]}" if unset else "rules"))
+    following = _find_next_form(topic, before, brief) if before and brief else ""
+    return _update(await view_of(desk, tap, draft, f"rule:{following}" if following else "rules"))
+
+
+def _find_next_form(topic: str, before: DraftBrief, brief: DraftBrief) -> str:
+    """Officers and leads can be chosen only once their roles exist."""
+    if topic == "members" and is_placeholder(before.draft.terms, topic):
+        return f"members:{OFFICERS}"
+    if before.terms and brief.terms:
+        if has_newly_shared_vote(before.terms, brief.terms):
+            return f"members:{OFFICERS}"
+        if has_more_voteless_counted(before.terms, brief.terms):
+            return "quorum"
+    return next(iter(list_unset(brief.draft.terms)), "")
 
 
 async def leave_page(desk: HandlerContext, tap: Interaction) -> Answer:

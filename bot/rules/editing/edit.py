@@ -21,6 +21,7 @@ from bot.rules.editing.questions import (
     Source,
     UnfitAnswerError,
     make_id,
+    pick_renamings,
     put,
 )
 from bot.rules.editing.sense import list_faults
@@ -172,7 +173,7 @@ def apply_answers(
     given |= {row.name: "" for row in questions if row.follows and given[row.follows] != OTHER}
     changed = {row.name for row in questions if given[row.name] != tidy_answer(row, row.value)}
     changed -= set() if name in ("confirmed", "business") else {CLAUSE}
-    answers, before = Answers(given, frozenset(changed)), json.loads(json.dumps(source.data))
+    answers, before = Answers(given | pick_renamings(values), frozenset(changed)), json.loads(json.dumps(source.data))
     if changed or name in list_unset(written.data):
         TOPICS[name].write(source, answers)
         keep_voteless_out(source)

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any
 
 from bot.rules.editing.classes import OWN_LIMIT, read_limits
 from bot.rules.editing.edit import Written, apply_answers, list_questions, list_unset, tidy_answer
-from bot.rules.editing.questions import CLAUSE, KEEP, NO, UnfitAnswerError
+from bot.rules.editing.questions import CLAUSE, KEEP, NO, UnfitAnswerError, pick_renamings
 from bot.rules.terms.following import following, proposed
 from bot.rules.terms.reading import TermsError, read_terms
 
@@ -127,7 +127,12 @@ def save_answers(
     }
     clause = typed.pop(CLAUSE, None)
     step = Step(
-        topic=topic, answers=typed, clause=clause, phrases=phrases or {}, left=current.left if topic == "left" else ()
+        topic=topic,
+        answers=typed,
+        clause=clause,
+        context=pick_renamings(values),
+        phrases=phrases or {},
+        left=current.left if topic == "left" else (),
     )
     try:
         _check_asked(current, replace(step, replaced=_read_form(current, topic)))
@@ -172,11 +177,12 @@ def _record(written: Written, step: Step) -> tuple[Written, Step]:
     before = _read_form(written, step.topic)
     edited, answers = apply_answers(written, step.topic, _list_values(step), step.phrases)
     after, changed = _read_form(edited, step.topic), answers.changed - {CLAUSE}
+    used = {name: answers.values[name] for name in sorted(answers.used - changed) if name in before}
     is_first = step.topic in list_unset(written.data)
     return edited, replace(
         step,
         answers={name: answers.values[name] for name in sorted(changed)},
-        context={name: answers.values[name] for name in sorted(answers.used - changed) if name in before},
+        context=used | pick_renamings(step.context),
         replaced={name: before[name] for name in changed},
         is_fixed=is_first or (bool(changed) and (before == after or step.topic == "left")),
     )
@@ -221,6 +227,8 @@ def _amend(history: History, step: Step, edited: Written | None) -> History | No
         written = replay(history.start, history.steps[: places[0]])
         first = _read_form(written, step.topic)
         is_undone = bool(wanted) and _has_answers(first, wanted)
+        if step.answers and not is_undone and any(pick_renamings(other.context) for other in (*earlier, step)):
+            return None  # Those answers hold only for the list that they were asked about.
         steps = list(history.steps[: places[0]])
         for amended in _merge(earlier, step, is_undone=is_undone):
             _check_asked(written, replace(amended, replaced=first))
@@ -233,7 +241,7 @@ def _amend(history: History, step: Step, edited: Written | None) -> History | No
     if is_undone or edited is None:
         is_faithful = _has_answers(form, wanted)
     else:
-        is_faithful = form == shown and _keeps_roles(written, history.current, edited)
+        is_faithful = form == shown and _keeps_roles(written, history, edited)
     if not is_faithful or not _keeps_answers(written, edited or history.current, later, step):
         return None
     return replace(history, steps=(*steps, *later), current=written)
@@ -291,10 +299,16 @@ def _merge(earlier: Sequence[Step], step: Step, *, is_undone: bool) -> list[Step
     return [*merged, step]
 
 
-def _keeps_roles(written: Written, before: Written, after: Written) -> bool:
-    """People are attached to a role's ID, so a role that the form kept must keep that too."""
-    kept, had, has = (set(version.terms.places) for version in (written, before, after))
-    return had & has <= kept
+def _keeps_roles(written: Written, history: History, after: Written) -> bool:
+    """People are attached to a role's ID, so a role that the form kept must keep that too.
+
+    A role that was removed can come back only under its own title.
+    """
+    kept, had, has = (set(version.terms.places) for version in (written, history.current, after))
+    titles = {seat.id: seat.shown_title for seat in history.start.terms.seats if seat.id not in has}
+    return had & has <= kept and all(
+        titles[seat.id] == seat.shown_title for seat in written.terms.seats if seat.id in titles
+    )
 
 
 def _keeps_answers(written: Written, edited: Written, later: Sequence[Step], step: Step) -> bool:

@@ -5,13 +5,15 @@ from __future__ import annotations
 import re
 from collections import Counter
 from dataclasses import replace
-from difflib import SequenceMatcher
 from typing import TYPE_CHECKING
 
+from bot.rules.editing.leads import LEAD, ask_leads, write_lead
 from bot.rules.editing.officers import ALTERNATES, MAX_CHOICES, REMOVED, find_chair_word, follow_chair_title, name_line
 from bot.rules.editing.questions import NEW, NO, Question, Topic, UnfitAnswerError, choose, make_id, put
 from bot.rules.editing.required import check_roles_kept
 from bot.rules.editing.role_lines import Line, find_organisation, read_lines, rename_organisations
+from bot.rules.editing.role_matching import match_roles
+from bot.rules.editing.role_uses import check_named_roles, drop_empty_organisations
 from bot.rules.schema.basics import MAX_SEATS, Office
 from bot.rules.terms.labels import label_seats
 from bot.rules.terms.numbered import list_copy_ids
@@ -20,14 +22,12 @@ if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
 
     from bot.rules.editing.questions import Answers, Data, Source
+    from bot.rules.editing.role_matching import NewLists, OldLists
     from bot.rules.terms.seats import Seat
 
 LISTS = ("voters", "voteless", "attendees")
 MAX_LIST = 3000
-_ALIKE = 50
-"""A title that is less like the old one is a new role, so that no one is moved into it unnoticed."""
 _OFFICES = {"chair": Office.CHAIR, "vice-chair": Office.VICE_CHAIR}
-_SECOND = re.compile(r"\b(?:vice|deputy|is-|dirprwy)", re.IGNORECASE)
 OFFICERS = "officers"
 """The subject of the form that leaves out the lists, and follows a committee's first one."""
 _VICE_CHAIR = re.compile(r"(?:vice|deputy|is|dirprwy)[ -]?(?:chair(?:person|man|woman)?|[cg]adeirydd)", re.IGNORECASE)
@@ -90,6 +90,7 @@ def _ask(source: Source) -> Iterator[Question]:
         options = (*titles, NO) if name != "chair" or not held else titles
         yield choose(name, value, options, titles=titles, takes_new=True, is_rare=bool(alternates))
     yield choose("unit", source.terms.ballots.unit, ("seat", "organisation"))
+    yield from ask_leads(source.terms)
 
 
 def _map_alternates(source: Source) -> dict[str, str]:
@@ -110,6 +111,7 @@ def _write(source: Source, answers: Answers) -> None:
     data = source.data
     if answers.has_changed(*LISTS):
         _write_roles(source, answers)
+    _write_leads(source, answers)
     answers = _identify_officers(source, answers)
     for name, office in _OFFICES.items():
         if answers.has_changed(name):
@@ -126,8 +128,18 @@ def _write(source: Source, answers: Answers) -> None:
         _check_roles(source, answers)
     if answers.has_changed(*LISTS):
         check_roles_kept(source)
+        check_named_roles(source)
+        drop_empty_organisations(source)
     if answers.has_changed(*LISTS, "chair") and (title := _get_chair_title(data)) and source.terms.chair:
         follow_chair_title(data, source.terms.seat(source.terms.chair).shown_title, title)
+
+
+def _write_leads(source: Source, answers: Answers) -> None:
+    changed = sorted(name for name in answers.changed if name.startswith(LEAD))
+    if changed and not answers.has_changed(*LISTS):
+        _settle_seats(source, _list_seats(source))
+    for name in changed:
+        write_lead(source, answers, name)
 
 
 def _get_chair_title(data: Data) -> str:
@@ -183,30 +195,32 @@ def _settle_seats(source: Source, seats: list[Data]) -> None:
             entry["seat"] = held[0]
 
 
-def _write_roles(source: Source, answers: Answers) -> None:
-    groups, order = (
-        _group_entries(source),
-        [] if source.is_placeholder else [seat["id"] for seat in _list_seats(source)],
-    )
+def read_lists(source: Source, answers: Answers) -> tuple[OldLists, NewLists]:
+    """Return the lines of each list as they were, with their entries, and as they have been typed."""
+    groups = _group_entries(source)
     old = {name: [(_describe(entry, source), entry) for entry in entries] for name, entries in groups.items()}
     new = {name: read_lines(answers, name, [line for line, _ in old[name]]) for name in LISTS}
     if (total := sum(line.number for name in ("voters", "voteless") for line in new[name])) > MAX_SEATS:
         raise UnfitAnswerError("voters", "too-many-roles", count=total, most=MAX_SEATS)
     _check_distinct(new, old)
-    matches, taken = (
-        _match_roles(old, new),
-        {*source.terms.places, *(row["id"] for rows in groups.values() for row in rows)},
-    )
-    _keep_officers(source, answers, old["voters"], new["voters"], matches)
+    return old, new
+
+
+def _write_roles(source: Source, answers: Answers) -> None:
+    order = [] if source.is_placeholder else [seat["id"] for seat in _list_seats(source)]
+    old, new = read_lists(source, answers)
+    matches = match_roles(source, answers, old, new)
+    earlier = {entry["id"] for rows in old.values() for _, entry in rows}
+    taken = {*source.terms.places, *earlier}
     _settle_seats(source, [])
     pairs = [(entry, new[name][at]) for (name, at), entry in matches.items() if name != "attendees"]
-    renamed = rename_organisations(source.data, pairs, new["voters"])
+    renamed = rename_organisations(source.data, answers, pairs, new)
     entries: dict[str, list[Data]] = {name: [] for name in LISTS}
     for name, lines in new.items():
         for at, line in enumerate(lines):
             entry = dict(matches.get((name, at)) or {"id": make_id(line.title, taken)})
             taken.add(entry["id"])
-            homes = tuple(renamed.get(home.casefold(), home) for home in line.organisations)
+            homes = tuple(dict.fromkeys(renamed.get(home.casefold(), home) for home in line.organisations))
             entries[name].append(_build_entry(source, entry, line._replace(organisations=homes), name))
     seats = [*entries["voters"], *entries["voteless"]]
     source.data["seats"] = sorted(
@@ -215,7 +229,6 @@ def _write_roles(source: Source, answers: Answers) -> None:
     put(source.data, "attendees", entries["attendees"])
     source.data["membership"] = answers.cite()
     kept = {entry["id"] for rows in entries.values() for entry in rows}
-    earlier = {entry["id"] for rows in groups.values() for entry in rows}
     _pass_on_tasks(source.data, earlier - kept)
     _appoint_vice_chair(source, answers, [entry for entry in entries["voters"] if entry["id"] not in earlier])
 
@@ -229,70 +242,13 @@ def _appoint_vice_chair(source: Source, answers: Answers, added: list[Data]) -> 
         source.data["offices"] = [*source.data.get("offices", ()), answers.cite(office="vice-chair", seat=named[0])]
 
 
-def _check_distinct(new: dict[str, list[Line]], old: dict[str, list[tuple[Line, Data]]]) -> None:
+def _check_distinct(new: NewLists, old: OldLists) -> None:
     before = Counter(line._replace(number=1) for rows in old.values() for line, _ in rows)
     after = Counter(line._replace(number=1) for lines in new.values() for line in lines)
     for name, lines in new.items():
         for line in lines:
             if after[line._replace(number=1)] > max(1, before[line._replace(number=1)]):
                 raise UnfitAnswerError(name, "role-twice", line=line.title)
-
-
-def _match_roles(old: dict[str, list[tuple[Line, Data]]], new: dict[str, list[Line]]) -> dict[tuple[str, int], Data]:
-    """Find each line's earlier entry, so that its holder stays: one with its title, or a similar one in its place."""
-    free = {entry["id"]: (line, entry) for rows in old.values() for line, entry in rows}
-    matches: dict[tuple[str, int], Data] = {}
-    for width in (3, 1):  # The whole line, then its title alone.
-        for place, line in (((name, at), line) for name, lines in new.items() for at, line in enumerate(lines)):
-            same = (name for name, (earlier, _) in free.items() if earlier[:width] == line[:width])
-            if place not in matches and (found := next(same, None)) is not None:
-                matches[place] = free.pop(found)[1]
-    for name, lines in new.items():
-        titles = [line.title for line, _ in old[name]], [line.title for line in lines]
-        for change, start, end, first, last in SequenceMatcher(None, *titles, autojunk=False).get_opcodes():
-            is_renaming = change == "replace" and end - start == last - first
-            for (_, entry), at in zip(old[name][start:end], range(first, last), strict=False) if is_renaming else ():
-                is_alike = _compare_titles(entry["title"], lines[at].title) >= _ALIKE
-                if is_alike and entry["id"] in free and (name, at) not in matches:
-                    matches[name, at] = free.pop(entry["id"])[1]
-    return matches
-
-
-def _compare_titles(old: str, new: str) -> int:
-    """Return the percentage of their letters that two titles share. They are alike if they start in the same way."""
-    if bool(_SECOND.search(old)) is not bool(_SECOND.search(new)):
-        return 0
-    shared = SequenceMatcher(None, old.casefold(), new.casefold()).get_matching_blocks()
-    share = 200 * sum(block.size for block in shared) // (len(old) + len(new))
-    return max(share, _ALIKE) if old[:4].casefold() == new[:4].casefold() else share
-
-
-def _keep_officers(
-    source: Source,
-    answers: Answers,
-    old: list[tuple[Line, Data]],
-    new: list[Line],
-    matches: dict[tuple[str, int], Data],
-) -> None:
-    """Give an officer's role that no line names to a new line, so that its holder stays.
-
-    That is the line that was chosen, or else the one that is most like it, or the only one such as "President". The
-    placeholder for the chair in rules that start from nothing otherwise takes the first line, until it is chosen.
-    """
-    for line, entry in old:
-        if entry["id"] in (source.terms.chair, source.terms.vice_chair) and entry not in matches.values():
-            is_second = entry["id"] == source.terms.vice_chair
-            name, picked = "vice-chair" if is_second else "chair", [answers.values.get(name) for name in _OFFICES]
-            unmatched = [at for at, other in enumerate(new) if other.number == 1 and ("voters", at) not in matches]
-            chosen = [at for at in unmatched if name_line(str(new[at])) == answers.values.get(name)]
-            single = (at for at in unmatched if name_line(str(new[at])) not in picked)
-            free = [at for at in single if bool(_SECOND.search(new[at].title)) is is_second]
-            scores = {at: _compare_titles(line.title, new[at].title) for at in free}
-            alike = [at for at in sorted(free, key=scores.__getitem__, reverse=True) if scores[at] >= _ALIKE]
-            titled = [at for at in free if find_chair_word(new[at].title, is_second=is_second)]
-            titled = titled if len(titled) == 1 and not answers.has_changed(name) else []
-            for at in (chosen or alike or titled or (free if source.is_placeholder else []))[:1]:
-                matches["voters", at] = entry
 
 
 def _build_entry(source: Source, entry: Data, line: Line, name: str) -> Data:
@@ -306,7 +262,7 @@ def _build_entry(source: Source, entry: Data, line: Line, name: str) -> Data:
         entry.pop("skipped_numbers", None)
         entry.pop("first_unnumbered", None)
     put(entry, "organisations", [find_organisation(source.data, title) for title in line.organisations])
-    if name == "voteless" or entry.get("leads") not in entry.get("organisations", ()):
+    if name == "voteless" or line.number > 1 or entry.get("leads") not in entry.get("organisations", ()):
         entry.pop("leads", None)
     return entry | ({"votes": False} if name == "voteless" else {})
 
@@ -341,9 +297,11 @@ def _check_roles(source: Source, answers: Answers) -> None:
             if entry["office"] == Office.CHAIR and (source.is_placeholder or _are_all_numbered(seats.values())):
                 raise UnfitAnswerError("voters", "no-chair")
             question = next((name for name, office in _map_offices(source.data).items() if office is entry), None)
+            titles = {seat.id: str(seat.shown_title) for seat in source.terms.seats}
+            title = titles.get(entry["seat"], "")
             if question is None:
-                raise UnfitAnswerError("voters", REMOVED)
-            raise UnfitAnswerError(question, REMOVED, **_describe_choices(source, answers))
+                raise UnfitAnswerError("voters", REMOVED, line=title)
+            raise UnfitAnswerError(question, REMOVED, line=title, **_describe_choices(source, answers))
     for first, second in (tuple(_OFFICES), ALTERNATES):
         if answers[first] == answers[second] and answers[first] in seats:
             raise UnfitAnswerError(second, "same-officer")

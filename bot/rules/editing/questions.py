@@ -22,6 +22,8 @@ OTHER, SHARE = "other", "share"
 """The answer that leads to a field for typing one instead, and the unit of such a field that takes a share."""
 NEW = "new:"
 """The start of an answer that names something which is added on the same form."""
+BECAME, ORGANISATION = "became.", "organisation."
+"""The starts of the questions that a new list of roles raises: what a role is now, and whose a new name is."""
 _CITATION = ("clause", "words", "reading")
 
 
@@ -120,6 +122,11 @@ class Answers:
 class Topic:
     ask: Callable[[Source], Iterable[Question]]
     write: Callable[[Source, Answers], None]
+
+
+def pick_renamings(values: Mapping[str, str]) -> dict[str, str]:
+    """Return the answers about a new list of roles. They describe one change, so the terms never show them again."""
+    return {name: value for name, value in values.items() if name.startswith((BECAME, ORGANISATION))}
 
 
 def strip_citation(section: Mapping[str, Any]) -> Data:

@@ -5,11 +5,12 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING, NamedTuple
 
-from bot.rules.editing.questions import UnfitAnswerError, make_id
+from bot.rules.editing.officers import name_line
+from bot.rules.editing.questions import NEW, ORGANISATION, UnfitAnswerError, make_id
 from bot.rules.parsing.lists import lines_typed
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Sequence
+    from collections.abc import Collection, Mapping, Sequence
 
     from bot.rules.editing.questions import Answers, Data
 
@@ -62,22 +63,39 @@ def _split_line(text: str, titles: Collection[str]) -> tuple[str, str]:
     return (title, homes) if slash and (numbered[2] if numbered else text) not in titles else (text, "")
 
 
-def rename_organisations(data: Data, kept: Sequence[tuple[Data, Line]], voters: Sequence[Line]) -> dict[str, str]:
-    """Rename each organisation whose voting roles all have one new name, so that it keeps its lead and its rules.
+def name_organisation_question(title: str) -> str:
+    return ORGANISATION + name_line(title).removeprefix(NEW)
 
-    `kept` pairs each remaining role with its new line. Return the new names by the old ones, in lower case.
+
+def rename_organisations(
+    data: Data, answers: Answers, kept: Sequence[tuple[Data, Line]], lists: Mapping[str, Sequence[Line]]
+) -> dict[str, str]:
+    """Give organisations their new names, so that they keep their leads and their rules.
+
+    A name that no one was asked about goes to the organisation whose voting roles all have it. `kept` pairs each
+    remaining role with its new line. Return the name to use for each one that it replaces, which is in lower case.
     """
-    organisations, renamed = data.get("organisations", ()), {}
+    organisations = data.get("organisations", ())
+    voters = lists["voters"]
     voting = {name.casefold() for line in voters for name in line.organisations}
     taken = {entry["title"].casefold() for entry in organisations}
-    for organisation in (entry for entry in organisations if entry["title"].casefold() not in voting):
-        lines = [line for role, line in kept if organisation["id"] in role.get("organisations", ())]
-        lines = [line for line in lines if line in voters] or lines
-        old, shared = organisation["title"].casefold(), _map_shared_names(lines)
-        new = [name for key, name in shared.items() if key not in taken]
-        if len(new) == 1 and old not in shared:
-            organisation["title"] = renamed[old] = new[0]
-            taken.add(new[0].casefold())
+    typed = (name for lines in lists.values() for line in lines for name in line.organisations)
+    chosen = {name: answers[name_organisation_question(name)] for name in typed if name.casefold() not in taken}
+    taken |= {name.casefold() for name, answer in chosen.items() if answer}
+    renamed: dict[str, str] = {}
+    for organisation in organisations:
+        old = organisation["title"].casefold()
+        names = [name for name, answer in chosen.items() if answer == organisation["id"]]
+        if old not in voting:
+            lines = [line for role, line in kept if organisation["id"] in role.get("organisations", ())]
+            shared = _map_shared_names([line for line in lines if line in voters] or lines)
+            new = [name for key, name in shared.items() if key not in taken]
+            if not names and len(new) == 1 and old not in shared:
+                names = new
+            if names:
+                organisation["title"] = renamed[old] = names[0]
+        renamed |= {name.casefold(): organisation["title"] for name in names}
+        taken.update(renamed)
     return renamed
 
 

@@ -10,7 +10,7 @@ from bot.rules.conduct.acting import get_deputy_limit
 from bot.rules.editing.confirmed import MAX_WORDS
 from bot.rules.editing.edit import MAX_CLAUSE
 from bot.rules.editing.officers import ASKED_AGAIN
-from bot.rules.editing.questions import CLAUSE, KEEP, NO, OTHER, SHARE
+from bot.rules.editing.questions import BECAME, CLAUSE, KEEP, NO, ORGANISATION, OTHER, SHARE
 from bot.text import body_words, own, plainly, stress
 from bot.views.bodies.place import render_calendar
 from bot.views.bodies.rule_questions import name_option, word_question, word_share
@@ -53,6 +53,8 @@ def render_form(
     blocks = [section(words.say(key, **facts))] if words.has(key := f"rules-{name}-intro") else []
     if any(question.name in ASKED_AGAIN for question in questions):
         blocks.append(section(stress(words.say("rules-members-choose-officers", **facts))))
+    elif any(question.name.startswith((BECAME, ORGANISATION)) for question in questions):
+        blocks.append(section(stress(words.say("rules-members-check-names"))))
     has_limit = name == "deputies" and get_deputy_limit(terms) is not None  # No question asks about it.
     if has_limit or any(question.value == KEEP for question in questions):
         current = "\n".join(describe_topics(terms, words)[name])

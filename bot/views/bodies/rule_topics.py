@@ -22,6 +22,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
 
     from bot.rules.terms.parts import Terms
+    from bot.rules.terms.seats import Seat
     from bot.text import Words
 
 _MAX_COMPARED = 20
@@ -126,13 +127,25 @@ def _compare_lines(old: list[str], new: list[str], words: Words) -> list[str]:
     ]
 
 
+def add_vote(role: str, seat: Seat, terms: Terms, words: Words) -> str:
+    """Say after a role that it has no vote, or which organisation it votes for."""
+    if not seat.votes:
+        return words.say("review-vote.none", role=role)
+    if terms.ballots.unit != "organisation" or seat.organisation is None:
+        return role
+    key = "review-vote.lead" if seat.leads else "review-vote"
+    return words.say(key, role=role, organisation=own(terms.organisations[seat.organisation], 100))
+
+
 def _list_roles(terms: Terms, words: Words) -> Iterator[str]:
     for group in group_roles(terms):
         seat = terms.seat(group.seats[0])
         (title,) = count_titles([own(group.title, 100)] * len(group.seats), words)
         homes = [own(terms.organisations[name], 100) for name in seat.organisations]
         label = words.say("rules-members-voters" if seat.votes else "rules-members-voteless")
-        yield words.say("colon", label=label, said=" / ".join((title, *homes)))
+        is_lead = seat.leads and terms.ballots.unit == "organisation"
+        role = add_vote(title, seat, terms, words) if is_lead else " / ".join((title, *homes))
+        yield words.say("colon", label=label, said=role)
 
 
 def _list_renamed(before: Terms, after: Terms, words: Words) -> Iterator[str]:

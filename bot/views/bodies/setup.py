@@ -164,7 +164,7 @@ def blanks(brief: DraftBrief, words: Words, *, later: bool = False, is_short: bo
 def _list_asked(details: list[Blank], terms: Terms) -> list[Blank]:
     """Where organisations vote, roles are added under Members, which shows their names. Another name adds a vote."""
     more = as_written(terms)[0].get("more_members") if terms.ballots.unit == "organisation" else None
-    asked = [blank for blank in details if not more or blank.name != more["blank"] or blank.value or not blank.optional]
+    asked = [blank for blank in details if not more or blank.name != more["blank"] or not blank.optional]
     return asked or details
 
 

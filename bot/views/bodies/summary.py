@@ -14,7 +14,7 @@ from bot.services.people.seats import signing_office
 from bot.text import body_words, own, person, stress, strong
 from bot.text.naming import count_titles
 from bot.views.bodies.renewal import change_lines
-from bot.views.bodies.rule_topics import compare_topics
+from bot.views.bodies.rule_topics import add_vote, compare_topics
 from bot.views.bodies.rules import Entry, list_rules
 from bot.views.bodies.setup import describe_invitees, office_title
 from bot.views.components.blocks import Block, section
@@ -110,7 +110,7 @@ def describe_leavers(leavers: Iterable[Sequence[str]], words: Words) -> Entry:
 
 def list_other_entries(summary: Summary, words: Words) -> list[Entry]:
     """List the channel, the membership, the appointment dates and the answers that complete the terms of reference."""
-    filled = [words.say("colon", label=own(title, 100), said=summary.name(who)) for title, who in summary.roles if who]
+    filled = list(_list_members(summary, words))
     vacant = [own(title, 100) for title, who in summary.roles if not who]
     terms = summary.terms if summary.replaced is None else None
     filled += [words.say("review-vacant", seats=words.listing(count_titles(vacant, words)))] if vacant else []
@@ -122,6 +122,14 @@ def list_other_entries(summary: Summary, words: Words) -> list[Entry]:
         Entry(words.say("review-days"), list(summary.dates)),
         Entry(words.say("review-blanks"), list(_list_answers(terms, words)) if terms else []),
     ]
+
+
+def _list_members(summary: Summary, words: Words) -> Iterator[str]:
+    terms = summary.terms
+    for at, (title, who) in enumerate(summary.roles):
+        if who:
+            line = words.say("colon", label=own(title, 100), said=summary.name(who))
+            yield add_vote(line, terms.seats[at], terms, words) if terms and at < len(terms.seats) else line
 
 
 def render_entries(entries: Iterable[Entry]) -> list[Block]:
