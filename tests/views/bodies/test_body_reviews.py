@@ -121,3 +121,15 @@ def test_the_review_names_everyone_who_could_not_do_their_job():
     for can_email in (False, True):
         text = " ".join(read(review(draft, (), SAY, can_email=can_email)["blocks"]))
         assert [warning in text for warning in warnings] == [not can_email, not can_email, True, True]
+
+
+def test_the_author_and_approver_see_who_votes_for_each_organisation():
+    seats = {"county-director": "U0LEAD", "director-of-planning": "U0GP", "senior-nurse": "U0NURSE"}
+    draft = ready(source="pcpg", outside={}, seats=seats)
+    roles = [[seat.title, seats.get(seat.id, "")] for seat in draft.terms.seats]
+    approval = request(written=draft.draft.terms, fill=dict(draft.terms.fill), seats=roles)
+    for blocks in (review(draft, (), SAY)["blocks"], approval.blocks):
+        votes = {line.partition(":")[0]: line.rpartition(" (")[2] for line in read(blocks)}
+        assert votes["County / Locality Director"] == "casts the vote of Health Board)"
+        assert votes["Director of Planning"] == "votes for Health Board)"
+        assert votes["Senior Community Nurse"] == "no vote)"
