@@ -7,8 +7,10 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum
 
-EDITION = 4
+EDITION = 5
 """The version of the counting rules for decisions that open now. A decision keeps the edition it opened under."""
+FOURTH_EDITION = 4
+"""Up to this edition, someone with two roles could count in one although the other cast an organisation's vote."""
 THIRD_EDITION = 3
 """The counting rules of the release fab34837. The changelog lists the results that they got wrong."""
 SECOND_EDITION = 2

@@ -8,6 +8,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import sets_agenda
+from bot.rules.terms.counting_seats import map_second_seats
 from bot.services.agenda.agreement import proposed
 from bot.services.agenda.items import find_item_deadline
 from bot.services.agenda.leftovers import has_title
@@ -37,9 +38,10 @@ def _needs_absent_setter(meeting: MeetingFacts) -> bool:
     """
     if find_item_deadline(meeting) is None:
         return False
-    required = {seat for seat in sets_agenda(meeting.terms) if meeting.holders.get(seat) is not None}
-    absent = required - meeting.there.keys()
-    return bool(absent if meeting.chair_seat in required else absent - {meeting.terms.chair})
+    seconds, chair = map_second_seats(meeting.terms, meeting.holders), meeting.terms.chair or ""
+    required = {seconds.get(seat, seat) for seat in sets_agenda(meeting.terms) if meeting.holders.get(seat)}
+    absent = required - {seconds.get(seat, seat) for seat in meeting.there}
+    return bool(absent if meeting.chair_seat in required else absent - {seconds.get(chair, chair)})
 
 
 def find_waiting_item(tx: Transaction, meeting: MeetingFacts, title: str) -> AgendaItem | None:

@@ -24,6 +24,7 @@ from bot.services.people.on_decision import get_seat_holders
 from bot.services.people.proxy_instructions import apply_instructions, load_instructions
 from bot.services.people.recusals import Recusals, list_asked_about, recusals_on
 from bot.services.people.seats import judged_as_of
+from bot.services.people.second_seats import carry_proxy, map_carried_seats
 from bot.services.record.displaced_votes import apply_deputy_limit
 from storage.facts import Act, DecisionState, LodgedProxy, Mandate, MandateKind, Nomination, OfferState
 
@@ -71,6 +72,7 @@ def carry_over(tx: Transaction, decision: Decision, meeting: str | None = None, 
 
 def renew_proxy(tx: Transaction, motion: Decision, mandate: Mandate) -> None:
     """Apply a proxy to a motion again, after its instruction on that item has changed."""
+    (mandate,) = _carry_proxies(tx, motion, [mandate])
     end_proxies(tx, motion, mandate.seat, "replaced")
     holders = {elector.seat: elector.person for elector in tx.electorate(motion.id)}
     earlier = frozenset(proxy.id for proxy in tx.proxies(motion.id) if proxy.mandate == mandate.id)
@@ -79,6 +81,14 @@ def renew_proxy(tx: Transaction, motion: Decision, mandate: Mandate) -> None:
 
 def _reseat(tx: Transaction, decision: Decision, mandates: Iterable[Mandate]) -> list[Mandate]:
     return reseat_cover(tx, mandates, {elector.seat: elector.person for elector in tx.electorate(decision.id)})
+
+
+def _carry_proxies(tx: Transaction, decision: Decision, mandates: list[Mandate]) -> list[Mandate]:
+    if all(mandate.kind is not MandateKind.PROXY for mandate in mandates):
+        return mandates
+    holders = {elector.seat: elector.person for elector in tx.electorate(decision.id)}
+    seconds = map_carried_seats(tx.terms_on(decision), decision, holders)
+    return [carry_proxy(mandate, seconds) for mandate in mandates]
 
 
 def _instruct(tx: Transaction, decision: Decision, mandates: Iterable[Mandate]) -> list[Mandate]:
@@ -139,7 +149,7 @@ def _join_vote(tx: Transaction, decision_id: str, mandates: list[Mandate]) -> No
     if decision is None or decision.state is not DecisionState.OPEN or (decision.closes_at or now) <= now:
         return
     holders = get_seat_holders(tx, decision, tx.electorate(decision_id))
-    mandates = reseat_cover(tx, mandates, holders)
+    mandates = _carry_proxies(tx, decision, reseat_cover(tx, mandates, holders))
     carried = _apply_mandates(
         tx, decision, holders, [mandate for mandate in mandates if _is_needed(tx, decision, mandate)], now
     )
@@ -254,7 +264,7 @@ def _apply_mandates(
     ruled = recusals_on(tx, decision.id)
     pending = [
         mandate
-        for mandate in reseat_cover(tx, mandates, holders)
+        for mandate in _carry_proxies(tx, decision, reseat_cover(tx, mandates, holders))
         if mandate.state is OfferState.ACCEPTED
         and mandate.id not in applied_ids
         and holders.get(mandate.seat) == mandate.given_by

@@ -10,6 +10,7 @@ from bot.rules.conduct.actors import outsider
 from bot.rules.conduct.votes import find_barring_seat, may_give_proxy, may_nominate_alternate
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Choice
+from bot.rules.terms.counting_seats import list_own_seats
 from bot.services.alternates.applied_mandates import join_open_votes
 from bot.services.alternates.mandate_messages import (
     describe_instruction,
@@ -213,15 +214,15 @@ def offer_mandate(tx: Transaction, body: Body, mandate: Mandate, event: str) -> 
 
 
 def seat_in(tx: Transaction, body: Body, terms: Terms, person: str, meant: str = "") -> str | Finding:
-    """Return the person's current seat in the body, preferring a voting one, or a finding if they have none.
+    """Return the seat in which the person counts today, or a finding if they have none.
 
     If `meant` is given, it must be one of their seats.
     """
-    own_seats = [seat.id for seat in terms.seats if tx.holders(body.id).get(seat.id) == person]
+    own_seats = list_own_seats(terms, tx.holders(body.id), person)
     if meant:
         return meant if meant in own_seats else not_met(terms, "not-your-seat", "membership", seat=meant)
     if own_seats:
-        return min(own_seats, key=lambda name: not terms.seat(name).votes)
+        return own_seats[0]
     acts = next((m for m in list_current_cover(tx, body.id, MandateKind.ALTERNATE) if m.person == person), None)
     if acts is not None:
         return may_nominate_alternate(terms, by=acts.seat, person=person, acting=True)

@@ -66,8 +66,10 @@ def list_expected(tx: Transaction, meeting: MeetingFacts, reader: str) -> tuple[
     covering = {(mandate.seat, mandate.person) for mandate in mandates if not mandate.only_when_away}
     deputised = {seat for seat, person in covering if person != reader}
     rows: list[tuple[str, str, str, bool]] = []
+    unlisted = meeting.unlisted_seats
     for seat in meeting.terms.seats:
-        rows += [(seat.id, person, seat.id, False) for person in [meeting.holders.get(seat.id)] if person]
+        if (member := meeting.holders.get(seat.id)) and seat.id not in unlisted:
+            rows.append((seat.id, member, seat.id, False))
         rows += [(f"{seat.id}:{person}", person, seat.id, True) for covered, person in deputies if covered == seat.id]
     rows += [(place, person, place, False) for place, person in tx.attendees(meeting.body.id).items()]
     rows += [(guest_key(guest), guest, "", False) for guest in tx.guests(meeting.meeting.id)]
@@ -109,7 +111,8 @@ def start_meeting(tx: Transaction, command: StartMeeting) -> Noted | Refusal:
     if meeting is None:
         return refuse_unknown("no-such-meeting-here")
     expected = list_expected(tx, meeting, act.person)
-    arrived = [entry for entry in expected if entry.key in command.present]
+    ticked = {meeting.holders.get(key) or key for key in command.present}  # Either of a member's roles will do.
+    arrived = [entry for entry in expected if (meeting.holders.get(entry.key) or entry.key) in ticked]
     own = [entry for entry in expected if entry.person == act.person]
     result = begin(
         tx, Begin(act=act, meeting=command.meeting, attends=not own or any(entry in arrived for entry in own))
@@ -141,7 +144,9 @@ def _fill_chair(tx: Transaction, command: StartMeeting) -> None:
         return
     seat = next((seat for seat, _ in rank_chairs(meeting, meeting.there.items())), "")
     in_person = {held for held, person in meeting.there.items() if person == meeting.holders.get(held)}
-    alternate_chairs = in_person.intersection(meeting.terms.offices.get(Office.ALTERNATE_CHAIR, ()))
+    alternate_chairs = in_person.intersection(
+        map(meeting.officers.get, meeting.terms.offices.get(Office.ALTERNATE_CHAIR, ()))
+    )
     is_chair_there = meeting.officers.get(meeting.terms.chair or "") in in_person
     keeps_chair = meeting.chair_seat in alternate_chairs and not is_chair_there
     if seat and seat != meeting.chair_seat and not keeps_chair:

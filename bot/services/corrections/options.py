@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
+from bot.rules.terms.counting_seats import map_second_seats
 from bot.services.agenda.order import is_listed
 from bot.services.corrections.business import can_restore, list_closed_motions, list_hands, list_own_votes
 from bot.services.corrections.ratifications import find_how, list_questions
@@ -70,8 +71,10 @@ class Business:
 def list_attendance(tx: Transaction, meeting: MeetingFacts) -> list[Attender]:
     """List the members of the day, their named deputies, the attendees, and anyone else on the attendance list."""
     timeline, holders = load_timeline(tx, meeting), meeting.holders
+    seconds = _find_second_seats(tx, meeting)
+    seats = (seat.id for seat in meeting.terms.seats if seat.id not in seconds)
     people = [
-        *((seat.id, person) for seat in meeting.terms.seats if (person := holders.get(seat.id))),
+        *((seat, person) for seat in seats if (person := holders.get(seat))),
         *list_named_deputies(tx, meeting),
         *tx.attendees(meeting.body.id).items(),
         *((entry.seat, entry.person) for entry in list_history(tx, meeting.meeting.id) if entry.state in ARRIVED),
@@ -88,6 +91,14 @@ def list_attendance(tx: Transaction, meeting: MeetingFacts) -> list[Attender]:
         state = arrives_as if attended else away
         attenders.append(Attender(seat=seat, person=person, arrives_as=arrives_as, state=state, missed=missed))
     return attenders
+
+
+def _find_second_seats(tx: Transaction, meeting: MeetingFacts) -> set[str]:
+    """Return the seats whose member counts in another, under the rules with which the meeting's motions opened."""
+    if not map_second_seats(meeting.terms, meeting.holders):
+        return set()
+    edition = min((motion.edition for motion in list_closed_motions(tx, meeting.meeting.id)), default=meeting.edition)
+    return set(map_second_seats(meeting.terms, meeting.holders, edition))
 
 
 def list_business(tx: Transaction, meeting: MeetingFacts, reader: str) -> list[Business]:

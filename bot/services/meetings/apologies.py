@@ -111,7 +111,8 @@ def ask_absent(tx: Transaction, house: MeetingFacts, seat: str, person: str) -> 
     if house.holders.get(seat) != person or house.sitting.state is not SittingState.CALLED:
         return
     retell_at(tx, "absent-asked", house, person, seat=seat)
-    if seat in (*house.terms.may_preside[:1], house.stand_in) and not chair_is_covered(tx, house):
+    chairs = map(house.holders.get, (*house.terms.may_preside[:1], house.stand_in))
+    if person in chairs and not chair_is_covered(tx, house):
         tx.log(house.body.id, "slack:meeting:chair-absent", {"meeting": house.meeting.id, "of_seat": seat})
     elif seat not in find_needed_in_person(house.terms):
         return
@@ -141,7 +142,7 @@ def _find_officers_to_warn(tx: Transaction, meeting: MeetingFacts, chair: str) -
 def chair_is_covered(tx: Transaction, house: MeetingFacts) -> bool:
     """Return whether someone who may chair, or was named to, has not sent apologies or has a confirmed alternate."""
     away = load_attendance_list(tx, house.meeting.id, house.holders).apologies
-    eligible = [seat for seat in (*house.terms.may_preside, house.stand_in) if house.holders.get(seat) is not None]
+    eligible = [seat for seat in (*house.officers.values(), house.stand_in) if house.holders.get(seat) is not None]
     return any(seat not in away or arranged(tx, house, seat).accepted for seat in eligible)
 
 

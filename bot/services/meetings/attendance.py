@@ -11,6 +11,7 @@ from zlib import crc32
 
 from bot.rules.conduct.acting import get_deputy_limit
 from bot.rules.facts.findings import Finding, Refusal
+from bot.rules.terms.counting_seats import map_second_seats
 from bot.services.alternates.at_meetings import gives_way, may_act_here, named_since, put_out, take_seat, vouch
 from bot.services.common.cover import list_meeting_cover
 from bot.services.common.messages import refresh_card
@@ -187,7 +188,7 @@ def _check_timing(meeting: MeetingFacts, state: PresenceState, now: datetime) ->
 def own_place(tx: Transaction, house: MeetingFacts, person: str, state: PresenceState) -> tuple[str, PresenceState]:
     """Return the seat or place under which to record a person's attendance, and the state to record.
 
-    No one counts twice, so their first voting seat is preferred.
+    Someone with two roles is recorded in the one that counts.
     """
     acted = [seat for seat, who in house.there.items() if who == person]
     seat = next(iter((*acted, *house.seats_of(person))), "")
@@ -227,7 +228,7 @@ def note_others(tx: Transaction, command: NoteOthers) -> Noted | Refusal:
     if meeting is None:
         return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "attendance", meeting, command.act.person)
-    changes = {seat: state for seat, state in command.seats.items() if state}
+    changes = _merge_second_seats(meeting, {seat: state for seat, state in command.seats.items() if state})
     if finding is None:
         finding = next(
             (
@@ -268,6 +269,19 @@ def note_others(tx: Transaction, command: NoteOthers) -> Noted | Refusal:
         note(tx, meeting, stay.seat, stay.person, PresenceState.LEFT, now)
     doubts = tuple(seat for seat in removed if seat in stays)
     return replace(noted(tx, meeting, is_attendance_taken=True), doubts=doubts)
+
+
+def _merge_second_seats(meeting: MeetingFacts, changes: Mapping[str, str]) -> dict[str, str]:
+    """Apply a change under either of a member's roles to their one line. If the two differ, they are present."""
+    seconds = map_second_seats(meeting.terms, meeting.holders)
+    merged: dict[str, str] = {}
+    for seat, state in changes.items():
+        person, first = meeting.holders.get(seat), seconds.get(seat, seat)
+        lines = [seat]
+        if person and first in seconds.values() and meeting.there.get(seat, person) == person:
+            lines = [own for own in meeting.seats_of(person) if meeting.there.get(own) == person] or [first]
+        merged |= {line: state for line in lines if merged.get(line) != PresenceState.PRESENT}
+    return merged
 
 
 def _find_places(tx: Transaction, meeting: MeetingFacts) -> dict[str, str]:

@@ -76,9 +76,10 @@ def _list_unrecorded(tx: Transaction, meeting: MeetingFacts) -> Iterator[tuple[s
     recorded = {*known, *known.values()}
     cover = list_meeting_cover(tx, meeting.meeting, MandateKind.ALTERNATE)
     deputised = {mandate.seat for mandate in cover if mandate.is_for_absence}
+    skipped = {*recorded, *deputised, *meeting.unlisted_seats}
     for seat in meeting.terms.seats:
         person = meeting.holders.get(seat.id)
-        if person is not None and seat.id not in {*recorded, *deputised}:
+        if person is not None and seat.id not in skipped and person not in attendance.absent.values():
             yield seat.id, person, PresenceState.PRESENT
     places = {place: who for place, who in tx.attendees(meeting.body.id).items() if recorded.isdisjoint((place, who))}
     for place, who in places.items():

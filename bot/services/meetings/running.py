@@ -356,7 +356,7 @@ def _has_lost_quorum(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -
 def _record_absentees(tx: Transaction, meeting: MeetingFacts, now: datetime) -> None:
     """Record the members who were expected and did not come, because the membership may change later."""
     listed = load_attendance_list(tx, meeting.meeting.id, meeting.holders).listed
-    recorded = {*listed, *listed.values()}
+    recorded = {*listed, *listed.values(), *meeting.unlisted_seats}
     for seat in meeting.terms.seats:
         person = meeting.holders.get(seat.id)
         if person is not None and recorded.isdisjoint((seat.id, person)):

@@ -96,6 +96,7 @@ def roles_at(tx: Transaction, house: MeetingFacts, person: str) -> frozenset[Rol
     held = house.rights_of(person)
     named = tuple(seat for seat in named_for(tx, house, person) if not has_changed_hands(tx, house, seat))
     chairs = house.terms.may_preside
+    officers = {house.holders.get(seat) for seat in chairs} - {None}
     sat_in = [seat for seat, who in house.there.items() if who == person and seat in house.holders]
     acting = [seat for seat in sat_in if seat not in held and not has_changed_hands(tx, house, seat)]
     registered = {mandate.seat for mandate in list_register(tx, house.body.id) if mandate.person == person}
@@ -104,7 +105,7 @@ def roles_at(tx: Transaction, house: MeetingFacts, person: str) -> frozenset[Rol
         Role.HOLDER: bool(held),
         Role.CHAIR: bool(chairs[:1]) and chairs[0] in held,
         Role.VICE_CHAIR: any(seat in held for seat in chairs[1:]),
-        Role.CHAIRS_ALTERNATE: house.stand_in in held or not set(chairs).isdisjoint(named),
+        Role.CHAIRS_ALTERNATE: house.stand_in in held or any(house.holders.get(seat) in officers for seat in named),
         Role.PRESIDING: bool(person) and house.presider == person and house.chair_seat in (*held, *acting),
         Role.ALTERNATE: bool(acting or named or registered),
         Role.ATTENDEE: person in (*tx.attendees(house.body.id).values(), *tx.guests(house.meeting.id)),

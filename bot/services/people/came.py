@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from datetime import date
 from enum import StrEnum
 from typing import TYPE_CHECKING
@@ -68,10 +69,25 @@ def came_by_member(tx: Transaction, meeting: Meeting) -> dict[str, Came]:
     """Return `came` under today's seats, so that someone who has taken or given up an office keeps their record."""
     filled, movers = came(tx, meeting.id), find_movers(tx, meeting.body)
     body = tx.body(meeting.body) if movers else None
-    if body is None:
-        return filled
-    best_last = dict(sorted(filled.items(), key=lambda entry: -list(Came).index(entry[1])))
-    return rekey(best_last, find_members_at(tx, meeting, tx.terms(body.terms)), tx.holders(body.id), movers)
+    holders = tx.holders(meeting.body)
+    if body is not None:
+        best_last = dict(sorted(filled.items(), key=lambda entry: -list(Came).index(entry[1])))
+        filled = rekey(best_last, find_members_at(tx, meeting, tx.terms(body.terms)), holders, movers)
+    return share_between_roles(tx, meeting, filled, holders)
+
+
+def share_between_roles(
+    tx: Transaction, meeting: Meeting, filled: dict[str, Came], holders: Holders
+) -> dict[str, Came]:
+    """Give a member with several roles the same attendance in each of those that they had on the day."""
+    shared, zone = dict(filled), ZoneInfo(meeting.zone)
+    for person, count in Counter(filter(None, holders.values())).items():
+        if count > 1:
+            since, day = seated_since(tx, meeting.body, zone), day_of(meeting.held_at, zone)
+            own = [seat for seat, holder in holders.items() if holder == person and since.get(seat, day) <= day]
+            if marks := [filled[seat] for seat in own if seat in filled]:
+                shared |= dict.fromkeys(own, min(marks, key=list(Came).index))
+    return shared
 
 
 def find_members_at(tx: Transaction, meeting: Meeting, terms: Terms) -> dict[str, str | None]:

@@ -6,7 +6,10 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.missed import NO_LAPSES, Lapses
+from bot.rules.facts.record import EDITION
+from bot.rules.terms.counting_seats import list_own_seats
 from bot.services.people.officer_seats import Elected, map_officers
+from bot.services.people.second_seats import find_unlisted_seats
 from storage.facts import Act
 
 if TYPE_CHECKING:
@@ -66,6 +69,8 @@ class MeetingFacts:
     """The seat to which the chair was handed, by agenda item."""
     nominee_answers: tuple[bool | None, ...] = (True, None)
     """The Chair's answers under which a nomination that someone else recorded counts. None is no answer yet."""
+    edition: int = EDITION
+    """The edition of the counting rules under which its roll is taken."""
     elected: tuple[Elected, ...] = ()
     """The officers whom it has elected so far, and those of earlier meetings who have yet to take office."""
 
@@ -79,16 +84,17 @@ class MeetingFacts:
         return replace(self, sitting=replace(self.sitting, item=item))
 
     def seats_of(self, person: str) -> tuple[str, ...]:
-        """Return the seats that a person holds at this meeting, voting seats first."""
-        return self._find_held_seats(self.holders, person)
+        """Return the seats that a person holds at this meeting, starting with the one that counts."""
+        return list_own_seats(self.terms, self.holders, person)
 
     def rights_of(self, person: str) -> tuple[str, ...]:
-        """Return the seats that a person holds today, voting seats first."""
-        return self._find_held_seats(self.in_post, person)
+        """Return the seats that a person holds today, starting with the one that counts."""
+        return list_own_seats(self.terms, self.in_post, person)
 
-    def _find_held_seats(self, holders: Mapping[str, str | None], person: str) -> tuple[str, ...]:
-        held = [seat for seat, holder in holders.items() if holder == person]
-        return tuple(sorted(held, key=lambda seat: (seat not in self.terms.voters, seat)))
+    @property
+    def unlisted_seats(self) -> set[str]:
+        """The seats that have no line of attendance, because their member has one under another."""
+        return find_unlisted_seats(self.terms, self.holders, self.there)
 
     def in_time(self, named: Mandate) -> bool:
         """Return whether a deputy was named in time: by the deadline or, if required, before the meeting began."""

@@ -140,7 +140,9 @@ def _find_responders(tx: Transaction, decision: Decision) -> frozenset[str]:
     seats = {row.seat for row in tx.ballots(decision.id)}
     seats |= {row.seat for row in tx.statements(decision.id) if row.kind in CONSENSUS_ANSWERS}
     seats |= {row.grantor for row in tx.proxies(decision.id)} | {row.seat for row in tx.conflicts(decision.id)}
-    return frozenset(seats | {row.seat for row in tx.electorate(decision.id) if row.person is None})
+    electorate = tx.electorate(decision.id)
+    people = {row.person for row in electorate if row.seat in seats}  # One response does for both of someone's roles.
+    return frozenset(seats | {row.seat for row in electorate if row.person is None or row.person in people})
 
 
 def _find_last_attended(

@@ -9,6 +9,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from datetime import datetime
 
+from bot.rules.terms.counting_seats import map_second_seats
 from bot.rules.terms.parts import Terms
 
 
@@ -33,6 +34,7 @@ def map_officers(terms: Terms, members: Mapping[str, str | None], elected: Itera
     """Return the seat in which each office's holder sits after these elections, in the order of taking the chair.
 
     An office is left out if its holder has been elected to another. One that went to a non-member has not passed yet.
+    An officer with two roles sits in the one that counts.
     """
     officers = {office: office for office in terms.may_preside}
     for election in elected:
@@ -40,7 +42,10 @@ def map_officers(terms: Terms, members: Mapping[str, str | None], elected: Itera
         if own and election.is_immediate:
             officers = {office: seat for office, seat in officers.items() if seat not in own}
             officers[election.office] = election.office if election.office in own else own[0]
-    return {office: officers[office] for office in terms.may_preside if office in officers}
+    seconds = map_second_seats(terms, members)
+    return {
+        office: seconds.get(officers[office], officers[office]) for office in terms.may_preside if office in officers
+    }
 
 
 def map_opening_officers(

@@ -12,6 +12,7 @@ from bot.rules.conduct.actors import ATTENDEE, is_one_of, name_secretary
 from bot.rules.conduct.votes import may_cast
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import THIRD_EDITION, Capacity, Channel
+from bot.rules.terms.counting_seats import map_second_seats, rank_seats
 from bot.services.common.cover import ENDED_ON_REQUEST, list_cover_at, list_current_cover, list_register
 from bot.services.common.looking import get_viewer_roles
 from bot.services.common.permissions import not_met
@@ -21,6 +22,7 @@ from bot.services.people.moves import find_seat
 from bot.services.people.recusals import recusals_on
 from bot.services.people.room import room_of
 from bot.services.people.seats import as_in_vote, judged_as_of, seated_under, signing_under, sitting_still
+from bot.services.people.second_seats import map_seconds_on
 from bot.services.people.unconfirmed_alternates import only_attends, unsent
 from storage.facts import DecisionState, MandateKind, OfferState
 from storage.facts.stating import CONSENSUS_ANSWERS
@@ -92,13 +94,15 @@ def seats_of(tx: Transaction, decision: Decision, person: str) -> tuple[str, ...
     seat from the electorate.
     """
     frozen = tx.elector_seats(decision.id, person)
+    if len(frozen) > 1:
+        frozen = rank_seats(tx.terms_on(decision), frozen, decision.edition, alone=decision.channel is Channel.URGENT)
     if decision.state is not DecisionState.OPEN or is_meeting_over(tx, decision):
         return frozen
     current = {seat for body, seat in tx.seats_of(person) if body == decision.body}
     if current == set(frozen) and len(frozen) == 1:
         return frozen
     electorate = tx.electorate(decision.id)
-    doubled = doubled_seats(tx.terms_on(decision), electorate)
+    doubled = doubled_seats(tx.terms_on(decision), electorate, decision)
     countable = {elector.seat for elector in electorate if elector.person is not None} - doubled
     counted = {elector.seat: elector.person for elector in electorate if elector.seat in countable}
     holders = as_in_vote(tx, decision, sitting_still(tx, decision.body, countable), counted)
@@ -110,7 +114,7 @@ def seats_of(tx: Transaction, decision: Decision, person: str) -> tuple[str, ...
 def _put_voting_seat_first(tx: Transaction, decision: Decision, person: str, seats: tuple[str, ...]) -> tuple[str, ...]:
     """Order the seats of someone who gained one during a vote. `seats` starts with the one that they had.
 
-    As when a vote opens, they count in the seat with an office, which the quorum may need. But they stay in a seat
+    They count in the same seat as if they had held both when the vote opened. But they stay in a seat
     where they have a vote or cover, so as never to count twice, and avoid one whose vote a predecessor has used.
     """
     terms, live = tx.terms_on(decision), (OfferState.OFFERED, OfferState.ACCEPTED)
@@ -123,31 +127,22 @@ def _put_voting_seat_first(tx: Transaction, decision: Decision, person: str, sea
 
     def rank(seat: str) -> tuple[bool, ...]:
         is_own = (seat, person) in uses or (seat in used and seat in original)
-        return (seat, person) not in votes, not is_own, seat in used, terms.seat(seat).office is None
+        return (seat, person) not in votes, not is_own, seat in used
 
-    return tuple(sorted(seats, key=rank))
-
-
-def doubled_seats(terms: Terms, electorate: Iterable[Elector]) -> frozenset[str]:
-    """Return the seats that do not count because their holder counts in another. A person counts once (reading 27).
-
-    The seat that counts is a voting seat if possible, then one with an office, then the first in the terms.
-    """
-    return find_second_seats(
-        terms, {elector.seat: elector.person for elector in electorate if elector.person is not None}
-    )
+    return tuple(sorted(rank_seats(terms, seats, decision.edition), key=rank))
 
 
-def find_second_seats(terms: Terms, holders: Mapping[str, str]) -> frozenset[str]:
-    """Return the doubled seats, given the holder of each filled seat."""
-    order = [seat.id for seat in sorted(terms.seats, key=lambda seat: (not seat.votes, seat.office is None))]
-    counted: set[str] = set()
-    doubled = set()
-    for seat in (*(name for name in order if name in holders),):
-        if holders[seat] in counted:
-            doubled.add(seat)
-        counted.add(str(holders[seat]))
-    return frozenset(doubled)
+def doubled_seats(terms: Terms, electorate: Iterable[Elector], decision: Decision | None = None) -> frozenset[str]:
+    """Return the seats that do not count because their holder counts in another, by default in a new vote."""
+    holders = {elector.seat: elector.person for elector in electorate}
+    if decision is None:
+        return find_second_seats(terms, holders)
+    return frozenset(map_seconds_on(terms, decision, holders))
+
+
+def find_second_seats(terms: Terms, holders: Mapping[str, str | None]) -> frozenset[str]:
+    """Return the doubled seats, given the holder of each seat."""
+    return frozenset(map_second_seats(terms, holders))
 
 
 def find_urgent_seat(terms: Terms, decision: Decision, electorate: Iterable[Elector]) -> str | None:
@@ -177,7 +172,7 @@ def get_seat_holders(tx: Transaction, decision: Decision, electorate: tuple[Elec
     Once the decision has closed or its meeting is over, use the holder from when it opened. A seat maps to None if it
     was vacant then, or if its holder counts in another seat.
     """
-    doubled = doubled_seats(tx.terms_on(decision), electorate)
+    doubled = doubled_seats(tx.terms_on(decision), electorate, decision)
     frozen = {elector.seat: None if elector.seat in doubled else elector.person for elector in electorate}
     if decision.state is not DecisionState.OPEN or is_meeting_over(tx, decision):
         return frozen

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
+from bot.rules.terms.counting_seats import map_second_seats
 from bot.services.people.away import find_away
 from bot.services.people.elected_officers import map_officers_for_vote
 from bot.services.people.occasion import Occasion
@@ -110,7 +111,8 @@ def rank_officers(
     """
     officers = officers or map_officers(terms, members, ())
     ranked = [(seat, person) for seat in (*officers.values(), nominated) if (person := members.get(seat))]
-    chairs = (seat for office, seat in officers.items() if office != terms.vice_chair)
+    chairs = [seat for office, seat in officers.items() if office != terms.vice_chair]
+    chairs += [second for second, first in map_second_seats(terms, members).items() if first in chairs]
     return list(dict.fromkeys([*ranked, *(place for seat in chairs for place in deputies if place[0] == seat)]))
 
 

@@ -9,6 +9,7 @@ from bot.rules.facts.record import Channel
 from bot.services.common.permissions import not_met
 from bot.services.people.came import begun_for
 from bot.services.people.meeting_hours import dispersed
+from bot.services.people.second_seats import map_carried_seats, map_present_seats
 from storage.facts import PresenceState, StepKind, Tabled
 
 if TYPE_CHECKING:
@@ -86,10 +87,14 @@ def room_of(tx: Transaction, decision: Decision, *, without: frozenset[str] = fr
         if row.state in THERE and row.person not in without
     }
     terms, holders = tx.terms_on(decision), {row.seat: row.person for row in tx.electorate(decision.id)}
+    people = {seat: row.person for seat, row in there.items()}
+    counted = map_present_seats(map_carried_seats(terms, decision, holders), holders, people)
+    there = {counted[seat]: row for seat, row in there.items()}
     hand_over = tx.item_chairs(tabled.meeting, decision.closed_at).get(tabled.item)
     corrected_chair = decision.correction and decision.closed_at and tx.presided(tabled.meeting, decision.closed_at)
     meeting = tx.meeting(tabled.meeting) if decision.closed_at is None else None
     sitting = tx.sitting(tabled.meeting)
+    presiding = (corrected_chair or tabled.presiding) if hand_over is None else hand_over.seat
     return Room(
         lacks_notice=sitting is not None and sitting.lacks_notice,
         has_dispersed=meeting is not None and dispersed(terms, meeting, tx.now()) is not None,
@@ -97,7 +102,7 @@ def room_of(tx: Transaction, decision: Decision, *, without: frozenset[str] = fr
         meeting=tabled.meeting,
         there={seat: row.person for seat, row in there.items()},
         agreed=is_agreed(tx, decision, tabled),
-        presiding=(corrected_chair or tabled.presiding) if hand_over is None else hand_over.seat,
+        presiding=counted.get(presiding, presiding),
         item=tabled.item,
         sent=frozenset(seat for seat, row in there.items() if row.state is PresenceState.ACTING),
         vouched={seat: row.recorded_by for seat, row in there.items() if row.recorded_by != row.person},

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.calendar.consent import can_be_waived, check_consent
 from bot.rules.calendar.notice import check_notice
+from bot.rules.terms.counting_seats import map_second_seats
 from bot.services.people.at_meeting import days_off, tell_at
 from bot.services.people.on_decision import find_second_seats
 from bot.services.people.seats import held_on
@@ -58,7 +59,9 @@ def read_short_notice(tx: Transaction, meeting: MeetingFacts) -> ShortNotice | N
         terms, kind, check_notice(terms, kind=kind, given=given, held=held, holidays=days_off(terms, given))
     ):
         return None
-    members, seats = map_members(tx, meeting.body.id, terms, given), sitting.consent.split()
+    members = map_members(tx, meeting.body.id, terms, given)
+    seconds = map_second_seats(terms, held_on(tx, meeting.body.id, terms, given))
+    seats = [seconds.get(seat, seat) for seat in sitting.consent.split()]
     return ShortNotice(
         members=tuple(members),
         consenting=tuple(person for person, seat in members.items() if seat in seats),

@@ -74,7 +74,8 @@ def read_proxy_votes_form(tx: Transaction, query: ProxyVotesQuery) -> ProxyVotes
     if facts is None or meeting is None:
         return None
     voters = {seat: holder for seat, holder in facts.holders.items() if holder and seat in facts.terms.voters}
-    absent = [holder for seat, holder in voters.items() if seat not in facts.there and holder != person]
+    not_absent = {*facts.there, *facts.unlisted_seats}
+    absent = [holder for seat, holder in voters.items() if seat not in not_absent and holder != person]
     member = query.member if query.member in absent else ""
     form = ProxyVotesForm(
         meeting=meeting,

@@ -11,7 +11,8 @@ from bot.rules.decision.lodged import can_cast_free_proxy
 from bot.rules.decision.missed import NO_LAPSES
 from bot.rules.decision.money import find_current_class
 from bot.rules.decision.rights import split_alternates
-from bot.rules.facts.record import Alternate, Choice, MeetingVote
+from bot.rules.facts.record import EDITION, FOURTH_EDITION, Alternate, Choice, MeetingVote
+from bot.rules.terms.counting_seats import map_second_seats
 from bot.services.matters.interests import list_interests
 from bot.services.people.addresses import is_unconfirmed_on
 from bot.services.people.at_meeting import load_meeting, put_there, without_unconfirmed_nominee
@@ -57,6 +58,7 @@ def asked_at(
         claimed = tx.present_seats(meeting.id).items() if deputies is None else deputies
         seats = {person: seat for seat, person in claimed if (seat, person) in named}  # One seat for each person.
         held = replace(held, there={seat: person for person, seat in seats.items()})
+    held = replace(held, edition=_find_edition(tx, held, decision, recorded))
     item = find_ratification_item(tx, decision, meeting)
     unconfirmed = _find_unconfirmed(tx, held, decision, recorded.acting if recorded else ())
     roll = take_roll(tx, held, item, list_interests(tx, decision.matter), unconfirmed=unconfirmed)
@@ -79,6 +81,16 @@ def asked_at(
         unconfirmed=roll.unconfirmed_seats,
         deputies={} if noted else held.there,
     )
+
+
+def _find_edition(tx: Transaction, meeting: MeetingFacts, decision: Decision, recorded: MeetingVote | None) -> int:
+    """Return the edition that keeps someone with two roles in the seat in which a stored answer counted them."""
+    earlier = map_second_seats(meeting.terms, meeting.holders, FOURTH_EDITION)
+    changed = earlier.keys() - map_second_seats(meeting.terms, meeting.holders).keys()
+    stored = tx.ratification(decision.id) if changed and recorded is None else None
+    if stored is not None and stored.meeting == meeting.meeting.id:
+        recorded = stored.vote
+    return FOURTH_EDITION if recorded is not None and changed.intersection(recorded.doubled) else EDITION
 
 
 def find_awaited_nominee(tx: Transaction, decision: Decision, meeting: MeetingFacts, vote: MeetingVote | None) -> str:

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.acting import get_deputy_limit
 from bot.rules.conduct.meetings import may_take_chair
 from bot.rules.decision.franchise import build_roll
-from bot.rules.facts.record import EDITION, Channel
+from bot.rules.facts.record import Channel
 from bot.services.common.cover import lasts, list_accepted_cover
 from bot.services.matters.headings import find_scope
 from bot.services.matters.shared_interests import (
@@ -27,6 +27,7 @@ from bot.services.people.proxy_instructions import apply_instructions
 from bot.services.people.recusals import as_conflict
 from bot.services.people.room import Room
 from bot.services.people.seats import judged_as_of
+from bot.services.people.second_seats import carry_proxy, map_carried_seats, map_present_seats
 from bot.services.record.deputy_order import date_namings
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.rules_input import build_record
@@ -156,22 +157,25 @@ def assemble_roll(
     holders = meeting.holders
     electorate = tuple(Elector(seat=seat, person=person) for seat, person in holders.items())
     there = {seat: person for seat, person in meeting.there.items() if seat in holders and person not in unconfirmed}
+    motion = _draft_motion(meeting)
+    seconds = map_carried_seats(meeting.terms, motion, holders)
+    counted = map_present_seats(seconds, holders, there)
+    there = {counted[seat]: person for seat, person in there.items()}
+    presiding = counted.get(meeting.chair_seat, meeting.chair_seat)
     acting = {seat: person for seat, person in there.items() if person != holders[seat]}
-    room = Room(
-        meeting=meeting.meeting.id, there=there, agreed=False, presiding=meeting.chair_seat, sent=frozenset(acting)
-    )
+    room = Room(meeting=meeting.meeting.id, there=there, agreed=False, presiding=presiding, sent=frozenset(acting))
     facts = DecisionFacts(
-        decision=_draft_motion(meeting),
+        decision=motion,
         electorate=electorate,
         holders=holders,
-        doubled=doubled_seats(meeting.terms, electorate),
+        doubled=doubled_seats(meeting.terms, electorate, motion),
         lapses=meeting.lapses,
         room=room,
         put_there=meeting.put_there,
         conflicts=tuple(as_conflict(meeting, interest) for interest in interests),
         nominations=_list_nominations(meeting, acting, mandates),
         named_at={} if get_deputy_limit(meeting.terms) is None else date_namings(mandates),
-        proxies=_list_proxies(meeting, mandates),
+        proxies=_list_proxies(meeting, (carry_proxy(mandate, seconds) for mandate in mandates)),
         unconfirmed=unconfirmed,
         ballots=(),
         signature=None,
@@ -205,7 +209,7 @@ def _draft_motion(meeting: MeetingFacts) -> Decision:
         terms=meeting.body.terms,
         text_sha="",
         electorate_sha="",
-        edition=EDITION,
+        edition=meeting.edition,
     )
 
 

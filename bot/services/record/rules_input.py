@@ -77,7 +77,7 @@ def _load_facts(tx: Transaction, decision: Decision) -> DecisionFacts:
         decision=decision,
         electorate=electorate,
         holders=get_seat_holders(tx, decision, electorate),
-        doubled=doubled_seats(terms, electorate),
+        doubled=doubled_seats(terms, electorate, decision),
         lapses=lapsed_on(tx, decision, terms),
         alone=(alone := find_urgent_seat(terms, decision, electorate)),
         chair_away=terms.is_reserve_for_chair(alone),

@@ -10,7 +10,7 @@ from bot.rules.conduct.acting import find_casting_only
 from bot.rules.days.dates import after_working_days
 from bot.rules.days.local_times import day_of, ends
 from bot.rules.facts.findings import Waiting
-from bot.rules.facts.record import Capacity, CastingEnd, Choice, Ruling
+from bot.rules.facts.record import FOURTH_EDITION, Capacity, CastingEnd, Choice, Ruling
 from bot.services.common.permissions import not_met
 from bot.services.matters.interests import get_interest_id
 from bot.services.matters.shared_interests import (
@@ -53,6 +53,7 @@ def find_casting_voter(tx: Transaction, facts: DecisionFacts) -> Presider | None
     if facts.casting is not None:
         return None
     candidates = _list_between_meetings(tx, facts) if facts.room is None else _list_in_room(tx, facts, facts.room)
+    candidates = [_place_in_vote(facts, candidate) for candidate in candidates]
     terms = tx.terms_on(facts.decision)
     if terms.tie.only_vote:
         only = find_casting_only(terms, facts.room.presiding if facts.room else None)
@@ -61,6 +62,19 @@ def find_casting_voter(tx: Transaction, facts: DecisionFacts) -> Presider | None
     if voter is None or not _can_break_ties(tx, facts, voter) or not _would_count(tx, facts, voter):
         return None
     return voter if facts.room is None or _is_still_present(tx, facts, facts.room, voter) else None
+
+
+def _place_in_vote(facts: DecisionFacts, officer: Presider) -> Presider:
+    """Return an officer who has two roles in the seat that counts in this vote."""
+    if facts.holders.get(officer.seat) is not None or (facts.room is not None and officer.seat in facts.room.sent):
+        return officer
+    own = (seat for seat, person in facts.holders.items() if person == officer.person)
+    return Presider(seat=next(own, officer.seat), person=officer.person)
+
+
+def _map_all_holders(facts: DecisionFacts) -> dict[str, str | None]:
+    """Return the holders with their second seats too, which may have an office."""
+    return {**facts.holders, **{row.seat: row.person for row in facts.electorate if row.seat in facts.doubled}}
 
 
 def has_casting_passed(tx: Transaction, facts: DecisionFacts) -> bool:
@@ -74,7 +88,9 @@ def has_casting_passed(tx: Transaction, facts: DecisionFacts) -> bool:
         seat = voter.seat if voter is not None and voter.person == facts.holders.get(voter.seat) else ""
     else:
         return False
-    return seat != tx.terms_on(facts.decision).chair or (facts.room is not None and seat in facts.room.sent)
+    chair, holders = tx.terms_on(facts.decision).chair or "", _map_all_holders(facts)
+    is_chairs = seat == chair or (chair in facts.doubled and holders.get(seat) == holders[chair])
+    return not is_chairs or (facts.room is not None and seat in facts.room.sent)
 
 
 def _list_between_meetings(tx: Transaction, facts: DecisionFacts) -> list[Presider]:
@@ -93,7 +109,8 @@ def _list_in_room(tx: Transaction, facts: DecisionFacts, room: Room) -> list[Pre
     in_chair = presides_there(tx, facts.decision)
     if in_chair is None:
         return []
-    ranked = map_officers_for_vote(tx, facts.decision, facts.holders).values()
+    holders = _map_all_holders(facts) if facts.decision.edition > FOURTH_EDITION else facts.holders
+    ranked = map_officers_for_vote(tx, facts.decision, holders).values()
     seats = (seat for seat in ranked if seat in room.there and seat not in room.sent)
     officers = [Presider(seat=seat, person=room.there[seat]) for seat in seats]
     return [Presider(seat=in_chair[0], person=in_chair[1]), *officers]

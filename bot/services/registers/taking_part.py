@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.facts.record import Channel
 from bot.services.common.visibility import Shown
-from bot.services.people.came import Came, came, find_members_at, seated_since
+from bot.services.people.came import Came, came, find_members_at, seated_since, share_between_roles
 from bot.services.people.held_meetings import list_held
 from bot.services.people.moves import find_movers
 from bot.services.people.seats import map_departures
@@ -66,7 +66,11 @@ def part_lines(tx: Transaction, asked: Asked, decided: tuple[DecisionLine, ...])
     tx.together("meetings", [meeting.id for meeting in meetings])
     last_seats = _find_last_seats(tx, asked.body.id)
     noted = [
-        (asked.day(meeting.held_at), came(tx, meeting.id), _find_past_holders(tx, asked, meeting))
+        (
+            asked.day(meeting.held_at),
+            share_between_roles(tx, meeting, came(tx, meeting.id), holders),
+            _find_past_holders(tx, asked, meeting),
+        )
         for meeting in meetings
     ]
     sat = [find_members_at(tx, meeting, asked.terms) for meeting in meetings] if last_seats else []

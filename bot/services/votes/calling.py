@@ -10,7 +10,7 @@ from bot.rules.conduct.votes import may_cast
 from bot.rules.decision.franchise import build_roll
 from bot.rules.decision.without_a_vote import is_opposed
 from bot.rules.facts.findings import Finding, Refusal
-from bot.rules.facts.record import EDITION, THIRD_EDITION, Capacity, Channel
+from bot.rules.facts.record import FOURTH_EDITION, THIRD_EDITION, Capacity, Channel
 from bot.services.common.crowds import is_crowd
 from bot.services.common.messages import announce, notify, send_confidential_copies
 from bot.services.common.outside_copies import select_outside
@@ -171,14 +171,14 @@ def _was_put_to_members(tx: Transaction, decision: Decision) -> bool:
 
 
 def apply_current_counting(tx: Transaction, decision: Decision) -> Decision:
-    """Move a planned proposal that was open at the upgrade to the current counting rules, and return it.
+    """Move a planned proposal that was open at the upgrade to the fourth edition of the rules, and return it.
 
     Its members are no longer asked to vote, so a vote in favour must not leave it short of a quorum.
     """
     if decision.edition > THIRD_EDITION or not is_planned(tx.terms_on(decision), decision):
         return decision
-    tx.update_decision(decision.id, edition=EDITION)
-    return replace(decision, edition=EDITION)
+    tx.update_decision(decision.id, edition=FOURTH_EDITION)
+    return replace(decision, edition=FOURTH_EDITION)
 
 
 def _start_vote(tx: Transaction, decision: Decision, *, seat: str = "", person: str = "") -> datetime:

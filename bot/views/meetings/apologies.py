@@ -60,7 +60,7 @@ def absent_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
     has_stand_in = seat == brief.terms.chair and brief.stand_in
     if brief.terms.alternates is not None and not (absent.alternates or absent.proxy or has_stand_in):
         notes.append(_describe_deputy_deadline(brief, words))
-    if brief.terms.may_preside[:1] == (seat,) and not brief.around.chair_covered:
+    if brief.officers[:1] == (seat,) and not brief.around.chair_covered:
         key = "chair-absent-yours" if brief.terms.stand_in is None else "chair-absent-name-member"
         notes = [*_list_arrangements(brief, seat, words), words.say(key, **own_words)]
     if seat in find_needed_in_person(brief.terms):

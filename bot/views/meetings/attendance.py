@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_take_chair
 from bot.services.meetings.attendance import guest_key
+from bot.services.people.second_seats import find_unlisted_seats
 from bot.text import Words, body_words, own, person, title_of
 from bot.views.components import form
 from bot.views.components.blocks import Block, Message, actions, button, paragraph, primary, rich
@@ -130,10 +131,12 @@ def preside(call: NamedMeeting, words: Words) -> Block:
 def _list_members(call: NamedMeeting, words: Words) -> list[tuple[str, str]]:
     terms, people = call.brief.terms, {**call.brief.holders, **call.brief.attendees}
     places = (*(seat.id for seat in terms.seats), *(attendee.id for attendee in terms.attendees))
+    there = {entry.seat: entry.person for entry in call.brief.presences if entry.state in THERE}
+    unlisted = find_unlisted_seats(terms, call.brief.holders, there)
     return [
         (place, carrier(call.names.get(people[place] or "", ""), title_of(terms, place), words))
         for place in places
-        if people.get(place)
+        if people.get(place) and place not in unlisted
     ]
 
 

@@ -7,6 +7,7 @@ from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from bot.papers import Para
+from bot.rules.terms.counting_seats import list_own_seats
 from bot.rules.terms.offices import is_named_after_office, map_attached_offices
 from bot.services.people.meeting_times import was_during
 from bot.text import body_words, person, title_of
@@ -117,7 +118,10 @@ def _group_present(brief: MeetingBrief) -> list[list[Stay]]:
     deputies = {stay.person for stay in stays if stay.is_deputy}
     counted = (stay for stay in stays if stay.is_deputy or stay.person not in deputies)
     order = [_find_chair_seat(brief), *(seat.id for seat in brief.terms.seats)]
-    return _group_stays(counted, order)
+    lines: dict[tuple[str, str], list[Stay]] = {}
+    for group in _group_stays(counted, order):  # A member may have been marked present in both of their roles.
+        lines.setdefault((group[0].person, group[0].seat if group[0].is_deputy else ""), group)
+    return list(lines.values())
 
 
 def _find_chair_seat(brief: MeetingBrief) -> str:
@@ -130,13 +134,20 @@ def _find_chair_seat(brief: MeetingBrief) -> str:
 
 def _describe_member(stays: Sequence[Stay], brief: MeetingBrief, words: Words) -> str:
     seat, who, own_words = stays[0].seat, stays[0].person, body_words(brief.terms)
-    details = [] if stays[0].is_deputy else _describe_role(seat, who, brief, words)
+    details = [] if stays[0].is_deputy else _describe_roles(seat, who, brief, words)
     if seat == _find_chair_seat(brief) and who == find_meeting_chair(brief):
         office = words.say("minute-as-chair" if is_own_chair(who, brief) else "minute-in-chair", **own_words)
         details += [] if any(role.endswith(office) for role in details) else [office]
     if stays[0].is_deputy and is_named(who, brief):
         details.append(words.say("minute-as-deputy", member=name_member(seat, brief, words), **own_words))
     return _add_details(name_person(who, brief, words), [*details, *_describe_times(stays, brief, words)], words)
+
+
+def _describe_roles(place: str, who: str, brief: MeetingBrief, words: Words) -> list[str]:
+    """Give the role under which someone is listed, and then any other that they have as a member."""
+    held = list_own_seats(brief.terms, brief.holders, who)
+    places = (place, *held) if place in held else (place,)
+    return list(dict.fromkeys(role for own in places for role in _describe_role(own, who, brief, words)))
 
 
 def _describe_role(place: str, who: str, brief: MeetingBrief, words: Words) -> list[str]:
@@ -169,7 +180,7 @@ def _describe_role(place: str, who: str, brief: MeetingBrief, words: Words) -> l
 
 def _name_with_role(place: str, who: str, brief: MeetingBrief, words: Words) -> str:
     is_own = who in (brief.holders.get(place), brief.attendees.get(place))
-    return _add_details(person(who), _describe_role(place, who, brief, words) if is_own else [], words)
+    return _add_details(person(who), _describe_roles(place, who, brief, words) if is_own else [], words)
 
 
 def _list_attending(brief: MeetingBrief, words: Words) -> list[str]:
@@ -272,6 +283,7 @@ def _find_absent(brief: MeetingBrief) -> list[str]:
     attendance = brief.attendance
     accounted_for = {*attendance.apologies, *(stay.person for stay in attendance.stays)}
     filled = {stay.seat for stay in attendance.stays}
+    accounted_for.update(filter(None, map(brief.holders.get, filled)))
     holders = ((brief.holders.get(seat.id), seat.id) for seat in brief.terms.seats if seat.id not in filled)
     return list({holder: seat for holder, seat in holders if holder and holder not in accounted_for}.values())
 
