@@ -28,7 +28,8 @@ _ENDS = re.compile(r"\r\n?|[\u0085\u2028\u2029]")
 _NAMED = re.compile(r'\s*"?sep=(?P<by>[^"\s]|\t)"?\s*')
 """Excel's `sep=` first line, which names the separator."""
 _CHARACTERS = ("\t", ";", "|", ",")
-_WRITTEN = (re.compile(r" {3,}"), re.compile(r"(?<!\s)\s+[-–—]\s+"), re.compile(r":\s+"))
+_DASH = re.compile(r"(?<!\s)\s+[-–—]\s+")
+_WRITTEN = (re.compile(r" {3,}"), _DASH, re.compile(r":\s+"))
 """Separators between a role and a person in free text: several spaces, a dash or a colon."""
 _COLON = re.compile(r"[^,:]+:\s")
 """A line such as `Lead: Llewellyn, Carys`, in which the comma is part of the name."""
@@ -182,6 +183,8 @@ def _detect_separator(text: str) -> str | re.Pattern[str]:
     best = max(_CHARACTERS, key=lambda by: counts[by])
     if best == "," and all(_COLON.match(line) for line in lines):
         return _WRITTEN[-1]
+    if best == "," and 0 < counts[best] < sum(_DASH.search(line) is not None for line in lines):
+        return _DASH  # The commas are in titles, as in "Ann Lee - Chief Executive, City Council".
     if counts[best]:
         return best
     return max(_WRITTEN, key=lambda by: sum(by.search(line.strip()) is not None for line in lines))

@@ -142,3 +142,9 @@ def test_a_table_is_still_a_table_when_it_is_edited():
     table = f"\tName\t\n{CLUSTER}"
     field = form.typed(form.Field(name="roster", label="List"), entered=table, lines=True)
     assert read_rows(field["element"]["initial_value"]) == read_rows(table)
+
+
+def test_a_comma_in_one_title_does_not_split_a_list_with_dashes():
+    text = "Ann Lee - Chief Executive, City Council\nBob Ward - CFO"
+    seats = read_roster(text, TERMS["pmg"], PEOPLE, is_preview=True).seats
+    assert seats == {"council-chief-executive": IDS["Ann"], "ccg-chief-finance-officer": IDS["Bob"]}

@@ -56,7 +56,7 @@ async def test_people_without_slack_are_named_at_each_step_and_survive_going_bac
     rows = "Role,Name,Email\nlead,Carys Llewellyn,\ndental,Ann Zed,ann@example.org\nsignatory,Bob Yew,bob@example.org"
     await slack.submit(user, {"roster": rows})
     assert "Taking part by email: Ann Zed (ann@example.org)" in shown(workspace, user)[1]
-    await slack.submit(user, {"person.4": "Bob Yew <bob@example.org>"})
+    await slack.submit(user)
     for step in ("officers", "days"):
         assert shown(workspace, user)[0] == f"setup.{step}"
         await slack.submit(user, {})
