@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import re
 from dataclasses import replace
 from typing import TYPE_CHECKING
 from zlib import crc32
 
 from bot.rules.editing.questions import NEW, NO, Question, put
+from bot.rules.terms.offices import match_office_title
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping
@@ -37,16 +37,11 @@ _WELSH = {
     "Mayor": "Maer",
     "Moderator": "Cymedrolwr",
 }
-_TITLE = re.compile(
-    r"(?P<second>(?:vice|deputy|is|dirprwy)[ -]?)?(?:(?:town|board|club) )?"
-    rf"(?P<word>{'|'.join((*_WELSH, *_WELSH.values()))})(?: of (?:the )?(?:board|council|governors|trustees))?",
-    re.IGNORECASE,
-)
 
 
 def find_chair_word(title: str, *, is_second: bool = False) -> str:
     """Return the word for whoever chairs in a title such as "Town Mayor", or with `is_second` "Deputy Mayor"."""
-    match = _TITLE.fullmatch(title)
+    match = match_office_title(title, {})
     return match["word"].capitalize() if match and bool(match["second"]) is is_second else ""
 
 

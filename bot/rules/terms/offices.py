@@ -18,9 +18,13 @@ if TYPE_CHECKING:
     from bot.rules.terms.seats import Seat
 
 CHAIR, VICE_CHAIR = "chair", "vice-chair"
-_OFFICE_WORDS = "chair(?:man|woman|person)?|convene?o?r|president|mayor|moderator|[cg]adeirydd|llywydd|maer"
-_BEFORE_OFFICE = "(?:(?:vice|deputy|is|dirprwy|independent|town|board|club)[- ]?){0,2}"
-_AFTER_OFFICE = "(?: of (?:the )?(?:board|council|governors|trustees))?"
+_CHAIR_WORDS = (
+    "chair(?:man|woman|person)?|conven[eo]r|president|mayor|moderator|[cg]adeirydd|llywydd|maer|cynullydd|cymedrolwr"
+)
+_TITLE = (
+    "(?:(?:(?P<second>vice|deputy|is|dirprwy)|independent|town|board|club|{body})[- ]?){{0,2}}"
+    "(?P<word>{words}|{chair})(?: of (?:the )?(?:board|council|governors|trustees))?"
+)
 
 
 class Meaning(NamedTuple):
@@ -53,10 +57,17 @@ def is_named_after_office(terms: Terms, seat: Seat) -> bool:
     """Return whether a role's title is just its office, such as "Deputy Mayor". "Healthwatch Chair" is a job."""
     if seat.office is None or sum(other.shown_title == seat.shown_title for other in terms.seats) > 1:
         return False
-    word = re.escape(dict(terms.words).get("chair", CHAIR))
-    return bool(
-        re.fullmatch(f"{_BEFORE_OFFICE}(?:{_OFFICE_WORDS}|{word}){_AFTER_OFFICE}", seat.shown_title, re.IGNORECASE)
-    )
+    return match_office_title(seat.shown_title, dict(terms.words)) is not None
+
+
+def match_office_title(title: str, own_words: Mapping[str, str]) -> re.Match[str] | None:
+    """Match a title such as "Deputy Town Mayor", or "Cluster Lead" in a committee whose own words those are.
+
+    The group `word` is the word for the Chair, and `second` is set for a Vice-Chair.
+    """
+    chair = re.escape(own_words.get("chair", CHAIR))
+    body = re.escape(own_words.get("body", "committee"))
+    return re.fullmatch(_TITLE.format(words=_CHAIR_WORDS, chair=chair, body=body), title, re.IGNORECASE)
 
 
 @lru_cache(maxsize=64)
