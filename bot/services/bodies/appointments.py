@@ -45,6 +45,7 @@ from bot.services.bodies.seating import (
     get_title,
     is_election,
 )
+from bot.services.bodies.secretary_role import map_secretary_seats
 from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.messages import describe_body, notify_about_body, notify_channel
 from bot.services.common.refusals import refuse_in, refuse_unknown
@@ -54,9 +55,10 @@ from bot.services.people.address_checks import request_address_checks
 from bot.services.people.held_meetings import list_held
 from bot.services.people.in_body import may_sit
 from bot.services.people.parents import parent_here
-from bot.services.people.places import in_charge, list_numbered_seats, places_of
+from bot.services.people.places import in_charge, list_numbered_seats, list_ordinary_seats, places_of
 from bot.services.people.seats import is_signatory
 from storage.facts import Act, AppointmentState, PersonKind, PlaceKind
+from storage.facts.bodies import NEVER_BEGAN
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -170,8 +172,13 @@ def is_change_of_office(tx: Transaction, body: Body, command: Appoint) -> bool:
     """Return whether an appointment is an election. Simply filling a vacant office from outside is not."""
     if command.place in OFFICE_PLACES:
         return True
+    if not command.place.startswith("seat:"):
+        return False
+    terms = tx.terms(body.terms)
     holders, seat = tx.holders(body.id), command.place.removeprefix("seat:")
-    if not command.place.startswith("seat:") or not is_election(tx.terms(body.terms), holders, seat, command.person):
+    if seat in map_secretary_seats(tx, body.id, terms):
+        return True
+    if not is_election(terms, holders, seat, command.person, command.outgoing):
         return False
     return bool(command.decision or holders.get(seat)) or command.person in holders.values()
 
@@ -260,7 +267,7 @@ def forecast_change(tx: Transaction, body: Body, command: Appoint) -> Succession
     else:
         holders, earlier = forecast_holders(tx, body.id, terms, command.since or today(tx.now(), terms), requests)
         election = Election(command.place.removeprefix("seat:"), command.person, outgoing)
-        succession = forecast_succession(terms, holders, earlier, election)
+        succession = forecast_succession(terms, holders, earlier, election, map_secretary_seats(tx, body.id, terms))
     return succession and replace(succession, waits=is_awaited(tx, command.decision))
 
 
@@ -310,9 +317,14 @@ def _map_leavers(tx: Transaction, body: Body, day: str) -> dict[str, str]:
 
 
 def _can_take_seat(terms: Terms, holders: Mapping[str, str | None], seats: Collection[str], person: str) -> bool:
-    """Return whether someone has no role, or only roles of another kind, and so can be given one of these seats."""
+    """Return whether someone has no role, or only roles of another kind, and so can be given one of these seats.
+
+    An officer is an ordinary member already, but may take on a job, as a cluster's Lead may also be its GP lead.
+    """
     own = [seat for seat in terms.seats if holders.get(seat.id) == person]
-    return all(seat.office is None and seat.id not in seats for seat in own)
+    if any(seat.id in seats for seat in own):
+        return False
+    return not list_ordinary_seats(terms) or all(seat.office is None for seat in own)
 
 
 def _find_first_day(tx: Transaction, body: Body, command: Appoint, place: Place) -> str:
@@ -650,6 +662,7 @@ def _find_parent_seat(tx: Transaction, above: Body, body: Body, new_chair: Appoi
         for appointment in tx.appointments(body.id)
         if (appointment.kind, appointment.place, appointment.state)
         == (PlaceKind.SEAT, new_chair.place, AppointmentState.ENDED)
+        and appointment.ended_why != NEVER_BEGAN
     ]
     former = ended[-1].person if ended else None
     inherited = (seat.id for seat in seats if former is not None and holders.get(seat.id) == former)

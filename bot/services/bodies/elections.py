@@ -9,7 +9,12 @@ from bot.rules.terms.parts import Terms
 from bot.services.bodies.election_results import has_fallen
 from bot.services.bodies.handover_requests import describe_request, queue_request, seconders
 from bot.services.bodies.holders import (
+    Place,
+    Term,
     cancel,
+    current,
+    enrol,
+    leave,
     list_due_elections,
     list_expired_offices,
     list_fallen,
@@ -17,9 +22,11 @@ from bot.services.bodies.holders import (
 )
 from bot.services.bodies.moving import Reseated, get_membership_end, map_current_posts, reseat
 from bot.services.bodies.seating import Election, find_free_seat, find_promised, seat_elected
+from bot.services.bodies.secretary_role import map_secretary_seats
 from bot.services.people.came import get_first_day
+from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.places import list_ordinary_seats
-from storage.facts import Appointment, AppointmentState, Body
+from storage.facts import Appointment, AppointmentState, Body, PlaceKind
 from storage.facts.bodies import HandoverState
 from storage.transaction import Transaction
 
@@ -65,10 +72,27 @@ def apply_elections(tx: Transaction, body: Body) -> Reseated:
             cancel(tx, post)
         if Election.from_appointment(post) in failed:
             tell_not_appointed(tx, body, post, "no-place")
-    current = map_current_posts(tx, body.id)
-    renewed = [_renew(tx, terms, current[post.place], post) for post in winners.values() if post not in elected]
+    posts = map_current_posts(tx, body.id)
+    renewed = [_renew(tx, terms, posts[post.place], post) for post in winners.values() if post not in elected]
+    secretaries = map_secretary_seats(tx, body.id, terms)
     changes = reseat(tx, body, after, elected)
+    for seat, secretary in secretaries.items():
+        if after[seat] not in (None, secretary):
+            _pass_secretariat(tx, secretary, map_current_posts(tx, body.id)[seat])
     return replace(changes, elected=(*changes.elected, *renewed))
+
+
+def _pass_secretariat(tx: Transaction, outgoing: str, successor: Appointment) -> None:
+    """Move the secretary's powers to the member who has just become Secretary. Any other secretary keeps theirs."""
+    place = Place(body=successor.body, kind=PlaceKind.OFFICE, name=SECRETARIAT)
+    held = current(tx, place)
+    if all(post.person != successor.person for post in held):
+        made = enrol(tx, place, successor.person, Term(since=successor.since, agreed=successor.agreed))
+        data = {"appointment": made.id, "kind": made.kind.value, "place": made.place, "person": made.person}
+        tx.log(made.body, "sweep:appointment:begun", data)
+    for post in held:
+        if post.person == outgoing:
+            leave(tx, post, successor.agreed)
 
 
 def _renew(tx: Transaction, terms: Terms, post: Appointment, election: Appointment) -> Appointment:

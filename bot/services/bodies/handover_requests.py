@@ -14,6 +14,7 @@ from bot.services.bodies.appointing_rights import has_lapsed
 from bot.services.bodies.election_results import is_awaited, list_requests_beside
 from bot.services.bodies.office_moves import OFFICE_PLACES, forecast_move
 from bot.services.bodies.seating import Election, forecast_holders, forecast_succession, get_title, seat_elected
+from bot.services.bodies.secretary_role import map_secretary_seats
 from bot.services.common.messages import describe_body, notify_about_body
 from bot.services.people.addresses import are_independent
 from bot.services.people.on_decision import SECRETARIAT
@@ -117,7 +118,8 @@ def describe_request(tx: Transaction, body: Body, handover: Handover) -> dict[st
         succession = forecast_move(tx, body, office, handover.person, outgoing=handover.outgoing, requests=earlier)
     else:
         holders, elections = forecast_holders(tx, body.id, terms, day, earlier)
-        succession = forecast_succession(terms, holders, elections, Election(seat, handover.person, handover.outgoing))
+        election = Election(seat, handover.person, handover.outgoing)
+        succession = forecast_succession(terms, holders, elections, election, map_secretary_seats(tx, body.id, terms))
     if succession is None:
         return data
     if succession.is_stopgap and not office and list_requests_beside(tx, body.id, handover.decision):

@@ -99,6 +99,8 @@ def change_places(
     resigns = isinstance(command, EndAppointment) and leaving == (command.act.person,)
     is_unchanged = isinstance(command, Appoint) and is_unchanged_office(tx, command, succession)
     has_power = command.place in OFFICE_PLACES or command.place in with_power(tx.terms(body.terms))
+    if succession is not None and (succession.moves_secretariat or succession.gains_office):
+        has_power = True
     if not has_power or resigns or is_unchanged or not (officers or members):
         return appoint(tx, command) if isinstance(command, Appoint) else end_appointment(tx, command)
     if not (approvers := list_approvers(tx, command.act.person, officers, members)):

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 
 from bot.rules.terms.labels import label_seats
 from bot.rules.terms.numbered import find_role_group
-from bot.rules.terms.offices import map_attached_offices, may_move_to
+from bot.rules.terms.offices import has_distinct_roles, map_attached_offices, may_move_to
 from bot.rules.terms.parts import Terms
 from bot.services.people.places import list_ordinary_seats
 from storage.facts import Appointment, AppointmentState, PlaceKind
@@ -57,6 +57,10 @@ class Succession:
     """The office that the new officer gives up, which passes to the outgoing one."""
     carries: str = ""
     """The office that comes with the role, if its title does not say so."""
+    moves_secretariat: bool = False
+    """The role of Secretary changes hands, and the secretary's powers go with it."""
+    gains_office: bool = False
+    """The outgoing officer moves to a role that may take the chair."""
     is_reelection: bool = False
     waits: bool = False
     """It takes effect only once its meeting is closed and its result is final."""
@@ -70,16 +74,25 @@ def get_title(terms: Terms, seat: str) -> str:
     return label_seats(terms).get(seat, seat)
 
 
-def is_election(terms: Terms, holders: Holders, seat: str, person: str) -> bool:
-    """Return whether a seat is an office, or is a single role such as Treasurer that a member is taking.
-
-    Another officer who fills such a vacancy only gains a second role.
-    """
+def is_election(terms: Terms, holders: Holders, seat: str, person: str, outgoing: str = "") -> bool:
+    """Return whether an appointment can move members between seats, rather than just fill or hand over one."""
     ordinary = list_ordinary_seats(terms)
     if seat in ordinary or seat not in terms.seat_by_id:
         return False
-    candidates = holders.keys() if ordinary and holders.get(seat) not in (None, person) else ordinary
-    return terms.seat(seat).office is not None or any(holders.get(other) == person for other in candidates)
+    if terms.seat(seat).office is not None or any(holders.get(other) == person for other in ordinary):
+        return True
+    if holders.get(seat) in (None, person):
+        return False
+    if ordinary and person in holders.values():
+        return True
+    return outgoing not in ("", UNANSWERED, LEAVES) and _can_stay_without(terms, seat)
+
+
+def _can_stay_without(terms: Terms, seat: str) -> bool:
+    """Return whether a role's holder could be a member without it, as a Treasurer could and a delegate could not."""
+    if ordinary := list_ordinary_seats(terms):
+        return terms.seat(seat).votes and any(may_move_to(terms, seat, other) for other in ordinary)
+    return not has_distinct_roles(terms)
 
 
 def list_coming_elections(terms: Terms, posts: Iterable[Appointment]) -> list[Appointment]:
@@ -136,12 +149,8 @@ def _seat_one(
     officer, ordinary = holders.get(election.seat), list_ordinary_seats(terms)
     if officer == election.person:
         return dict(holders)
-    own = [seat for seat in terms.seats if holders.get(seat.id) == election.person]
-    # Someone who sits for a profession or an organisation goes on doing so.
-    attached = map_attached_offices(terms).values()
-    titled = [seat.id for seat in own if seat.office and not seat.organisations and seat.id not in attached]
-    is_office = terms.seat(election.seat).office is not None  # A Chair who is elected Treasurer is still Chair.
-    given_up = [seat.id for seat in own if seat.id in ordinary or (is_office and seat.id in titled)]
+    own = [seat.id for seat in terms.seats if holders.get(seat.id) == election.person]
+    given_up = [seat for seat in own if _is_given_up(terms, seat, election.seat)]
     seats = {**holders, **dict.fromkeys(given_up), election.seat: election.person}
     if officer is None or officer in seats.values() or election.outgoing == LEAVES:
         return seats
@@ -152,11 +161,21 @@ def _seat_one(
     if not election.outgoing and not ordinary:
         return seats
     free = find_free_seat(terms, seats, promised, after=election.seat)
-    places = (*(seat for seat in given_up if seat in ordinary), free, *given_up, *(seat.id for seat in own))
+    places = (*(seat for seat in given_up if seat in ordinary), free, *given_up, *own)
     place = next((seat for seat in places if seat and may_move_to(terms, election.seat, seat)), None)
     if place is None:
         return None if election.outgoing else seats
     return seats | {place: officer}
+
+
+def _is_given_up(terms: Terms, old: str, new: str) -> bool:
+    """Return whether someone who is elected to the seat `new` leaves their seat `old`."""
+    if old in list_ordinary_seats(terms):
+        # A Parent Governor whom the quorum needs is still one as Treasurer.
+        return may_move_to(terms, new, old) or bool(terms.seat(new).organisations)
+    if terms.seat(old).office is None or terms.seat(new).office is None:
+        return False  # A Chair who is elected Treasurer is still Chair, and the other way round.
+    return not terms.seat(old).organisations and old not in map_attached_offices(terms).values()
 
 
 def forecast_holders(
@@ -183,7 +202,11 @@ def forecast_holders(
 
 
 def forecast_succession(
-    terms: Terms, holders: Holders, earlier: Sequence[Election], election: Election
+    terms: Terms,
+    holders: Holders,
+    earlier: Sequence[Election],
+    election: Election,
+    secretary_seats: Collection[str] = (),
 ) -> Succession | None:
     """Say what an election does after the `earlier` ones. Return None if the outgoing officer would have no place."""
     before, _ = seat_elected(terms, holders, earlier)
@@ -197,7 +220,15 @@ def forecast_succession(
     seat = next((seat for seat, person in after.items() if person == officer), "")
     ordinary = list_ordinary_seats(terms)
     is_stopgap = bool(ordinary) and seat not in ordinary and before.get(seat) == election.person
-    return Succession(outgoing=officer, stays_as=get_title(terms, seat), is_stopgap=is_stopgap, carries=carries)
+    changed = {place for place, person in after.items() if person and person != before.get(place)}
+    return Succession(
+        outgoing=officer,
+        stays_as=get_title(terms, seat),
+        is_stopgap=is_stopgap,
+        carries=carries,
+        moves_secretariat=not changed.isdisjoint(secretary_seats),
+        gains_office=seat in changed and seat in terms.may_preside,
+    )
 
 
 def find_next_place(terms: Terms, holders: Holders, elections: Sequence[Election], seat: str) -> str | None:

@@ -21,6 +21,14 @@ def describe_succession(succession: Succession, who: str, title: str, words: Wor
 
 
 def describe_outgoing(succession: Succession, words: Words) -> list[str]:
+    """Say what becomes of the outgoing officer, and of the secretary's powers if they move."""
+    lines = _describe_next_role(succession, words)
+    if succession.outgoing and succession.moves_secretariat:
+        lines.append(words.say("office-secretary-follows"))
+    return lines
+
+
+def _describe_next_role(succession: Succession, words: Words) -> list[str]:
     if not succession.outgoing:
         return []
     if succession.exchanged:

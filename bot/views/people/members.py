@@ -13,6 +13,8 @@ from bot.services.bodies.appointments import Appointed, AppointmentEnded
 from bot.services.bodies.handovers import HandoverAsked
 from bot.services.bodies.office_moves import OFFICE_PLACES
 from bot.services.bodies.seating import ANY_OF, Succession
+from bot.services.bodies.secretary_role import list_secretary_seats
+from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.places import list_numbered_seats
 from bot.services.people.seats import signing_office
 from bot.text import Words, body_words, own, person, stress
@@ -272,6 +274,8 @@ def _ask_for_role(brief: MembersBrief, offered: Sequence[Held], entered: str, wo
         title = _format_title(held, words)
         if held.kind is PlaceKind.ATTENDEE and words.called(title) in offices:
             title = words.say("appoint-place-attending", title=title)
+        if value == f"office:{SECRETARIAT}" and list_secretary_seats(brief.terms):
+            title = words.say("appoint-place-powers")
         label = title if value in shared else _label_place(held, title, brief.names, words)
         places[shared.get(value, value)] = label
     field = Field(name="place", label=words.say("appoint-place"))

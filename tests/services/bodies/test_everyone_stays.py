@@ -4,23 +4,44 @@ from random import Random
 
 import pytest
 
+from bot.rules.editing.officers import find_chair_word
 from bot.rules.terms.offices import is_named_after_office
 from bot.services.bodies.handovers import HandoverAsked
+from bot.services.bodies.members import MembersQuery, members
 from bot.services.bodies.seating import Election, seat_elected
 from bot.services.imports.known import find_ordinary_role
 from bot.terms.reading import read_terms_data
+from bot.text import words
+from bot.views.bodies.handovers import asked
+from bot.views.people.members import appointing
 from tests.rules.editing.editing import change, get_answers, load, read, start_own
-from tests.services.bodies.boards import ANN, BOB, CAT, DAN, MEMBERS, agree, ask, make_board, read_seats, sweep
-from tests.services.bodies.test_elections import day
-from tests.services.bodies.test_office_moves import VICE, adopt_school, read_needed, read_officers
+from tests.services.bodies.boards import (
+    ANN,
+    BOB,
+    CAT,
+    DAN,
+    MEMBERS,
+    agree,
+    ask,
+    elect,
+    make_board,
+    read_seats,
+    start,
+    sweep,
+)
+from tests.services.bodies.test_elections import day, move
+from tests.services.bodies.test_office_moves import VICE, adopt_school, make_school, read_needed, read_officers
+from tests.services.deciding import adopt
 from tests.services.secrecy.months import accepted
+from tests.services.world import FILL, OTHER, PEOPLE, SECRETARY
+from tests.services.write_up_world import LATER, audit, finish_meeting
 
 
-async def make_association(world, places):
+async def make_association(world, places, third="librarian"):
     """Ann is Chair, Bob is Treasurer and Cat is Librarian. There are two other trustees."""
     chair, trustees = read_terms_data("charity")["seats"]
-    roles = [{"id": role, "title": role.title()} for role in ("treasurer", "librarian")]
-    await make_board(world, "charity", places=places, seats=[chair, *roles, trustees])
+    roles = [{"id": role, "title": role.title()} for role in ("treasurer", third)]
+    await make_board(world, "charity", places=places, seats=[chair, *roles, trustees], attendees=[], titles={})
 
 
 async def appoint(world, person, place):
@@ -83,6 +104,7 @@ async def test_a_job_title_with_chair_in_it_is_still_needed_for_the_quorum(world
 def test_a_title_that_is_only_the_office_is_the_office(title):
     terms = read(start_own(voters=f"{title}\n7 x Member"))
     assert is_named_after_office(terms, terms.seat(terms.chair))
+    assert find_chair_word(title) in title.split()
 
 
 def test_two_gps_do_not_make_a_cluster_a_board_of_gps():
@@ -92,3 +114,93 @@ def test_two_gps_do_not_make_a_cluster_a_board_of_gps():
     gp = next(seat.id for seat in terms.seats if seat.kind)
     seats, _ = seat_elected(terms, {"lead": ANN, gp: BOB}, [Election("lead", BOB, "leaves")])
     assert seats == {"lead": BOB, gp: BOB}
+
+
+def test_a_committees_own_words_for_its_chair_name_the_office():
+    terms = read(load("cluster"))
+    assert is_named_after_office(terms, terms.seat("lead"))
+
+
+async def test_a_lead_who_is_one_of_two_gps_is_still_a_gp_afterwards_and_nothing_is_preset(world):
+    data = read_terms_data("cluster")
+    data["seats"][1]["number"] = 2
+    seats = {seat: person for seat, person in PEOPLE.items() if seat != "gp"} | {"gp-1": BOB}
+    await adopt(world, data, seats=seats, fill=FILL | {"members": 13, "quorum": 5, "three_quarters": 10})
+    assert "initial_option" not in await read_field(world, "outgoing")
+    accepted(await ask(world, ANN, "role:gp-1", outgoing="unanswered"))
+    await elect(world, CAT, "seat:lead", outgoing="unanswered")
+    assert await read_seats(world) == seats | {"lead": CAT, "gp-2": ANN}
+
+
+async def test_a_parent_governor_who_becomes_treasurer_still_counts_as_a_parent(world):
+    await make_school(world, "parent")
+    accepted(await ask(world, CAT, "seat:treasurer"))
+    seats = await read_seats(world)
+    assert (seats["parent-1"], seats["treasurer"], seats["governor-2"]) == (CAT, CAT, DAN)
+
+
+@pytest.mark.parametrize("outgoing", ["stays", "leaves"])
+async def test_the_answer_is_obeyed_when_the_new_treasurer_comes_from_outside(world, outgoing):
+    await make_association(world, 7)
+    accepted(await ask(world, OTHER, "seat:treasurer", outgoing=outgoing))
+    assert (BOB in (await read_seats(world)).values()) == (outgoing == "stays")
+
+
+async def test_the_answer_is_obeyed_where_no_role_is_numbered(world):
+    accepted(await ask(world, CAT, "seat:gp"))
+    assert await read_seats(world) == PEOPLE | {"gp": CAT, "pharmacy": BOB}
+
+
+async def test_an_election_that_leaves_the_old_treasurer_in_the_chair_needs_a_second_person(world):
+    await make_association(world, 5)
+    assert isinstance(await ask(world, ANN, "seat:treasurer"), HandoverAsked)
+
+
+async def read_field(world, name):
+    (brief,) = await world.ask(members, MembersQuery, SECRETARY, body=world.body)
+    return next(block["element"] for block in appointing(brief, words())["blocks"] if block.get("block_id") == name)
+
+
+async def read_secretaries(world):
+    return set(await world.look(lambda tx: tx.officers(world.body, "secretariat")))
+
+
+async def make_cat_secretary(world, places=7):
+    await make_association(world, places, "secretary")
+    await elect(world, CAT, "office:secretariat")
+
+
+@pytest.mark.parametrize(("person", "outgoing"), [(DAN, "stays"), (OTHER, "leaves"), (SECRETARY, "stays")])
+async def test_the_secretarys_powers_follow_the_role_once_a_second_person_agrees(world, tmp_path, person, outgoing):
+    await make_cat_secretary(world)
+    request = await ask(world, person, "seat:secretary", by=CAT, outgoing=outgoing)
+    assert "powers in Quorate pass" in asked(None, (await world.parcels("handover-asked"))[-1]["data"], words()).text
+    assert await read_secretaries(world) == {SECRETARY, CAT}
+    await agree(world, request)
+    assert await read_secretaries(world) == {SECRETARY, person}
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_the_old_secretary_records_the_rest_of_the_meeting_that_replaces_them(world):
+    await make_cat_secretary(world)
+    meeting = await start(world, LATER)
+    motion = await move(world, meeting)
+    await elect(world, DAN, "seat:secretary", decision=motion)
+    await sweep(world)
+    assert await read_secretaries(world) == {SECRETARY, CAT}
+    await finish_meeting(world, meeting)
+    await sweep(world)
+    assert await read_secretaries(world) == {SECRETARY, DAN}
+
+
+async def test_the_title_of_secretary_gives_no_powers_that_its_last_holder_lacked(world):
+    await make_association(world, 7, "secretary")
+    accepted(await ask(world, DAN, "seat:secretary"))
+    assert ((await read_seats(world))["secretary"], await read_secretaries(world)) == (DAN, {SECRETARY})
+
+
+async def test_the_form_tells_the_role_of_secretary_from_its_powers(world):
+    await make_cat_secretary(world)
+    labels = {option["value"]: option["text"]["text"] for option in (await read_field(world, "place"))["options"]}
+    assert labels["seat:secretary"].startswith("Secretary (")
+    assert labels["office:secretariat"].startswith("Secretary’s powers only (")

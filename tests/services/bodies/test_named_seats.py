@@ -10,6 +10,7 @@ from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft
 from bot.services.setup.blanks import FillBlanks, fill_blanks, told_blanks
 from bot.services.setup.checks import terms_of
 from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
+from tests.services.bodies.boards import sweep
 from tests.services.bodies.test_appointing import AGREED, day, give
 from tests.services.bodies.test_versions import change
 from tests.services.duties.test_confirming import FILL
@@ -91,6 +92,13 @@ class TestTheLeadsSeatElsewhere:
         told = await either.parcels("seat-follows")
         assert {one["to"] for one in told} == {CHAIR, PCPG["county-director"], SECRETARY}
         assert {one["data"]["before"] for one in told} == {PEOPLE["lead"]}
+
+    async def test_an_election_that_never_took_effect_does_not_hide_the_last_lead(self, world):
+        body = await above(world, {"cluster-lead": PEOPLE["lead"]})
+        for person in (OTHER, COLLEAGUE):
+            await give(world, person, "seat:lead", since=day(world, 1))
+        await sweep(world, days=1)
+        assert (await holders(world, body))["cluster-lead"] == COLLEAGUE
 
     async def test_only_the_seat_of_this_bodys_lead_does(self, world):
         body = await above(world, {RHYDFELIN: PEOPLE["lead"], BLAENAU: OTHER}, cluster_leads=LEADS)
