@@ -221,6 +221,7 @@ FOUNDING: Mapping[str, str] = {
     "address-allowance": "The member has entered too many new email addresses in 30 days. Facts: limit.",
     "contact-taken": "Someone with this email address already holds the office. Facts: email.",
     "second-person-missing": "The Chair and secretary must differ, because one approves the other's set-up.",
+    "blank-overruled": "The answer conflicts with a rule that was changed in the draft.",
     "blank-unfit": "The value does not fit the blank. Facts: problem.",
     "holder-unknown": "The person is not an active member of this workspace. Facts: person.",
     "row-place-unknown": "A row names a role that the terms do not define. Facts: row, name, near.",
