@@ -40,6 +40,7 @@ from bot.services.imports.rosters import NOBODY
 from bot.services.read_models.drafts import DraftQuery, DraftsQuery, bodies_in_charge_of, draft_brief, my_drafts
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, discard_draft, submit_draft
 from bot.services.setup.blanks import FillBlanks, fill_blanks, list_defaults
+from bot.services.setup.counting_roles import is_each_chosen
 from bot.services.setup.drafts import (
     ASKED,
     DOCUMENT,
@@ -67,6 +68,7 @@ from bot.views.bodies import setup
 from bot.views.bodies.paging import Page, read_page
 from bot.views.bodies.review import confirm_sent, is_looking
 from bot.views.bodies.rule_examples import check_answers
+from bot.views.bodies.two_roles import COUNTS
 from bot.views.bodies.unreadable import explain_unreadable
 from bot.views.components import form, pages
 from bot.views.people.members import which_body
@@ -270,10 +272,14 @@ async def send(desk: HandlerContext, tap: Interaction) -> Answer:
     if differing:
         return {"response_action": "errors", "errors": differing}
     remarks = await remarks_in_time(desk, brief.draft) if brief else ()
-    if remarks is None:
+    rivals = brief.rivals if brief else {}
+    chosen = tuple(under(tap, COUNTS).values())
+    if remarks is None or not is_each_chosen(rivals, chosen):
         return {"response_action": "update", "view": await view_of(desk, tap, tap.value, "review")}
     errors = sum(remark.grade is Grade.ERROR for remark in remarks)
-    answer = await desk.run(submit_draft, SubmitDraft(act=tap.act, draft=tap.value, lint_errors=errors))
+    answer = await desk.run(
+        submit_draft, SubmitDraft(act=tap.act, draft=tap.value, lint_errors=errors, counts_first=chosen)
+    )
     if isinstance(answer, FieldErrors):
         return {"response_action": "update", "view": await view_of(desk, tap, tap.value, "review")}
     if isinstance(answer, Refusal):

@@ -90,6 +90,7 @@ class TermsForm(Slot):
     duties: tuple[DutyForm, ...] = ()
     guidance: Annotated[tuple[GuidanceForm, ...], Field(max_length=30)] = ()
     unchecked: Annotated[tuple[UncheckedForm, ...], Field(max_length=30)] = ()
+    counts_first: tuple[str, ...] = ()
     varied: tuple[Id, ...] = ()
     unanswered: tuple[Annotated[str, Field(max_length=60)], ...] = ()
     ladder: BodyLadderForm = BodyLadderForm()

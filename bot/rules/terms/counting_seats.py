@@ -27,7 +27,11 @@ def rank_seats(terms: Terms, held: Iterable[str], edition: int = EDITION, *, alo
             return seat.votes, has_office
         if alone:
             return seat.id == terms.chair, has_office, seat.votes
-        return seat.votes, _is_office_counted(terms, seat), _casts_for_organisation(terms, seat), has_office
+        is_needed = _is_office_counted(terms, seat)
+        if terms.ballots.unit != "organisation":
+            return seat.votes, is_needed, has_office
+        # Merely having an office is left out, so that an election moves no organisation's vote.
+        return seat.votes, is_needed, _casts_for_organisation(terms, seat), seat.id in terms.counts_first
 
     known = sorted((seat for seat in terms.seats if seat.id in names), key=rank, reverse=True)
     return (*(seat.id for seat in known), *(name for name in names if name not in terms.seat_ids))
@@ -46,6 +50,18 @@ def map_second_seats(terms: Terms, holders: Holders, edition: int = EDITION, *, 
             held.setdefault(person, []).append(seat)
     ranked = (rank_seats(terms, seats, edition, alone=alone) for seats in held.values() if len(seats) > 1)
     return {second: first for first, *others in ranked for second in others}
+
+
+def map_rival_seats(terms: Terms, holders: Holders) -> dict[str, tuple[str, ...]]:
+    """Return, by person, the seats to choose between because they cast different organisations' votes."""
+    rivals = {}
+    for first in dict.fromkeys(map_second_seats(terms, holders).values()):
+        person = holders[first] or ""
+        own = (terms.seat(seat) for seat in list_own_seats(terms, holders, person) if seat in terms.seat_ids)
+        casting = [seat for seat in own if _casts_for_organisation(terms, seat)]
+        if len({seat.organisation for seat in casting}) > 1 and not _is_office_counted(terms, terms.seat(first)):
+            rivals[person] = tuple(seat.id for seat in casting)
+    return rivals
 
 
 def _casts_for_organisation(terms: Terms, seat: Seat) -> bool:

@@ -180,6 +180,8 @@ class Terms:
     """The ISO code of the currency of every cost, threshold and budget."""
     year_start_month: int = APRIL
     """The financial year starts on the first day of this month."""
+    counts_first: tuple[str, ...] = ()
+    """The seats that count if their holder also has another that casts an organisation's vote."""
     seat_ids: frozenset[str] = field(init=False)
     unit_ids: frozenset[str] = field(init=False)
     told_apart: frozenset[str] = field(init=False)

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel
+from bot.rules.terms.counting_seats import list_own_seats
 from bot.services.alternates.candidates import People, candidates
 from bot.services.alternates.mandate_spans import MeetingLine, meetings_ahead
 from bot.services.alternates.mandates import seat_in
@@ -94,7 +95,7 @@ class ActingBrief:
     given: tuple[MandateLine, ...]
     held: tuple[MandateLine, ...]
     seats: tuple[str, ...]
-    """The reader's seats."""
+    """The reader's seats, starting with the one that counts."""
     carriers: tuple[Carrier, ...]
     meetings: tuple[MeetingLine, ...]
     barred: Finding | None = None
@@ -147,7 +148,7 @@ def acting_in(tx: Transaction, query: ActingQuery) -> ActingBrief | None:
         ),
         given=tuple(replace(_build_line(tx, m, back=m.seat in own_seats), own=m.given_by == person) for m in given),
         held=tuple(_build_line(tx, m) for m in held),
-        seats=tuple(seat for seat, holder in sitting if holder == person),
+        seats=list_own_seats(terms, holders, person),
         carriers=_list_proxy_holders(tx, terms, sitting, person),
         meetings=meetings_ahead(tx, body, terms, now),
         barred=barred,

@@ -11,6 +11,7 @@ from datetime import date, timedelta
 from typing import TYPE_CHECKING, Any, TypeVar
 
 from bot.rules.facts.findings import Finding, Refusal
+from bot.rules.terms.counting_seats import list_own_seats, map_rival_seats
 from bot.rules.terms.labels import label_seats
 from bot.rules.terms.numbered import find_role_group
 from bot.rules.terms.offices import CHAIR, map_attached_offices, map_offices
@@ -596,10 +597,22 @@ def tell_appointed(
     waits = what_waits(tx, body, one.person) if seated else {}
     notify_about_body(tx, "appointed", body, one.person, about, data={**data, **waits})
     by_email = (profile := tx.person(one.person)) is not None and profile.kind is PersonKind.OUTSIDE
+    data |= _describe_two_roles(tx, terms, one)
     notify_channel(tx, "members-changed", body, about, {**data, "ended": False, "by_email": by_email})
     if not data["coming"] and is_newcomer:
         tell_newcomer(tx, body, one.person)
     request_address_checks(tx, body.id)
+
+
+def _describe_two_roles(tx: Transaction, terms: Terms, post: Appointment) -> dict[str, object]:
+    """Say which role counts, if an appointment gives a member a second where organisations vote."""
+    if post.kind is not PlaceKind.SEAT or terms.ballots.unit != "organisation":
+        return {}
+    holders = tx.holders(post.body) | {post.place: post.person}
+    first, *others = list_own_seats(terms, holders, post.person)
+    if not others or first not in terms.voters:
+        return {}
+    return {"counts_as": terms.seat(first).shown_title, "has_choice": post.person in map_rival_seats(terms, holders)}
 
 
 def tell_ended(tx: Transaction, body: Body, terms: Terms, one: Appointment, since: str) -> None:

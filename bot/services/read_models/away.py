@@ -310,7 +310,7 @@ def add_standing_options(away: AwayBrief, acting: ActingBrief) -> AwayBrief:
         obstacles.setdefault(PROXY, not_met(terms, "proxy-must-be-instructed", "proxies"))
     return replace(
         away,
-        seats=tuple(sorted(acting.seats, key=lambda seat: seat not in terms.voters)),
+        seats=acting.seats,
         obstacles=obstacles,
         holders=acting.carriers,
         deputy_count=sum(

@@ -20,6 +20,7 @@ from bot.services.record.signatories import names_for
 from bot.services.setup.activation import check_answerer
 from bot.services.setup.approval import check_current, list_broken_cases, list_leavers
 from bot.services.setup.checks import others, terms_of, wanting
+from bot.services.setup.counting_roles import map_draft_rivals
 from bot.services.setup.drafts import can_edit, find_later_change, find_replaced_terms, list_coming
 from bot.services.setup.offers import changes_of
 from bot.services.setup.people import posts
@@ -100,6 +101,8 @@ class DraftBrief:
     """The committee's own documents, dumped: this draft's, or else those from its interview."""
     copyable: tuple[Body, ...] = ()
     """The other committees whose rules the reader can copy."""
+    rivals: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    """The roles to choose between, for each person who would cast two organisations' votes."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -123,7 +126,9 @@ def draft_brief(tx: Transaction, query: DraftQuery) -> DraftBrief | None:
     body = tx.body(draft.body) if draft.body else None
     kept = draft.interview or (body and find_interview(tx, body)) or {}
     days = [today(tx.now(), tx.terms(body.terms)), *(day for day, _ in list_coming(tx, body))] if body else [""]
+    rivals = map_draft_rivals(tx, draft, terms)
     return DraftBrief(
+        rivals=rivals,
         replaced=find_replaced_terms(tx, body, draft.holds_from) if body else None,
         first_day=days[-1],
         changes_on=days[-1] if len(days) > 1 else "",
@@ -136,7 +141,7 @@ def draft_brief(tx: Transaction, query: DraftQuery) -> DraftBrief | None:
         wanting=wanting(tx, draft, terms),
         asked=others(tx, draft, terms, person) if terms else (),
         reader=person,
-        names={profile.id: profile.name for profile in tx.people(named).values()},
+        names={profile.id: profile.name for profile in tx.people({*named, *rivals}).values()},
         changes=changes_of(tx, draft, terms),
         broken_cases=list_broken_cases(tx, draft, terms),
         leavers=list_leavers(tx, draft, terms),

@@ -32,6 +32,7 @@ from bot.services.setup.approval import (
 )
 from bot.services.setup.blanks import told_blanks
 from bot.services.setup.checks import others, parties, terms_of, wanting
+from bot.services.setup.counting_roles import save_counting_roles
 from bot.services.setup.drafts import (
     ASKED,
     DraftSaved,
@@ -65,6 +66,8 @@ class SubmitDraft:
     act: Act
     draft: str
     lint_errors: int = 0
+    counts_first: tuple[str, ...] = ()
+    """The seat that counts for each person who would cast two organisations' votes."""
 
 
 @service_result
@@ -116,6 +119,7 @@ def submit_draft(tx: Transaction, command: SubmitDraft) -> DraftSubmitted | Fiel
         finding = Finding(code=code, clause=terms.membership.clause, met=False, reading=terms.membership.reading)
         return refuse_in(tx, "activation", finding, body=draft.body or "")
 
+    draft, terms = save_counting_roles(tx, draft, terms, command.counts_first)
     now = tx.now()
     tx.update_draft(draft.id, state=DraftState.SUBMITTED, submitted_by=person, submitted_at=now)
     tx.log(draft.body or "", "setup:draft:submitted", {"draft": draft.id, "asked": list(approvers)})

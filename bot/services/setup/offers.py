@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import json
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any
 
@@ -79,9 +79,10 @@ def list_unadopted_changes(tx: Transaction, body: Body) -> list[list[str]]:
         return []
     newer, _ = _load_shipped(terms.id)
     coming = {tx.terms(version.terms).id: as_written(tx.terms(version.terms))[0] for version in tx.versions(body.id)}
-    if newer in (as_written(terms)[0], coming.get(terms.id)):
-        return []
-    return told_changes(terms, renewed(terms, newer))
+    for written in (as_written(terms)[0], coming.get(terms.id, {})):  # The choice of a role is no part of the model.
+        if newer == {key: value for key, value in written.items() if key != "counts_first"}:
+            return []
+    return told_changes(replace(terms, counts_first=()), renewed(terms, newer))
 
 
 def _find_correction(tx: Transaction, body: Body) -> _Correction | None:

@@ -252,7 +252,12 @@ def members_changed(_brief: DecisionBrief | None, data: Data, words: Words) -> M
     key = "changed-leaves" if data.get("ended") else "changed-takes"
     facts = {"who": _mention(data, "person"), "place": _get_role(data, words)}
     by_email = [words.say("changed-by-email", who=facts["who"])] if data.get("by_email") else []
-    return note([words.say(key, day=_format_day(data, "since", words), **facts), *by_email])
+    lines = [words.say(key, day=_format_day(data, "since", words), **facts), *by_email]
+    if data.get("counts_as"):
+        lines.append(words.say("two-roles-counts", who=facts["who"], role=own(text_of(data, "counts_as"), 100)))
+    if data.get("has_choice"):
+        lines.append(words.say("two-roles-change"))
+    return note(lines)
 
 
 def address_entered(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:

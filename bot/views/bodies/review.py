@@ -25,6 +25,7 @@ from bot.views.bodies.summary import (
     list_other_entries,
     render_entries,
 )
+from bot.views.bodies.two_roles import ask_which_counts
 from bot.views.bodies.unable import list_unable
 from bot.views.components import form
 from bot.views.components.blocks import (
@@ -84,6 +85,8 @@ def review(
     blocks += render_entries(entries)
     if not problems:
         next_step = _describe_next_step(brief, summary, words, is_checked=looked is not None)
+        if brief.terms is not None and brief.asked:
+            blocks += ask_which_counts(brief.terms, brief.rivals, summary.name, words)
         blocks += render_examples(brief, words) if brief.asked else []
         blocks += [_render_buttons(brief, words), context(next_step)]
         blocks += [context(words.say("add-to-channel"))] if summary.roles else []
@@ -124,6 +127,7 @@ def _summarise(brief: DraftBrief, words: Words, *, is_public: bool) -> Summary:
             terms=terms,
             is_from_questions=draft.source == ASKED,
             changes=brief.changes,
+            names=brief.names,
             broken_cases=brief.broken_cases,
             leavers=brief.leavers,
             replaced=brief.replaced,

@@ -8,6 +8,7 @@ from datetime import date
 from typing import TYPE_CHECKING
 
 from bot.rules.schema.basics import Office
+from bot.rules.terms.counting_seats import map_second_seats
 from bot.rules.terms.filling import filled_with
 from bot.services.people.by_email import parse_invitee
 from bot.services.people.seats import signing_office
@@ -17,6 +18,7 @@ from bot.views.bodies.renewal import change_lines
 from bot.views.bodies.rule_topics import add_vote, compare_topics
 from bot.views.bodies.rules import Entry, list_rules
 from bot.views.bodies.setup import describe_invitees, office_title
+from bot.views.bodies.two_roles import describe_settled_roles
 from bot.views.components.blocks import Block, section
 
 if TYPE_CHECKING:
@@ -126,10 +128,16 @@ def list_other_entries(summary: Summary, words: Words) -> list[Entry]:
 
 def _list_members(summary: Summary, words: Words) -> Iterator[str]:
     terms = summary.terms
+    seats = terms.seats if terms else ()
+    holders = {seat.id: who for seat, (_, who) in zip(seats, summary.roles, strict=False)}
+    seconds = map_second_seats(terms, holders) if terms else {}
     for at, (title, who) in enumerate(summary.roles):
         if who:
             line = words.say("colon", label=own(title, 100), said=summary.name(who))
-            yield add_vote(line, terms.seats[at], terms, words) if terms and at < len(terms.seats) else line
+            counts = at < len(seats) and seats[at].id not in seconds
+            yield add_vote(line, seats[at], terms, words) if terms and counts else line
+    if terms is not None:
+        yield from describe_settled_roles(terms, holders, summary.name, words)
 
 
 def render_entries(entries: Iterable[Entry]) -> list[Block]:
@@ -166,7 +174,7 @@ def _list_people(summary: Summary, words: Words) -> Iterator[str]:
     if not summary.roles:
         return
     vacancies = sum(not who for _, who in summary.roles)
-    yield words.say("review-members", count=len(summary.roles) - vacancies, vacancies=vacancies)
+    yield words.say("review-members", count=len({who for _, who in summary.roles if who}), vacancies=vacancies)
     terms = summary.terms
     if terms is not None:
         people = {seat.id: who for seat, (_, who) in zip(terms.seats, summary.roles, strict=False)}

@@ -21,6 +21,7 @@ from bot.text import Words, body_words, own, person, stress
 from bot.text.naming import count_titles
 from bot.views.bodies.setup import office_title
 from bot.views.bodies.successions import describe_succession
+from bot.views.bodies.two_roles import describe_counting_roles
 from bot.views.components import form, pages
 from bot.views.components.blocks import (
     Block,
@@ -108,6 +109,8 @@ def _list_sections(brief: MembersBrief, words: Words) -> list[tuple[str, list[st
     notes = [words.say("members-vacancies", count=vacant)] if vacant else []
     if wanted:
         notes.append(words.say("members-alternates-missing", count=wanted, **own_words))
+    holders = {place.place: place.people[0] for place in seats if place.people}
+    notes += describe_counting_roles(brief.terms, holders, person, words)
     if brief.above:
         notes.append(words.say("parent-now", name=own(brief.above, 100)))
     if brief.chair_since is not None:

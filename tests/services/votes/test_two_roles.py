@@ -9,13 +9,18 @@ import pytest
 from bot.rules.facts.record import EDITION, FOURTH_EDITION, Choice, Ruling
 from bot.services.alternates.mandates import seat_in
 from bot.services.bodies.appointments import Appoint, appoint
+from bot.services.bodies.members import MembersQuery, members
 from bot.services.console.starting import StartMeeting, list_expected, start_meeting
 from bot.services.corrections.options import list_attendance
-from bot.services.meetings.attendance import NoteOthers, note_others
+from bot.services.meetings.attendance import NoteOthers, note, note_others
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.came import Came, came_by_member
 from bot.text import title_of, words
+from bot.views.bodies.changes import members_changed
 from bot.views.papers import minute_attendance
+from bot.views.people.members import members as render_members
+from storage.facts import PresenceState
+from storage.facts.record_corrections import AttendanceChange
 from tests.services import planning
 from tests.services.alternates.naming import answer, lodge
 from tests.services.conflicts.test_conflicts import declare, rule
@@ -24,6 +29,7 @@ from tests.services.deciding import adopt
 from tests.services.decisions.test_casting import gives
 from tests.services.meeting_world import HELD, LEAD, SEVEN, called, close, look, put
 from tests.services.planning import PCPG
+from tests.services.votes.test_urgent import URGENT
 from tests.services.world import FILL, PEOPLE, SECRETARY, Query, terms_data
 from tests.services.write_up_world import audit, enter_motion, finish_meeting
 
@@ -86,6 +92,41 @@ async def test_a_chair_who_counts_in_another_role_presides_and_breaks_a_tie(worl
     assert await audit(world, tmp_path) == ""
 
 
+async def test_a_motion_from_before_the_upgrade_keeps_its_count_in_a_correction(world, tmp_path):
+    await adopt_group(world, chair=FOR[0])
+    chair, absent = PCPG[FOR[0]], "senior-nurse"
+    meeting = await start(world, (*FOR, *AGAINST[1:], "cluster-lead", absent), by=chair)
+    motion = (await put(world, meeting, by=chair)).decision
+
+    def enter_as_before(tx, _):
+        tx.update_decision(motion, edition=FOURTH_EDITION)
+        note(tx, load_meeting(tx, meeting), SPONSOR, BOTH, PresenceState.PRESENT, tx.now())
+
+    await world.do(enter_as_before, Query, chair)
+    await cast_votes(world, motion, AGAINST)
+    await world.votes(motion, [PCPG["cluster-lead"]])
+    await close(world, motion, by=chair)
+    await finish_meeting(world, meeting)
+    change = AttendanceChange(seat=absent, person=PCPG[absent], state=PresenceState.APOLOGIES)
+    if await correct(world, meeting, change):
+        await confirm(world, meeting, by=chair)
+    outcome = (await world.brief(motion, SECRETARY)).outcome
+    assert (outcome.result, outcome.votes_for, outcome.votes_against) == ("carried", 3, 2)
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_a_later_appointment_and_the_list_of_members_say_which_role_counts(world):
+    await planning.call_planning_meeting(world)
+    role = {"place": "seat:head-of-partnerships", "person": PCPG["cvc-chief-officer"], "agreed": "In November"}
+    await world.do(appoint, Appoint, SECRETARY, body=world.body, **role)
+    (post,) = (post for post in await world.parcels("members-changed") if not post["data"]["ended"])
+    announced = str(members_changed(None, post["data"], words("en")))
+    assert "votes once, as Chief Officer CVC" in announced
+    assert "The secretary can choose" in announced
+    briefs = await world.ask(members, MembersQuery, SECRETARY, body=world.body)
+    assert "votes once, as Chief Officer CVC" in str(render_members(briefs, words("en")))
+
+
 async def test_a_ruling_bars_both_roles(world):
     await adopt_group(world, chair=FOR[0])
     decision = await world.opened(by=PCPG[FOR[0]], decision_class="ordinary", amount="")
@@ -136,4 +177,20 @@ async def test_a_proxy_survives_its_giver_taking_a_second_role(world, tmp_path):
     decision = await world.opened(decision_class="ordinary", amount="")
     await world.votes(decision, ("lead", "gp", "optometry", "nursing", "ahp", "medicines"))
     assert (await world.close(decision)).votes_against == 1
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_a_chair_whose_vote_is_in_another_role_can_take_a_chairs_action(world, tmp_path):
+    terms = deepcopy(terms_data("pcpg"))
+    terms["channels"]["urgent"] = {
+        "allowed": True,
+        "alone": True,
+        "opened_by": ["chair"],
+        "clause": "6",
+        "words": "The Chair may act.",
+    }
+    fill = planning.FILL | {"chair": SPONSOR}
+    await adopt(world, terms, fill=fill, seats=PCPG | {SPONSOR: BOTH}, attendees={}, officers={}, meetings=())
+    action = await world.opened(by=BOTH, **URGENT | {"decision_class": "ordinary", "amount": ""})
+    assert (await world.brief(action, BOTH)).outcome.result == "carried"
     assert await audit(world, tmp_path) == ""
