@@ -56,3 +56,12 @@ async def test_a_charity_can_correct_its_model_after_adding_special_business(wor
     assert "19(3)" in page
     assert "15(3)" not in page
     assert "all 8" in next(line for line in page.splitlines() if line.startswith("Leases: 6 of 8"))
+
+
+async def test_a_detail_that_a_changed_rule_would_undo_is_refused(workspace):
+    await start_setup(workspace, "charity")
+    await submit_pages(workspace, USER, CHARITY)
+    await change_rule(workspace, "majority", share="two-thirds")
+    await open_details(workspace, USER)
+    refused = await submit_pages(workspace, USER, {"fill.majority_of": "votes"})
+    assert "make this change on Your rules" in refused.errors["fill.majority_of"]

@@ -2,9 +2,14 @@
 
 from __future__ import annotations
 
+from copy import deepcopy
+
+import pytest
+
 from bot.views.bodies import setup as founding
-from tests.views.body_briefs import SAY, brief
-from tests.views.reading import buttons
+from bot.views.bodies.your_rules import render_page
+from tests.views.body_briefs import DATA, SAY, brief
+from tests.views.reading import buttons, read
 
 
 def test_a_number_that_the_terms_work_out_is_filled_in_to_be_confirmed():
@@ -46,3 +51,19 @@ def test_whoever_sets_a_body_up_without_a_seat_is_taken_to_be_its_secretariat():
     assert secretariat()["element"]["initial_users"] == ["U0SIGNATORY"]
     assert secretariat()["optional"] is False
     assert "initial_users" not in secretariat(seats={"lead": "U0SIGNATORY"})["element"]
+
+
+@pytest.mark.parametrize(
+    ("secret", "lines"),
+    [
+        (0, ["Members can see how others voted."]),
+        (1, ["Members can see how others voted, except in a secret vote."]),
+        (3, []),
+    ],
+)
+def test_votes_are_said_to_be_open_only_where_they_are(secret, lines):
+    data = deepcopy(DATA["cluster"])
+    for kind in data["classes"][:secret]:
+        kind["shown"] = "never"
+    draft = brief(terms=data)
+    assert [line for line in read(render_page(draft, draft.terms, SAY)["blocks"]) if "others voted" in line] == lines
