@@ -1028,7 +1028,8 @@ finding-terms-faults-unreadable = Correct { $count ->
    *[other] { $count } errors
  } in the terms of reference first
 finding-blank-open-asked = Complete this detail of the terms of reference: { $question }
-finding-blank-overruled = Keep the earlier answer, and make this change on Your rules. It conflicts with a rule that you changed there
+finding-blank-overruled = This answer conflicts with a rule that you have changed
+    .next = Keep the earlier answer, and make this change on Your rules.
 finding-blank-unfit = Change this answer. It { $problem }
 finding-seat-unknown = The terms of reference have no member role called { $name }
 finding-attendee-unknown = The terms of reference have no attendee role called { $name }
