@@ -67,11 +67,11 @@ def activation_request(_brief: DecisionBrief | None, data: Data, words: Words) -
         ]
         entries.append(Entry(words.say("review-blanks"), answers[:MAX_ENTRIES]))
     intro = [*list_gaps(summary, words), words.say("approval-check-first" if is_interviewed else "review-check")]
-    intro.append(words.say("activation-only.unlisted" if is_interviewed or data.get("change") else "activation-only"))
+    warning = words.say("activation-only.unlisted" if is_interviewed or data.get("change") else "activation-only")
     lines = [f"{entry.label}: {'; '.join(entry.lines)}" for entry in entries if entry.lines]
     blocks = [header(title), *map(section, intro), *render_entries(entries), _render_answers(data, words)]
-    blocks.insert(-1, section(words.say("activation-what", by=_mention(data, "by"))))
-    return message([title, *intro, *lines], blocks, rest=words.say("review-cut"))
+    blocks.insert(-1, section(warning, words.say("activation-what", by=_mention(data, "by"))))
+    return message([title, *intro, warning, *lines], blocks, rest=words.say("review-cut"))
 
 
 def _render_answers(data: Data, words: Words) -> Block:
