@@ -59,7 +59,6 @@ from bot.services.people.parents import parent_here
 from bot.services.people.places import in_charge, list_numbered_seats, list_ordinary_seats, places_of
 from bot.services.people.seats import is_signatory
 from storage.facts import Act, AppointmentState, PersonKind, PlaceKind
-from storage.facts.bodies import NEVER_BEGAN
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -675,7 +674,6 @@ def _find_parent_seat(tx: Transaction, above: Body, body: Body, new_chair: Appoi
         for appointment in tx.appointments(body.id)
         if (appointment.kind, appointment.place, appointment.state)
         == (PlaceKind.SEAT, new_chair.place, AppointmentState.ENDED)
-        and appointment.ended_why != NEVER_BEGAN
     ]
     former = ended[-1].person if ended else None
     inherited = (seat.id for seat in seats if former is not None and holders.get(seat.id) == former)
