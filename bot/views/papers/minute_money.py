@@ -4,8 +4,10 @@ from __future__ import annotations
 
 from dataclasses import replace
 from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
 
 from bot.papers import Table
+from bot.rules.days.local_times import day_of
 from bot.text import own
 from bot.views.decisions.funding import add_amounts, add_status
 from bot.views.decisions.status import label_status
@@ -41,6 +43,17 @@ def build_spending_table(items: Iterable[ItemBrief], brief: MeetingBrief, words:
     return [
         Table(about=words.say("paper-money-about"), columns=heads, widths=(20, 38, 14, 28), rows=rows, figures=(2,))
     ]
+
+
+def date_balances(brief: MeetingBrief, words: Words) -> list[str]:
+    """Say when the balances were taken. Those of a late write-up include what was decided since the meeting."""
+    if brief.sitting.closed_at is None:
+        return []
+    zone = ZoneInfo(brief.terms.time_zone)
+    closed = day_of(brief.sitting.closed_at, zone)
+    if closed == day_of(brief.meeting.held_at, zone):
+        return [words.say("minute-balances-at-close")]
+    return [words.say("minute-balances-written-up", day=words.plain_day(closed))]
 
 
 def note_later_amounts(items: Iterable[ItemBrief], brief: MeetingBrief, words: Words) -> list[str]:

@@ -29,7 +29,7 @@ from bot.views.papers.in_short import in_short
 from bot.views.papers.minute_actions import build_action_table, list_action_lines
 from bot.views.papers.minute_attendance import list_attendance
 from bot.views.papers.minute_interests import describe_interests, list_declarations, recall_interests
-from bot.views.papers.minute_money import build_spending_table, note_later_amounts
+from bot.views.papers.minute_money import build_spending_table, date_balances, note_later_amounts
 from bot.views.papers.minute_names import find_meeting_chair, find_occupant, name_person
 from bot.views.papers.minute_notes import lay_out_notes
 from bot.views.papers.minute_order import sort_as_taken
@@ -305,7 +305,7 @@ def _list_spending(brief: MeetingBrief, words: Words) -> list[Part]:
     table = table or [_make_sentence("minute-no-spending" if brief.part_two else "paper-money-none", words)]
     added = [] if brief.part_two else _quote_added_text(brief, words)
     balances = list_balances(brief.budgets, words)
-    balances += [words.say("minute-balances-at-close")] if balances and brief.sitting.closed_at else []
+    balances += date_balances(brief, words) if balances else []
     balances += note_later_amounts((item for _, item in brief.part_one), brief, words) if balances else []
     return [*table, *_make_paragraphs(balances, words), *added]
 
