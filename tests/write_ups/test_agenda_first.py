@@ -37,14 +37,14 @@ async def test_only_a_meeting_that_is_started_over_two_hours_late_opens_on_the_a
 async def test_rows_take_entries_in_any_order_and_the_minutes_follow_the_agenda(tmp_path):
     async with open_write_up(tmp_path, AGENDA) as (council, screen):
         await start(screen)
-        assert list(screen.list_row_controls("Parks"))[:3] == ["Decision", "Action", "Defer"]
+        assert list(screen.list_row_controls("Parks"))[:3] == ["Decision", "Add action", "Defer"]
         before = screen.taps
         await screen.add_decision("Parks", "That the gate be painted.")
         assert screen.taps - before == 4
         await screen.add_deferral("Budget", until="2027-05-07")
         await screen.add_decision("Parks", "That a swing be bought.", amount="100")
         await screen.submit()  # It is asked whether a second decision replaces the first.
-        await screen.tap_row("Roads", "Action")
+        await screen.tap_row("Roads", "Add action")
         await screen.submit(words="Report the pothole", owner=identify(CAT))
         await screen.tap_row("Declarations", "None declared")
         assert screen.read_row("Parks")[1:] == [
@@ -187,10 +187,10 @@ async def test_every_one_of_100_items_can_be_reached(tmp_path):
         assert "up to 100 items" in await screen.try_submit(title="One too many")
         await screen.slack.close(screen.user)
         pages = [list_rows(screen)]
-        for _ in range(2):
+        for _ in range(3):
             await screen.press("console.later")
             pages.append(list_rows(screen))
-        assert [len(page) for page in pages] == [40, 40, 23]
+        assert [len(page) for page in pages] == [28, 28, 28, 19]
         listed = [
             *(f"{int(title[6:])}. {title}" for title in titles[:-1]),
             "101A. Topic 102",
@@ -200,9 +200,9 @@ async def test_every_one_of_100_items_can_be_reached(tmp_path):
         await screen.add_decision("Topic 099", "That it be adopted.")
         assert screen.read_row("Topic 099")[1:] == ["Carried and final: That it be adopted."]
         await screen.press("console.earlier")
-        await screen.tap_row("Topic 041", "Action")
+        await screen.tap_row("Topic 061", "Add action")
         await screen.submit(words="Write back", owner=identify(CAT))
-        assert list_rows(screen) == pages[1]
+        assert list_rows(screen) == pages[2]
         await screen.submit()
         assert "the 99 items with nothing entered" in screen.text
         await screen.submit(untouched="Dealt with")

@@ -14,11 +14,12 @@ from bot.services.console.undoing import can_undo_deferral
 from bot.services.meetings.running import can_reopen
 from bot.text import own, strong
 from bot.views.components.blocks import (
+    OVERFLOW_OPTIONS,
     Block,
     actions,
     button,
     context,
-    menu,
+    divider,
     more_menu,
     row_button,
     section,
@@ -45,8 +46,8 @@ if TYPE_CHECKING:
     from bot.text import Words
     from bot.views.console.parts import Entered
 
-PAGE_SIZE = 40
-"""A row takes two of a modal's 100 blocks."""
+PAGE_SIZE = 28
+"""A row takes three of a modal's 100 blocks, and the rest of the screen up to 12."""
 MAX_ENTRIES, MAX_WORDING = 5, 100
 """The most decisions, and the most actions, that a row lists, and the length of each."""
 ROW = "row."
@@ -85,8 +86,9 @@ def render_write_up(console: Console, words: Words, entered: Entered, notice: st
         *_render_pages(items, start, "pages", words),
     ]
     for entry in items[start : start + PAGE_SIZE]:
-        blocks += _render_row(entry, console, words)
+        blocks += _render_row(entry, console, entered, words)
     blocks += [
+        divider(),
         *_render_pages(items, start, "pages-below", words),
         *waiting(brief, words),
         *left_rules.render_reminder(brief, words, has_menu=True),
@@ -99,10 +101,10 @@ def _render_controls(console: Console, entered: Entered, words: Words) -> Block:
     return actions(
         f"{LONG_MENU}{entered.request}",
         button("meeting.attendance", words.say("title-attendance"), meeting),
-        button("console.notes", words.say("button-notes-minutes"), meeting),
-        button("console.add-item", words.say("submit-item"), meeting),
         more_menu(
             words.say("details-more"),
+            button("console.add-item", words.say("submit-item"), meeting),
+            button("console.notes", words.say("button-notes-minutes"), meeting),
             button("console.steps", words.say("write-up-steps"), meeting),
             button("action.log", words.say("paper-actions"), meeting) if console.has_actions else None,
             button("meeting.preside", words.say("title-preside"), meeting) if console.can_hand_over else None,
@@ -122,54 +124,67 @@ def _render_pages(items: Sequence[ItemBrief], start: int, block_id: str, words: 
     return [actions(block_id, *buttons)] if buttons else []
 
 
-def _render_row(entry: ItemBrief, console: Console, words: Words) -> Iterator[Block]:
-    item, title = entry.item, number_item(entry, console.meeting, words)
+def _render_row(entry: ItemBrief, console: Console, entered: Entered, words: Words) -> Iterator[Block]:
+    """Render an item below a line, with a button for its likeliest entry and a menu for the others."""
+    row, title = f"{ROW}{entry.item.id}", number_item(entry, console.meeting, words)
+    yield divider()
     if entry.is_withheld:
-        yield {**section(strong(title), words.say("console-withdrawn")), "block_id": f"{ROW}{item.id}"}
+        yield {**section(strong(title), words.say("console-withdrawn")), "block_id": row}
         return
-    offered, more = (
-        [row_button(action, key, item.id, title, words) for action, key in choices]
-        for choices in _list_choices(entry, console.meeting)
-    )
-    if can_undo_deferral(item, has_result=any(motion.outcome for motion in entry.put)):
-        offered.insert(0, row_button("console.undefer", "write-up-undefer", item.id, title, words))
+    yield {**section(strong(title), *_describe_entries(entry, console, words)), "block_id": row}
+    first, *others = _list_controls(entry, console, title, words)
+    # A long menu is a select, and Slack keeps a select's choice while its block ID stays the same.
+    suffix = f".{entered.request}" if len(others) > OVERFLOW_OPTIONS else ""
+    yield actions(f"{row}.add{suffix}", first, more_menu(words.say("details-more"), *others))
+
+
+def _list_controls(entry: ItemBrief, console: Console, title: str, words: Words) -> list[Block]:
+    """Return a button for everything that can be done to an item, the likeliest first."""
+    item, brief = entry.item, console.meeting
+    choices = _list_choices(entry, brief)
     is_datable = can_date_minutes(item, entry.minutes_of, has_business=bool(entry.put or entry.declared))
     if is_datable and item.kind is ItemKind.MINUTES:
-        more.append(row_button("console.minutes", "write-up-approval.change", item.id, title, words))
-    elif is_datable and not console.meeting.sitting.lacks_notice:
-        offered.insert(0, row_button("console.minutes", "write-up-approval", item.id, title, words))
-    if console.has_arising and (item.kind is ItemKind.MINUTES or item.standing == StandingItem.MATTERS_ARISING):
-        offered.append(button("action.arising", words.say("title-earlier-actions"), item.meeting))
-    text = section(strong(title), *_describe_entries(entry, console, words), accessory=menu(*more))
-    yield {**text, "block_id": f"{ROW}{item.id}"}
-    yield actions(f"{ROW}{item.id}.add", *offered)
+        choices.append(("console.minutes", "write-up-approval.change"))
+    elif is_datable and not brief.sitting.lacks_notice:
+        choices.insert(0, ("console.minutes", "write-up-approval"))
+    if can_undo_deferral(item, has_result=any(motion.outcome for motion in entry.put)):
+        choices.insert(0, ("console.undefer", "write-up-undefer"))
+    controls = [row_button(action, key, item.id, title, words) for action, key in choices]
+    arising = button("action.arising", words.say("title-earlier-actions"), item.meeting)
+    if console.has_arising and item.standing == StandingItem.MATTERS_ARISING:
+        controls.insert(0, arising)
+    elif console.has_arising and item.kind is ItemKind.MINUTES:
+        controls.append(arising)
+    return controls
 
 
-def _list_choices(entry: ItemBrief, brief: MeetingBrief) -> tuple[list[tuple[str, str]], list[tuple[str, str]]]:
-    """Return the action ID and message key of each of a row's buttons, and of each option in its menu."""
+def _list_choices(entry: ItemBrief, brief: MeetingBrief) -> list[tuple[str, str]]:
+    """Return the action ID and message key of each entry that this type of item takes, the likeliest first."""
     item = entry.item
     is_open = item.state is ItemState.ACCEPTED or can_reopen(item, (motion.outcome for motion in entry.put))
-    action, interest = ("console.action", "write-up-action"), ("console.interest", "write-up-interest")
+    action = ("console.action", "title-action")
+    interest = ("console.interest", "write-up-interest")
     opening = ("console.open", "write-up-open")
     sub_item = [("console.sub-item", "write-up-sub-item")] if item.id in map_main_items(brief.labels) else []
     if item.kind is ItemKind.DECLARATIONS:
-        none = "write-up-no-interests" if any(other.declared for other in brief.items) else "write-up-no-interests.none"
-        return ([("console.no-interests", none), interest], [opening, *sub_item]) if is_open else ([interest], sub_item)
+        if not is_open:
+            return [interest, *sub_item]
+        if any(other.declared for other in brief.items):
+            return [interest, ("console.no-interests", "write-up-no-interests"), opening, *sub_item]
+        return [("console.no-interests", "write-up-no-interests.none"), interest, opening, *sub_item]
     if not is_open:
-        return [action], sub_item if item.kind is ItemKind.MATTER else []
+        return [action, *sub_item] if item.kind is ItemKind.MATTER else [action]
     if item.kind is ItemKind.MATTER:
-        defer = (
-            []
-            if entry.decided or item.state in (ItemState.REFERRED, ItemState.DEFERRED)
-            else [("console.put-off", "write-up-defer")]
-        )
+        is_settled = entry.decided or item.state in (ItemState.REFERRED, ItemState.DEFERRED)
+        defer = [] if is_settled else [("console.put-off", "write-up-defer")]
         if entry.summoned is Summoned.NO:
             was_listed = ("summons.yes", f"{get_message_prefix(brief)}-answer.was")
-            return [opening, action, *defer], [was_listed, interest, *sub_item]
-        return [("console.decide", "write-up-decision"), action, *defer], [opening, interest, *sub_item]
+            return [opening, action, *defer, was_listed, interest, *sub_item]
+        return [("console.decide", "write-up-decision"), action, *defer, interest, *sub_item, opening]
     if item.kind is ItemKind.STANDING and item.standing != StandingItem.CONFIRMATION:
-        return [opening, action], sub_item
-    return [("console.open", "console-record-outcome"), action], [interest] * (item.kind is ItemKind.RATIFICATION)
+        return [opening, action, *sub_item]
+    outcome = ("console.open", "console-record-outcome")
+    return [outcome, action, interest] if item.kind is ItemKind.RATIFICATION else [outcome, action]
 
 
 def _describe_entries(entry: ItemBrief, console: Console, words: Words) -> list[str]:

@@ -124,15 +124,14 @@ class Secretary(Console):
         return self.find_row(title)["text"]["text"].replace("*", "").replace("\N{NO-BREAK SPACE}", " ").splitlines()
 
     def list_row_controls(self, title: str) -> dict[str, tuple[str, str, str | None]]:
-        """Return the action ID, block ID and menu value of each of a row's buttons and menu options, by label."""
+        """Return the action ID, block ID and menu value of a row's button and each of its menu's options, by label."""
         row = self.find_row(title)
         name = row["block_id"].partition("~")[0]
-        below = next(block for block in self.view["blocks"] if block["block_id"].partition("~")[0] == f"{name}.add")
-        buttons = {
-            button["text"]["text"]: (button["action_id"], below["block_id"], None) for button in below["elements"]
-        }
-        options = row.get("accessory", {}).get("options", ())
-        return buttons | {option["text"]["text"]: ("menu", row["block_id"], option["value"]) for option in options}
+        below = next(block for block in self.view["blocks"] if block["block_id"].startswith(f"{name}.add"))
+        button, *menus = below["elements"]
+        controls = {button["text"]["text"]: (button["action_id"], below["block_id"], None)}
+        options = (option for menu in menus for option in menu["options"])
+        return controls | {option["text"]["text"]: ("menu", below["block_id"], option["value"]) for option in options}
 
     async def tap_row(self, title: str, label: str) -> str:
         action, block, option = self.list_row_controls(title)[label]
