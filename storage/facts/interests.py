@@ -19,6 +19,8 @@ class InError(StrEnum):
     ASKED = "asked"
     AGREED = "agreed"
     REFUSED = "refused"
+    SLIP = "slip"
+    """Its recorder removed it before anyone was told. No query returns it, so only the audit log shows it."""
 
 
 class InterestEnd(StrEnum):

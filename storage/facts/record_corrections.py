@@ -52,6 +52,8 @@ class AttendanceChange:
     person: str
     state: PresenceState
     missed: tuple[str, ...] = ()
+    has_left: bool | None = None
+    """In a meeting that is still open, whether they have gone. If None, they have if they missed the latest item."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -12,6 +12,7 @@ from bot.rules.terms.interests import Confirms
 from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts.interests import Confirmation, Interest, InterestEnd, ItemConflict, Round
+from storage.queries.conflict_mapper import ConflictMapper
 from storage.queries.log import AuditLogQueries
 from storage.queries.row_mapper import RowMapper
 
@@ -19,7 +20,7 @@ INTERESTS, ROUNDS, CONFIRMATIONS, ITEM_CONFLICTS = (
     RowMapper(Interest, t.Interests),
     RowMapper(Round, t.Rounds),
     RowMapper(Confirmation, t.Confirmations),
-    RowMapper(ItemConflict, t.ItemConflicts),
+    ConflictMapper(ItemConflict, t.ItemConflicts),
 )
 ADOPTED = "setup:body:adopted"
 _i, _r, _c = INTERESTS.table.c, ROUNDS.table.c, CONFIRMATIONS.table.c

@@ -7,6 +7,7 @@ from sqlalchemy import bindparam, select, update
 from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts import AgendaItem, Conflict, Decision, InError, ItemConflict, MatterRuling
+from storage.queries.conflict_mapper import exclude_slips
 from storage.queries.decisions import DECISIONS
 from storage.queries.interests import ITEM_CONFLICTS
 from storage.queries.meetings import ITEMS, MeetingQueries
@@ -42,6 +43,7 @@ _SELECT_DECLARED = tuple(
         select(occasions.c.matter)
         .join_from(entries, occasions, (occasions.c.team == entries.c.team) & (occasions.c.id == entries.c[key]))
         .where(entries.c.team == bindparam("team"), entries.c.declared_by == bindparam("declarer"))
+        .where(exclude_slips(entries))
     )
     for entries, occasions, key in ((_conflicts, _decisions, "decision"), (_item_conflicts, _items, "item"))
 )

@@ -11,11 +11,12 @@ from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts import Conflict, Decision, LodgedProxy, Nomination, OfferState
 from storage.queries.ballots import BALLOTS, BallotQueries
+from storage.queries.conflict_mapper import ConflictMapper
 from storage.queries.decisions import DECISIONS
 from storage.queries.row_mapper import RowMapper
 
 CONFLICTS, NOMINATIONS, PROXIES = (
-    RowMapper(Conflict, t.Conflicts),
+    ConflictMapper(Conflict, t.Conflicts),
     RowMapper(Nomination, t.Nominations),
     RowMapper(LodgedProxy, t.Proxies),
 )

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
 from bot.services.common.cover import is_current, is_in_force, list_accepted_cover
+from bot.services.common.interest_receipts import release_receipts
 from bot.services.common.outside_copies import copy_outside, list_outside
 from bot.services.common.write_ups import HELD_WITH_MOTION, find_held_batch, find_release_time, has_card
 from storage.facts import MandateKind, OfferState
@@ -54,6 +55,8 @@ def list_deputies(tx: Transaction, decision: Decision) -> tuple[str, ...]:
 def post_card(tx: Transaction, motion: Decision) -> None:
     """Give a motion a card, so that it can be voted on in Slack."""
     _post_to_channel(tx, "card", motion, motion.id, share=True)
+    if (tabled := tx.tabled(motion.id)) is not None:
+        release_receipts(tx, tabled.meeting)
 
 
 def refresh_card(tx: Transaction, decision: Decision) -> None:

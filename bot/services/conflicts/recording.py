@@ -4,13 +4,15 @@ from __future__ import annotations
 
 import json
 from dataclasses import dataclass, replace
+from datetime import datetime
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Ruling
 from bot.rules.terms.interests import NOT_DESCRIBED
 from bot.services.common.fields import FieldErrors, clean_text
-from bot.services.common.messages import notify_about_body
+from bot.services.common.interest_receipts import discard_receipts, is_unsent
 from bot.services.common.refusals import refuse_unknown
+from bot.services.common.write_ups import MAX_HOLD, has_card, list_held_batches
 from bot.services.conflicts.declaring import read_entry, store_for_ruling
 from bot.services.conflicts.subjects import ItemSubject, load_item
 from bot.services.decisions.matter_interests import record_ruling
@@ -81,7 +83,11 @@ def record_interest(tx: Transaction, command: RecordInterest) -> InterestRecorde
         return _leave_for_ruling(tx, subject, new, has_earlier=earlier is not None)
     if earlier is None:
         subject.store(entry, Presiding(person=ruler))
-    _store_ruling(tx, subject, entry, ruling, ruler)
+    can_wait = earlier is None or is_unsent(tx, earlier)
+    subject.apply_ruling(entry, ruling, ruler)
+    record_ruling(tx, subject.record, entry, ruling, by=ruler)
+    discard_receipts(tx, entry)
+    queue_interest_receipts(tx, subject, replace(entry, ruling=ruling, ruled_by=ruler), can_wait=can_wait)
     is_late = ruling.recuses and any(motion.outcome for motion in list_governed_motions(tx, subject.record))
     return InterestRecorded(
         conflict=entry.id, seat=entry.seat, ruling=ruling, was_declared=earlier is not None, is_after_decision=is_late
@@ -151,7 +157,9 @@ def _replaces_given_ruling(tx: Transaction, subject: ItemSubject, entry: ItemCon
 
 
 def _was_ruling_recorded(tx: Transaction, entry: ItemConflict) -> bool:
-    """Return whether an entry's latest ruling came from this form. Only the audit log keeps that."""
+    """Return whether an entry's latest ruling came from this form. Once it is sent, only the audit log keeps that."""
+    if is_unsent(tx, entry):
+        return True
     events = (json.loads(event.bytes)["data"] for event in tx.entries_of(entry.body, "slack:item-conflict:ruled"))
     rulings = [data for data in events if data["conflict"] == entry.id]
     return bool(rulings) and "by" in rulings[-1]
@@ -164,11 +172,22 @@ def _has_voted(tx: Transaction, vote: str, entry: ItemConflict) -> bool:
     return any(seat == entry.seat or person == entry.declared_by for seat, person in voters)
 
 
-def _store_ruling(tx: Transaction, subject: ItemSubject, entry: ItemConflict, ruling: Ruling, ruler: str) -> None:
-    subject.apply_ruling(entry, ruling, ruler)
-    record_ruling(tx, subject.record, entry, ruling, by=ruler)
-    entry = replace(entry, ruling=ruling, ruled_by=ruler)
-    subject.tell_recorded(entry)
-    if ruler not in (tx.act.person, entry.declared_by):
+def queue_interest_receipts(tx: Transaction, subject: ItemSubject, entry: ItemConflict, *, can_wait: bool) -> None:
+    """Tell the member and the person who ruled what was recorded in their names."""
+    due_at = _find_release_time(tx, subject) if can_wait else None
+    subject.tell_recorded(entry, due_at)
+    ruler = entry.ruled_by
+    if ruler and ruler not in (tx.act.person, entry.declared_by):
         data = describe_item_request(tx, subject.meeting, subject.record, entry, ruler) | {"recorded_by": tx.act.person}
-        notify_about_body(tx, "item-ruling", subject.meeting.body, ruler, f"{entry.id}:{tx.new_id()}", data=data)
+        key = f"item-ruling:{entry.id}:{tx.new_id()}:{ruler}"
+        tx.post("item-ruling", body=entry.body, to=ruler, key=key, data=data, not_before=due_at)
+
+
+def _find_release_time(tx: Transaction, subject: ItemSubject) -> datetime | None:
+    """Return None if members are voting in Slack, because they then need to know at once who may vote."""
+    item = subject.record
+    votes = (*tx.matter_decisions(item.matter), *list_governed_motions(tx, item))
+    if any(vote.state is DecisionState.OPEN and has_card(tx, vote) for vote in votes):
+        return None
+    batches = list_held_batches(tx, item.body, item.meeting)
+    return batches[-1].due_at if batches else tx.now() + MAX_HOLD

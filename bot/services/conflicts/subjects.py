@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
+from datetime import datetime
 from typing import Any, Protocol, TypeVar
 
 from bot.rules.facts.findings import Finding, Refusal
@@ -224,14 +225,14 @@ class ItemSubject:
         data |= {"parts": len(parts)} if (parts := list_part_entries(self.tx, entry)) else {}
         notify_about_body(self.tx, "item-ruled", self.meeting.body, entry.declared_by, key, data=data)
 
-    def tell_recorded(self, entry: ItemConflict) -> None:
+    def tell_recorded(self, entry: ItemConflict, not_before: datetime | None = None) -> None:
         """Send a member the receipt for an interest that the actor recorded in their name."""
         if entry.declared_by == self.tx.act.person:
             return
         data = describe_interest(self.meeting, self.record, entry) | {"title": called_item(self.record)}
         data |= {"recorded_by": self.tx.act.person, "can_withdraw": True}
-        key = f"{entry.id}:{self.tx.new_id()}"
-        notify_about_body(self.tx, "item-ruled", self.meeting.body, entry.declared_by, key, data=data)
+        key = f"item-ruled:{entry.id}:{self.tx.new_id()}:{entry.declared_by}"
+        self.tx.post("item-ruled", body=entry.body, to=entry.declared_by, key=key, data=data, not_before=not_before)
 
     def tell_abstention(self, entry: ItemConflict, *, over: bool = False) -> None:
         tell_abstention(self.tx, self.meeting.body, self.terms, entry, called_item(self.record), over=over)

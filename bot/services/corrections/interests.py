@@ -54,6 +54,8 @@ def correct_interest(
     included = {item.id, *(part.id for part in list_parts(tx.items(item.meeting), item.id))}
     first = next((name for name in timeline.items if name in included), item.id)
     at, entries = timeline.find_start(first), list_declared(tx, item, change.person)
+    if first not in timeline.items and meeting.sitting.closed_at is None:
+        at = tx.now()
     reached = next((moment for moment, name in timeline.moments if name == first), at)
     chair = None if meeting.terms.conflicts.members_decide else find_chair(tx, item.meeting, first, reached)
     ruler = chair or change.person
@@ -160,7 +162,7 @@ def _rule(
     for entry in _list_ruled_entries(tx, item, interests, given):
         (tx.rule_conflict if isinstance(entry, Conflict) else tx.rule_item_conflict)(entry.id, given, by, at)
         tx.mark_in_error(entry, None if ruling else InError.AGREED)
-    closed = meeting.sitting.closed_at or at
+    closed = meeting.sitting.closed_at or max(at, tx.now())
     for interest in sorted(interests):
         for matter in list_ruled_matters(tx, item.matter, interest):
             if ruling and any(

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.services.agenda.order import is_listed
@@ -13,6 +13,7 @@ from bot.services.record.outcomes import list_motions
 from storage.facts import ItemKind, Presence, PresenceState
 from storage.facts.around_meetings import Chairing
 from storage.facts.meetings import StandingItem
+from storage.facts.record_corrections import CorrectionState
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -21,6 +22,9 @@ if TYPE_CHECKING:
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.facts.record_corrections import AttendanceChange, ChairChange, RecordCorrection
     from storage.transaction import Transaction
+
+_ONWARDS = "onwards"
+"""Takes the place of an item, for the rest of a meeting that was corrected while it was open."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,6 +45,11 @@ class Timeline:
         """Return a time that is after the earlier items, and no later than anything under this one."""
         index = next((index for index, (_, other) in enumerate(self.moments) if other == item), 0)
         return min(self.moments[index - 1][0] + JUST_AFTER, self.moments[index][0]) if index else self.began
+
+    def stop_at(self, moment: datetime) -> Timeline:
+        """Return the timeline as it was at a moment during the meeting, followed by the time from then on."""
+        past = [(at, item) for at, item in self.moments if at <= moment] or [(self.began, "")]
+        return Timeline(self.began, (*past, (max(moment, past[-1][0] + JUST_AFTER), _ONWARDS)))
 
     def map_occupants(self, entries: Sequence[Presence]) -> dict[str, Presence]:
         """Return, by item, the arrival of the last person who was in one seat for any of it."""
@@ -79,13 +88,20 @@ def correct_attendance(
 ) -> None:
     """Replace a seat's entries with ones that have this person where the change says, and anyone else as before."""
     entries = list_entries(tx, meeting.meeting.id, change.seat or change.person)
+    missed = set(change.missed)
+    later: list[Presence] = []
+    if (made_at := _find_moment_made(tx, meeting, timeline, correction)) is not None:
+        timeline = timeline.stop_at(made_at)
+        later = [entry for entry in entries if entry.at > timeline.moments[-1][0]]
+        if change.has_left or (change.has_left is None and timeline.moments[-2][1] in missed):
+            missed.add(_ONWARDS)
     occupants = {
         item: (entry.person, entry.state)
         for item, entry in timeline.map_occupants(entries).items()
         if entry.person != change.person
     }
     if change.state in ARRIVED:
-        occupants |= {item: (change.person, change.state) for item in timeline.items if item not in change.missed}
+        occupants |= {item: (change.person, change.state) for item in timeline.items if item not in missed}
     member = meeting.holders.get(change.seat) or change.person
     rows = [(member, _find_reply(entries, change, member), timeline.began - JUST_AFTER)]
     current, since = None, timeline.began
@@ -112,10 +128,22 @@ def correct_attendance(
             correction=correction.id,
         )
         tx.add_presence(entry)
+    for entry in later:
+        tx.add_presence(replace(entry, id=tx.new_id(), correction=correction.id))
     who = {"person": change.person} if tx.person(change.person) else {"guest": tx.text(change.person)}
     data = {"meeting": meeting.meeting.id, "correction": correction.id, "of_seat": change.seat, **who}
     data_of_seat = {"state": change.state.value, "missed": list(change.missed), "attended": bool(occupants)}
     tx.log(meeting.body.id, "slack:meeting:presence-corrected", data | data_of_seat)
+
+
+def _find_moment_made(
+    tx: Transaction, meeting: MeetingFacts, timeline: Timeline, correction: RecordCorrection
+) -> datetime | None:
+    """Return when a correction was made, or None if that was after the close. The meeting may have gone on since."""
+    closed = meeting.sitting.closed_at
+    if correction.state is CorrectionState.WAITING and correction.at < (closed or tx.now()):
+        return correction.at
+    return None if closed else max(tx.now(), timeline.moments[-1][0])
 
 
 def _find_reply(entries: Sequence[Presence], change: AttendanceChange, member: str) -> PresenceState:

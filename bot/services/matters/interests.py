@@ -57,7 +57,8 @@ def list_interests(tx: Transaction, matter: str) -> tuple[MatterInterest, ...]:
         if entry.ruled_at is not None and (interest.ruled_at is None or interest.ruled_at <= entry.ruled_at):
             interests[interest.id] = _with_ruling(interest, entry)
     for ruling in tx.matter_rulings(matter):
-        interests[ruling.interest] = replace(_with_ruling(interests[ruling.interest], ruling), reason=ruling.reason)
+        if (ruled := interests.get(ruling.interest)) is not None:  # A slip has a ruling, but no entries.
+            interests[ruled.id] = replace(_with_ruling(ruled, ruling), reason=ruling.reason)
     for withdrawn in {get_interest_id(entry) for entry in entries if entry.in_error is InError.AGREED}:
         interest = interests[withdrawn]
         # An earlier vote can still turn out to need a ruling. If that bars the member, the interest applies again.

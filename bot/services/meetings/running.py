@@ -20,6 +20,7 @@ from bot.services.agenda.notes import NOTE_LIMIT, is_joined, merge_notes
 from bot.services.agenda.unfinished import is_unfinished
 from bot.services.alternates.mandate_messages import retire_past_cover
 from bot.services.common.fields import FieldErrors, check_words, clean_text
+from bot.services.common.interest_receipts import release_receipts
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
@@ -302,6 +303,7 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
     reuse_summary(tx, meeting.meeting.id, meeting.body.channel, f"meeting-over:{meeting.meeting.id}")
     tell_unused(tx, meeting.meeting)
     release_batches(tx, meeting.meeting.id)
+    release_receipts(tx, meeting.meeting.id)
     review_ties(tx, meeting.meeting.id)
     tx.checkpoint(meeting.body.id)
     _defer_unfinished(tx, meeting, now)

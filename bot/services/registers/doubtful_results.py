@@ -116,7 +116,8 @@ def _list_ruled_out_rulers(tx: Transaction, decision: Decision) -> Iterator[str]
         return
     declarers = {get_interest_id(entry): entry.declared_by for entry in entries}
     history = {(entry.ruled_at, get_interest_id(entry), entry.ruled_by, entry.ruling) for entry in entries}
-    history |= {(row.ruled_at, row.interest, row.ruled_by, row.ruling) for row in tx.matter_rulings(decision.matter)}
+    given = (row for row in tx.matter_rulings(decision.matter) if row.interest in declarers)
+    history |= {(row.ruled_at, row.interest, row.ruled_by, row.ruling) for row in given}
     rulings = sorted((at, interest, by, ruling) for at, interest, by, ruling in history if at and by and ruling)
     applied = {(conflict.ruled_by, conflict.declared_by) for conflict in tx.conflicts(decision.id)}
     if (answer := tx.ratification(decision.id)) is not None:
