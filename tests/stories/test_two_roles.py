@@ -49,3 +49,4 @@ async def test_set_up_asks_which_organisations_vote_someone_casts(workspace):
     await workspace.answer(CHAIR, "Approve the rules for Blaenau", "setup.activate")
     await workspace.told(USER, "approved the rules for Blaenau")
     assert await store.read(read_choice, query) == ((CHOSEN, FIRST), [])
+    await workspace.told(BOTH, "Your role: Head of Partnerships")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.rules.terms.counting_seats import map_second_seats
 from bot.services.common.crowds import is_crowd
 from bot.services.common.messages import describe_body, notify_about_body
 from bot.services.common.outside_copies import select_outside
@@ -33,7 +34,7 @@ def what_waits(tx: Transaction, body: Body, person: str) -> dict[str, object]:
 
 
 def welcome_members(tx: Transaction, body: Body, terms: Terms) -> None:
-    """Send each member of a new body one introduction, naming the body, its Chair and their seat.
+    """Send each member of a new body one introduction, naming the body, its Chair and the seat in which they count.
 
     In a very large body only those outside Slack get one, because the others read the announcement in the channel.
     """
@@ -41,9 +42,10 @@ def welcome_members(tx: Transaction, body: Body, terms: Terms) -> None:
     members = {person for person in holders.values() if person}
     told = set(select_outside(tx, members)) if is_crowd(members) else members
     chair = next((holders[seat] for seat in terms.may_preside if holders.get(seat)), "")
+    seconds = map_second_seats(terms, holders)
     for seat in terms.seats:
         person = holders.get(seat.id)
-        if person is not None and person in told:
+        if person is not None and person in told and seat.id not in seconds:
             data = {**describe_body(body, terms), "body_id": body.id, "title": seat.shown_title, "votes": seat.votes}
             data["chair"] = chair if chair != person else ""
             notify_about_body(tx, "body-joined", body, person, body.id, data=data)
