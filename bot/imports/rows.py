@@ -11,6 +11,7 @@ from dataclasses import dataclass
 
 from bot.imports import limits
 from bot.imports.limits import UnreadableError
+from bot.imports.typed_columns import split_typed_lines
 
 MAX_ROWS = limits.MAX_LIST_ROWS
 MAX_CELLS = limits.MAX_COLUMNS
@@ -192,7 +193,7 @@ def _detect_separator(text: str) -> str | re.Pattern[str]:
 
 def _split(text: str, by: str | re.Pattern[str]) -> list[list[str]]:
     if isinstance(by, re.Pattern):
-        return [by.split(line.strip(), maxsplit=1) for line in text.split("\n")]
+        return split_typed_lines(text.split("\n"), by)
     try:
         return list(csv.reader(io.StringIO(text), delimiter=by, skipinitialspace=by != "\t", strict=True))
     except csv.Error:  # a quotation mark that nobody closed must not swallow the rows below it

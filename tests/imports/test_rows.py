@@ -90,3 +90,19 @@ def test_a_list_past_a_limit_is_refused_and_never_cut_short(text, why, limit):
 
 def test_one_dash_is_a_word_and_a_row_of_them_is_a_line():
     assert (tidied("-"), tidied("---")) == ("-", "")
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("Ann - Manager – DGH\nBob - Chair", "Ann|Manager – DGH\nBob|Chair"),
+        ("Ann - Manager – DGH - a@x.org\nBob - Chair", "Ann|Manager – DGH|a@x.org\nBob|Chair"),
+        ("Ann - Lead (GP - North) - NHS\nBob - Chair - NHS", "Ann|Lead (GP - North)|NHS\nBob|Chair|NHS"),
+        ("Ann - Chair - a@x.org\nBob - b@x.org", "Ann|Chair|a@x.org\nBob||b@x.org"),
+        ("Name - Role - Email\nAnn - Chair - a@x.org", "Name|Role|Email\nAnn|Chair|a@x.org"),
+        ("Chair - Ann\nClerk - b@x.org", "Chair|Ann\nClerk|b@x.org"),
+        ("Ann   Chair   NHS\nBob   Clerk   NHS", "Ann|Chair|NHS\nBob|Clerk|NHS"),
+    ],
+)
+def test_a_typed_list_can_have_more_than_two_columns(text, expected):
+    assert "\n".join(map("|".join, cells(text))) == expected

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.imports.headings import folded
 from bot.imports.list_headings import DEPUTY_WORDS, word_set
-from bot.imports.role_words import MAX_LENGTH
+from bot.imports.role_words import MAX_LENGTH, find_officer
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -38,7 +38,7 @@ class RoleTitles:
     def find_closest(self, title: str, beside: str = "") -> Place | None:
         """Return the one role that has most of a title's words. What is `beside` it in its row can break a tie."""
         words = _find_key_words(title)
-        is_junior = _is_junior(_list_words(title))
+        is_junior = _is_junior(_list_words(_drop_offices(title)))
         counts = {place: self._count(words, place) for place in self._words if (place in self._junior) is is_junior}
         most = max(counts.values(), default=0)
         if 2 * most <= len(words):
@@ -68,6 +68,11 @@ class RoleTitles:
 
 def _list_words(text: str) -> list[str]:
     return [word for word in folded(text)[:MAX_LENGTH].split() if word not in _JOINING and not word.isdecimal()]
+
+
+def _drop_offices(title: str) -> str:
+    """Remove an aside such as "(Vice Chair)", which says nothing about the job beside it."""
+    return _ASIDE.sub(lambda aside: " " if find_officer(aside[0]) else aside[0], title[:MAX_LENGTH])
 
 
 def _find_key_words(title: str) -> set[str]:

@@ -60,6 +60,9 @@ def list_presets(roster):
         ("cluster", "Deputy Mental Health Lead", ""),
         ("cluster", "Pharmacist (observer)", ""),
         ("pcpg", "Executive Director of Public Health and Exec Sponsor", "director-of-public-health executive-sponsor"),
+        ("cluster", "Mental Health Lead (assistant)", ""),
+        ("cluster", "Pharmacy Lead (Vice Chair)", "pharmacy"),
+        ("pcpg", "Corporate Director Social Services (Vice Chair)", "director-of-social-services"),
         ("pcpg", "Locality Director", "county-director"),
         ("pcpg", "Director of Primary & Community Care", "director-of-primary-care"),
         ("pcpg", "Assistant Director of Planning", ""),
@@ -148,3 +151,13 @@ def test_a_comma_in_one_title_does_not_split_a_list_with_dashes():
     text = "Ann Lee - Chief Executive, City Council\nBob Ward - CFO"
     seats = read_roster(text, TERMS["pmg"], PEOPLE, is_preview=True).seats
     assert seats == {"council-chief-executive": IDS["Ann"], "ccg-chief-finance-officer": IDS["Bob"]}
+
+
+def test_a_list_with_dashes_can_have_organisations_and_addresses():
+    text = """Ann Lee - Chief Finance Officer - NHS Dorset
+Ola Kent - Chief Executive - BCP Council - ola@example.org
+TBC - Director of Quality - NHS Dorset"""
+    roster = read_roster(text, TERMS["pmg"], PEOPLE, is_on_form=True, is_preview=True)
+    assert roster.seats["ccg-chief-finance-officer"] == IDS["Ann"]
+    assert roster.seats["council-chief-executive"] == "Ola Kent <ola@example.org>"
+    assert not roster.left_out
