@@ -6,6 +6,7 @@ import re
 
 from bot.imports.headings import folded
 from bot.rules.schema.basics import Office
+from bot.rules.terms.offices import is_named_after_office
 from bot.rules.terms.parts import Terms
 
 _CHAIR = r"chair(?: ?(?:man|woman|person))?|mayor|[cg]h?adeirydd|[mf]aer"
@@ -17,8 +18,18 @@ _CO_OPTS = re.compile(r"\b(?:co ?opt\w*|[cg]h?yfethol\w*)\b")
 
 def find_elected_office(terms: Terms, motion: str, title: str) -> str:
     """Return the seat of the office that a motion, or else its item's title, seems to fill, or ""."""
-    office = find_office_named(motion) or find_office_named(title)
+    office = find_office_named(_use_plain_title(terms, motion)) or find_office_named(_use_plain_title(terms, title))
     return next(iter(terms.offices.get(office, ())), "") if office else ""
+
+
+def _use_plain_title(terms: Terms, text: str) -> str:
+    """Replace the committee's own title for its Chair, such as "Cluster Lead", with "chair"."""
+    if terms.chair is None or not is_named_after_office(terms, terms.seat(terms.chair)):
+        return text
+    title = terms.seat(terms.chair).shown_title
+    titles = (title, *(translations.get(title, title) for translations in terms.titles.values()))
+    pattern = "|".join(re.escape(folded(name)) for name in titles)
+    return re.sub(rf"\b(?:{pattern})\b", "chair", folded(text))
 
 
 def find_office_named(text: str) -> Office | None:

@@ -36,6 +36,7 @@ from bot.services.bodies.office_moves import OFFICE_PLACES, choose_office, forec
 from bot.services.bodies.office_versions import apply_office_moves
 from bot.services.bodies.seating import (
     ANY_OF,
+    LEAVES,
     STAYS,
     UNANSWERED,
     Election,
@@ -334,6 +335,14 @@ def _find_first_day(tx: Transaction, body: Body, command: Appoint, place: Place)
     return first_day(tx, body, terms, place.kind, command.since, seat=place.name)
 
 
+def list_replaced_officers(tx: Transaction, command: Appoint) -> tuple[Appointment, ...]:
+    """Return the holders of an office that can be shared, such as the secretary's, if the form says that they leave."""
+    kind, _, name = command.place.partition(":")
+    if kind != PlaceKind.OFFICE or command.outgoing != LEAVES:
+        return ()
+    return current(tx, Place(body=command.body, kind=PlaceKind.OFFICE, name=name))
+
+
 def start_appointment(tx: Transaction, body: Body, command: Appoint) -> Appointed:
     """Record an appointment that has been checked, and is not a change of office."""
     terms, (kind, _, name) = tx.terms(body.terms), command.place.partition(":")
@@ -346,11 +355,15 @@ def start_appointment(tx: Transaction, body: Body, command: Appoint) -> Appointe
             tell_ended(tx, body, terms, before, since)
     agreed = clean_text(command.agreed, lines=True)
     term = Term(since=since, until=command.until, agreed=agreed)
+    replaced = list_replaced_officers(tx, command)
     appointment = enrol(tx, place, command.person, term, coming=coming)
     data = {"appointment": appointment.id, "kind": place.kind.value, "place": place.name, "person": appointment.person}
     data |= {"since": since, "until": command.until, "agreed": tx.text(agreed)}
     tx.log(body.id, "slack:appointment:made", data)
     tell_appointed(tx, body, terms, appointment)
+    for before in replaced:
+        if not before.until or before.until >= since:
+            _end_from(tx, body, before, since, agreed)
     follow_chair(tx, body, appointment)
     if not coming and is_signatory(terms, command.place):
         ask_anew(tx, body)
@@ -379,19 +392,24 @@ def end_appointment(tx: Transaction, command: EndAppointment) -> AppointmentEnde
     day = today(tx.now(), terms)
     (appointment,) = held
     since = first_day(tx, body, terms, appointment.kind, command.leaves_on)
-    agreed = clean_text(command.agreed, lines=True)
-    if since <= day:
-        _leave_from(tx, terms, appointment, since, agreed)
-    else:
-        until = _add_days(since, -1)
-        tx.limit_appointment(appointment.id, until, agreed, command.act.person)
-        data = {"appointment": appointment.id, "until": until, "agreed": tx.text(agreed)}
-        tx.log(body.id, "slack:appointment:limited", data)
-    tell_ended(tx, body, terms, appointment, since)
+    _end_from(tx, body, appointment, since, clean_text(command.agreed, lines=True))
     if since <= day and is_signatory(terms, command.place):
         ask_anew(tx, body)
     about = {"appointment": appointment.id, "body": body.id, "place": command.place, "person": appointment.person}
     return AppointmentEnded(**about, since=since, now=since <= day, is_backdated=since < day)
+
+
+def _end_from(tx: Transaction, body: Body, appointment: Appointment, since: str, agreed: str) -> None:
+    """End an appointment now, or set its last day if `since` is still to come, and announce it."""
+    terms = tx.terms(body.terms)
+    if since <= today(tx.now(), terms):
+        _leave_from(tx, terms, appointment, since, agreed)
+    else:
+        until = _add_days(since, -1)
+        tx.limit_appointment(appointment.id, until, agreed, tx.act.person)
+        data = {"appointment": appointment.id, "until": until, "agreed": tx.text(agreed)}
+        tx.log(body.id, "slack:appointment:limited", data)
+    tell_ended(tx, body, terms, appointment, since)
 
 
 def _leave_from(tx: Transaction, terms: Terms, post: Appointment, since: str, why: str) -> None:
@@ -437,6 +455,8 @@ def _check_start(
         errors |= {} if errors else _check_election(tx, body, command)
     elif place and any(holder.person == command.person for holder in current(tx, place)):
         errors["person"] = Finding(code="place-taken", met=False, facts={"person": command.person}, reading="register")
+    elif len(list_replaced_officers(tx, command)) > 1:
+        errors["outgoing"] = Finding(code="office-shared", met=False, reading="entry")
     if "person" in errors and _is_unplaced(terms, command):
         errors.pop("place", None)
     return errors, place

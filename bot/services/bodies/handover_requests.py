@@ -13,7 +13,7 @@ from bot.rules.terms.offices import map_offices
 from bot.services.bodies.appointing_rights import has_lapsed
 from bot.services.bodies.election_results import is_awaited, list_requests_beside
 from bot.services.bodies.office_moves import OFFICE_PLACES, forecast_move
-from bot.services.bodies.seating import Election, forecast_holders, forecast_succession, get_title, seat_elected
+from bot.services.bodies.seating import LEAVES, Election, forecast_holders, forecast_succession, get_title, seat_elected
 from bot.services.bodies.secretary_role import map_secretary_seats
 from bot.services.common.messages import describe_body, notify_about_body
 from bot.services.people.addresses import are_independent
@@ -62,11 +62,23 @@ def list_leavers(tx: Transaction, handover: Handover) -> tuple[str, ...]:
     if handover.place in OFFICE_PLACES and (body := tx.body(handover.body)) is not None:
         seat = map_offices(tx.terms(body.terms)).get(OFFICE_PLACES[handover.place], "")
         return tuple(filter(None, [tx.holders(body.id).get(seat)]))
-    current = (post for post in tx.appointments(handover.body) if post.state is AppointmentState.CURRENT)
-    held = (post for post in current if _is_same_place(handover, post))
+    held = _list_holders(tx, handover)
     if handover.leaves:
         return tuple(post.person for post in held if handover.person in ("", post.person))
-    return tuple(post.person for post in held if post.kind is not PlaceKind.OFFICE)
+    return tuple(post.person for post in held if post.kind is not PlaceKind.OFFICE or handover.outgoing == LEAVES)
+
+
+def list_continuing(tx: Transaction, handover: Handover) -> tuple[str, ...]:
+    """Return the people who would keep an office, and share it with the person who is appointed."""
+    if handover.leaves or handover.outgoing == LEAVES:
+        return ()
+    officers = (post for post in _list_holders(tx, handover) if post.kind is PlaceKind.OFFICE)
+    return tuple(post.person for post in officers if not post.until or post.until >= handover.since)
+
+
+def _list_holders(tx: Transaction, handover: Handover) -> list[Appointment]:
+    current = (post for post in tx.appointments(handover.body) if post.state is AppointmentState.CURRENT)
+    return [post for post in current if _is_same_place(handover, post)]
 
 
 def _is_same_place(handover: Handover, appointment: Appointment) -> bool:
@@ -108,6 +120,7 @@ def describe_request(tx: Transaction, body: Body, handover: Handover) -> dict[st
     """Return the data for the messages about a handover. For a change of office, it says what becomes of the holder."""
     terms = tx.terms(body.terms)
     data = describe_handover(body, terms, handover, list_leavers(tx, handover))
+    data["continuing"] = list(list_continuing(tx, handover))
     seat = handover.place.removeprefix("seat:")
     if handover.outgoing is None or (seat not in terms.seat_by_id and handover.place not in OFFICE_PLACES):
         return data

@@ -20,12 +20,14 @@ from bot.services.bodies.appointments import (
     forecast_change,
     is_change_of_office,
     is_unchanged_office,
+    list_replaced_officers,
     wrong_in,
 )
 from bot.services.bodies.election_results import list_requests_beside
 from bot.services.bodies.handover_requests import (
     describe_request,
     list_approvers,
+    list_continuing,
     list_leavers,
     list_uninvolved,
     queue_request,
@@ -63,6 +65,8 @@ class HandoverAsked:
     leaving: tuple[str, ...]
     succession: Succession | None = None
     """Given if this is a change of office."""
+    continuing: tuple[str, ...] = ()
+    """Those who would share the office with `person`."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -119,6 +123,7 @@ def change_places(
         asked=approvers,
         leaving=leaving,
         succession=succession,
+        continuing=list_continuing(tx, handover),
     )
 
 
@@ -137,8 +142,10 @@ def _draft_handover(tx: Transaction, body: Body, command: Entry) -> tuple[Handov
         asked_by=command.act.person,
         asked_at=tx.now(),
     )
-    if not isinstance(command, Appoint) or not is_change_of_office(tx, body, command):
+    if not isinstance(command, Appoint):
         return handover, None
+    if not is_change_of_office(tx, body, command):
+        return replace(handover, outgoing=command.outgoing if list_replaced_officers(tx, command) else None), None
     outgoing = "" if command.outgoing == UNANSWERED else command.outgoing
     return replace(handover, decision=command.decision or None, outgoing=outgoing), forecast_change(tx, body, command)
 

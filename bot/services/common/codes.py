@@ -295,6 +295,7 @@ FOUNDING: Mapping[str, str] = {
     "office-not-allowed": "The terms would break one of their own rules if this member's role held the office.",
     "office-has-no-end": "A last day was given for an office that is attached to a member's role.",
     "office-needs-successor": "An office that is attached to a member's role was to be left vacant.",
+    "office-shared": "Several people hold the office, so it is not clear who is replaced.",
     "outgoing-needed": "The form does not say what happens to the outgoing officer. Facts: person.",
     "election-fell": "The motion that made an appointment no longer stands.",
     "members-in-meeting": "The members can't be put right during a meeting.",

@@ -877,6 +877,7 @@ finding-office-needs-member = Dewiswch aelod, neu rhowch rôl i’r person hwn y
 finding-office-not-allowed = Dewiswch rywun arall. Nid yw eich rheolau’n caniatáu i rôl yr aelod hwn ddal y swydd
 finding-office-has-no-end = Gadewch hwn yn wag. Mae’r swydd yn para nes caiff rhywun arall ei ethol
 finding-office-needs-successor = Penodwch y swyddog nesaf yn lle hynny. Os yw’r person yn gadael y pwyllgor, dewiswch ei rôl ei hun
+finding-office-shared = Dewiswch “Mae rhywun yn gadael” i nodi pwy sy’n mynd, a phenodwch ar wahân. Mae gan fwy nag un person y rôl hon
 finding-outgoing-needed = Dewiswch beth sy’n digwydd i’r swyddog sy’n ymadael, sydd heb rôl arall
 finding-election-fell = Nid yw’r cynnig a wnaeth y penodiad hwn yn sefyll
     .next = Cynhaliwch bleidlais newydd, neu cywirwch y cofnod.

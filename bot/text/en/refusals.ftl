@@ -950,6 +950,7 @@ finding-office-needs-member = Choose a member, or give this person a role first
 finding-office-not-allowed = Choose someone else. Your rules don’t let this member’s role hold the office
 finding-office-has-no-end = Choose no last day. The office lasts until someone else is elected
 finding-office-needs-successor = Choose the next officer instead. If the person is leaving the committee, choose their own role
+finding-office-shared = Choose “Someone is leaving” to say who goes, and appoint separately. More than one person has this role
 finding-outgoing-needed = Choose what happens to the outgoing officer, who has no other role
 finding-election-fell = The motion that made this appointment does not stand
     .next = Put it to a new vote, or correct the record.

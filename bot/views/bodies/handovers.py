@@ -54,7 +54,8 @@ def receipt(result: HandoverAsked, words: Words) -> str:
         sent = "office-request-sent" if chair else "handover-sent"
         return " ".join([*chair, words.say(sent, who=who), *describe_outgoing(result.succession, words)])
     if not result.leaving:
-        return words.say("handover-sent", who=who)
+        place = office_title(result.place.partition(":")[2], words)
+        return " ".join([words.say("handover-sent", who=who), *_describe_continuing(result.continuing, place, words)])
     leaving = words.listing(map(person, result.leaving))
     return words.say("handover-sent-ends", who=who, leaving=leaving)
 
@@ -74,7 +75,14 @@ def _list_changes(data: Data, words: Words) -> list[str]:
     if data.get("leaves"):
         return [*lines, words.say("office-from", **day)] if since else lines
     key = "handover-takes-from" if since else "handover-takes"
-    return [*lines, words.say(key, who=person(text_of(data, "person")), place=place, **day)]
+    lines.append(words.say(key, who=person(text_of(data, "person")), place=place, **day))
+    return lines + _describe_continuing(data.get("continuing"), place, words)
+
+
+def _describe_continuing(people: object, place: str, words: Words) -> list[str]:
+    if not isinstance(people, list | tuple):
+        return []
+    return [words.say("office-continues", who=person(holder), place=place) for holder in people]
 
 
 def _get_succession(data: Data) -> Succession | None:

@@ -10,6 +10,7 @@ from bot.papers import Para
 from bot.rules.terms.counting_seats import list_own_seats
 from bot.rules.terms.offices import is_named_after_office, map_attached_offices
 from bot.services.people.meeting_times import was_during
+from bot.services.people.places import list_ordinary_seats
 from bot.text import body_words, person, title_of
 from bot.views.components.cover import describe_lodging
 from bot.views.meetings.who_is_there import add_unmet_conditions, counts_partners, doubts, quorum_line
@@ -151,14 +152,15 @@ def _describe_roles(place: str, who: str, brief: MeetingBrief, words: Words) -> 
 
 
 def _describe_role(place: str, who: str, brief: MeetingBrief, words: Words) -> list[str]:
-    """Give a named person's role, unless it is one of several numbered seats whose title says nothing more."""
+    """Give a named person's role, unless they are an ordinary member whose title says nothing more."""
     seat = brief.terms.seat_by_id.get(place)
     if not place or not is_named(who, brief):
         return []
     winners = {election.office: election.person for election in brief.elected if not election.is_earlier}
     moved = {election.office: words.say(f"office-{election.moves}") for election in brief.elected if election.moves}
     opening, title = brief.opening_officers, title_of(brief.terms, place)
-    roles = [] if seat is not None and seat.kind and title == seat.shown_title else [words.called(title)]
+    is_ordinary = seat is not None and place in list_ordinary_seats(brief.terms) and title == seat.shown_title
+    roles = [] if is_ordinary else [words.called(title)]
     attached = map_attached_offices(brief.terms).values()
     is_former = place in brief.terms.may_preside and opening.get(place) != brief.holders.get(place)
     if is_former or winners.get(place, who) != who:

@@ -105,7 +105,7 @@ def _list_sections(brief: MembersBrief, words: Words) -> list[tuple[str, list[st
     own_words = body_words(brief.terms)
     seats = [place for place in brief.places if place.kind is PlaceKind.SEAT]
     vacant = sum(not place.people for place in seats)
-    wanted = sum(place.alternate_wanted for place in seats)
+    wanted = len({place.people for place in seats if place.alternate_wanted})
     notes = [words.say("members-vacancies", count=vacant)] if vacant else []
     if wanted:
         notes.append(words.say("members-alternates-missing", count=wanted, **own_words))
