@@ -99,6 +99,12 @@ class OutcomeQueries(MandateQueries):
         """Return all of a decision's ratification results, oldest first, including any that waited for a ruling."""
         return _drop_voided(self._all(RATIFICATIONS, _SELECT_RATIFICATIONS, decision=decision))
 
+    def answer_given_at(self, answer: Ratification) -> datetime:
+        """Return when a ratification result was given. One that waited for a ruling was stored again after it."""
+        rows = self._all(RATIFICATIONS, _SELECT_RATIFICATIONS, decision=answer.decision)
+        earlier = [row for row in rows if row.meeting == answer.meeting and row.at < answer.at]
+        return earlier[-1].at if earlier and earlier[-1].waits else answer.at
+
     def answered_by(self, meeting: str) -> tuple[Ratification, ...]:
         """Return all the ratification results that one meeting recorded."""
         return _drop_voided(self._all(RATIFICATIONS, _SELECT_BY_MEETING, meeting=meeting))

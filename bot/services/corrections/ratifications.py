@@ -7,6 +7,8 @@ from typing import TYPE_CHECKING, Any
 
 from bot.rules.facts.record import Choice
 from bot.services.corrections.business import Recount
+from bot.services.corrections.early_answers import find_counting_time, map_reported
+from bot.services.corrections.timeline import list_history
 from bot.services.decisions.ratification import hold_answer, release_answer
 from bot.services.meetings.ratification_hands import list_hands
 from bot.services.record.confirmation_requests import request_confirmations
@@ -46,6 +48,16 @@ class Question:
     asked: MeetingAsked
     waiting: MeetingEntry | None = None
     """The entry that holds `answer`, if that is still to be confirmed."""
+    is_early: bool = False
+    """It was answered before the meeting was started in Quorate, so the attendance list may have changed since."""
+
+    @property
+    def roll(self) -> MeetingVote:
+        """The roll on which the answer was counted."""
+        vote = self.answer.vote if self.answer is not None else None
+        if vote is None or not self.is_early:
+            return self.asked.vote
+        return replace(self.asked.vote, present=vote.present, acting=vote.acting, alternates=vote.alternates)
 
     @property
     def hands(self) -> tuple[Hand, ...]:
@@ -87,9 +99,14 @@ def _find_question(
         return None
     # An answer that was confirmed later is dated when it was entered.
     entered = next((entry.at for entry in reversed(entries) if entry.at <= closed), None)
-    at = (entered or answer.at) if answer else (item and item.settled_at) or closed
-    asked = asked_at(tx, load_facts(tx, decision), meeting.meeting, until=min(at, closed))
-    return Question(decision=decision, item=item, answer=answer, at=at, asked=asked, waiting=waiting)
+    at = (item and item.settled_at) or closed
+    if answer is not None:
+        at = entered or tx.answer_given_at(answer)
+    is_early = at < (meeting.sitting.began_at or at)
+    until = find_counting_time(tx, meeting, decision.id) if is_early else min(at, closed)
+    reported = map_reported(list_history(tx, ident), answer) if is_early else {}
+    asked = asked_at(tx, load_facts(tx, decision), meeting.meeting, until=until, also_present=reported)
+    return Question(decision=decision, item=item, answer=answer, at=at, asked=asked, waiting=waiting, is_early=is_early)
 
 
 def recount_ratification(tx: Transaction, before: Question, after: Question, edits: Edits, correction: str) -> Recount:
@@ -102,19 +119,22 @@ def recount_ratification(tx: Transaction, before: Question, after: Question, edi
     known = before.choices if how is HowDecided.COUNTED and find_how(earlier) is how else {}
     choices = known | edits.votes if how is HowDecided.COUNTED else {}
     proxies = tuple(_follow_proxies(start, before.asked.vote, after.asked.vote, edits))
-    vote = replace(_follow_roll(start, before.asked.vote, after.asked.vote), proxies=proxies)
+    vote = replace(_follow_roll(start, before.roll, after.asked.vote), proxies=proxies)
     vote = _enter_votes(vote, after, how, choices)
     listed = {(voter.seat, voter.person) for hand in before.hands for voter in hand.voters}
+    uncounted = set(before.asked.vote.present) - set(before.roll.present)
     missing = tuple(
         MissingVote(decision=after.decision.id, seat=voter.seat, person=voter.person, is_proxy=bool(voter.proxy))
         for hand in (after.hands if how is HowDecided.COUNTED else ())
         for voter in hand.voters
-        if (voter.seat, voter.person) not in listed and voter.seat not in edits.votes
+        if (voter.seat, voter.person) not in listed or voter.seat in uncounted
+        if voter.seat not in edits.votes
     )
     if (
         earlier is not None
         and not (edits.how or edits.votes or edits.proxies)
         and before.asked.vote == after.asked.vote
+        and set(before.roll.counted) <= set(after.asked.vote.present)
     ):
         return Recount()
     answers = (True, False) if how is HowDecided.COUNTED else (how is HowDecided.AGREED,)

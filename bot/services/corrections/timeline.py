@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.services.agenda.order import is_listed
+from bot.services.corrections.early_answers import place_early_answers
 from bot.services.people.at_meeting import JUST_AFTER
 from bot.services.people.item_times import list_item_times
 from bot.services.people.stays import ARRIVED, NOT_THERE
@@ -69,6 +70,7 @@ def load_timeline(tx: Transaction, meeting: MeetingFacts) -> Timeline:
         if is_listed(item) and item.kind is not ItemKind.DECLARATIONS and item.standing != StandingItem.WELCOME
         for at, _ in list_item_times(item, list_motions(tx, item), began)
     ]
+    moments += [(at, item.place, item.id) for item, at in place_early_answers(tx, meeting)]
     closed = meeting.sitting.closed_at or max((at for at, _, _ in moments), default=began)
     return Timeline(began, tuple((min(at, closed), item) for at, _, item in sorted(moments)) or ((closed, ""),))
 

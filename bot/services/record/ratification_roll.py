@@ -44,12 +44,14 @@ def asked_at(
     recorded: MeetingVote | None = None,
     until: datetime | None = None,
     with_nominee: bool = False,
+    also_present: Mapping[str, str] | None = None,
 ) -> MeetingAsked:
     """Return the meeting that is asked to ratify, as it is now or was when it closed, before anyone has answered.
 
     For a meeting that was not run in Quorate, `deputies` has each (seat, deputy) that is said to have attended.
     By default they are those on its attendance list. A deputy who counted in the `recorded` answer still counts.
     `until` gives an earlier attendance. `with_nominee` counts an unconfirmed nomination, for an answer that can wait.
+    `also_present` has people, by seat, to count where that attendance has no one.
     """
     held = replace(load_as_held(tx, meeting, until), nominee_answers=(True, None) if with_nominee else (True,))
     decision, noted = facts.decision, held.sitting.began_at is not None
@@ -58,6 +60,8 @@ def asked_at(
         claimed = tx.present_seats(meeting.id).items() if deputies is None else deputies
         seats = {person: seat for seat, person in claimed if (seat, person) in named}  # One seat for each person.
         held = replace(held, there={seat: person for person, seat in seats.items()})
+    if also_present:
+        held = replace(held, there={**also_present, **held.there})
     held = replace(held, edition=_find_edition(tx, held, decision, recorded))
     item = find_ratification_item(tx, decision, meeting)
     unconfirmed = _find_unconfirmed(tx, held, decision, recorded.acting if recorded else ())
