@@ -19,6 +19,7 @@ from bot.services.common.fields import FieldErrors
 from bot.services.common.refusals import TellUnseen, notify_unseen_refusal
 from bot.services.meetings.running import ItemSettled
 from bot.services.minutes.corrections import CorrectionAnswered, NotesAmended
+from bot.services.people.current_meeting import is_in_progress
 from bot.services.people.looking_at_meetings import MayQuery, read_known_terms, why_not
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import MeetingBrief, meeting_brief
@@ -231,7 +232,7 @@ async def notify_if_unseen(desk: HandlerContext, tap: Interaction, result: objec
 
 def append_meeting_name(found: MeetingBrief, done: str, said: Words) -> str:
     """Add the committee and the meeting's time to the confirmation `done`, unless the meeting is in progress."""
-    if found.sitting.state is SittingState.SITTING:
+    if is_in_progress(found.meeting, found.sitting, found.now):
         return done
     facts = {"body": own(found.body.name, 100), "moment": when(found, said)}
     return said.say("pair", first=done, second=said.say("meeting-meant", **facts))

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from bot.services.agenda.invitations import BELONGING
 from bot.services.common.outside_copies import select_outside
 from bot.services.people.at_meeting import load_meeting, roles_at, tell_at
+from bot.services.people.current_meeting import find_current_meeting
 from bot.services.people.meeting_facts import MeetingFacts
 from storage.facts import Act, PersonKind, SittingState
 from storage.facts.around_meetings import Pass, PassState
@@ -65,7 +66,7 @@ def settle_guests(tx: Transaction, command: SettleGuests) -> None:
 def _load_passes(tx: Transaction, body: str) -> tuple[dict[tuple[str, str], None], dict[tuple[str, str], Pass]]:
     """Return the guests who should be in the channel, and the passes already requested, by meeting and person."""
     inside = {(entry.meeting, entry.person): entry for entry in tx.passes_wanted(body)}
-    meeting = tx.sitting_now(body)
+    meeting = find_current_meeting(tx, body)
     facts = load_meeting(tx, meeting, lock=False) if meeting is not None else None
     due = (
         dict.fromkeys((facts.meeting.id, person) for person in _list_due_guests(tx, facts)) if facts is not None else {}

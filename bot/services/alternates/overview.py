@@ -17,6 +17,7 @@ from bot.services.common.permissions import check_role, check_timing, not_met
 from bot.services.common.roles import Role
 from bot.services.common.visibility import Shown
 from bot.services.people.away import find_uncovered_absence, list_planned_absences
+from bot.services.people.current_meeting import find_current_meeting
 from bot.services.people.in_body import bodies_of, roles_in
 from storage.facts import Act, MandateKind, OfferState
 from storage.facts.absences import Absence
@@ -231,7 +232,7 @@ def _find_body(tx: Transaction, query: ActingQuery) -> Body | None:
 
 def _build_line(tx: Transaction, mandate: Mandate, *, back: bool = False) -> MandateLine:
     covered_meeting = tx.meeting(mandate.meeting) if mandate.meeting else None
-    meeting = tx.sitting_now(mandate.body) if back and mandate.kind is MandateKind.ALTERNATE else None
+    meeting = find_current_meeting(tx, mandate.body) if back and mandate.kind is MandateKind.ALTERNATE else None
     present = tx.present_seats(meeting) if meeting else {}
     return MandateLine(
         mandate=mandate,

@@ -12,6 +12,7 @@ from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.people.at_meeting import after_votes
+from bot.services.people.current_meeting import find_current_meeting
 from bot.services.people.presiding import in_the_chair, rank_officers
 from storage.facts import Act, DecisionState, Mandate, MandateKind, OfferState, Presence, PresenceState
 from storage.queries.inbox import service_result
@@ -135,7 +136,7 @@ def _lock_mandate(tx: Transaction, mandate_id: str) -> tuple[Mandate, Body, str]
     mandate = tx.mandate(mandate_id)
     if mandate is None or mandate.kind is not MandateKind.ALTERNATE:
         return None
-    meeting = tx.sitting_now(mandate.body) or ""
+    meeting = find_current_meeting(tx, mandate.body) or ""
     if meeting:
         tx.lock_meeting(meeting)
     tx.lock_mandates(mandate.body)

@@ -14,6 +14,7 @@ from bot.services.matters.headings import has_business_ahead
 from bot.services.matters.labels import label_items
 from bot.services.people.at_meeting import load_meeting, out_of_phase
 from bot.services.people.confidence import item_told
+from bot.services.people.current_meeting import is_past
 from bot.services.people.in_body import bodies_for
 from bot.services.people.looking_at_meetings import seen_at
 from bot.services.people.meeting_facts import MeetingFacts
@@ -101,10 +102,10 @@ def _can_declare(tx: Transaction, facts: MeetingFacts, person: str, channel: str
 
 
 def open_items(tx: Transaction, bodies: Iterable[Body]) -> Iterator[tuple[MeetingFacts, AgendaItem]]:
-    """Yield each item still to be decided or ratified in these bodies, with its meeting, earliest meeting first."""
+    """Yield each item still to be decided or ratified in these bodies, with its meeting. Past meetings come last."""
     now = tx.now()
     meetings = [meeting for body in bodies for meeting in tx.meetings(body.id, after=now - A_MONTH)]
-    for meeting in sorted(meetings, key=lambda m: (m.held_at, m.id)):
+    for meeting in sorted(meetings, key=lambda m: (is_past(m, now), m.held_at, m.id)):
         facts = load_meeting(tx, meeting.id, lock=False)
         if facts is None or not _is_current_or_upcoming(facts, now):
             continue

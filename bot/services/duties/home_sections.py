@@ -13,6 +13,7 @@ from bot.services.duties.duty import NO_DAY
 from bot.services.duties.owed import SOON
 from bot.services.meetings.apologies import is_cover_shown
 from bot.services.people.attendance import AttendanceList, load_attendance_list
+from bot.services.people.current_meeting import is_past
 from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import DecisionState, ItemKind, ItemState, MandateKind, OfferState, SittingState
 
@@ -220,9 +221,9 @@ def find_next_meeting(tx: Transaction, body: Body) -> Meeting | None:
 
 
 def find_running_meeting(tx: Transaction, body: Body) -> Meeting | None:
-    """Return the body's latest meeting that has been started and not closed."""
+    """Return the body's meeting that is in progress."""
     running = (meeting for meeting, state in tx.unfinished_meetings(body.id) if state is SittingState.SITTING)
-    return max(running, key=lambda meeting: meeting.held_at, default=None)
+    return next((meeting for meeting in running if not is_past(meeting, tx.now())), None)
 
 
 def list_open_votes(tx: Transaction, roles: Iterable[HomeRole], tasks: Iterable[DutyLine]) -> tuple[Decision, ...]:

@@ -115,7 +115,7 @@ def note_self(tx: Transaction, command: NoteSelf) -> Noted | Refusal:
     if finding is None and command.state is PresenceState.EXPECTED:
         finding = out_of_phase(meeting, Phase.AHEAD)
     elif finding is None and command.state is not PresenceState.APOLOGIES:
-        finding = _check_timing(meeting, command.state, tx.now())
+        finding = _check_timing(meeting, tx.now())
     seat, state = own_place(tx, meeting, person, command.state)
     if finding is None:
         finding = _check_seat_free(meeting, seat, person)
@@ -178,10 +178,10 @@ def _find_seat_to_cover(tx: Transaction, meeting: MeetingFacts, person: str) -> 
     return next((seat for seat in free if seat in away), "")
 
 
-def _check_timing(meeting: MeetingFacts, state: PresenceState, now: datetime) -> Finding | None:
+def _check_timing(meeting: MeetingFacts, now: datetime) -> Finding | None:
     """Return why people cannot mark themselves as present or as having left at this time, or None."""
     if meeting.sitting.state is SittingState.SITTING:
-        return dispersed(meeting.terms, meeting.meeting, now) if state is PresenceState.PRESENT else None
+        return dispersed(meeting.terms, meeting.meeting, now)
     return not_met(meeting.terms, "meeting-not-begun", "meeting", held_at=meeting.meeting.held_at.isoformat())
 
 

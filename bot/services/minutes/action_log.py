@@ -14,6 +14,7 @@ from bot.services.minutes.actions import can_keep
 from bot.services.minutes.arising import can_arise, list_arising
 from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.people.confidence import is_item_hidden
+from bot.services.people.current_meeting import find_current_meeting
 from bot.services.people.in_body import body_asked
 from storage.facts import Act, ActionPoint, SittingState
 
@@ -176,7 +177,7 @@ def _find_latest_meeting(tx: Transaction, body: Body) -> str:
     meetings, now = tx.meetings(body.id), tx.now()
     closed = {sitting.meeting for sitting in tx.sittings(body.id) if sitting.state is SittingState.CLOSED}
     held = [*tx.earlier_meetings(body.id), *(row for row in meetings if row.held_at <= now or row.id in closed)]
-    return tx.sitting_now(body.id) or next((meeting.id for meeting in (*held[-1:], *meetings)), "")
+    return find_current_meeting(tx, body.id) or next((meeting.id for meeting in (*held[-1:], *meetings)), "")
 
 
 def _can_tick(meeting: MeetingFacts) -> bool:

@@ -9,8 +9,9 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.days.local_times import day_of
 from bot.services.people.at_meeting import load_meeting, unfit_at
+from bot.services.people.current_meeting import is_past
 from bot.services.people.in_body import bodies_for
-from bot.services.people.meeting_hours import EARLY, TOGETHER
+from bot.services.people.meeting_hours import EARLY
 from bot.services.read_models.meeting import brief_of_house, meeting_known_to
 from bot.services.read_models.meetings import MeetingsQuery, meetings_meant
 from storage.facts import SittingState
@@ -59,8 +60,9 @@ def _list_unfinished(tx: Transaction, body: Body) -> Iterator[Meeting]:
 def _is_current(tx: Transaction, meeting: Meeting) -> bool:
     """Return whether a meeting is today's, is about to start, or has run past midnight."""
     now, zone = tx.now(), ZoneInfo(meeting.zone)
-    ends = meeting.held_at + TOGETHER if meeting.id == tx.sitting_now(meeting.body) else meeting.held_at
-    return day_of(meeting.held_at, zone) == day_of(now, zone) or meeting.held_at - EARLY <= now <= ends
+    if meeting.id == tx.sitting_now(meeting.body):
+        return not is_past(meeting, now)
+    return day_of(meeting.held_at, zone) == day_of(now, zone) or meeting.held_at - EARLY <= now <= meeting.held_at
 
 
 def _can_run(tx: Transaction, meeting: Meeting, person: str) -> bool:

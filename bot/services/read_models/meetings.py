@@ -11,6 +11,7 @@ from bot.services.common.looking import list_visible_bodies
 from bot.services.common.visibility import Readers, Shown
 from bot.services.people.at_meeting import list_notified_seats, load_meeting
 from bot.services.people.covered_business import list_covered_meetings
+from bot.services.people.current_meeting import is_in_progress
 from bot.services.people.in_body import bodies_for, body_asked
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import (
@@ -94,7 +95,7 @@ def meetings_meant(tx: Transaction, query: MeetingsQuery) -> tuple[MeetingBrief,
         for body in {brief.body.id: 0 for brief in listed}
     ]
     candidates = sorted((brief for brief in likeliest if brief is not None), key=lambda brief: brief.meeting.held_at)
-    held = [brief for brief in candidates if brief.sitting.state is SittingState.SITTING]
+    held = [brief for brief in candidates if is_in_progress(brief.meeting, brief.sitting, brief.now)]
     ahead = [brief for brief in candidates if brief.sitting.state is SittingState.CALLED and _is_ahead(brief)]
     if len(held) == 1 and not query.ahead:
         return tuple(held)
@@ -103,7 +104,7 @@ def meetings_meant(tx: Transaction, query: MeetingsQuery) -> tuple[MeetingBrief,
 
 def pick_likeliest(found: Sequence[MeetingBrief]) -> MeetingBrief | None:
     """Return the meeting in progress, or else the next upcoming meeting, or else the last in the list."""
-    held = [brief for brief in found if brief.sitting.state is SittingState.SITTING]
+    held = [brief for brief in found if is_in_progress(brief.meeting, brief.sitting, brief.now)]
     ahead = [brief for brief in found if brief.sitting.state is SittingState.CALLED and _is_ahead(brief)]
     ahead.sort(key=lambda brief: brief.meeting.held_at)
     return next(iter((*held, *ahead, *reversed(found))), None)

@@ -10,6 +10,7 @@ from bot.services.alternates.overview import ActingQuery, read_cover_list
 from bot.services.meetings.proxy_votes import find_proxy, list_open_items
 from bot.services.meetings.recorded_proxy_votes import check_may_record, find_last_day
 from bot.services.people.at_meeting import load_meeting
+from bot.services.people.current_meeting import find_current_meeting
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.people.proxy_instructions import load_instructions
 from bot.services.read_models.meeting import meeting_brief
@@ -102,5 +103,7 @@ def find_meeting_to_lodge_for(tx: Transaction, query: CommitteeQuery) -> str:
     if cover is None or cover.seats or not cover.can_record or cover.terms.proxies is None:
         return ""
     ahead = (line.id for line in meetings_ahead(tx, cover.body, cover.terms, tx.now()))
-    meetings = (load_meeting(tx, ident, lock=False) for ident in (tx.sitting_now(cover.body.id), *ahead) if ident)
+    meetings = (
+        load_meeting(tx, ident, lock=False) for ident in (find_current_meeting(tx, cover.body.id), *ahead) if ident
+    )
     return next((m.meeting.id for m in meetings if m and check_may_record(tx, m, query.act.person) is None), "")

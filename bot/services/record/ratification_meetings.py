@@ -15,6 +15,7 @@ from bot.services.common.permissions import not_met
 from bot.services.matters.interests import list_ruled_out
 from bot.services.people.at_meeting import days_off, load_meeting
 from bot.services.people.chair_order import find_absentees, list_expected_chairs
+from bot.services.people.current_meeting import find_current_meeting
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import ROLE_SECRETARIAT, SECRETARIAT
 from bot.services.people.presiding import in_the_chair
@@ -93,7 +94,7 @@ def recorders(tx: Transaction, decision: Decision, terms: Terms) -> tuple[str, .
 
     During a meeting, the person in the chair is included too.
     """
-    now = in_the_chair(tx, meeting) if (meeting := tx.sitting_now(decision.body)) else None
+    now = in_the_chair(tx, meeting) if (meeting := find_current_meeting(tx, decision.body)) else None
     presiding, holders = [now[1]] if now else [], seated_under(tx, decision.body, terms)
     for seat in (terms.chair, terms.vice_chair):
         person = holders.get(seat) if seat else None
