@@ -10,9 +10,9 @@ from datetime import UTC, date, datetime
 from typing import Any
 
 from bot.papers.paper import Bullets, Heading, Paper, Para, Run, Table
-from bot.papers.sheets import Book, Chart, Column, Sheet
+from bot.papers.sheets import Book, Chart, Column, Note, Sheet
 
-_KINDS = {cls.__name__: cls for cls in (Paper, Heading, Para, Bullets, Table, Run, Book, Sheet, Column, Chart)}
+_KINDS = {cls.__name__: cls for cls in (Paper, Heading, Para, Bullets, Table, Run, Book, Sheet, Column, Chart, Note)}
 _FIXED_TIME = datetime(1, 1, 1, tzinfo=UTC)
 _KIND, _MOMENT, _DAY = "is", "at", "on"
 

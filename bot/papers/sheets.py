@@ -35,6 +35,15 @@ class Chart:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class Note:
+    """A remark for people about one cell. `row` counts from 0, and `column` is a column's key."""
+
+    row: int
+    column: str
+    text: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Sheet:
     """One table. `key` names it in CSV file names and JSON, and `said` is a one-sentence description above it."""
 
@@ -52,6 +61,8 @@ class Sheet:
     guide: str = ""
     """How a person should read it. Only a workbook has this, after the description."""
     is_in_csv: bool = True
+    notes: tuple[Note, ...] = ()
+    """A workbook and the public site show these. CSV and JSON leave them out."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -53,6 +53,9 @@ MAX_LETTERS = 32_767
 ACROSS = 175
 """The characters that fit across a landscape page when 12-point type is scaled to 8 points."""
 MIN_TEXT_WIDTH = 12
+NOTE_WIDTH = 330
+"""In points."""
+PIXELS_PER_POINT = 4 / 3
 
 
 @dataclass(slots=True, kw_only=True)
@@ -135,12 +138,23 @@ def _add_sheet(draft: _Draft, table: Sheet) -> None:
         sheet.set_row(at, min(LINE * _count_lines(row, table.columns, widths) + 2, 409))
         for place, (value, column) in enumerate(zip(row, table.columns, strict=True)):
             _write_cell(sheet, (at, place), value, column.kind, formats[column.kind])
+    _add_notes(sheet, table)
     _set_up_printing(sheet, sum(widths), draft.foot)
     if sum(widths) > ACROSS:  # A title in the first column would be cut off where that column is repeated.
         sheet.print_area(2, 0, last, len(heads) - 1)
         sheet.set_header(f'&L&"Arial,Bold"&12 {_as_margin_text(table.title)}')
     if table.chart and table.rows:
         _add_chart(draft, sheet, table, table.chart)
+
+
+def _add_notes(sheet: Any, table: Sheet) -> None:
+    """Attach each note to its cell, in a box that is tall enough for its text."""
+    places = {column.key: place for place, column in enumerate(table.columns)}
+    for note in table.notes:
+        text = _fit_to_cell(note.text)
+        height = LINE * (lines(text, NOTE_WIDTH - 20) + 1)
+        box = {"width": round(NOTE_WIDTH * PIXELS_PER_POINT), "height": round(height * PIXELS_PER_POINT)}
+        sheet.write_comment(note.row + 3, places[note.column], text, {**FACE, **box})
 
 
 def _list_headers(

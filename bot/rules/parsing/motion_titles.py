@@ -48,6 +48,13 @@ def repeats_title(text: str, title: str) -> bool:
     return _drop_full_stop(text) == title
 
 
+def summarise_wording(text: str, title: str) -> str:
+    """Return a line of a decision's wording to go below its title in a list, or "" if the title is its wording."""
+    if isinstance(title, MotionTitle) or text == title or repeats_title(text, title):
+        return ""
+    return shorten(text, MAX_LENGTH)
+
+
 def _drop_full_stop(text: str) -> str:
     return text if text.endswith("..") else text.removesuffix(".")
 

@@ -400,6 +400,7 @@ class RegisterLine:
     conditions: Conditions = NO_CONDITIONS
     zone: str = "Europe/London"
     currency: str = STERLING
+    text: str = ""
 
     @property
     def status(self) -> DecisionStatus:

@@ -39,6 +39,7 @@ def _build_line(tx: Transaction, body: Body, stored: Decision) -> RegisterLine:
         body=body,
         zone=decision.zone,
         title=decision.title,
+        text=decision.text,
         decision_class=decision.judged_as,
         class_title=get_class_title(tx.terms_on(decision), decision.judged_as),
         channel=decision.channel,

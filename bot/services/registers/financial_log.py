@@ -52,6 +52,8 @@ class LogLine:
     """It counts in another year's log. It is listed here, at £0, because it or its replacement was charged here."""
     counts_elsewhere: int = 0
     """How much counts under it in that other log."""
+    followed_by: frozenset[str] = frozenset()
+    """The later decisions of the same commitment."""
 
     @property
     def disputed(self) -> int:
@@ -271,6 +273,7 @@ def _build_line(tx: Transaction, line: DecisionLine, commitment: Commitment, bud
         pence=commitment.pence,
         refused=commitment.refused,
         replaced=commitment.replaced,
+        followed_by=commitment.followed_by,
         spending=find_spending_status(tx, tx.decision(line.decision.id) or line.decision),
     )
 

@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.parsing.currencies import STERLING
-from bot.rules.parsing.motion_titles import MotionTitle
+from bot.rules.parsing.motion_titles import MotionTitle, summarise_wording
 from bot.services.common.redaction import redact
 from bot.text import Words, own, stress, strong
 from bot.views.components.blocks import (
@@ -113,7 +113,8 @@ def _render_row(line: RegisterLine, words: Words) -> Block:
     item = own(line.title.stored, 80) if isinstance(line.title, MotionTitle) else ""
     facts = join_facts(item, words.money(line.amount_pence) if line.amount_pence else "", line.ref)
     (details,) = explain(line, words, "explain")["elements"]
-    return section(strong(words.called(own(line.title, 150))), state(line, words), facts, accessory=details)
+    wording = summarise_wording(own(words.called(line.text)), line.title)
+    return section(strong(words.called(own(line.title, 150))), wording, state(line, words), facts, accessory=details)
 
 
 def _list_earlier(earlier: Sequence[EarlierDecision], currencies: Mapping[str, str], words: Words) -> list[str]:

@@ -8,9 +8,10 @@ from typing import TYPE_CHECKING
 from bot.compatibility import Compatibility
 from bot.exports import for_export
 from bot.papers import Book, Column, Sheet
+from bot.papers.sheets import Note
 from bot.rules.facts.findings import Waiting
 from bot.rules.parsing.currencies import STERLING, get_sign
-from bot.rules.parsing.motion_titles import MotionTitle
+from bot.rules.parsing.motion_titles import MotionTitle, repeats_title
 from bot.services.record.decision_status import MayAct, State, has_casting_vote
 from bot.text import body_words, own, own_lines
 from bot.views.decisions.status import label_status, name_steps
@@ -25,6 +26,7 @@ if TYPE_CHECKING:
     from bot.services.registers.asked import Asked
     from bot.services.registers.decisions import DecisionLine
     from bot.text import Words
+    from storage.facts import Decision
 
 NAME, TITLE, REASON = 100, 150, 500
 DECIDING = frozenset(
@@ -69,6 +71,7 @@ def sheet(
     said: str = "",
     chart: Chart | None = None,
     codes: Mapping[str, Iterable[Code]] | None = None,
+    notes: Iterable[Note] = (),
 ) -> Sheet:
     """Build a sheet named by the message `sheet-<key>`, with `said` as its introduction.
 
@@ -90,6 +93,7 @@ def sheet(
         rows=all_rows,
         chart=chart if all_rows else None,
         codes=tuple((name, tuple(values)) for name, values in (codes or {}).items()),
+        notes=tuple(notes),
     )
 
 
@@ -110,6 +114,19 @@ def title_of_line(line: DecisionLine, words: Words) -> str:
 def title_for_export(line: DecisionLine, words: Words) -> str:
     """Do as `title_of_line` does, but name a motion after its item, because programs read this value."""
     return _add_reason(line.decision.stored_title, line, words)
+
+
+def describe_wording(decision: Decision, title: str, words: Words) -> str:
+    """Return what was put to the committee, unless `title` says it all. One that has no result is only named."""
+    if decision.outcome is None or title == decision.text or repeats_title(decision.text, title):
+        return ""
+    return own_lines(words.called(decision.text))
+
+
+def note_wordings(decisions: Iterable[Decision], words: Words) -> list[Note]:
+    """Return the wording of each row's decision, as a note on its title."""
+    wordings = (describe_wording(decision, decision.stored_title, words) for decision in decisions)
+    return [Note(row=row, column="decision", text=text) for row, text in enumerate(wordings) if text]
 
 
 def list_wordings(lines: Iterable[DecisionLine], asked: Asked, words: Words) -> list[Sheet]:

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from bot.compatibility import Compatibility
 from bot.exports import for_export
 from bot.papers import Chart
+from bot.papers.sheets import Note
 from bot.text import own, own_lines
 from bot.views.components.earlier import marked
 from bot.views.decisions.funding import add_status, describe_coverage, describe_disputed, describe_unbudgeted, facts_of
@@ -21,6 +22,7 @@ from bot.views.papers.books import (
     days,
     how,
     list_wordings,
+    note_wordings,
     sheet,
     status,
     title_for_export,
@@ -28,6 +30,8 @@ from bot.views.papers.books import (
 from bot.views.papers.log_changes import describe_changes
 
 if TYPE_CHECKING:
+    from collections.abc import Iterator
+
     from bot.papers import Book, Sheet
     from bot.papers.sheets import Kind, Value
     from bot.services.registers.financial_log import FinancialLog, LogLine, MeetingLog
@@ -76,6 +80,7 @@ def _build_log_sheet(log: FinancialLog, words: Words) -> Sheet:
         log.asked,
         words,
         said=add_set_aside(intro, (entry.line for entry in log.lines), words),
+        notes=(*note_wordings((entry.line.decision for entry in log.lines), words), *_note_committed(log, words)),
         codes={
             "carried_by_code": (codes.classify_method(entry.line) for entry in log.lines),
             "status_code": map(codes.classify_log_status, log.lines),
@@ -90,6 +95,27 @@ def _build_log_sheet(log: FinancialLog, words: Words) -> Sheet:
         return replace(table, said=intro) if log.withheld else table  # An empty sheet must not claim there was none.
     note = words.say("log-earlier-listed" if log.earlier else "log-earlier-excluded")
     return replace(table, said=f"{intro} {note}")
+
+
+def _note_committed(log: FinancialLog, words: Words) -> Iterator[Note]:
+    """Warn on a replacement's row of the money that is already committed, so that it is not paid twice.
+
+    This repeats only what an earlier row says, so it reveals nothing about a decision that the reader can't see.
+    """
+    warnings: dict[str, str] = {}
+    for entry in log.lines:
+        spending = entry.spending
+        if spending is None or not spending.needs_amount or spending.committed == 0:
+            continue
+        ref = entry.line.decision.ref
+        if spending.committed is None:
+            warning = words.say("log-committed-unknown", ref=ref)
+        else:
+            warning = words.say("log-committed-known", ref=ref, amount=words.money(spending.committed))
+        warnings.update(dict.fromkeys(entry.followed_by, warning))
+    for row, entry in enumerate(log.lines):
+        if entry.line.carried and entry.line.decision.id in warnings:
+            yield Note(row=row, column="status", text=warnings[entry.line.decision.id])
 
 
 def _list_moves(log: FinancialLog, words: Words) -> list[Sheet]:
@@ -109,7 +135,10 @@ def _list_moves(log: FinancialLog, words: Words) -> list[Sheet]:
         )
         for move in log.moves
     ]
-    return [sheet("log-moves", columns, rows, log.asked, words, said=words.say("log-moves-said"))] if rows else []
+    if not rows:
+        return []
+    notes = note_wordings((move.decision for move in log.moves), words)
+    return [sheet("log-moves", columns, rows, log.asked, words, said=words.say("log-moves-said"), notes=notes)]
 
 
 def _list_earlier(log: FinancialLog, words: Words) -> list[Sheet]:

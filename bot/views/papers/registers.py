@@ -31,6 +31,7 @@ from bot.views.papers.books import (
     describe_result,
     how,
     list_wordings,
+    note_wordings,
     sheet,
     status,
     title_for_export,
@@ -118,6 +119,7 @@ def _build_decisions(data: Registers, words: Words) -> Sheet:
         data.asked,
         words,
         said=add_set_aside(words.say("decisions-said", days=days(data.asked, words)), lines, words),
+        notes=note_wordings((line.decision for line in lines), words),
         codes={
             "how_code": (*map(codes.classify_method, lines), *[None] * imported),
             "result_code": (*map(codes.classify_result, lines), *[None] * imported),
@@ -172,6 +174,7 @@ def _build_to_ratify(data: Registers, words: Words) -> Sheet:
         (_make_pending_row(entry, data, words) for entry in entries),
         data.asked,
         words,
+        notes=note_wordings((entry.line.decision for entry in entries), words),
         said=words.say("to-ratify-said", day=words.plain_day(data.asked.last)),
         codes={
             "how_code": (codes.classify_method(entry.line) for entry in entries),

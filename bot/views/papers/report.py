@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from bot.papers import Bullets, Heading, Paper, Para, Run, Table
 from bot.text import own
 from bot.views.decisions.funding import describe_coverage, describe_disputed, describe_unbudgeted, facts_of
-from bot.views.papers.books import days, describe_line, title_of_line
+from bot.views.papers.books import days, describe_line, describe_wording, title_of_line
 from bot.views.papers.head import build_lead
 from bot.views.papers.runs import NAME, labelled, runs, typed
 
@@ -91,9 +91,11 @@ def _build_decisions(brief: ReportBrief, words: Words) -> list[Part]:
 
 def _make_row(line: DecisionLine, words: Words) -> tuple[Runs, ...]:
     pence = line.decision.amount_pence
+    title = title_of_line(line, words)
+    wording = describe_wording(line.decision, line.decision.title, words)
     return (
         runs(line.decision.ref, words),
-        runs(title_of_line(line, words), words),
+        runs(f"{title}\n{wording}" if wording else title, words),
         runs(words.money(pence) if pence else "–", words),
         runs(describe_line(line, words), words),
     )

@@ -6,9 +6,10 @@ from itertools import groupby
 from typing import TYPE_CHECKING, TypeAlias
 
 from bot.papers import Bullets, Heading, Paper, Para, Run, Table
+from bot.rules.parsing.motion_titles import summarise_wording
 from bot.text import kind_of_meeting, own
 from bot.text.naming import count_titles
-from bot.views.papers.books import describe_line, title_of_line
+from bot.views.papers.books import describe_line, describe_wording, title_of_line
 from bot.views.papers.runs import NAME, runs
 
 if TYPE_CHECKING:
@@ -111,6 +112,8 @@ def of_book(site: Site, book: Book, name: str, words: Words) -> Paper:
     """Convert a workbook to a web page with a table for each sheet."""
     parts: list[Part] = []
     for sheet in book.sheets:
+        if sheet.key == "wordings":  # Each is beside its own row instead.
+            continue
         parts += [Heading(level=1, runs=runs(sheet.name, words)), Para(runs=runs(sheet.said, words))]
         if sheet.rows:
             parts.append(_build_table(sheet, words))
@@ -125,9 +128,15 @@ def _build_table(sheet: Sheet, words: Words) -> Table:
         if column.key not in UNSHOWN and any(row[at] is not None for row in sheet.rows)
     ]
     columns = [sheet.columns[at] for at in shown]
-    rows = tuple(
-        tuple(runs(_format_cell(row[at], sheet.columns[at].kind, words), words) for at in shown) for row in sheet.rows
-    )
+    notes = {(note.row, note.column): note.text for note in sheet.notes}
+
+    def render_cell(row: int, place: int) -> Runs:
+        column = sheet.columns[place]
+        text = _format_cell(sheet.rows[row][place], column.kind, words)
+        note = notes.get((row, column.key))
+        return runs(f"{text}\n{note}" if note else text, words)
+
+    rows = tuple(tuple(render_cell(row, place) for place in shown) for row in range(len(sheet.rows)))
     return Table(
         about=sheet.title,
         columns=tuple(column.heading for column in columns),
@@ -163,9 +172,12 @@ def _tabulate_decisions(lines: Iterable[DecisionLine], site: Site, words: Words)
 
 def _make_row(line: DecisionLine, site: Site, words: Words) -> tuple[Runs, ...]:
     pence = line.decision.amount_pence
+    name: Runs = (Run(words=title_of_line(line, words), link=f"decisions/{line.decision.ref}.html"),)
+    if wording := summarise_wording(describe_wording(line.decision, line.decision.title, words), line.decision.title):
+        name += runs(f"\n{wording}", words)
     return (
         runs(words.short_day(site.asked.day(line.at)), words),
-        (Run(words=title_of_line(line, words), link=f"decisions/{line.decision.ref}.html"),),
+        name,
         runs(words.money(pence) if pence else "", words),
         runs(describe_line(line, words), words),
     )

@@ -521,6 +521,20 @@ async def replace_signed_spending(world):
     return first, await carry(world, 1000, after=first)
 
 
+async def test_a_smaller_replacements_row_says_what_is_already_committed(world):
+    async def read_warnings():
+        sheet = render_log(await ask_register(world, financial_log), words()).sheets[0]
+        assert "committed" not in sheet.rows[1][-1]
+        return {note.row: note.text.partition(". ")[0] for note in sheet.notes if note.column == "status"}
+
+    first, _ = await replace_signed_spending(world)
+    assert await read_warnings() == {1: "Money may already be committed (see cluster-2026-1)"}
+    await answer(world, first, "5000")
+    assert await read_warnings() == {1: "Already committed: £5,000 (see cluster-2026-1)"}
+    await answer(world, first, "0")
+    assert await read_warnings() == {}
+
+
 async def test_signed_money_is_held_when_a_smaller_replacement_is_not_ratified(world):
     _, second = await replace_signed_spending(world)
     await refuse_ratification(world, second)
