@@ -197,7 +197,7 @@
       words: You’re Mair Hopkin, the secretary. The planning group met without Quorate. Type “/quorate run”, tap “Everyone is here”, then “Start meeting”.
     - number: 3
       when: {stage: "(?!start).*"}
-      words: The item “{title}” was agreed. Tap “Decision” under it, choose “Record as agreed”, enter the motion and tap “Record outcome”. (/quorate run reopens the window.)
+      words: The item “{title}” was agreed. Tap “Decision” under it, enter the motion and tap “Record outcome”. (/quorate run reopens the window.)
     - number: 4
       when: {state: closed}
       words: Nothing else was decided. Tap “Close meeting”, choose “Dealt with” for the other items, and tap “Close meeting” again. (/quorate run reopens the window.)

@@ -20,8 +20,7 @@ async def test_a_meeting_is_written_up_from_its_agenda(demo):
     await phone.press("Run meeting")
     await phone.press("None declared")
     await phone.press("Decision")
-    await phone.press("Put motion", {"Next step": "Record as agreed", "Motion": "That we open more beds."})
-    page = await phone.press("Record outcome")
+    page = await phone.press("Record outcome", {"Motion": "That we open more beds."})
     assert "Decision recorded." in page.text
     assert "That we open more beds." in page.text
     await phone.press("Defer")

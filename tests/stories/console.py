@@ -180,7 +180,7 @@ class Console:
         """Get to the fields for a motion on the current item, even if one has been decided already."""
         if not self.field("next"):
             await self.press("console.discuss")
-        return self.text if self.field("text") else await self.choose("next", "put")
+        return self.text if self.submit_label == "Put motion" else await self.choose("next", "put")
 
     async def put(self, text: str, how: str = "vote", amount: str = "", **values: Any) -> str:
         """Put a motion and say how it is being decided."""

@@ -40,10 +40,9 @@ async def test_rows_take_entries_in_any_order_and_the_minutes_follow_the_agenda(
         assert list(screen.list_row_controls("Parks"))[:3] == ["Decision", "Add action", "Defer"]
         before = screen.taps
         await screen.add_decision("Parks", "That the gate be painted.")
-        assert screen.taps - before == 4
+        assert screen.taps - before == 3
         await screen.add_deferral("Budget", until="2027-05-07")
         await screen.add_decision("Parks", "That a swing be bought.", amount="100")
-        await screen.submit()  # It is asked whether a second decision replaces the first.
         await screen.tap_row("Roads", "Add action")
         await screen.submit(words="Report the pothole", owner=identify(CAT))
         await screen.tap_row("Declarations", "None declared")

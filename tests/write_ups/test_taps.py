@@ -40,16 +40,16 @@ SCHOOL_DECISIONS = {
 
 
 @pytest.mark.parametrize(
-    ("model", "agenda", "count", "decisions", "deferrals", "most"),
+    ("model", "agenda", "count", "decisions", "deferrals", "taps"),
     [
-        ("council", COUNCIL_AGENDA, 26, COUNCIL_DECISIONS, ("Bus shelter", "Grants"), 70),
-        ("council", COUNCIL_AGENDA, 26, {"Payments": COUNCIL_DECISIONS["Payments"]}, (), 25),
-        ("school", SCHOOL_AGENDA, 14, SCHOOL_DECISIONS, ("Pay policy",), 45),
-        ("school", SCHOOL_AGENDA, 14, {"Premises": SCHOOL_DECISIONS["Premises"]}, (), 25),
+        ("council", COUNCIL_AGENDA, 26, COUNCIL_DECISIONS, ("Bus shelter", "Grants"), 49),
+        ("council", COUNCIL_AGENDA, 26, {"Payments": COUNCIL_DECISIONS["Payments"]}, (), 23),
+        ("school", SCHOOL_AGENDA, 14, SCHOOL_DECISIONS, ("Pay policy",), 32),
+        ("school", SCHOOL_AGENDA, 14, {"Premises": SCHOOL_DECISIONS["Premises"]}, (), 23),
     ],
     ids=["council, seven decisions", "council, one decision", "school, three decisions", "school, one decision"],
 )
-async def test_a_write_up_keeps_to_its_taps(tmp_path, *, model, agenda, count, decisions, deferrals, most):
+async def test_a_write_up_keeps_to_its_taps(tmp_path, *, model, agenda, count, decisions, deferrals, taps):
     async with open_write_up(tmp_path, agenda, model, earlier_minutes="sent") as (committee, clerk):
         await start(clerk, GUS)
         await clerk.tap_row("Declarations", "None declared")
@@ -63,7 +63,7 @@ async def test_a_write_up_keeps_to_its_taps(tmp_path, *, model, agenda, count, d
                 await clerk.add_deferral(title)
         await close(clerk, untouched="Dealt with", **TIMES)
         await send_own_minutes(clerk)
-        assert clerk.taps <= most
+        assert clerk.taps == taps
 
         states, record = await read_states(committee), await read_record(committee)
         assert len(states) == count

@@ -13,7 +13,7 @@ from bot.services.people.confidence import decision_told, is_item_hidden
 from bot.services.record.disputes import is_disputed
 from bot.services.record.meeting_entries import is_waiting, list_entries
 from bot.services.record.outcomes import ended
-from storage.facts import MinutesState
+from storage.facts import MinutesState, StepKind
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -95,6 +95,22 @@ def is_current(tx: Transaction, stored: StoredMinutes) -> bool:
         return False
     part_one = next(edition for edition in stored.editions if not edition.part_two)
     return stored.confidential_items == list_confidential_items(tx, stored.meeting) and _can_read(tx, part_one, "")
+
+
+def is_only_confirmed(tx: Transaction, before: StoredMinutes, after: StoredMinutes) -> bool:
+    """Return whether the only news in a draft is that entries were confirmed as they had been recorded."""
+    if not is_current(tx, replace(before, in_doubt=())):
+        return False
+    settled = set(before.in_doubt) - set(after.in_doubt)
+    changed = {name for name, result in before.results.items() if after.results.get(name) != result}
+    return changed <= settled and all(_was_confirmed(tx, name, before) for name in settled)
+
+
+def _was_confirmed(tx: Transaction, name: str, before: StoredMinutes) -> bool:
+    if (entry := tx.meeting_entry(name)) is not None:
+        return entry.is_correct is True
+    was_undisputed = _summarise_dispute(None) in before.results.get(name, "").split()
+    return was_undisputed and any(step.kind is StepKind.ENTRY_CONFIRMED for step in tx.steps(name))
 
 
 def list_in_doubt(tx: Transaction, meeting: str) -> tuple[str, ...]:

@@ -32,7 +32,7 @@ from bot.services.people.at_meeting import load_meeting
 from bot.services.read_models.issued_minutes import find_issued_minutes
 from bot.services.read_models.meeting import unredacted_brief
 from bot.services.read_models.minutes_editions import list_editions, without_later_disputes
-from bot.services.read_models.stored_minutes import is_current, list_in_doubt, list_results
+from bot.services.read_models.stored_minutes import is_current, is_only_confirmed, list_in_doubt, list_results
 from bot.services.record.checkpoints import latest_checkpoint
 from bot.services.record.minutes_file import MinutesFile, ask_about_file
 from storage.facts import Act, Conflict, ItemConflict, MinutesState
@@ -178,6 +178,8 @@ def _check_note(
     """Ask once whether to replace the file or keep it, if the note that goes with it has changed."""
     old, new, meeting = _load_part_one(tx, before), _load_part_one(tx, after), load_meeting(tx, after.meeting)
     if file.is_note_changed or meeting is None or tx.upload(file.upload) is None:
+        return file
+    if is_only_confirmed(tx, before, after):
         return file
     if old is not None and new is not None and renderer.has_same_record(old.unpack(), new.unpack()):
         return file

@@ -114,6 +114,7 @@ console-moves-on = Bydd yr eitem hon yn symud i’r cyfarfod nesaf.
 
 console-next = Y cam nesaf
 console-next-put = Rhoi cynnig
+    .again = Gall ddisodli neu ddiddymu penderfyniad cynharach
 console-next-agreed = Cofnodi bod cytundeb
     .gloss = Roedd pawb o blaid, heb gyfrif
 console-next-hands = Cofnodi pleidlais codi dwylo

@@ -117,6 +117,7 @@ console-moves-on = This item will move to the next meeting.
 
 console-next = Next step
 console-next-put = Put a motion
+    .again = It can replace or rescind an earlier decision
 console-next-agreed = Record as agreed
     .gloss = Everyone was in favour, without a count
 console-next-hands = Record a show of hands

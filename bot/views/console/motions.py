@@ -16,12 +16,14 @@ from bot.services.decisions.decision_types import fit_type_to_cost, infer_type, 
 from bot.services.meetings.covered_parts import COVERS
 from bot.services.meetings.running import is_split
 from bot.services.record.matter_links import FIELD_PREFIX
+from bot.services.record.rescissions import mentions_rescinding
 from bot.text import holder_of, strong
 from bot.views.components import form
 from bot.views.components.blocks import Block, actions, button, section
 from bot.views.components.form import Field, question
 from bot.views.console.covered_parts import ask_covered
 from bot.views.console.parts import Entered, Middle, ask, get_item, get_motion, list_choices, name_person, render_quote
+from bot.views.console.position import Mode
 from bot.views.decisions import consulted, funding
 from bot.views.decisions.layout import join_facts
 from bot.views.decisions.money import MONEY, commits
@@ -72,9 +74,10 @@ MAX_WAITING, MAX_EVIDENCE = 6, 500
 
 def render_discussion(console: Console, entered: Entered, words: Words) -> Middle:
     item, values = get_item(console), entered.values
-    choice = values.get("next") or PUT
-    outcomes = (PUT, *_list_shortcuts(console), NOTE, *([] if item.decided else [DEFER]))
-    blocks = [ask("next", words.say("console-next"), list_choices("console-next", outcomes, words), choice)]
+    text = item.item.motion_text or ("" if item.decided else propose_text(item))
+    text, cost = console.motion_draft or (text, item.item.motion_cost or "")
+    choice = values.get("next") or _suggest_next(console, entered, text)
+    blocks = [ask("next", words.say("console-next"), _list_next_steps(console, words), choice)]
     details = [dispute_line(item, console.meeting.terms, words)]
     if item.returning:
         details.append(words.say("item-returns", refs=words.listing(list(item.returning))))
@@ -84,12 +87,26 @@ def render_discussion(console: Console, entered: Entered, words: Words) -> Middl
         )
     if choice in (NOTE, DEFER):
         return Middle(blocks=blocks, submit="console-next-item", details=details)
-    text = item.item.motion_text or ("" if item.decided else propose_text(item))
-    text, cost = console.motion_draft or (text, item.item.motion_cost or "")
     fields = (_ask_text(values.get("text", text), words), _ask_cost(values.get("amount", cost), words))
     blocks += [form.report_typing(field, MOTION_TYPING) for field in fields]
     submit = "console-record-outcome" if choice == AGREED else "submit-put"
     return Middle(blocks=blocks, submit=submit, details=details)
+
+
+def _suggest_next(console: Console, entered: Entered, text: str) -> str:
+    """Preset agreement in a write-up, unless one tap could carry wording that was left there for another reason."""
+    item = get_item(console)
+    if not console.meeting.is_recorded_afterwards or AGREED not in _list_shortcuts(console):
+        return PUT
+    is_summary = text == item.item.words and not (item.put or item.item.motion_text or item.returning)
+    return AGREED if not text or (is_summary and entered.position.mode is Mode.ITEM) else PUT
+
+
+def _list_next_steps(console: Console, words: Words) -> list[tuple[str, str, str]]:
+    is_decided = get_item(console).decided
+    put = (PUT, words.say("console-next-put"), words.say("console-next-put.again") if is_decided else "")
+    others = (*_list_shortcuts(console), NOTE, *([] if is_decided else [DEFER]))
+    return [put, *list_choices("console-next", others, words)]
 
 
 def _list_shortcuts(console: Console) -> list[str]:
@@ -201,9 +218,18 @@ def find_default_answers(console: Console, how: str, words: Words) -> dict[str, 
     decision_class = suggest_class(terms, has_cost=has_cost) if len(terms.classes) > 1 else next(iter(terms.classes))
     fields = (block for block in render_motion(console, Entered(), words).blocks if block["type"] == "input")
     others = {field["block_id"] for field in fields} - {"how", "class", "proposed_by", "seconded_by"}
-    if others or not decision_class or _render_warnings(console, words):
+    if _is_further_motion(item):
+        others.discard("replaces")  # The question has another name when it needs an answer.
+    without_motions = replace(console, item=replace(item, put=()))  # Listing them is no reason for another screen.
+    if others or not decision_class or _render_warnings(without_motions, words):
         return None
     return {"how": how, "class": decision_class}
+
+
+def _is_further_motion(item: ItemBrief) -> bool:
+    """Return whether all that the motion could replace was decided under this item, and it doesn't say "rescind"."""
+    own = {motion.decision.id for motion in item.put}
+    return all(row.id in own for row in item.replaceable) and not mentions_rescinding(item.item.motion_text or "")
 
 
 def suggest_class(terms: Terms, *, has_cost: bool) -> str:

@@ -62,7 +62,7 @@ async def test_a_ratification_and_a_motion_are_entered_afterwards_and_reach_the_
     assert "Recorded as ratified" in await secretary.submit()
 
     await secretary.go_to("Winter pressures")
-    await secretary.submit(text=MOTION)
+    await secretary.submit(next="put", text=MOTION)
     assert secretary.options("how") == ["Agreed by consensus", "Show of hands"]
     await secretary.submit(how="hands")
     panel = await workspace.said("being recorded for")
@@ -155,7 +155,7 @@ async def test_the_figures_of_a_vote_that_is_still_open_can_be_entered_again(wor
 async def test_a_write_up_asks_how_a_motion_was_decided_and_opens_no_online_vote(workspace):
     secretary = await start_late(workspace, timedelta(days=7))
     await secretary.go_to("Winter pressures")
-    await secretary.submit(text=MOTION)
+    await secretary.submit(next="put", text=MOTION)
     assert secretary.options("how") == ["Agreed by consensus", "Show of hands"]
     assert "Voting is open" not in await secretary.submit(how="hands")
     assert secretary.field("count.for") or secretary.field("most")

@@ -179,7 +179,7 @@ class Committee:
     async def give_confirmations(self) -> int:
         """Answer every request to confirm the write-up, and return how many taps that took."""
         taps = 0
-        for person, entries in await self.read(self._list_requests):
+        for person, entries in await self.read(self.list_requests):
             await self.run(confirm_and_store, AnswerEntries, self.find_name(person), decisions=entries, is_correct=True)
             taps += 1
         for decision, chair in await self.read(self._list_results_for_chair):
@@ -187,7 +187,7 @@ class Committee:
             taps += 1
         return taps
 
-    def _list_requests(self, tx) -> list[tuple[str, tuple[str, ...]]]:
+    def list_requests(self, tx) -> list[tuple[str, tuple[str, ...]]]:
         """Return the recipient of each message that asks for confirmation, and the IDs that its button carries."""
         motions, others, requests = list_requests(tx, self.meeting), map_other_entries(tx, self.meeting), []
         for person in motions | others:

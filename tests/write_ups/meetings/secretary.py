@@ -26,6 +26,8 @@ class Secretary(Console):
 
     async def choose(self, name: str, wanted: Any) -> str:
         block, before = self.field(name), self.taps
+        if name == "next" and block["element"]["initial_option"]["value"] == wanted:
+            return self.text
         text = await super().choose(name, wanted)
         choices = len(wanted) if isinstance(wanted, list) else 1
         self.taps = before + choices * (2 if block["element"]["type"] in MENUS else 1)
@@ -65,7 +67,7 @@ class Secretary(Console):
         if not supporters and how in [option["value"] for option in self.field("next")["element"]["options"]]:
             await self.submit(next=how, text=motion, **cost)
             return
-        await self.submit(text=motion, **cost)
+        await self.submit(next="put", text=motion, **cost)
         if self.field("interests"):  # The rules ask for declarations before the first motion.
             await self.submit(interests="none")
         if supporters and not self.field("proposed_by"):
