@@ -137,7 +137,8 @@ def _render_page(paper: Paper, name: str, wording: Words, figure: str, logo: str
 def _render_vote_chart(line: DecisionLine, wording: Words) -> str:
     """Render a decision's vote as a bar chart. Return "" if the vote is withheld or none was counted."""
     outcome = line.outcome
-    if outcome is None or line.withheld or line.agreed or not outcome.needed or not outcome.base:
+    is_agreed = line.agreed or line.reached.was_agreed
+    if outcome is None or line.withheld or is_agreed or not outcome.needed or not outcome.base:
         return ""
     counts = (outcome.votes_for, outcome.votes_against, outcome.abstentions)
     silent = max(outcome.base - sum(counts), 0)

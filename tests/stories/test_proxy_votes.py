@@ -58,7 +58,6 @@ async def test_a_member_votes_on_two_items_and_accepts_that_one_motion_asks_some
     screen = await reach_item(story, "Physio")
     await story.do(screen.submit(next="Record as agreed", text="That we fund a podiatrist.", amount="6000"))
     assert "Anita Desai has a proxy vote on this item" in str(screen.field("different"))
-    assert "no consensus" in await story.do(screen.try_submit())
     await story.do(screen.submit(different=["yes"]))
     assert "Anita Desai" in screen.text
     assert "confirm" in (await story.read_result(MOTION)).lower()
@@ -70,6 +69,20 @@ async def test_a_member_votes_on_two_items_and_accepts_that_one_motion_asks_some
     await story.press(PHARMACIST, "entry.confirm")
     assert "The proxy vote of Anita Desai was not cast" in await story.read_result(MOTION)
     assert read_last(story, SIGNATORY, MOTION)
+
+
+@with_story
+async def test_what_the_room_agreed_fails_on_a_proxy_against_and_is_offered_to_the_next_meeting(story: Story):
+    await add_items(story)
+    screen = await reach_item(story, "Physio", days_late=2)
+    await story.do(screen.press("proxyvotes.record"))
+    await story.do(screen.choose("member", PHARMACIST))
+    await story.do(screen.submit(holder="U0GP", received="By email", **{find_field(screen, "Physio"): "Against"}))
+    await story.do(screen.open())
+    await story.do(screen.submit(next="Record as agreed", text="That we fund a podiatrist.", amount="6000"))
+    await story.do(screen.submit(how="Agreed"))
+    assert "Not carried" in screen.text
+    assert "Agreed without a count; 8 present; 1 proxy vote against; 9 needed in favour" in screen.text
 
 
 @with_story

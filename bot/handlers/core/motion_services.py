@@ -27,7 +27,8 @@ def choose_service(
         return put_decision, replace(command, consensus=way)
     rules = as_for(terms, command.decision_class)
     if way == AGREED and rules.consensus is not None:
-        return put_decision, replace(command, consensus=AGREED)
+        agree = put_with_all_in_favour if allows_show_of_hands(rules) else put_decision
+        return agree, replace(command, consensus=AGREED)
     if not allows_show_of_hands(rules):
         return None
     service = put_for_show_of_hands if way == HANDS else put_with_all_in_favour

@@ -11,6 +11,7 @@ from bot.services.meetings.dates import DatesQuery, where_to_call
 from bot.services.read_models.register import BriefQuery, brief
 from bot.views.components import pages
 from bot.views.components.blocks import note
+from bot.views.console.screen import CALLBACK as RUN_MEETING
 from bot.views.meetings.after_votes import brought
 
 
@@ -18,9 +19,10 @@ async def bring(desk: HandlerContext, tap: Interaction) -> Answer:
     """Put a decision on the next meeting's agenda. Confirm it in the open modal, or else in an ephemeral message."""
     result = await desk.run(bring_to_meeting, BringToMeeting(act=tap.act_on_page, decision=tap.value))
     on_page = tap.act_on_page.on_page
+    show = desk.open_modal if tap.view.get("callback_id") == RUN_MEETING else desk.update_modal
     if isinstance(result, Refusal):
         if on_page:
-            await desk.update_modal(tap, await render_refusal_page(desk, tap, result.finding))
+            await show(tap, await render_refusal_page(desk, tap, result.finding))
         return None
     decision = await desk.read(brief, BriefQuery(act=tap.act, decision=tap.value, outlook=False))
     calls = await desk.read(where_to_call, DatesQuery(act=tap.act, body=decision.body.id)) if decision else ""
@@ -28,7 +30,7 @@ async def bring(desk: HandlerContext, tap: Interaction) -> Answer:
     text, row = brought(result, calls, words)
     if on_page:
         page = pages.receipt(text, words)
-        await desk.update_modal(tap, {**page, "blocks": [*page["blocks"], *row]})
+        await show(tap, {**page, "blocks": [*page["blocks"], *row]})
     else:
         await desk.send_ephemeral(tap, text, note([text], *row).blocks)
     return None

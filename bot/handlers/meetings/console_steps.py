@@ -244,6 +244,8 @@ async def _find_finished_row(desk: HandlerContext, tap: Interaction) -> Position
     outcome, stage = console.decision.outcome if console.decision else None, console.step.stage
     if outcome is None or outcome.unchecked_rules or console.offers_appointment:
         return None
+    if console.decision is not None and console.decision.reached.was_agreed and outcome.result is Result.LOST:
+        return None  # The room believes that it passed.
     is_finished = stage is Stage.RESULT or (stage is Stage.CONFIRMATION and console.is_waiting)
     return replace(position, mode=Mode.AGENDA) if is_finished else None
 

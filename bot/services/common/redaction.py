@@ -94,7 +94,7 @@ _PUBLIC_FIELDS = {
     "DeputyVote": "id person",
     "Dispute": "seats stands refused ratifiable again overtaken rescinded denials fallen is_left_to_new_vote meeting",
     "Endings": "upheld overruled corrected_votes is_corrected are_hands_final",
-    "HowReached": "is_planned is_uncounted",
+    "HowReached": "is_planned is_uncounted was_agreed",
     "InDispute": "decision noticed ended",
     "Naming": "body people",
     "Periods": """

@@ -154,12 +154,12 @@ def put_for_show_of_hands(tx: Transaction, command: PutDecision) -> DecisionPut 
 
 
 def put_with_all_in_favour(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal | FieldErrors:
-    """Record "Agreed" where the terms have no consensus: everyone present who can vote, and each free proxy, is for.
+    """Record "Agreed". Unless that is a consensus, everyone present who can vote, and each free proxy, is for.
 
     If the actor can't record those votes, the motion waits at its show of hands.
     """
     motion = put_for_show_of_hands(tx, replace(command, is_uncounted=True))
-    if not isinstance(motion, DecisionPut):
+    if not isinstance(motion, DecisionPut) or motion.result:
         return motion
     listed = find_show_of_hands(tx, HandsQuery(act=command.act, decision=motion.decision))
     if isinstance(listed, Refusal):

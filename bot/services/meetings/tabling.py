@@ -84,6 +84,7 @@ from bot.services.record.rescissions import can_rescind
 from bot.services.record.roll import MeetingRoll, take_roll
 from bot.services.record.ties import check_no_waiting_tie
 from bot.services.votes.calling import start_as_vote_if_contested
+from bot.services.votes.show_of_hands import allows_show_of_hands
 from storage.facts import Act, ItemKind, ItemState, Tabled
 from storage.queries.inbox import service_result
 
@@ -128,7 +129,7 @@ class PutDecision:
     is_counted: bool = False
     """The meeting took a show of hands."""
     is_uncounted: bool = False
-    """The meeting agreed it without a count, under terms that have no consensus."""
+    """The meeting agreed it without a count. If that can't be a consensus, the rule for a vote decides."""
     is_in_slack: bool = True
     """Members vote on it themselves, so it gets a card. False if their hands are to be recorded."""
     rescinds: bool = False
@@ -223,7 +224,7 @@ def _check_and_put(
         return _link_and_put(tx, meeting, item, links, command)
     if links.replaces and not command.replaces:  # What it replaces can decide its budget.
         return _check_and_put(tx, meeting, roll, item, replace(command, replaces=links.replaces))
-    agreed = sought is not None and command.consensus == AGREED
+    agreed = sought is not None and _is_put_as_consensus(roll, command, draft)
     is_online = command.is_in_slack and not agreed and dispersed(meeting.terms, meeting.meeting, tx.now()) is None
     error = out_of_order(tx, meeting, item, draft.decision_class, command.supported_by, needs_names=is_online)
     error = error or (_check_cost_is_stated(draft) if is_online else None)
@@ -247,6 +248,14 @@ def _check_and_put(
     motion = _put(tx, meeting.at_item(item.id), item, draft, agreed=agreed, form=command)
     _record_doubts(tx, meeting, item, links, tx.decision(motion.decision))
     return motion
+
+
+def _is_put_as_consensus(roll: MeetingRoll, command: PutDecision, draft: Draft) -> bool:
+    """If a proxy is against what the room agreed without a count, the rule for a vote decides instead."""
+    if command.consensus != AGREED:
+        return False
+    can_be_vote = command.is_uncounted and allows_show_of_hands(as_for(roll.meeting.terms, draft.decision_class))
+    return not can_be_vote or command.is_different_question or check_consensus(roll, draft.decision_class) is None
 
 
 def _check_cost_is_stated(draft: Draft) -> FieldErrors | None:
@@ -473,7 +482,7 @@ def _put(
         presiding=house.chair_seat,
         looked_at=clean_text(form.looked_at) or None,
         supported_by=",".join(dict.fromkeys(form.supported_by)) or None,
-        counted=False if form.is_uncounted else form.is_counted or None,
+        counted=False if form.is_uncounted and not agreed else form.is_counted or None,
         covers=item.motion_covers,
         covers_chosen=form.covers is not None or None,
     )

@@ -21,7 +21,7 @@ from bot.services.people.meeting_dates import date_decision, date_ratification
 from bot.services.people.presiding import Presider, presider, presiding_over
 from bot.services.read_models.comments import describe_comments
 from bot.services.read_models.corrected_items import map_corrected_support
-from bot.services.read_models.decision import ConflictBrief, DecisionBrief, Replaced
+from bot.services.read_models.decision import ConflictBrief, DecisionBrief, Replaced, SeatBrief
 from bot.services.read_models.readers import ReaderBrief, add_correcting, add_extending, reader_on
 from bot.services.read_models.seats import seat_briefs
 from bot.services.read_models.withheld import decision_shown
@@ -114,7 +114,7 @@ def brief_of(
         outlook=_build_outlook(facts, terms, reader, now, certainty=certainty) if has_outlook else None,
         outcome=outcome,
         announced=decision.outcome,
-        seats=seat_briefs(facts, terms, outcome, displaced=find_displaced_seats(tx, facts) if outcome else frozenset()),
+        seats=_list_seats(tx, facts, terms, outcome, reached),
         conflicts=_list_conflicts(tx, facts, terms),
         nominations=facts.nominations,
         proxies=_list_proxies(facts, terms, reader),
@@ -142,6 +142,17 @@ def brief_of(
         periods=_describe_periods(tx, facts, outcome, now, in_full=reckon),
     )
     return decision_shown(tx, _add_correcting(tx, brief), decision, reader or tx.act.person)
+
+
+def _list_seats(
+    tx: Transaction, facts: DecisionFacts, terms: Terms, outcome: Outcome | None, reached: HowReached
+) -> tuple[SeatBrief, ...]:
+    """Those who only agreed have no choice to show. A proxy vote that its member gave keeps its own."""
+    seats = seat_briefs(facts, terms, outcome, displaced=find_displaced_seats(tx, facts) if outcome else frozenset())
+    if not reached.was_agreed:
+        return seats
+    agreeing = {vote.seat for votes in (facts.ballots, facts.proxy_votes) for vote in votes}
+    return tuple(replace(seat, voted=None) if seat.seat in agreeing else seat for seat in seats)
 
 
 def _add_correcting(tx: Transaction, brief: DecisionBrief) -> DecisionBrief:

@@ -353,8 +353,9 @@ def _find_casting_refuser(tx: Transaction, decision: Decision, tabled: Tabled, o
 def _load_motion(tx: Transaction, meeting: MeetingFacts, tabled: Tabled, decision: Decision) -> PutBrief:
     running, outcome = decision.state is DecisionState.OPEN, ended(tx, decision)
     current = read_outcome(tx, decision)
-    has_count = tx.unnamed_count(decision.id) is not None
-    by_show_of_hands = not has_count and any(vote.by_show_of_hands for vote in tx.recorded_votes(decision.id))
+    reached = read_how_reached(tx, decision, outcome)
+    has_names = tx.unnamed_count(decision.id) is None and not reached.was_agreed
+    by_show_of_hands = has_names and any(vote.by_show_of_hands for vote in tx.recorded_votes(decision.id))
     is_recorded = bool(meeting.sitting.named_votes) and is_recorded_vote(tx, decision)
     hands = (
         _list_hands(tx, decision, tabled, outcome, is_recorded=is_recorded) if by_show_of_hands or is_recorded else ()
@@ -375,7 +376,7 @@ def _load_motion(tx: Transaction, meeting: MeetingFacts, tabled: Tabled, decisio
         later_outcome=current if outcome and outcome.waiting_for else None,
         conditions=read_conditions(tx, decision, current),
         proxies=_find_counted_proxies(tx, decision, outcome),
-        reached=read_how_reached(tx, decision, outcome),
+        reached=reached,
         by_show_of_hands=by_show_of_hands,
         hands=hands,
         is_recorded=is_recorded,

@@ -14,6 +14,7 @@ from bot.services.record.confirmers import are_partners_unanimous, list_confirme
 from bot.services.record.disputes import dispute_of, is_disputed
 from bot.services.record.first_asked import send_request
 from bot.services.record.meeting_entries import list_entries
+from bot.services.record.named_votes import was_agreed_without_count
 from bot.services.record.outcomes import ended, is_unconfirmed, list_motions, list_versions, outcome_now
 from bot.services.record.reopenings import find_first_reopening
 from bot.services.record.rules_input import load_facts
@@ -57,6 +58,8 @@ class WaitingEntry:
     outcome: Outcome
     agreed: bool
     casting: Choice | None
+    was_agreed: bool = False
+    """As in `HowReached`. `agreed` is for a consensus."""
     is_disputed: bool = False
     newcomers: tuple[str, ...] = ()
     """Those present whose appointments were entered after the meeting began."""
@@ -125,6 +128,7 @@ def _describe_motion(tx: Transaction, facts: DecisionFacts, room: Room, outcome:
         decision=motion,
         outcome=outcome,
         agreed=room.agreed,
+        was_agreed=was_agreed_without_count(tx, motion),
         casting=facts.recorded_casting.choice if facts.recorded_casting else None,
         notice_at=sitting.called_at if sitting and sitting.outside_notice else None,
         is_disputed=is_in_dispute,

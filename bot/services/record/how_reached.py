@@ -19,10 +19,9 @@ from bot.services.matters.headings import find_motion_scope
 from bot.services.people.proxy_instructions import list_set_aside, load_instructions
 from bot.services.people.recusals import list_declared_on, recusals
 from bot.services.record.called_votes import can_call_vote
-from bot.services.record.named_votes import can_name_voters, is_recorded_vote
+from bot.services.record.named_votes import was_agreed_without_count
 from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState, OfferState, StepKind
-from storage.facts.record_corrections import CorrectionState, ResultChange
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping
@@ -61,7 +60,9 @@ class HowReached:
     lodged: Mapping[str, int] = field(default_factory=dict)
     """How many of the counted proxy votes each person lodged for others."""
     is_uncounted: bool = False
-    """The meeting only agreed it. Its votes in favour were stored because the terms have no consensus."""
+    """It `was_agreed`, and no proxy or shortfall gives the exports a reason to have its figures."""
+    was_agreed: bool = False
+    """The meeting only agreed it. Votes in favour were stored because the terms or a proxy allow no consensus."""
     rightful_chair: str = ""
     """The seat in the chair, if a tie is left undecided because someone else had given the casting vote."""
 
@@ -93,6 +94,8 @@ def read_how_reached(tx: Transaction, decision: Decision, outcome: Outcome | Non
     ruled, is_counted = recusals(conflicts), outcome.present is not None
     set_aside = _find_set_aside(tx, decision, outcome, conflicts) if is_counted else {}
     interested = (conflict.declared_by for conflict in conflicts if not conflict.raised_by)
+    was_agreed = is_counted and was_agreed_without_count(tx, decision)
+    needs_figures = outcome.votes_against or outcome.abstentions or outcome.result is Result.LOST
     return HowReached(
         is_planned=any(finding.code == "planned" for finding in outcome.findings),
         set_aside=set_aside,
@@ -100,7 +103,8 @@ def read_how_reached(tx: Transaction, decision: Decision, outcome: Outcome | Non
         allowed=tuple(person for person in dict.fromkeys(interested) if person not in ruled.people),
         recorded=_count_recorded(tx, decision, outcome) if is_counted else {},
         lodged=dict(Counter(_list_lodgers(tx, decision, outcome))),
-        is_uncounted=is_counted and _was_only_agreed(tx, decision, outcome),
+        is_uncounted=was_agreed and not needs_figures,
+        was_agreed=was_agreed,
         rightful_chair=_find_rightful_chair(tx, decision) if outcome.count_problem else "",
     )
 
@@ -110,21 +114,6 @@ def _find_rightful_chair(tx: Transaction, decision: Decision) -> str:
     chair = facts.room.presiding if facts.room else ""
     given = [step.seat for step in facts.steps if step.kind in (StepKind.CASTING, StepKind.CASTING_RECORDED)]
     return chair if chair and given and chair not in (*given, *facts.recused) else ""
-
-
-def _was_only_agreed(tx: Transaction, decision: Decision, outcome: Outcome) -> bool:
-    """Return whether a motion was entered as agreed, and nothing since has said that there was a vote."""
-    if decision.channel is not Channel.MEETING or outcome.votes_against or outcome.abstentions:
-        return False
-    tabled = tx.tabled(decision.id)
-    if tabled is None or tabled.counted is not False or outcome.result is Result.LOST:
-        return False
-    hands = {vote.ballot for vote in tx.recorded_votes(decision.id) if vote.by_show_of_hands}
-    if not can_name_voters(tx, decision) or any(ballot.id not in hands for ballot in tx.ballots(decision.id)):
-        return False
-    applied = tx.record_corrections(tabled.meeting, CorrectionState.APPLIED) if decision.correction else ()
-    is_recounted = any(isinstance(row.change, ResultChange) and row.change.decision == decision.id for row in applied)
-    return not is_recounted and not is_recorded_vote(tx, decision)
 
 
 def _find_set_aside(

@@ -7,6 +7,7 @@ from itertools import product
 from typing import TYPE_CHECKING
 
 from bot.rules.engine.decide import decide
+from bot.rules.facts.findings import Waiting
 from bot.services.matters.headings import find_scope
 from bot.services.people.proxy_instructions import load_instructions, read_choice
 from bot.services.record.ratification_roll import load_as_held
@@ -45,7 +46,10 @@ def list_awaited_on_motion(tx: Transaction, facts: DecisionFacts) -> dict[str, s
     terms, entered = tx.terms_on(decision), facts.as_confirmed
 
     def summarise(votes: Votes) -> Hashable:
-        outcome = decide(terms, build_record(entered.with_proxy_votes(votes)), at=decision.closed_at)
+        record = replace(build_record(entered.with_proxy_votes(votes)), stand_in_unconfirmed=False)
+        outcome = decide(terms, record, at=decision.closed_at)
+        if outcome.waiting_for & {Waiting.MEMBER, Waiting.RULING}:  # Once that is answered, any vote may decide it.
+            return outcome.votes_for, outcome.votes_against, outcome.abstentions
         return outcome.result, outcome.waiting_for
 
     confirmed = _list_confirmed(tx, decision, room.meeting)

@@ -143,7 +143,7 @@ def _is_worth_asking(tx: Transaction, matter: EarlierMatter, decider: str, known
     put = [decision for decision in matter.decisions if decision.current_state is not DecisionState.WITHDRAWN]
     if decider and put:  # Members are told when chair's action follows any vote of theirs on the matter.
         return True
-    return any(decision.amount_pence or has_failed(tx, decision) for decision in put)
+    return any(decision.amount_pence or decision.lacks_cost or has_failed(tx, decision) for decision in put)
 
 
 def has_failed(tx: Transaction, decision: Decision) -> bool:

@@ -13,6 +13,7 @@ from bot.services.record.confirmation_requests import MAX_IN_REQUEST, REQUEST
 from bot.services.record.confirmers import choose_confirmers
 from bot.services.record.disputes import is_disputed
 from bot.services.record.first_asked import send_request
+from bot.services.record.named_votes import was_agreed_without_count
 from bot.services.record.outcomes import ended, list_motions, opened_again
 
 if TYPE_CHECKING:
@@ -32,6 +33,7 @@ class HeldResult:
     decision: Decision
     outcome: Outcome
     rules: tuple[UncheckedForm, ...]
+    was_agreed: bool = False
 
 
 def select_part(rules: tuple[UncheckedForm, ...], part: str) -> tuple[UncheckedForm, ...]:
@@ -86,7 +88,7 @@ def list_held_results(tx: Transaction, decision: Decision, person: str) -> tuple
     items = tx.items(tabled.meeting) if tabled else ()
     motions = [motion for item in items for motion in list_motions(tx, item) if motion.confidential is None]
     held = [
-        HeldResult(decision=motion, outcome=outcome, rules=rules)
+        HeldResult(decision=motion, outcome=outcome, rules=rules, was_agreed=was_agreed_without_count(tx, motion))
         for motion in motions or [decision]
         if (rules := map_rule_confirmers(tx, motion).get(person)) and (outcome := ended(tx, motion))
     ]

@@ -15,6 +15,7 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.common.visibility import Shown
 from bot.services.people.confidence import decision_told
 from bot.services.people.on_decision import offices
+from bot.services.record.named_votes import was_agreed_without_count
 from bot.services.record.rules_input import load_facts
 from bot.services.record.withdrawals import check_withdrawal
 from bot.services.record.withdrawn_actions import check_still_withdrawable, is_chairs_action
@@ -61,6 +62,8 @@ class MyVote:
     carried_by: str = ""
     """The person who holds the proxy."""
     on_web: bool = False
+    was_agreed: bool = False
+    """The ballot only stands for the room's agreement."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -88,6 +91,7 @@ def my_votes(tx: Transaction, query: VotesQuery) -> tuple[MyVote, ...]:
     """Return the reader's ballots, including those recorded for them, and the proxies they gave, newest first."""
     person = query.act.person
     decisions = {decision.id: decision for decision in tx.voted_on(person)}
+    tx.together("decisions", list(decisions))
     received = {(vote.decision, vote.ballot): vote.received.value for vote in tx.recorded_for(person)}
     cast = [
         _describe_ballot(tx, decisions[ballot.decision], ballot, received.get((ballot.decision, ballot.id), ""))
@@ -110,6 +114,7 @@ def _describe_ballot(tx: Transaction, decision: Decision, ballot: CastBallotFact
         ended=ballot.ended or ("withdrawn" if decision.state is DecisionState.WITHDRAWN else ""),
         received=received,
         on_web=ballot.on_web,
+        was_agreed=bool(received) and was_agreed_without_count(tx, decision),
     )
 
 

@@ -52,7 +52,7 @@ def render_doubt(brief: MeetingBrief, doubt: Doubt, words: Words) -> Block:
 def describe_unconfirmed(brief: MeetingBrief, motion: Decision, words: Words) -> list[str]:
     put = next(put for item in brief.items for put in item.put if put.decision.id == motion.id)
     outcome, figures = put.outcome, words.say("correct-how-agreed")
-    if outcome is not None and not put.agreed:
+    if outcome is not None and not (put.agreed or put.reached.was_agreed):
         counts = {"for": outcome.votes_for, "against": outcome.votes_against, "abstain": outcome.abstentions}
         figures = words.say("figures-votes", **counts)
     return [*_describe_motion(motion, figures, words), words.say("settle-unconfirmed")]

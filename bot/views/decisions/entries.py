@@ -10,6 +10,7 @@ from bot.views.components.blocks import Block, Message, actions, asking_first, b
 from bot.views.components.message_data import Data, text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.layout import MAX_NAME, MAX_TITLE, Heading, Part, Quote, compose, compose_about, join_facts
+from bot.views.decisions.tallies import describe_agreement
 from bot.views.decisions.titles import by_names
 
 if TYPE_CHECKING:
@@ -137,6 +138,8 @@ def _describe(entry: WaitingEntry, words: Words) -> str:
     outcome = entry.outcome
     counts = {"for": outcome.votes_for, "against": outcome.votes_against, "abstain": outcome.abstentions}
     figures = words.say("figures-consensus", count=outcome.present) if entry.agreed else ""
+    if entry.was_agreed:
+        figures = describe_agreement(outcome, words)
     result = words.say("outcome-is-disputed" if entry.is_disputed else f"ended-{outcome.result}")
     return join_facts(
         describe_cost(entry.decision, words),

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from bot.services.record.decision_status import has_casting_vote
 from bot.services.record.how_reached import SetAside
 from bot.text import holder_of, own
-from bot.views.decisions.tallies import describe_figures, explains_result
+from bot.views.decisions.tallies import describe_figures, describe_show_of_hands, explains_result
 from bot.views.decisions.titles import by_names, some
 
 if TYPE_CHECKING:
@@ -55,7 +55,7 @@ def _describe_count(brief: DecisionBrief, outcome: Outcome, words: Words) -> str
         return words.say("reached-consensus", figures=figures)
     if has_casting_vote(outcome):
         return words.say("reached-casting-vote", figures=figures)
-    if not explains_result(outcome):
+    if brief.reached.was_agreed or not explains_result(outcome):
         return words.say("full-stop", sentence=figures)
     facts = next((finding.facts for finding in outcome.findings if {"for", "of"} <= finding.facts.keys()), {})
     of = "organisations" if brief.terms.ballots.unit == "organisation" else str(facts.get("of", ""))
@@ -83,6 +83,8 @@ def describe_set_aside(reached: HowReached, name_member: Callable[[str], str], w
 
 def describe_recorders(brief: DecisionBrief, words: Words) -> list[str]:
     """Say who recorded the counted votes that members did not cast themselves."""
+    if brief.reached.was_agreed:
+        return [describe_show_of_hands(brief, words)]
     return _list_officers(
         "reached-counted" if brief.counted_by else "reached-recorded", brief.reached.recorded, brief, words
     )

@@ -26,7 +26,7 @@ def put_line(put: PutBrief, words: Words, *, has_dispersed: bool = False) -> str
         return words.say("item-vote-open", decision=named, voted=put.voted)
     status = put.status
     headline, how = name_status(status, words), words.say("item-agreed" if put.agreed else "item-voted")
-    how = words.say("item-uncounted") if put.reached.is_uncounted else how
+    how = words.say("item-uncounted") if put.reached.was_agreed else how
     line = words.say("item-decided", decision=named, result=headline, how=how)
     if status.state in _STOPPED_LATER:
         line = words.say("full-stop", sentence=words.say("colon", label=named, said=headline))

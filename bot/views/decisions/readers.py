@@ -90,13 +90,22 @@ def warn_of_casting_only(brief: DecisionBrief, words: Words) -> str:
 
 def describe_ballot(brief: DecisionBrief, choice: str, acting_for: str, words: Words) -> str:
     """Say how the reader voted. `acting_for` is the seat in which they voted as a deputy, if any."""
+    if brief.reached.was_agreed:
+        return describe_agreeing(acting_for and sitting(brief, acting_for, words), words)
     if acting_for:
         return words.say("you-voted-as-deputy", choice=str(choice), seat=sitting(brief, acting_for, words))
     return words.say("you-voted", choice=str(choice))
 
 
+def describe_agreeing(member: str, words: Words) -> str:
+    """Say that the reader is recorded as agreeing, on behalf of `member` if there is one."""
+    return words.say("uncounted-for-member", member=member) if member else words.say("counted-agreed")
+
+
 def describe_deputy_vote(brief: DecisionBrief, vote: DeputyVote, words: Words) -> str:
     who = by_names(brief, [vote.person], words)
+    if brief.reached.was_agreed:
+        return words.say("uncounted-by-deputy", who=who)
     return words.say("deputy-voted", who=who, choice=vote.choice) if vote.choice else words.say("you-voted-by", who=who)
 
 

@@ -136,6 +136,8 @@ def _word_finding(finding: Finding, brief: DecisionBrief, words: Words, *, marke
     if finding.code == "casting-not-given" and declined is not None and declined.person in brief.names:
         who = own(name_actor(declined.seat, declined.person, brief, words))
         return describe_declined_casting(finding, who, words)
+    if brief.reached.was_agreed and finding.met and "for" in finding.facts:
+        return words.say("uncounted-enough", cited=words.cited(finding.clause))
     named = name_actors(finding, brief, words)
     return _describe_recusal(finding, brief, words) or named.finding(finding, brief.terms, marked=marked)
 

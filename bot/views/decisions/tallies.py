@@ -36,6 +36,8 @@ def describe_figures(brief: DecisionBrief, outcome: Outcome, words: Words, *, ne
         return turnout
     if brief.room is not None and brief.room.agreed:
         return words.say("figures-consensus", count=outcome.present)
+    if brief.reached.was_agreed:
+        return describe_agreement(outcome, words)
     consensus = next((finding for finding in outcome.findings if finding.code == "consensus"), None)
     if consensus is not None or brief.consenting:
         concerns = consensus.facts["count"] if consensus else 0
@@ -47,6 +49,14 @@ def describe_figures(brief: DecisionBrief, outcome: Outcome, words: Words, *, ne
     return figures
 
 
+def describe_agreement(outcome: Outcome, words: Words) -> str:
+    """Return what stands for the figures of a motion that was agreed without a count, and was not a consensus."""
+    figures = words.say("uncounted-figures", present=outcome.present or 0, against=outcome.votes_against)
+    if outcome.result is Result.LOST and explains_result(outcome):
+        return words.say("uncounted-needed", figures=figures, needed=outcome.needed)
+    return figures
+
+
 def describe_show_of_hands(brief: DecisionBrief, words: Words, *, named: bool = True) -> str:
     """Say that all or some of the votes were by show of hands and, if `named`, who recorded it. Empty if none were."""
     votes = [vote for vote in brief.recorded if vote.by_show_of_hands and vote.ballot in brief.taken_down]
@@ -55,6 +65,8 @@ def describe_show_of_hands(brief: DecisionBrief, words: Words, *, named: bool = 
     by_hand = {vote.seat for vote in votes}
     is_partial = any(seat.answered and seat.seat not in by_hand for seat in brief.seats)
     method = words.say("hands-some" if is_partial else "hands-all")
+    if brief.reached.was_agreed:
+        method = words.say("uncounted-method")
     people = filter(None, (brief.counted_by, *(vote.recorded_by for vote in votes)))
     recorders = dict.fromkeys(own(brief.names.get(person, ""), MAX_NAME) for person in people)
     if not named or "" in recorders:
@@ -84,7 +96,7 @@ def tally(brief: DecisionBrief, outcome: Outcome, words: Words) -> str:
     """Give the vote counts. Add the number needed if the proposal failed despite more for than against."""
     figures = _describe_counts(brief, outcome, words)
     lost = outcome.result is Result.LOST and outcome.votes_for > outcome.votes_against
-    return with_needed(figures, outcome, words) if lost else figures
+    return with_needed(figures, outcome, words) if lost and not brief.reached.was_agreed else figures
 
 
 def _describe_counts(brief: DecisionBrief, outcome: Outcome, words: Words) -> str:
@@ -93,6 +105,8 @@ def _describe_counts(brief: DecisionBrief, outcome: Outcome, words: Words) -> st
         return ""
     if brief.room is not None and brief.room.agreed:
         return agreed_there(outcome, brief.dispute, brief.terms, words)
+    if brief.reached.was_agreed:
+        return words.say("full-stop", sentence=describe_agreement(outcome, words))
     consensus = next((finding for finding in outcome.findings if finding.code == "consensus"), None)
     if consensus is None and brief.consenting:
         return words.say("tally-agreed", agree=outcome.votes_for)
@@ -124,7 +138,8 @@ def ballots(outcome: Outcome, words: Words) -> str:
 
 def votes(brief: DecisionBrief, outcome: Outcome, words: Words) -> str:
     """Give the vote counts followed by the number of votes in favour that were needed."""
-    return with_needed(_describe_counts(brief, outcome, words), outcome, words)
+    figures = _describe_counts(brief, outcome, words)
+    return figures if brief.reached.was_agreed else with_needed(figures, outcome, words)
 
 
 def with_needed(said: str, outcome: Outcome, words: Words) -> str:

@@ -11,6 +11,7 @@ from bot.views.components import form
 from bot.views.components.blocks import Block, Message, actions, asking_first, button, primary, section
 from bot.views.components.form import question
 from bot.views.decisions.layout import MAX_NAME, MAX_TITLE, Heading, Quote, compose, compose_about, join_facts
+from bot.views.decisions.tallies import describe_agreement
 from storage.facts.stating import Verdict
 
 if TYPE_CHECKING:
@@ -55,6 +56,8 @@ def _list_parts(held: HeldResult, words: Words) -> list[Part]:
     decision, outcome = held.decision, held.outcome
     counts = {"for": outcome.votes_for, "against": outcome.votes_against, "abstain": outcome.abstentions}
     figures = words.say("figures-votes", **counts) if outcome.votes_for else ""
+    if held.was_agreed:
+        figures = describe_agreement(outcome, words)
     return [
         Quote(own_lines(decision.text, MAX_RULE, words.say("cut-here-closed"))),
         join_facts(words.money(decision.amount_pence) if decision.amount_pence else "", figures),

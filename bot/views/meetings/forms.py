@@ -154,10 +154,10 @@ def add_item(brief: MeetingBrief, words: Words, entered: Mapping[str, str] | Non
     return _render_form(brief, "agenda.add", "item", "", fields, words)
 
 
-def list_way_choices(brief: MeetingBrief, words: Words) -> list[tuple[str, str, str]]:
-    """List the ways of deciding a motion as options."""
+def list_way_choices(brief: MeetingBrief, words: Words, *, has_proxy_votes: bool = False) -> list[tuple[str, str, str]]:
+    """List the ways of deciding a motion as options. With a proxy vote, agreeing may not be a consensus."""
     terms = brief.terms
-    has_consensus = (terms.consensus or _find_class_consensus(terms)) is not None
+    has_consensus = (terms.consensus or _find_class_consensus(terms)) is not None and not has_proxy_votes
     all_for = (words.say("console-how-all-for"), words.say("console-how-all-for.gloss"))
     return [
         (way, *all_for) if way == AGREED and not has_consensus else (way, words.say(f"console-how-{way}"), "")

@@ -12,6 +12,7 @@ from bot.text import holder_of, own, person, strong
 from bot.views.components.blocks import TEXT_IN_MESSAGE, Block, Message, button, section, weight
 from bot.views.decisions.entries import describe_cost_answer
 from bot.views.decisions.layout import MAX_NAME, compose, join_facts
+from bot.views.decisions.readers import describe_agreeing
 from bot.views.decisions.status import name_status
 from bot.views.meetings.meeting import render_message
 from bot.views.meetings.proxy_votes import render_unused
@@ -50,6 +51,7 @@ class _Row:
     decision: Decision
     status: DecisionStatus | None
     entries: Sequence[OwnEntry]
+    was_agreed: bool = False
 
     @property
     def has_wording(self) -> bool:
@@ -105,7 +107,7 @@ def _list_rows(brief: MeetingBrief) -> list[_Row]:
     for ident, group in groupby(brief.own_entries, key=lambda entry: entry.decision):
         entries = list(group)
         if (put := motions.get(ident)) is not None:
-            rows.append(_Row(put.decision, None if put.is_open else put.status, entries))
+            rows.append(_Row(put.decision, None if put.is_open else put.status, entries, put.reached.was_agreed))
         elif entries[0].ratified is not None:
             rows.append(_Row(listed.get(ident, entries[0].ratified), None, entries))
     return rows
@@ -130,7 +132,7 @@ def _render_row(brief: MeetingBrief, row: _Row, words: Words, wording: int, *, i
     result = name_status(row.status, words) if row.status else ""
     item = words.called(own(decision.stored_title, SHORT_TITLE)) if decision.stored_title != decision.title else ""
     facts = cost if is_short else join_facts(item, cost, result, decision.ref)
-    lines = [_describe(brief, entry, words) for entry in entries if entry.choice or entry.how != "voted"]
+    lines = [_describe(brief, row, entry, words) for entry in entries if entry.choice or entry.how != "voted"]
     if row.has_cost_answer:
         lines.insert(0, describe_cost_answer(decision, _name(brief, decision.cost_confirmed_by or ""), words))
     if row.has_wording and wording >= SHORT_TITLE and not repeats_title(decision.text, title):
@@ -150,12 +152,15 @@ def _can_answer(brief: MeetingBrief, entry: OwnEntry) -> bool:
     return entry.how != "voted" or entry.objection != "overruled"
 
 
-def _describe(brief: MeetingBrief, entry: OwnEntry, words: Words) -> str:
+def _describe(brief: MeetingBrief, row: _Row, entry: OwnEntry, words: Words) -> str:
     if entry.how not in ("voted", "deputy"):
         return words.say(f"counted-{entry.how}", answer=entry.answer or "none")
     choice = words.say(f"choice-{entry.choice}")
     if entry.deputy:
-        return words.say("receipt-deputy", who=_name(brief, entry.deputy), choice=choice)
+        key = "uncounted-by-deputy" if row.was_agreed else "receipt-deputy"
+        return words.say(key, who=_name(brief, entry.deputy), choice=choice)
+    if row.was_agreed:
+        return describe_agreeing(entry.for_seat and holder_of(brief.terms, entry.for_seat, words), words)
     if not entry.for_seat:
         return words.say("write-up-vote", choice=choice)
     return words.say("write-up-vote-for", choice=choice, member=holder_of(brief.terms, entry.for_seat, words))

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, TypeAlias
 from bot.papers import Para
 from bot.rules.terms.interests import NOT_DESCRIBED
 from bot.services.matters.interests import get_interest_id
+from bot.services.record.how_reached import SetAside
 from bot.text import body_words, own
 from bot.views.components.rulers import name_directors
 from bot.views.decisions.conflicts import NATURE, after_close
@@ -29,20 +30,44 @@ Entry: TypeAlias = Conflict | ItemConflict
 def list_declarations(part_one: Sequence[tuple[int, ItemBrief]], brief: MeetingBrief, words: Words) -> list[Part]:
     """Return the text of the declarations item. It is the same whether or not anything was declared in Part II.
 
-    It says that there were no interests, or no others, only if the item was taken.
+    It says that there were no interests, or no others, only if the item was taken and nothing else may say otherwise.
     """
     parts = [part for number, item in part_one for part in describe_interests(number, item, brief, words)]
     scope = "part-one" if len(part_one) < len(brief.agenda) else "all"
     sentences = []
-    if any(item.item.kind is ItemKind.DECLARATIONS and item.item.state is ItemState.DONE for _, item in part_one):
+    is_complete = not _may_have_other_interests(brief)
+    declarations = (item.item for _, item in part_one if item.item.kind is ItemKind.DECLARATIONS)
+    if is_complete and any(item.state is ItemState.DONE for item in declarations):
         sentences.append(words.say("minute-no-other-interests" if parts else "minute-no-interests", scope=scope))
-    elif not parts and brief.sitting.state is SittingState.CLOSED:
+    elif is_complete and not parts and brief.sitting.state is SittingState.CLOSED:
         sentences += [words.say("item-became-not-taken")] if _ended_before_declarations(brief) else []
         sentences.append(words.say("minute-no-declarations-recorded", scope=scope))
     silent = filter(None, (find_occupant(seat, brief) for seat in brief.around.unanswered))
     if names := [name_person(who, brief, words) for who in silent]:
         sentences.append(words.say("minute-no-declaration", names=words.listing(names)))
     return [*parts, Para(runs=runs(" ".join(sentences), words))] if sentences else parts
+
+
+def _may_have_other_interests(brief: MeetingBrief) -> bool:
+    """Return whether Part I may have an interest that the declarations don't list.
+
+    It may be in the notes on the declarations, in an item that was left off, or from an earlier vote or meeting.
+    """
+    items = [item for _, item in brief.part_one]
+    declarations = {item.item.id for item in items if item.item.kind is ItemKind.DECLARATIONS}
+    if any(item.item.note for item in items if declarations & {item.item.id, item.item.heading}):
+        return True
+    if any(item.interests for item in brief.left_off if item.confidential is None):
+        return True
+    for item in items:
+        seats = {*_list_barred(item), *item.reached.list_seats(SetAside.INTEREST)}
+        if seats - {entry.seat for entry in item.interests}:
+            return True
+    return False
+
+
+def _list_barred(item: ItemBrief) -> tuple[str, ...]:
+    return (*item.recused, *(item.answer.vote.recused if item.answer and item.answer.vote else ()))
 
 
 def _cite_source(entries: Sequence[Entry], item: ItemBrief, brief: MeetingBrief) -> str:
@@ -104,7 +129,7 @@ def recall_interests(item: ItemBrief, declared_at: int | None, brief: MeetingBri
         if entries[-1].declared_by in item.voted_undeclared and entries[-1].in_error is not InError.AGREED
     ]
     # A ruling on an earlier occasion of the same matter can bar someone who has no entry here.
-    barred = (*item.recused, *(item.answer.vote.recused if item.answer and item.answer.vote else ()))
+    barred = _list_barred(item)
     listed = {entry.seat for entries in interests for entry in entries if entry.ruling and entry.ruling.recuses}
     if names := [name_member(seat, brief, words) for seat in dict.fromkeys(barred) if seat not in listed]:
         sentences.append(words.say("full-stop", sentence=words.say("item-recused", seats=words.listing(names))))

@@ -25,7 +25,7 @@ from bot.views.decisions.how_reached import describe_no_vote, describe_set_aside
 from bot.views.decisions.money import all_said
 from bot.views.decisions.result import told_once
 from bot.views.decisions.status import describe_status
-from bot.views.decisions.tallies import agreed_there, explains_result, heads
+from bot.views.decisions.tallies import agreed_there, describe_agreement, explains_result, heads
 from bot.views.decisions.ties import TIES, describe_declined_casting, explain_tie
 from bot.views.decisions.unchecked_rules import describe_answers, quote_rule
 from bot.views.meetings.motions import describe_support
@@ -186,7 +186,7 @@ def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[P
     details = [_add_amount(decision, words), _describe_method(minuted, outcome, put.terms or brief.terms, words)]
     details.append(words.say("minute-rescinds", ref=put.rescinds) if put.rescinds else "")
     details.append(words.say("minute-continues", ref=put.continues) if put.continues else "")
-    if (is_unconfirmed or is_disputed) and has_casting_vote(outcome):
+    if (is_unconfirmed or is_disputed or put.reached.was_agreed) and has_casting_vote(outcome):
         details.append(words.say("minute-casting-vote-used"))
     details += _describe_objections(put, dispute, brief, words)
     details += describe_answers(
@@ -203,7 +203,7 @@ def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[P
         details.append(describe_standing(minuted, words))
     if put.agreed and dispute is not None and dispute.denials:
         details.append(agreed_there(outcome, dispute, brief.terms, words))
-    is_counted = not put.reached.is_uncounted
+    is_counted = not put.reached.was_agreed
     details += [
         *_explain_outcome(put, outcome, brief, words),
         *_describe_proxies(put.proxies, brief, words, voted=is_counted),
@@ -216,7 +216,12 @@ def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[P
 
 
 def _describe_method(put: PutBrief, outcome: Outcome, terms: Terms, words: Words) -> str:
-    """Say how a divided or disputed vote was taken. Without consensus in the terms, "Agreed" is stored as hands."""
+    """Say how a divided or disputed vote was taken. Early releases did not mark "Agreed" apart from hands."""
+    if put.reached.is_uncounted:
+        return words.say("minute-recorded-agreed") if put.dispute else ""
+    if put.reached.was_agreed:
+        figures = words.say("full-stop", sentence=describe_agreement(outcome, words))
+        return f"{figures} {words.say('uncounted-method')}"
     is_divided = bool(outcome.votes_against or outcome.abstentions)
     if not put.by_show_of_hands or not (is_divided or put.dispute):
         return ""
@@ -288,12 +293,12 @@ def _make_result_label(result: str, put: PutBrief, outcome: Outcome, brief: Meet
     has_figures = result == "unconfirmed" or outcome.lacks_notice
     if outcome.present is None or (outcome.result is Result.UNDETERMINED and not has_figures):
         return words.say("paper-result", result=label)
-    if (put.agreed and outcome.lacks_notice) or (put.reached.is_uncounted and has_figures):
+    if (put.agreed and outcome.lacks_notice) or (put.reached.was_agreed and has_figures):
         return words.say("minute-by-vote", result=label, figures=words.say("minute-agreed-by-all"))
     if put.agreed:
         return words.say("minute-by-consensus" if result == "resolved" else "paper-result", result=label)
-    if put.reached.is_uncounted and result == "resolved":
-        return words.say("paper-result", result=words.say("minute-result-agreed"))
+    if put.reached.was_agreed:
+        return words.say("paper-result", result=words.say("minute-result-agreed") if result == "resolved" else label)
     return _add_figures(result, put, outcome, brief, words, has_figures=has_figures)
 
 

@@ -98,9 +98,14 @@ def _list_facts(brief: DecisionBrief, words: Words) -> list[Part]:
     return [Para(runs=labelled(words.say(f"decision-notice-{name}"), value, words)) for name, value in facts]
 
 
+def _has_votes(brief: DecisionBrief, outcome: Outcome) -> bool:
+    is_consensus = brief.room is not None and brief.room.agreed
+    return outcome.present is not None and not (is_consensus or brief.reached.was_agreed)
+
+
 def _describe_closing(brief: DecisionBrief, words: Words) -> str:
     """Say when a decision closed, mentioning voting only if there was a vote."""
-    was_voted = brief.outcome is None or (brief.outcome.present is not None and not (brief.room and brief.room.agreed))
+    was_voted = brief.outcome is None or _has_votes(brief, brief.outcome)
     if was_voted or brief.closed_at is None:
         return when_closed(brief, words)
     return words.say("decision-notice-decided-at", moment=describe_decision_time(brief, brief.closed_at, words))
@@ -117,7 +122,7 @@ def _build_outcome(notice_brief: NoticeBrief, outcome: Outcome, words: Words) ->
     why = [tally(brief, outcome, words), by_hands, *findings]
     why.append(who_was(brief.consulted, words) if within else "")
     parts += _build_section("why", [_make_bullets(why, brief, words)], words)
-    if outcome.present is not None and not (brief.room is not None and brief.room.agreed):
+    if _has_votes(brief, outcome):
         parts += _build_section("votes", [_build_totals(brief, outcome, words), *_build_roll_call(brief, words)], words)
     if brief.conflicts:
         parts += _build_section("interests", [_build_interests(notice_brief, words)], words)

@@ -184,7 +184,7 @@ def _describe_test(
 ) -> list[str]:
     """Word the usual majority and quorum briefly, and any other rule in full."""
     first, codes = findings[0], sorted(finding.code for finding in findings)
-    if codes == ["share"] and _is_plain_share(first):
+    if codes == ["share"] and _is_plain_share(first) and not brief.reached.was_agreed:
         share = str(first.facts["share"])
         percent = Fraction(share) * 100
         written = f"{percent}%" if percent.denominator == 1 else name_share(share, words)
@@ -230,7 +230,7 @@ def _quote_clause(brief: DecisionBrief, clause: str, test: str) -> str:
 
 def _render_votes(brief: DecisionBrief, outcome: Outcome, words: Words) -> Iterator[Block]:
     """Yield the names on each side. Without names, as in a secret ballot, yield the figures."""
-    if brief.counted_by or not any(seat.voted for seat in brief.seats):
+    if brief.counted_by or brief.reached.was_agreed or not any(seat.voted for seat in brief.seats):
         secret = words.say("decided-secret") if brief.terms.ballots.shown == "never" else ""
         if outcome.present is not None and not brief.consenting and not (brief.room and brief.room.agreed):
             yield from _render_labelled(

@@ -25,6 +25,8 @@ def my_votes(votes: Sequence[MyVote], words: Words) -> Message:
 
 def _render_vote(vote: MyVote, words: Words) -> Block:
     choice = words.say(f"choice-{vote.choice}" if vote.choice else "proxy-instruction-free")
+    if vote.was_agreed:
+        choice = words.say("uncounted-choice")
     if vote.carried_by:
         choice = words.say("votes-by-proxy", choice=choice, who=person(vote.carried_by))
     elif vote.acting:
@@ -36,7 +38,7 @@ def _render_vote(vote: MyVote, words: Words) -> Block:
         strong(words.called(own(vote.title, 150))),
         join_facts(choice, words.past(vote.cast_at, vote.zone), receipt, vote.ref),
         words.say(ended if words.has(ended) else "votes-ended-other") if vote.ended else "",
-        _describe_recording(vote.received, words),
+        "" if vote.was_agreed else _describe_recording(vote.received, words),
     )
 
 

@@ -9,6 +9,7 @@ from bot.text import strong
 from bot.views.components import form, pages
 from bot.views.components.blocks import context, section
 from bot.views.decisions.layout import get_title
+from bot.views.decisions.readers import describe_agreeing
 from bot.views.decisions.wording import running
 from bot.views.votes.naming import member
 from bot.views.votes.presence_denied import MAX_REASON_LENGTH
@@ -196,6 +197,8 @@ def _describe_vote(brief: DecisionBrief, reader: ReaderBrief, vote: RecordedVote
     choice = dict(reader.own_votes).get(vote.ballot)
     if choice is None:
         return ""
+    if brief.reached.was_agreed:
+        return describe_agreeing(member(brief, vote.seat, words) if vote.proxy else "", words)
     key = "object-recorded-proxy" if vote.proxy else "object-recorded"
     return words.say(key, choice=words.say(f"choice-{choice}"), member=member(brief, vote.seat, words))
 

@@ -81,7 +81,8 @@ def _render_corrected(brief: DecisionBrief, meeting: str, words: Words) -> Messa
     now = reader.counted if reader and reader.counted and reader.counted.meeting == meeting else None
     recorded = words.say(f"counted-{now.how}", answer=now.answer or "none") if now else ""
     if now is None and reader is not None and reader.my_ballot is not None:
-        recorded = words.say("object-recorded", choice=words.say(f"choice-{reader.my_ballot[0]}"))
+        key = "counted-agreed" if brief.reached.was_agreed else "object-recorded"
+        recorded = words.say(key, choice=words.say(f"choice-{reader.my_ballot[0]}"))
     is_upheld = reader is not None and reader.person.id in brief.endings.upheld
     lead = words.say("objection-upheld-own" if is_upheld else "counted-corrected")
     offer = _offer_objecting(brief, words.say("title-object"), words) if recorded else []

@@ -13,7 +13,7 @@ from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.details import by_when
 from bot.views.decisions.hindrances import describe_others, objections
-from bot.views.decisions.readers import since_cast
+from bot.views.decisions.readers import describe_agreeing, since_cast
 from bot.views.decisions.status import describe_status
 from bot.views.decisions.vote_blocks import render_notice
 from bot.views.decisions.wording import running
@@ -88,7 +88,10 @@ def _describe_recorded(brief: DecisionBrief, vote: RecordedVote, choice: str, wo
     """Say who recorded which vote and, for a deputy or a proxy holder, on whose behalf it is."""
     recorder, chosen = by_name(brief, vote.recorded_by), words.say(f"choice-{choice}")
     is_own = vote.person == vote.recorded_by
-    if vote.by_show_of_hands and all((seat.seat, seat.person) != (vote.seat, vote.person) for seat in brief.seats):
+    is_for_another = all((seat.seat, seat.person) != (vote.seat, vote.person) for seat in brief.seats)
+    if brief.reached.was_agreed and vote.ballot in brief.taken_down:
+        return describe_agreeing(member(brief, vote.seat, words) if is_for_another else "", words)
+    if vote.by_show_of_hands and is_for_another:
         key = "hands-receipt-own-for" if is_own else "hands-receipt-for"
         return words.say(key, who=recorder, choice=chosen, member=member(brief, vote.seat, words))
     if is_own:

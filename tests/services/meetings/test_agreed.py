@@ -75,11 +75,11 @@ async def test_a_free_proxy_is_in_favour_and_an_instruction_stands(committee, in
 @pytest.mark.parametrize(
     ("present", "label", "row"),
     [
-        (8, "NOT CARRIED (8 for, 0 against; 9 required):", ("At a meeting, by vote", "meeting-vote", 8)),
+        (8, "Agreed without a count; 8 present; 9 needed in favour.", ("At a meeting, by vote", "meeting-vote", 8)),
         (9, "AGREED:", ("At a meeting, agreed", "meeting-agreed", None)),
     ],
 )
-async def test_what_was_only_agreed_has_no_figures_unless_they_defeated_it(committee, present, label, row):
+async def test_what_was_only_agreed_is_exported_without_figures_unless_they_defeated_it(committee, present, label, row):
     meeting = await gathered(committee, MEMBERS[: present - 1])
     await agree(committee, meeting, **SPENDING)
     assert label in said_in(minutes(await look(committee, meeting, LEAD), words()))
