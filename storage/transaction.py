@@ -29,6 +29,7 @@ from storage.queries.petitions import PetitionQueries
 from storage.queries.record_corrections import RecordCorrectionQueries
 from storage.queries.restoring import RestoreQueries
 from storage.queries.stating import StatementQueries
+from storage.queries.unsent import UnsentQueries
 from storage.queries.uploads import UploadQueries
 
 
@@ -52,6 +53,7 @@ class Transaction(
     AbsenceQueries,
     RecordCorrectionQueries,
     DecisionSearchQueries,
+    UnsentQueries,
 ):
     """One service call's access to the database.
 
@@ -172,6 +174,16 @@ class Transaction(
             trial = Transaction(self._link, self.act, self._clock)
             trial.is_rehearsal = True
             yield trial
+
+    @contextmanager
+    def without_messages(self) -> Iterator[None]:
+        """Drop whatever is posted inside the block. Messages that already exist still follow the change."""
+        count = len(self._messages)
+        yield
+        del self._messages[count:]
+
+    def replace_message_data(self, key: str, data: Mapping[str, object]) -> None:
+        outbox.replace_data(self._link, self.team, key, data)
 
     def release_messages(self, keys: Collection[str]) -> None:
         """Send at once the messages with these keys that an earlier transaction posted with `not_before`."""

@@ -84,7 +84,7 @@ def export_all(tx: Transaction, query: Export) -> tuple[Path, ...]:
 
 
 def _write_bundle(tx: Transaction, body: Body, file: ZipFile) -> None:
-    decisions = {row.id: row for row in tx.decisions(body=body.id, limit=ALL)}
+    decisions = {row.id: row for row in (*tx.decisions(body=body.id, limit=ALL), *tx.removed_motions(body.id))}
     shown = {row.id for row in decisions.values() if _can_show_votes(tx, row)}
     marks, papers, people, logged = [], [], set[str](), set[str]()
     with file.open("events.jsonl", "w", force_zip64=True) as log:

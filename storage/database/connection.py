@@ -134,7 +134,7 @@ class Prepared:
 
 def _choose_cache(tables: tuple[str, ...]) -> str | None:
     """Return the table under which a query's results can be cached, if there is one."""
-    if {*tables} == {_DECISIONS, *_READ_WITH_DECISIONS}:
+    if {*tables} - _READ_WITH_DECISIONS == {_DECISIONS}:
         return _DECISIONS
     return tables[0] if len(tables) == 1 else None
 

@@ -31,5 +31,7 @@ def newest(columns: tuple[str, ...], dialect: str, *, of_state: bool, extra: tup
     else:
         ids = ids.where(among(candidate.body))
     row = table.c
-    chosen = select(*(row[name] for name in columns), *extra).where(row.team == bindparam("team"), row.id.in_(ids))
+    chosen = select(*(row[name] for name in columns), *extra).where(
+        row.team == bindparam("team"), row.id.in_(ids), row.is_removed.is_(None)
+    )
     return Prepared(chosen.order_by(row.opened_at.desc(), row.id.desc()))

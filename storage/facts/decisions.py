@@ -191,6 +191,14 @@ class Decision:
 
     It is None before 0.5.0, and from a Python caller who had no form to be asked in and gave no answer.
     """
+    had_slip: bool | None = None
+    """True if `correction` only put its recorder's slip right, so that it counts as if entered that way."""
+    is_removed: bool | None = None
+    """True if the whole motion was a slip. Queries then find it only by its ID, for the audit log."""
+
+    @property
+    def is_corrected(self) -> bool:
+        return self.correction is not None and not self.had_slip
 
     @property
     def titles(self) -> tuple[str, ...]:

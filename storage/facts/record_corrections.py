@@ -260,3 +260,5 @@ class RecordCorrection:
     settled_by: str | None = None
     """The person who confirmed, refused or withdrew it."""
     settled_at: datetime | None = None
+    is_slip: bool | None = None
+    """True if it put its author's own slip right. It then has no reason and no preview."""

@@ -49,7 +49,7 @@ _ADJACENT_DAYS = (0, 1, 27, 28, 29, 30)
 _PLAIN_RUN = re.compile(r"[ -\[\]-~]+")
 _decisions, _tabled, _meetings = map(t.table_of, (t.Decisions, t.TabledDecisions, t.Meetings))
 _row = _decisions.c
-_in_bodies = (_row.team == bindparam("team"), among(_row.body))
+_in_bodies = (_row.team == bindparam("team"), among(_row.body), _row.is_removed.is_(None))
 _is_tabled = and_(_tabled.c.team == _row.team, _tabled.c.decision == _row.id)
 _titles = func.coalesce(_row.title_history, _row.title)
 _held_at = (

@@ -35,8 +35,18 @@ _ITEM_TITLES = (
 """Every title that a motion's agenda item has had, one per line. It is null for any other decision."""
 
 
+IS_ON_RECORD = _table.c.is_removed.is_(None)
+
+
 class _DecisionMapper(RowMapper[Decision]):
+    def __init__(self) -> None:
+        super().__init__(Decision, t.Decisions)
+        self.find = Prepared(self.select_with_removed().where(_table.c.id == bindparam("by")))
+
     def select(self) -> Select[Any]:
+        return self.select_with_removed().where(IS_ON_RECORD)
+
+    def select_with_removed(self) -> Select[Any]:
         return super().select().add_columns(_ITEM_TITLES)
 
     def read(self, row: Sequence[Any]) -> Decision:
@@ -61,13 +71,13 @@ def _is_named_after_item(motion: Decision, item_titles: str) -> bool:
     return is_same and bool(motion.text.strip()) and not motion.translated
 
 
-DECISIONS = _DecisionMapper(Decision, t.Decisions)
+DECISIONS = _DecisionMapper()
 
 _SELECT_BY_REF = Prepared(DECISIONS.select().where(_table.c.ref == bindparam("ref")))
 _SELECT_REOPENINGS = Prepared(
     DECISIONS.select().where(_table.c.again_of == bindparam("earlier")).order_by(_table.c.opened_at, _table.c.id)
 )
-_one = DECISIONS.select().where(_table.c.id == bindparam("by"))
+_one = DECISIONS.select_with_removed().where(_table.c.id == bindparam("by"))
 _LOCK_SHARED = Prepared(_one.with_for_update(read=True))
 _LOCK_EXCLUSIVE = Prepared(_one.with_for_update())
 _SELECT_DECISIONS = {
@@ -83,11 +93,16 @@ _SELECT_DECISIONS = {
 }
 _newest_first = (_table.c.opened_at.desc(), _table.c.id.desc())
 _ids_in = select(_table.c.id).where(_table.c.team == bindparam("team"), among(_table.c.body)).order_by(*_newest_first)
-_SELECT_IDS = Prepared(_ids_in)
+_SELECT_IDS = Prepared(_ids_in.where(IS_ON_RECORD))
+_SELECT_REMOVED = Prepared(
+    DECISIONS.select_with_removed()
+    .where(_table.c.body == bindparam("body"), text("state = 'withdrawn'"), ~IS_ON_RECORD)
+    .order_by(*_newest_first)
+)
 _all_titles = func.coalesce(_table.c.title_history, _table.c.title)
 _SELECT_TEXTS = Prepared(
     select(_table.c.id, _table.c.ref, _all_titles, _table.c.text, _table.c.translated)
-    .where(_table.c.team == bindparam("team"), among(_table.c.body))
+    .where(_table.c.team == bindparam("team"), among(_table.c.body), IS_ON_RECORD)
     .order_by(_table.c.opened_at.desc(), _table.c.id.desc())
 )
 _SELECT_UNSETTLED = Prepared(
@@ -115,7 +130,7 @@ _SELECT_SEATS = Prepared(
 _SELECT_ELECTORS_IN_BODY = Prepared(
     select(_electors.c.decision, _electors.c.seat, _electors.c.person)
     .join(_table, (_table.c.team == _electors.c.team) & (_table.c.id == _electors.c.decision))
-    .where(_electors.c.team == bindparam("team"), _table.c.body == bindparam("body"))
+    .where(_electors.c.team == bindparam("team"), _table.c.body == bindparam("body"), IS_ON_RECORD)
 )
 _ALLOCATE_NUMBER = Prepared(
     lambda insert: (
@@ -222,6 +237,10 @@ class DecisionQueries(PeopleQueries):
     def decision_ids(self, body: str) -> list[str]:
         """List the IDs of all a body's decisions, newest first, for callers that process them one at a time."""
         return [ident for (ident,) in self._link.rows(_SELECT_IDS, team=self.team, alike=listed([body]))]
+
+    def removed_motions(self, body: str) -> tuple[Decision, ...]:
+        """List the motions that were slips. Only the audit log and its checks have any use for them."""
+        return self._in_languages(self._all(DECISIONS, _SELECT_REMOVED, body=body))
 
     def decision_texts(self, bodies: Iterable[str]) -> list[tuple[str, ...]]:
         """Return `(id, ref, titles, text, *translations)` for all decisions of these bodies, newest first."""

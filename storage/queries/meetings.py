@@ -43,7 +43,14 @@ _SELECT_ATTENDANCE = Prepared(
     .order_by(_p.number)
 )
 _SELECT_INVITATIONS, _SELECT_ENTRIES = of_meeting(INVITATIONS, "number"), of_meeting(ENTRIES, "number")
-_SELECT_TABLED, _SELECT_CORRECTIONS = of_meeting(TABLED, "decision"), of_meeting(CORRECTIONS, "number")
+_tabled, _motion = TABLED.table.c, t.table_of(t.Decisions).c
+_is_removed = (
+    select(_motion.is_removed).where(_motion.team == _tabled.team, _motion.id == _tabled.decision).scalar_subquery()
+)
+_SELECT_TABLED = Prepared(
+    TABLED.select().where(_tabled.meeting == bindparam("meeting"), _is_removed.is_(None)).order_by(_tabled.decision)
+)
+_SELECT_CORRECTIONS = of_meeting(CORRECTIONS, "number")
 _a = ACTIONS.table.c
 _SELECT_ACTIONS = Prepared(ACTIONS.select().where(_a.body == bindparam("body")).order_by(_a.due, _a.entered_at, _a.id))
 _SELECT_ACTIONS_BY_OWNER = Prepared(

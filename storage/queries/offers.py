@@ -12,7 +12,7 @@ from storage.database.connection import Prepared
 from storage.facts import Conflict, Decision, LodgedProxy, Nomination, OfferState
 from storage.queries.ballots import BALLOTS, BallotQueries
 from storage.queries.conflict_mapper import ConflictMapper
-from storage.queries.decisions import DECISIONS
+from storage.queries.decisions import DECISIONS, IS_ON_RECORD
 from storage.queries.row_mapper import RowMapper
 
 CONFLICTS, NOMINATIONS, PROXIES = (
@@ -28,13 +28,13 @@ _d = DECISIONS.table.c
 _SELECT_BODY_CONFLICTS = Prepared(
     CONFLICTS.select()
     .join(DECISIONS.table, (_d.team == _c.team) & (_d.id == _c.decision))
-    .where(_d.body == bindparam("body"))
+    .where(_d.body == bindparam("body"), IS_ON_RECORD)
     .order_by(_c.number)
 )
 _SELECT_BODY_PROXIES = Prepared(
     PROXIES.select()
     .join(DECISIONS.table, (_d.team == _p.team) & (_d.id == _p.decision))
-    .where(_d.body == bindparam("body"))
+    .where(_d.body == bindparam("body"), IS_ON_RECORD)
     .order_by(_p.number)
 )
 _SELECT_PROXIES_BY_GIVER = Prepared(PROXIES.select().where(_p.lodged_by == bindparam("person")).order_by(_p.number))

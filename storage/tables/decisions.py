@@ -81,6 +81,8 @@ class Decisions(Row, table=True):
     cost_confirmed_by: str | None = None
     lacks_cost: bool | None = None
     was_asked: bool | None = None
+    had_slip: bool | None = None
+    is_removed: bool | None = None
     unsettled: bool = flag(default=True)
     """Whether the decision may need follow-up. A check clears this, and later activity sets it again."""
     __table_args__ = (

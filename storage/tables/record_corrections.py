@@ -26,6 +26,7 @@ class RecordCorrections(Row, table=True):
     agreed_by: str
     settled_by: str | None
     settled_at: datetime | None = column(Instant(), nullable=True)
+    is_slip: bool | None = None
     __table_args__ = (
         owned("bodies", "body"),
         owned("meetings", "meeting"),

@@ -5,6 +5,11 @@ from __future__ import annotations
 from typing import Any
 
 RECOUNTED, STRUCK_OUT = "slack:decision:recounted", "slack:decision:struck-out"
+ACTS = (
+    *("slack:decision:opened", "slack:count:recorded", "slack:ballot:recorded", "slack:casting:given"),
+    *("slack:signature:given", "slack:entry:confirmed", "slack:entry:refused"),
+)
+"""The log entries that make a motion's result more than one person's own entry."""
 
 
 class Corrections:
@@ -18,10 +23,17 @@ class Corrections:
         self.authors: set[str] = set()
         self.agreeing: set[str] = set()
         self.by_meeting = False
+        self.is_slip = False
+        self.closed_meetings: set[str] = set()
+        self.acted_on: dict[str, set[str]] = {}
 
     def add(self, said: Any) -> None:
         kind, data, person = said["type"], said["data"], said["actor"]["user"]
-        if kind == "slack:correction:entered":
+        if kind in ACTS and not self.covers(said):
+            self.acted_on.setdefault(data.get("decision"), set()).add(person)
+        elif kind == "slack:meeting:closed":
+            self.closed_meetings.add(data.get("meeting"))
+        elif kind == "slack:correction:entered":
             self.author_of[data["correction"]] = person
         elif kind == "slack:correction:agreed":
             self.agreed.setdefault(tuple(data["corrections"]), set()).add(person)
@@ -35,6 +47,11 @@ class Corrections:
             self.authors = {self.author_of.pop(name) for name in data["corrections"]}
             self.agreeing = self.agreed.pop(tuple(data["corrections"]), set())
             self.by_meeting = self.settled == (said["at"], data["meeting"], data["by_meeting"])
+            self.is_slip = data.get("slip") is True and data["meeting"] not in self.closed_meetings
+
+    def is_own_slip(self, motion: str) -> bool:
+        """Return whether the set was applied before the meeting first closed, by the only person behind a result."""
+        return self.is_slip and len(self.authors) == 1 and self.acted_on.get(motion) == self.authors
 
     def is_settled(self, said: Any) -> bool:
         """Return whether an entry carries out what a later meeting has just agreed."""

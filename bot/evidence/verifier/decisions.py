@@ -160,12 +160,13 @@ class Decisions:
         is_changed = is_changed or lacks_cost != opened.get("lacks_cost")
         self.check_correction(
             self.closed[ident],
-            changes_result=is_changed,
+            changes_result=is_changed and (bool(own) or not self.corrections.is_own_slip(ident)),
             set_aside={person for ballot, person in own.items() if ballot not in data.get("ballots", ())},
             changes_own_votes=bool(own) and (is_struck or "text_sha" in data or record.get("objections") is not None),
         )
         known["opened"] = {**opened, "amount_pence": cost, "class": data.get("class", opened.get("class"))}
         known["opened"]["lacks_cost"] = lacks_cost
+        known["is_unconfirmed"] |= self.corrections.is_slip and ident in self.authors
         if not is_struck:
             self.counted -= bool(known.get("is_counted"))
             self.check_result(ident, known, data)

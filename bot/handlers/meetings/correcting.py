@@ -93,6 +93,13 @@ async def open_form(desk: HandlerContext, tap: Interaction) -> Answer:
     return None
 
 
+async def open_entry(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Open one of the forms on top of "Run meeting"."""
+    meeting, kind, subject, *_ = (*tap.value.split(" ", 2), "", "")
+    await desk.open_modal(tap, await _render(desk, tap, meeting, kind, {"subject": subject}))
+    return None
+
+
 async def pick(desk: HandlerContext, tap: Interaction) -> Answer:
     """Redraw a form for the person or motion that was chosen in it. An answer about another motion is dropped."""
     meeting, _, kind = str(tap.view.get("private_metadata", "")).partition(" ")
@@ -111,6 +118,8 @@ async def submit_change(desk: HandlerContext, tap: Interaction) -> Answer:
     if call is None:  # The form has not filled in yet, or the reader may no longer use it.
         return {"response_action": "update", "view": await _render(desk, tap, meeting, kind, tap.all_entered)}
     result = call if isinstance(call, FieldErrors) else await desk.run(*call)
+    if isinstance(result, Drafted) and result.is_saved:
+        return await respond_to_meeting_form(desk, tap, result, "slip-changed", meeting)
     if isinstance(result, Drafted):
         return {"response_action": "update", "view": await _render_next(desk, tap, result)}
     if isinstance(result, MeetingReopened):
@@ -207,6 +216,7 @@ ACTIONS = {
     "correct.open": open_overview,
     "correct.back": go_back,
     "correct.form": open_form,
+    "correct.entry": open_entry,
     "correct.pick": pick,
     "correct.discard": discard,
     "correct.accept": accept,

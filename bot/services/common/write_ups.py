@@ -152,6 +152,16 @@ def add_to_batch(tx: Transaction, body: str, meeting: str, entry: str) -> Batch:
     return batch
 
 
+def remove_from_batch(tx: Transaction, meeting: str, entry: str) -> None:
+    """Take an entry off the held summary and receipts, and drop any that has nothing else to say."""
+    for key, data, _ in (*tx.held_messages(meeting, SUMMARY), *tx.held_messages(meeting, RECEIPT)):
+        entries = str(data.get("entries", "")).split()
+        if entries == [entry]:
+            tx.discard_held_messages([key])
+        elif entry in entries:
+            tx.replace_message_data(key, {**data, "entries": " ".join(other for other in entries if other != entry)})
+
+
 def queue_summary(tx: Transaction, batch: Batch, channel: str) -> None:
     """Queue a batch's summary, with a copy for each person who takes part by email."""
     for person in ("", *list_outside(tx, batch.body)):

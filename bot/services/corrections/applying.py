@@ -1,4 +1,4 @@
-"""Apply a set of corrections to a closed meeting, count everything there again, and say what that did."""
+"""Apply a set of corrections to a meeting, count everything there again, and say what that did."""
 
 from __future__ import annotations
 
@@ -14,13 +14,14 @@ from bot.services.agenda.order import is_listed
 from bot.services.common.currency import get_currency
 from bot.services.corrections.business import Edits, Recount, find_standing, list_closed_motions
 from bot.services.corrections.interests import correct_interest
-from bot.services.corrections.motions import Poll, is_reworded, recount_motion, take_poll
+from bot.services.corrections.motions import Poll, is_reworded, recount_motion, strike_out, take_poll
 from bot.services.corrections.objections import list_objections, list_overridden
 from bot.services.corrections.proxies import add_proxy_edits
 from bot.services.corrections.ratifications import Question, list_questions, recount_ratification
 from bot.services.corrections.timeline import correct_attendance, correct_chair, find_chair, load_timeline
 from bot.services.decisions.amounts import money_named
 from bot.services.matters.interests import has_interest
+from bot.services.people.at_meeting import open_at
 from bot.services.people.confidence import decision_told
 from bot.services.record.confirmers import choose_meeting_confirmers
 from bot.services.record.disputes import changes_result, matters
@@ -79,17 +80,21 @@ def apply_corrections(tx: Transaction, held: Meeting, corrections: Sequence[Reco
     for ident in sorted(decision.id for decision in decisions):
         tx.lock_decision(ident, exclusive=True)
     before = {decision.id: find_standing(tx, decision.id) for decision in decisions}
-    polls = {motion.id: take_poll(tx, motion, last) for motion in motions}
+    is_slip = bool(corrections[-1].is_slip)
+    polls = {motion.id: take_poll(tx, motion, last, is_slip=is_slip) for motion in motions}
     authors, objections = {correction.author for correction in corrections}, list_objections(tx, meeting, None)
     confirmers = _list_usual_confirmers(tx, held, authors)
     tx.update_record_correction(last, state=CorrectionState.APPLYING)
-    edits: defaultdict[str, Edits] = defaultdict(lambda: Edits(author=corrections[-1].author))
+    edits: defaultdict[str, Edits] = defaultdict(lambda: Edits(author=corrections[-1].author, is_slip=is_slip))
     timeline = load_timeline(tx, meeting)
     for correction in corrections:
         _apply_change(tx, meeting, timeline, correction, edits)
     _mark_recorded_votes(tx, held.id, [correction.change for correction in corrections])
     moved = {c.change.person for c in corrections if isinstance(c.change, AttendanceChange | InterestChange)}
     recounts = {motion.id: recount_motion(tx, motion, polls[motion.id], edits[motion.id], moved) for motion in motions}
+    for vote in open_at(tx, held.id) if is_slip else ():
+        if edits[vote.id].how is HowDecided.NOT_PUT:
+            strike_out(tx, vote, last, is_slip=True)
     for old, new in zip(questions, list_questions(tx, load_as_held(tx, held)), strict=True):
         recounts[old.decision.id] = recount_ratification(tx, old, new, edits[old.decision.id], last)
     for correction in corrections:

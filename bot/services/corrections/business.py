@@ -33,6 +33,7 @@ class Edits:
     numbers: tuple[int, int, int] | None = None
     wording: WordingChange | None = None
     author: str = ""
+    is_slip: bool = False
     proxies: list[Mandate] = field(default_factory=list)
     """The proxies whose votes were lodged or changed after it was decided."""
 

@@ -14,7 +14,14 @@ from bot.services.corrections.applying import preview_corrections
 from bot.services.corrections.checks import UNCHANGED, check_change
 from bot.services.corrections.objections import list_objections
 from bot.services.corrections.sub_items import include_parts
-from bot.services.corrections.waiting import enter_corrections, fingerprint, get_subject, list_waiting
+from bot.services.corrections.waiting import (
+    enter_corrections,
+    fingerprint,
+    get_permission,
+    get_subject,
+    list_waiting,
+    put_slip_right,
+)
 from bot.services.minutes.corrections import WORDS_LIMIT
 from bot.services.minutes.minutes import approved_already
 from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
@@ -89,6 +96,8 @@ class Drafted:
     meeting: str
     is_stale: bool = False
     needs_votes: bool = False
+    is_saved: bool = False
+    """It was a slip, and has been put right."""
 
 
 @service_result
@@ -100,7 +109,7 @@ class CorrectionsSaved:
 
 def check_correctable(tx: Transaction, meeting: MeetingFacts, person: str) -> Finding | None:
     """Return why a person can't correct these minutes. They can until their approval is confirmed."""
-    return unfit_at(tx, "minutes-noting", meeting, person) or approved_already(meeting)
+    return unfit_at(tx, get_permission(meeting), meeting, person) or approved_already(meeting)
 
 
 def load_for_correction(tx: Transaction, ident: str) -> MeetingFacts | Refusal:
@@ -142,16 +151,7 @@ def store_draft(
         return FieldErrors(errors=errors)
     if not replaced and len(drafts) + len(list_waiting(tx, held.id)) >= MAX_CHANGES + isinstance(change, VotesChange):
         return refuse_at(tx, "minutes-noting", not_met(meeting.terms, "corrections-too-many", "minutes"), meeting)
-    draft = RecordCorrection(
-        team=tx.team,
-        id=tx.new_id(),
-        body=held.body,
-        meeting=held.id,
-        author=tx.act.person,
-        change=change,
-        state=CorrectionState.DRAFT,
-        at=tx.now(),
-    )
+    draft = build_draft(tx, held, change)
     if not errors:
         tx.add_record_correction(draft)
     if not errors and (problem := _check_numbers(tx, held, [*drafts, draft])) is not None:
@@ -159,7 +159,22 @@ def store_draft(
         return FieldErrors(errors={"for": problem})
     for earlier in replaced:
         tx.delete_draft_correction(earlier.id)
+    if not errors and put_slip_right(tx, meeting, list_drafts(tx, held.id, tx.act.person)):
+        return Drafted(meeting=held.id, is_saved=True)
     return _report(tx, held.id, refresh_drafts(tx, held))
+
+
+def build_draft(tx: Transaction, meeting: Meeting, change: Change) -> RecordCorrection:
+    return RecordCorrection(
+        team=tx.team,
+        id=tx.new_id(),
+        body=meeting.body,
+        meeting=meeting.id,
+        author=tx.act.person,
+        change=change,
+        state=CorrectionState.DRAFT,
+        at=tx.now(),
+    )
 
 
 def _report(tx: Transaction, meeting: str, preview: Preview) -> Drafted:

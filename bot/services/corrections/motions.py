@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from bot.rules.engine.decide import decide
@@ -12,9 +13,9 @@ from bot.services.alternates.at_meetings import let_act
 from bot.services.corrections.business import Recount, can_restore, list_hands, list_own_votes, list_voters, map_choices
 from bot.services.decisions.closing import RECOUNTED, STRUCK_OUT, describe_result
 from bot.services.decisions.funding import store_funding
-from bot.services.people.at_meeting import JUST_AFTER
+from bot.services.people.at_meeting import JUST_AFTER, load_meeting
 from bot.services.people.recusals import recusals_on
-from bot.services.record.entries import ENTRY_EVENTS, add_entry_step
+from bot.services.record.entries import ENTRY_EVENTS, add_entry_step, hold_if_unchecked
 from bot.services.record.facts import is_casting_vote_disowned
 from bot.services.record.frozen import describe_cost, text_digest
 from bot.services.record.objection_endings import CORRECTED
@@ -48,9 +49,9 @@ class Poll:
     listed: frozenset[_Voter]
 
 
-def take_poll(tx: Transaction, motion: Decision, correction: str) -> Poll:
+def take_poll(tx: Transaction, motion: Decision, correction: str, *, is_slip: bool = False) -> Poll:
     """Load a motion as a correction counts it, which is without regard to the result that was announced."""
-    facts = load_facts(tx, replace(motion, outcome=None, hold=None, correction=correction))
+    facts = load_facts(tx, replace(motion, outcome=None, hold=None, correction=correction, had_slip=is_slip or None))
     able, unvoted = list_voters(tx.terms_on(motion), facts, set())
     hands = list_hands(tx, facts, everyone=(able, unvoted))
     return Poll(
@@ -68,7 +69,7 @@ def recount_motion(tx: Transaction, stored: Decision, before: Poll, edits: Edits
     """
     correction = before.facts.decision.correction or ""
     if edits.how is HowDecided.NOT_PUT:
-        return _strike_out(tx, before, correction)
+        return strike_out(tx, stored, correction, is_slip=edits.is_slip)
     motion = _apply_edits(stored, edits, before)
     is_restored = bool(edits.how or edits.wording) and can_restore(tx, before.facts)
     if is_restored:
@@ -77,17 +78,19 @@ def recount_motion(tx: Transaction, stored: Decision, before: Poll, edits: Edits
     _restore_proxies(tx, motion, moved)
     for mandate in edits.proxies:
         renew_proxy(tx, motion, mandate)
-    after = take_poll(tx, motion, correction)
+    poll = partial(take_poll, tx, motion, correction, is_slip=edits.is_slip)
+    after = poll()
     if _admit_deputies(tx, before, after):
-        after = take_poll(tx, motion, correction)
+        after = poll()
     set_aside = _end_lost_votes(tx, before, after, edits, moved)
-    missing = _record_votes(tx, before, take_poll(tx, motion, correction) if set_aside else after, edits)
+    missing = _record_votes(tx, before, poll() if set_aside else after, edits)
     facts = load_facts(tx, after.facts.decision)
     casting = facts.casting
     if casting is not None and is_casting_vote_disowned(facts) and not is_casting_vote_disowned(before.facts):
         set_aside.add(casting.person)
     is_changed = is_restored or motion != stored or _summarise(facts) != _summarise(before.facts)
     if is_changed:
+        facts = _hold_as_if_new(tx, facts) if edits.is_slip else facts
         _store_result(tx, stored, facts, edits)
     was, now = _map_answers(before.facts), _map_answers(facts)
     revoted = frozenset(voter[1] for voter in was.keys() & now.keys() if was[voter] is not now[voter])
@@ -96,6 +99,16 @@ def recount_motion(tx: Transaction, stored: Decision, before: Poll, edits: Edits
     if not is_changed or facts.entry is Entry.UNCONFIRMED:
         return recount
     return replace(recount, givers=frozenset(list_awaited_on_motion(tx, facts).values()))
+
+
+def _hold_as_if_new(tx: Transaction, facts: DecisionFacts) -> DecisionFacts:
+    """Ask for a second person if the motion would have needed one, had it been entered as it now stands."""
+    motion = facts.decision
+    meeting = load_meeting(tx, facts.room.meeting) if facts.room else None
+    if meeting is None or motion.closed_at is None or any(step.kind is StepKind.TO_CONFIRM for step in facts.steps):
+        return facts
+    hold_if_unchecked(tx, meeting, motion, motion.closed_at)
+    return load_facts(tx, motion)
 
 
 def _map_answers(facts: DecisionFacts) -> dict[_Voter, Choice | None]:
@@ -210,7 +223,7 @@ def _store_result(tx: Transaction, stored: Decision, facts: DecisionFacts, edits
         changes |= _reword(tx, motion)
         words = {"title": tx.text(motion.stored_title), "text": tx.text(motion.text), "text_sha": changes["text_sha"]}
         data |= {**words, "class": motion.decision_class, "amount_pence": motion.amount_pence, **describe_cost(motion)}
-    tx.update_decision(motion.id, **changes)
+    tx.update_decision(motion.id, had_slip=motion.had_slip, **changes)
     tx.log(motion.body, RECOUNTED, {**data, "correction": motion.correction}, decision=motion.id)
     if edits.wording is not None and edits.wording.budget and tx.funding(motion) is None:
         store_funding(tx, motion, edits.wording.budget, project="")
@@ -242,11 +255,19 @@ def _reword(tx: Transaction, motion: Decision) -> dict[str, Any]:
     }
 
 
-def _strike_out(tx: Transaction, before: Poll, correction: str) -> Recount:
+def strike_out(tx: Transaction, motion: Decision, correction: str, *, is_slip: bool) -> Recount:
     """Take a motion that was never put out of the record. The form offers this only if no one voted personally."""
-    motion = before.facts.decision
-    for ballot in before.facts.ballots:
+    for ballot in tx.ballots(motion.id):
         tx.void_ballots(motion.id, ballot.seat, CORRECTED)
-    tx.update_decision(motion.id, state=DecisionState.WITHDRAWN, outcome=None, closed_at=None, correction=correction)
+    tx.update_decision(
+        motion.id,
+        state=DecisionState.WITHDRAWN,
+        outcome=None,
+        closed_at=None,
+        correction=correction,
+        had_slip=is_slip or None,
+    )
+    if is_slip:
+        tx.update_decision(motion.id, is_removed=True)
     tx.log(motion.body, STRUCK_OUT, {"ref": motion.ref, "correction": correction}, decision=motion.id)
     return Recount(is_changed=True)

@@ -11,11 +11,15 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.corrections import notices
 from bot.services.corrections.applying import apply_corrections, preview_corrections
 from bot.services.corrections.confirmers import list_confirmers
+from bot.services.corrections.own_entries import follow_entries
+from bot.services.corrections.slip_effects import follow_slip
+from bot.services.corrections.slips import is_slip
 from bot.services.minutes.minutes import update_draft
 from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
 from bot.services.record.ratification_log import is_vote_secret
 from bot.services.record.ratification_roll import load_as_held
 from storage.canonical import canonical
+from storage.facts import SittingState
 from storage.facts.record_corrections import (
     AttendanceChange,
     ChairChange,
@@ -116,6 +120,8 @@ def enter_corrections(
 
     `preview` is that of the drafts with whatever is waiting, if this transaction has already worked it out.
     """
+    if put_slip_right(tx, meeting, drafts):
+        return False
     held, subjects = meeting.meeting, {get_subject(draft.change) for draft in drafts}
     earlier = list_waiting(tx, held.id)
     for correction in earlier:
@@ -132,6 +138,45 @@ def enter_corrections(
         preview = None
     review_waiting(tx, meeting, store_copies, before=get_preview(earlier), preview=preview)
     return own[-1].id in {correction.id for correction in list_waiting(tx, held.id)}
+
+
+def put_slip_right(tx: Transaction, meeting: MeetingFacts, drafts: Sequence[RecordCorrection]) -> bool:
+    """Apply drafts silently if they are a complete slip. Otherwise change nothing, and return False."""
+    if meeting.sitting.state is not SittingState.SITTING:
+        return False
+    held = meeting.meeting
+    changes = [draft.change for draft in drafts]
+    if {get_subject(row.change) for row in list_waiting(tx, held.id)} & set(map(get_subject, changes)):
+        return False
+    settled = (replace(draft, settled_by=tx.act.person, settled_at=tx.now()) for draft in drafts)
+    slips = [replace(draft, is_slip=True, reason="", preview=None) for draft in settled]
+    for tabled in tx.tabled_at(held.id):  # A rehearsal's locks end with it.
+        tx.lock_decision(tabled.decision, exclusive=True)
+    with tx.rehearse() as trial:
+        preview = _apply_slips(trial, meeting, slips)
+    if preview.missing or not is_slip(tx, meeting, changes, preview):
+        return False
+    with tx.without_messages():
+        preview = _apply_slips(tx, meeting, slips)
+    follow_entries(tx, held.id, changes, is_slip=True)
+    tx.checkpoint(held.body)
+    follow_slip(tx, meeting, changes, preview)
+    return True
+
+
+def _apply_slips(tx: Transaction, meeting: MeetingFacts, slips: Sequence[RecordCorrection]) -> Preview:
+    for slip in slips:
+        tx.delete_draft_correction(slip.id)
+        tx.add_record_correction(slip)
+        log_entered(tx, slip)
+    data = {"meeting": meeting.meeting.id, "corrections": [slip.id for slip in slips], "by_meeting": None, "slip": True}
+    tx.log(meeting.body.id, "slack:correction:applied", data)
+    return apply_corrections(tx, meeting.meeting, slips)
+
+
+def get_permission(meeting: MeetingFacts) -> str:
+    """Return the permission that correcting a meeting needs, which depends on whether it is still open."""
+    return "item" if meeting.sitting.state is SittingState.SITTING else "minutes-noting"
 
 
 def log_entered(tx: Transaction, correction: RecordCorrection) -> None:
@@ -208,6 +253,7 @@ def carry_out(
     held, names = meeting.meeting, [correction.id for correction in corrections]
     tx.log(held.body, "slack:correction:applied", {"meeting": held.id, "corrections": names, "by_meeting": by_meeting})
     preview = apply_corrections(tx, held, corrections)
+    follow_entries(tx, held.id, [correction.change for correction in corrections], is_slip=False)
     for name in names:
         done = {"settled_by": tx.act.person, "settled_at": tx.now(), "preview": preview if name == names[-1] else None}
         tx.update_record_correction(name, **done)
@@ -261,7 +307,7 @@ def drop_correction(
     waiting = list_waiting(tx, meeting.meeting.id)
     correction, before = next((row for row in waiting if row.id == command.correction), None), get_preview(waiting)
     is_author = correction is not None and correction.author == person
-    can_withdraw = is_author and unfit_at(tx, "minutes-noting", meeting, person) is None
+    can_withdraw = is_author and unfit_at(tx, get_permission(meeting), meeting, person) is None
     if correction is None or not (can_withdraw or person in list_confirmers(tx, meeting.meeting, waiting, before)):
         code = "not-asked-to-confirm" if correction else "nothing-to-confirm"
         return refuse_at(tx, "confirmation", not_met(meeting.terms, code, "meeting"), meeting)

@@ -20,8 +20,8 @@ _Entry = TypeVar("_Entry", Conflict, ItemConflict)
 
 
 def list_applied(tx: Transaction, sitting: Sitting) -> Sequence[RecordCorrection]:
-    has_closed = sitting.closed_at is not None or sitting.reopened_at is not None
-    return tx.record_corrections(sitting.meeting, CorrectionState.APPLIED) if has_closed else ()
+    has_begun = sitting.began_at is not None or sitting.closed_at is not None
+    return tx.record_corrections(sitting.meeting, CorrectionState.APPLIED) if has_begun else ()
 
 
 def map_corrected_support(applied: Sequence[RecordCorrection]) -> dict[str, tuple[str, ...]]:

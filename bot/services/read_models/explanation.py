@@ -126,7 +126,7 @@ def verify(tx: Transaction, query: VerifyQuery) -> VerifyReport:
         events += through.events
         idents = tx.decision_ids(body.id)
         decisions += len(idents)
-        for ident in idents:
+        for ident in (*idents, *(motion.id for motion in tx.removed_motions(body.id))):
             problems += _check_decision(tx, ident, through.about(ident))
     earlier = sum(len(tx.earlier_decisions(body.id)) for body in bodies)
     report = VerifyReport(

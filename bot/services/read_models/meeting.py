@@ -380,7 +380,7 @@ def _whole(tx: Transaction, house: MeetingFacts, reader: str | None) -> MeetingB
         stand_down_waits=tuple(seat for seat in stands_down(house.terms) if seat not in agreed),
         actions=actions,
         corrections=corrections,
-        is_corrected=bool(applied),
+        is_corrected=any(not correction.is_slip for correction in applied),
         reader=reader_of(tx, house, reader, waits, agreed) if reader else None,
         now=tx.now(),
         around=details,

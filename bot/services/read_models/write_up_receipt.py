@@ -120,7 +120,7 @@ def _list_deputy_votes(tx: Transaction, facts: DecisionFacts, person: str) -> It
 
 def _list_votes(tx: Transaction, facts: DecisionFacts, person: str) -> Iterator[OwnEntry]:
     decision, choices = facts.decision.id, facts.live_votes
-    is_corrected = facts.decision.correction is not None
+    is_corrected = facts.decision.is_corrected
     for vote in sorted(tx.recorded_votes(decision), key=lambda vote: (vote.proxy is not None, vote.seat)):
         if (
             vote.by_show_of_hands

@@ -193,7 +193,7 @@ class DecisionFacts:
     def casting_ended(self) -> CastingEnd | None:
         """Why the tie ended without a casting vote, if it has. No one can give one after a correction."""
         ends = (CASTING_ENDS[step.kind] for step in self.steps if step.kind in CASTING_ENDS)
-        is_open = self.decision.correction is None or self._has_standing_casting
+        is_open = not self.decision.is_corrected or self._has_standing_casting
         return next(ends, None if is_open else CastingEnd.CORRECTED)
 
     @property

@@ -47,7 +47,7 @@ def read_endings(tx: Transaction, facts: DecisionFacts) -> Endings:
         upheld=frozenset({*(row.person for row in ended), *votes.values()}) - overruled,
         overruled=overruled,
         corrected_votes=frozenset(votes),
-        is_corrected=decision.correction is not None,
+        is_corrected=decision.is_corrected,
         are_hands_final=facts.room is not None and is_minuted(tx, facts.room.meeting),
     )
 

@@ -131,7 +131,7 @@ def list_recorders(tx: Transaction, facts: DecisionFacts) -> tuple[str, ...]:
     people = list(_map_recorded(tx, facts).values())
     if facts.unnamed is not None and (count := tx.unnamed_count(facts.decision.id)) is not None:
         people.append(count.recorded_by)
-    if facts.room is not None and facts.room.agreed and facts.decision.correction is None:
+    if facts.room is not None and facts.room.agreed and not facts.decision.is_corrected:
         steps = (step.person for step in facts.steps if step.kind is StepKind.AGREED)
         people.append(next(steps, facts.decision.opened_by))
     return tuple(dict.fromkeys(people))

@@ -36,7 +36,8 @@ def evidence(tx: Transaction, asked: Asked) -> EvidenceBrief | Finding:
 def _has_hidden_business(tx: Transaction, asked: Asked) -> bool:
     """Return whether any confidential decision or item is hidden from the reader, for example by a ruling."""
     body, reader = asked.body.id, asked.reader
-    if any(decision_told(tx, row, reader) is not row for row in tx.decisions(body=body, limit=ALL)):
+    logged = (*tx.decisions(body=body, limit=ALL), *tx.removed_motions(body))
+    if any(decision_told(tx, row, reader) is not row for row in logged):
         return True
     items = (item for meeting in tx.meetings(body) for item in tx.items(meeting.id))
     return any(item_told(tx, row, reader) is not row for row in items)

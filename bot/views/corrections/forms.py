@@ -77,12 +77,13 @@ class ChangeForm:
         }[kind]()
         words, meeting = self.words, self.brief.meeting.id
         back = actions("back", button("correct.back", words.say("button-correct-back"), meeting))
+        submit = "submit-save" if self.brief.sitting.state == "sitting" else "correct-preview"  # A slip has no preview.
         return form.modal(
             CALLBACK,
             words.say(f"correct-title-{kind}"),
             [which(self.brief, words), *fields, back],
             close=words.say("close-page"),
-            submit=words.say("button-reopen" if kind == "reopen" else "correct-preview"),
+            submit=words.say("button-reopen" if kind == "reopen" else submit),
             about=f"{meeting} {kind}",
         )
 

@@ -39,6 +39,8 @@ def signature_request(brief: DecisionBrief, _data: Data, words: Words) -> Messag
     if _data.get("is_repeated"):
         return compose_about(brief, words, words.say("signature-asked-again"))
     signature, facts = brief.signature, [get_cost(brief, words)]
+    if brief.status.state is State.WITHDRAWN and (signature is None or brief.outcome is None):
+        return compose_about(brief, words, words.say("signature-not-now"), *_list_standing(brief, words), facts=facts)
     if in_dispute(brief) and (signature is None or not signature.signed):
         parts = (strong(describe_hold(brief.status, words)), objections(brief, words), buttons.explain(brief, words))
         return compose_about(brief, words, words.say("signature-not-now"), *parts, facts=facts)

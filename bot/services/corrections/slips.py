@@ -1,0 +1,137 @@
+"""Decide whether a change is a slip: the recorder's own entry, which no one else has been sent or has acted on.
+
+A slip needs no reason and no second person, and only the audit log shows it.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.services.common.write_ups import RECEIPT, SUMMARY
+from bot.services.corrections.business import list_own_votes
+from bot.services.corrections.own_entries import is_own_entry
+from bot.services.decisions import committed, rescinding
+from bot.services.matters.shared_interests import has_stake
+from bot.services.people.confidence import decision_told
+from bot.services.record.outcomes import list_versions
+from bot.services.record.rules_input import load_facts
+from bot.services.record.second_person import list_recorders
+from storage.facts import DecisionState, SittingState, StepKind
+from storage.facts.record_corrections import (
+    AttendanceChange,
+    HowDecided,
+    InterestChange,
+    RecordedChange,
+    ResultChange,
+    SupportChange,
+    VotesChange,
+    WordingChange,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from bot.services.people.meeting_facts import MeetingFacts
+    from storage.facts import Decision
+    from storage.facts.record_corrections import Change, Preview
+    from storage.transaction import Transaction
+
+_ABOUT_ONE_DECISION = (ResultChange, WordingChange, SupportChange, RecordedChange)
+
+
+def is_slip(tx: Transaction, meeting: MeetingFacts, changes: Sequence[Change], preview: Preview) -> bool:
+    """Return whether the actor's changes, with these effects, are a slip. The answer holds until the commit."""
+    if meeting.sitting.state is not SittingState.SITTING or meeting.sitting.reopened_at is not None:
+        return False
+    if preview.set_aside or preview.later or preview.unchaired:
+        return False
+    if not all(_is_own_change(tx, meeting, change) for change in changes):
+        return False
+    altered = {change.decision for change in changes if isinstance(change, _ABOUT_ONE_DECISION)}
+    altered |= {effect.decision for effect in preview.effects if effect.changes_result or effect.revoted}
+    for ident in sorted(altered.union(effect.decision for effect in preview.effects)):
+        decision = tx.decision(ident)
+        if decision is None or not _is_open_to_slip(tx, meeting, decision, is_altered=ident in altered):
+            return False
+    return True
+
+
+def is_batch_unsent(tx: Transaction, meeting: str, entry: str) -> bool:
+    """Return whether an entry is in a batch whose summary and receipts are all still held."""
+    batched = (message for message in tx.lock_messages(meeting=meeting) if message.kind in (SUMMARY, RECEIPT))
+    listing = [message for message in batched if entry in str(message.data.get("entries", "")).split()]
+    return bool(listing) and all(message.is_held for message in listing)
+
+
+def _is_own_change(tx: Transaction, meeting: MeetingFacts, change: Change) -> bool:
+    """Return whether a change can be a slip in itself. The decisions that it touches are judged separately."""
+    if isinstance(change, AttendanceChange | InterestChange):
+        return is_own_entry(tx, meeting, change)
+    if isinstance(change, ResultChange) and change.how is HowDecided.NOT_PUT:
+        return not _is_needed_on_record(tx, meeting, change.decision)
+    return isinstance(change, (*_ABOUT_ONE_DECISION, VotesChange))
+
+
+def _is_needed_on_record(tx: Transaction, meeting: MeetingFacts, ident: str) -> bool:
+    """A motion can't vanish if an interest was declared on it, or it alone keeps its item's notes confidential."""
+    motion = tx.decision(ident)
+    tabled = tx.tabled(ident)
+    item = tx.item(tabled.item) if tabled else None
+    if motion is None or item is None or item.meeting != meeting.meeting.id:
+        return False
+    if item.note and item.confidential is None and motion.confidential is not None:
+        return True
+    return any(conflict.interest is None for conflict in tx.conflicts(ident))
+
+
+def _is_open_to_slip(tx: Transaction, meeting: MeetingFacts, decision: Decision, *, is_altered: bool) -> bool:
+    """`is_altered` is False if only the figures change, as a consequence of another entry."""
+    if decision.hold is not None or has_stake(tx, decision, tx.act.person):
+        return False
+    if decision_told(tx, decision, tx.act.person) is not decision:
+        return False
+    tabled = tx.tabled(decision.id)
+    if tabled is None or tabled.meeting != meeting.meeting.id:
+        return _is_ratification_unseen(tx, meeting, decision)
+    if is_altered and (not _is_own_motion(tx, decision) or _is_relied_on(tx, decision)):
+        return False
+    return not _has_response(tx, decision) and _is_motion_unsent(tx, tabled.meeting, decision)
+
+
+def _is_ratification_unseen(_tx: Transaction, _meeting: MeetingFacts, _decision: Decision) -> bool:
+    """A ratification is announced as soon as it is recorded."""
+    return False
+
+
+def _is_own_motion(tx: Transaction, motion: Decision) -> bool:
+    return {motion.opened_by, *list_recorders(tx, load_facts(tx, motion))} == {tx.act.person}
+
+
+def _is_relied_on(tx: Transaction, motion: Decision) -> bool:
+    """Return whether another decision or an appointment follows from a motion."""
+    sources = {post.decision for post in tx.appointments(motion.body)}
+    sources |= {request.decision for request in tx.handovers(motion.body)}
+    return motion.id in sources or bool(tx.opened_again(motion.id))
+
+
+def _has_response(tx: Transaction, motion: Decision) -> bool:
+    """Return whether a motion was voted on personally, signed or corrected, or anyone else confirmed or disputed it."""
+    facts = load_facts(tx, motion)
+    if motion.is_corrected or facts.signature or list_own_votes(tx, facts) or tx.denials(motion.id):
+        return True
+    people = {step.person for step in facts.steps if step.kind is not StepKind.TO_CONFIRM}
+    people |= {vote.person for vote in tx.recorded_votes(motion.id) if vote.objected_at}
+    people |= {row.person for read in (tx.statements, tx.money_words, tx.rule_answers) for row in read(motion.id)}
+    return bool(people - {tx.act.person, ""})
+
+
+def _is_motion_unsent(tx: Transaction, meeting: str, motion: Decision) -> bool:
+    """Replacing or rescinding a decision can tell people at once, in a message about that earlier decision."""
+    has_entry = motion.state is DecisionState.CLOSED or bool(tx.recorded_votes(motion.id))
+    if has_entry and not is_batch_unsent(tx, meeting, motion.id):
+        return False
+    messages = tx.lock_messages(decision=motion.id)
+    for version in list_versions(tx, motion) if motion.again_of else ():
+        since = (message for message in tx.lock_messages(decision=version.id) if message.ready_at >= motion.opened_at)
+        messages += [message for message in since if message.kind in (committed.REQUEST, rescinding.NOTICE)]
+    return all(message.is_held or message.to == tx.act.person for message in messages)

@@ -1,0 +1,12 @@
+# Changing or removing a decision while its meeting is open.
+
+change-decision = Newid penderfyniad
+slip-changed = Newidiwyd y cofnod.
+slip-removed = Dilëwyd y penderfyniad.
+slip-back = Yn ôl i’r cynnig
+slip-which = Pa benderfyniad?
+slip-item = Eitem ar yr agenda
+slip-remove = Dileu penderfyniad
+slip-unsent = Nid yw hwn wedi’i anfon at neb eto. Dim ond y log archwilio fydd yn dangos y newid.
+slip-is-correction = Mae newid hwn yn gywiriad. Mae angen rheswm, ac efallai ail berson.
+slip-finish = Dilëwyd y cofnod blaenorol. Gorffennwch hwn i gofnodi’r penderfyniad.

@@ -1,0 +1,12 @@
+# Changing or removing a decision while its meeting is open.
+
+change-decision = Change decision
+slip-changed = Entry changed.
+slip-removed = Decision removed.
+slip-back = Back to the motion
+slip-which = Which decision?
+slip-item = Agenda item
+slip-remove = Remove decision
+slip-unsent = No one has been sent this yet. Only the audit log will show the change.
+slip-is-correction = Changing this is a correction. It needs a reason, and may need a second person.
+slip-finish = The earlier entry was removed. Finish this one to record the decision.

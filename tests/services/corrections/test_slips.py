@@ -1,0 +1,130 @@
+"""A recorder's own slip is put right silently. Anything else is a correction, even while the meeting is open."""
+
+from __future__ import annotations
+
+import asyncio
+from datetime import timedelta
+
+import pytest
+
+from bot.services.common.write_ups import MAX_HOLD
+from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
+from bot.services.decisions.signature import Sign, sign
+from bot.services.meetings.running import CloseMeeting, close_meeting
+from bot.text import words
+from bot.views.votes.signing import signature_request
+from storage.facts.record_corrections import HowDecided, ResultChange
+from tests.services.corrections.correcting import LEAD, TEN, confirm, draft, get_count, list_told, save, voted
+from tests.services.meeting_world import gathered
+from tests.services.secrecy.months import accepted
+from tests.services.world import SECRETARY, SIGNATORY
+from tests.services.write_up_world import (
+    MEMBERS,
+    SPENDING,
+    answer,
+    audit,
+    enter_motion,
+    finish_meeting,
+    get_result,
+    start_write_up,
+)
+from tests.views.reading import read
+
+
+async def enter_spending(world, **motion):
+    """Return an open meeting of the cluster, and £6,000 that is recorded as carried by 9 to 1."""
+    await world.adopt(meetings=())
+    meeting = await gathered(world, TEN)
+    return meeting, await enter_motion(world, meeting, against=("gp",), **{"is_in_slack": False, **SPENDING, **motion})
+
+
+def never_put(motion):
+    return ResultChange(decision=motion, how=HowDecided.NOT_PUT)
+
+
+async def test_a_wrong_count_is_put_right_and_no_one_is_asked_to_sign(either, tmp_path):
+    meeting, motion = await enter_spending(either)
+    assert (await draft(either, meeting, voted(motion, dental="against"))).is_saved
+    await finish_meeting(either, meeting)
+    assert await get_count(either, motion) == ("lost", 8, 2)
+    for kind in ("signature-request", "result-corrected", "correction-request", "record-corrected", "recorded-receipt"):
+        assert await list_told(either, kind) == []
+    assert await audit(either, tmp_path) == ""
+
+
+async def test_a_removed_motion_leaves_no_message(either, tmp_path):
+    meeting, motion = await enter_spending(either)
+    assert (await draft(either, meeting, never_put(motion))).is_saved
+    for kind in ("signature-request", "write-up-receipt", "write-up-summary", "confirmation-request"):
+        assert await list_told(either, kind) == []
+    await finish_meeting(either, meeting)
+    assert await audit(either, tmp_path) == ""
+
+
+async def test_spending_that_a_slip_hid_still_needs_its_second_person(world, tmp_path):
+    meeting = await start_write_up(world)
+    motion = await enter_motion(world, meeting, against=MEMBERS[:8], **SPENDING)
+    assert await get_result(world, motion) == ("lost",)
+    assert (await draft(world, meeting, voted(motion, **dict.fromkeys(MEMBERS, "for")))).is_saved
+    assert await get_result(world, motion) == ("undetermined", "confirmation")
+    await finish_meeting(world, meeting)
+    assert await list_told(world, "confirmation-request") == [LEAD]
+    accepted(await answer(world, "lead", motion))
+    assert await get_result(world, motion) == ("carried",)
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_a_tie_that_a_slip_hid_still_gets_its_casting_vote(world, tmp_path):
+    meeting = await start_write_up(world)
+    motion = await enter_motion(world, meeting, against=MEMBERS[:5])
+    assert (await draft(world, meeting, voted(motion, **{MEMBERS[5]: "against"}))).is_saved
+    assert "casting-vote" in await get_result(world, motion)
+    assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize("why", ["sent", "card", "signed", "not-hers", "reopened"])
+async def test_anything_else_is_not_a_slip(world, why):
+    meeting, motion = await enter_spending(world, is_in_slack=why == "card")
+    if why == "sent":
+        world.now += MAX_HOLD
+    if why == "signed":
+        accepted(await world.do(sign, Sign, SIGNATORY, decision=motion, signed=True))
+    if why == "reopened":
+        accepted(await world.do(close_meeting, CloseMeeting, SECRETARY, meeting=meeting, confirmed=True))
+        accepted(await world.do(reopen_meeting, ReopenMeeting, SECRETARY, meeting=meeting, reason="Too soon."))
+        motion = await enter_motion(world, meeting, 1, is_in_slack=False)
+    assert not (await draft(world, meeting, never_put(motion), LEAD if why == "not-hers" else SECRETARY)).is_saved
+
+
+async def test_a_correction_is_made_in_an_open_meeting_and_ends_the_request_to_sign(world, tmp_path):
+    meeting, motion = await enter_spending(world)
+    world.now += MAX_HOLD
+    await draft(world, meeting, never_put(motion))
+    assert (await save(world, meeting)).is_waiting
+    accepted(await confirm(world, meeting))
+    request = signature_request(await world.brief(motion), {}, words().at(world.now))
+    assert "Withdrawn" in " ".join(read(request.blocks))
+    assert "signature.decline" not in str(request.blocks)
+    await finish_meeting(world, meeting)
+    assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize("head_start", [-0.02, 0, 0.03, 0.3])
+async def test_an_undo_that_races_with_the_announcement_is_silent_or_a_correction(either, head_start):
+    meeting, motion = await enter_spending(either)
+    while due := await either.store.claim(200, either.now, 60):
+        for message in due:
+            await either.store.mark_sent(message, message.to, "1.0")
+
+    async def undo():
+        await asyncio.sleep(max(0, -head_start))
+        return await draft(either, meeting, never_put(motion))
+
+    async def announce():
+        await asyncio.sleep(max(0, head_start))
+        return await either.store.claim(200, either.now + MAX_HOLD + timedelta(seconds=1), 60)
+
+    result, claimed = await asyncio.gather(undo(), announce())
+    is_announced = any(motion in (message.decision, message.data.get("entries")) for message in claimed)
+    assert result.is_saved is not is_announced
+    assert result.is_saved or (await save(either, meeting)).is_waiting
