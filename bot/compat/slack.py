@@ -19,6 +19,7 @@ from bot.handlers.core.context import ANSWER_SECONDS, Answer, Handler, HandlerCo
 from bot.handlers.core.interactions import Interaction
 from bot.rules.lint.remarks import Remark
 from bot.services.read_models.drafts import remarks_on
+from bot.services.read_models.meeting import MeetingBrief
 from bot.services.read_models.meetings import MeetingsQuery
 from storage.facts import Draft
 from storage.store import Store
@@ -47,7 +48,23 @@ async def remarks_in_time(draft: Draft) -> tuple[Remark, ...] | None:
         return None
 
 
-@old_form_of(meeting_answers.make_meeting_command)
+def make_meeting_command(draw: meeting_answers.Draw, button: str, *, ahead: bool = False) -> Handler:
+    """Return a subcommand handler that opens a modal for the current or next meeting.
+
+    `button` is the action ID that does the same for a given meeting. `ahead` prefers a future meeting.
+    """
+
+    async def handle(desk: HandlerContext, tap: Interaction) -> Answer:
+        result = await meeting_answers.resolve_meeting(desk, tap, button, ahead=ahead)
+        if isinstance(result, MeetingBrief):
+            await desk.open_modal(tap, draw(result, await desk.words(tap)))
+            return None
+        return result
+
+    return handle
+
+
+@old_form_of(make_meeting_command)
 def opens_next(draw: meeting_answers.Draw) -> Handler:
     """Return a command that opens a modal for the meeting that is in progress or comes next, without asking which."""
 

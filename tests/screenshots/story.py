@@ -119,7 +119,6 @@ class Story:
 
     async def agree_agenda(self) -> None:
         await self.type(MAIR, "agenda")
-        await self.slack.press_view(MAIR, "agenda.edit")
         await self.slack.press_view(MAIR, "agenda.add-items")
         await self.slack.submit(MAIR, {"titles": "Saturday flu clinics"})
         await self.camera.form("edit-agenda.png", MAIR)

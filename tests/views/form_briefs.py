@@ -30,6 +30,7 @@ from bot.views.decisions.paper_fields import PaperOptions
 from bot.views.meetings import before_vote, confidences, edit_agenda, papers, uploads
 from bot.views.meetings.agenda_check import add_check
 from bot.views.meetings.apologies import render_apologies_form
+from bot.views.meetings.pages import agenda as render_agenda_page
 from bot.views.meetings.proxy_votes import render_recording_form
 from bot.views.minutes import corrections, notes
 from bot.views.votes import (
@@ -129,7 +130,7 @@ def _render_meeting_forms(own):
     yield "confidential item", confidences.marking(sitting, SAY)
     yield "confidential item, none to mark", confidences.marking(replace(sitting, items=()), SAY)
     ahead = replace(sitting, sitting=replace(sitting.sitting, state=SittingState.CALLED))
-    yield "edit agenda", edit_agenda.edit_agenda(ahead, SAY)
+    yield "edit agenda", render_agenda_page(ahead, SAY)
     yield "edit heading", edit_agenda.edit_heading(ahead, SAY)
     yield "check agenda", _render_agenda_check(ahead, own)
     yield "add items", edit_agenda.add_items(ahead, SAY)

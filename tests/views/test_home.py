@@ -98,7 +98,7 @@ def test_the_secretary_sees_what_is_overdue_from_others_and_how_each_meeting_sta
         *("Overdue from others", "Alun Griffiths: signature", "Wound clinic, due 9 Dec"),
         *("Coming up", "Mon 18 Jan, 2pm", f"{CLUSTER} · 1 apology · 2 decisions to ratify", f"Secretary: {CLUSTER}"),
     ]
-    assert labels(blocks)[:3] == ["Review", "Remind", "Edit agenda"]
+    assert labels(blocks)[:3] == ["Review", "Remind", "Agenda"]
 
 
 def test_a_deputy_reads_whom_they_cover_and_the_last_day():

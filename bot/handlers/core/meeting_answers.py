@@ -17,6 +17,7 @@ from bot.handlers.core.unsaved_notes import return_typed_notes
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.common.fields import FieldErrors
 from bot.services.common.refusals import TellUnseen, notify_unseen_refusal
+from bot.services.meetings.agenda_sending import is_with_others
 from bot.services.meetings.running import ItemSettled
 from bot.services.minutes.corrections import CorrectionAnswered, NotesAmended
 from bot.services.people.current_meeting import is_in_progress
@@ -30,19 +31,17 @@ from bot.views.components.blocks import Block, note
 from bot.views.console.forms import render_agenda
 from bot.views.console.position import Position
 from bot.views.meetings import pages as meeting_pages
-from bot.views.meetings.edit_agenda import PAGE as EDITOR
-from bot.views.meetings.edit_agenda import edit_agenda
+from bot.views.meetings.agenda_status import can_edit
 from bot.views.meetings.meeting import when
 from bot.views.minutes import drafted
 from bot.views.votes import decision_forms, refused
 from bot.views.votes.refused import knowing
 from storage.facts import SittingState
 
-_PAGE_BY_STATE = {SittingState.CALLED: meeting_pages.agenda, SittingState.CLOSED: drafted.minutes}
+_AGENDA_PAGES = ("page.agenda", "page.edit-agenda")
+"""The second may still be open from an earlier release."""
 _PAGE_BY_CALLBACK: dict[str, Callable[[MeetingBrief, Words, str], Block]] = {
-    "page.agenda": meeting_pages.agenda,
     "page.minutes": drafted.minutes,
-    EDITOR: edit_agenda,
     "console.agenda": render_agenda,
 }
 Draw = Callable[[MeetingBrief, Words], Mapping[str, Any]]
@@ -65,6 +64,17 @@ async def open_meeting_modal(desk: HandlerContext, tap: Interaction, draw: Draw,
         await desk.open_modal(tap, draw(meeting, words))
 
 
+async def render_agenda_page(
+    desk: HandlerContext, tap: Interaction, brief: MeetingBrief | None, outcome: str = "", showing: str = ""
+) -> Block:
+    """Render the Agenda page. If it is long, this is the part with the item whose ID is `showing`."""
+    words = await desk.words(tap)
+    if brief is None:
+        return pages.not_found(words)
+    is_asked = can_edit(brief) and await desk.read(is_with_others, MeetingQuery(act=tap.act, meeting=brief.meeting.id))
+    return meeting_pages.agenda(brief, words, outcome, showing=showing, is_asked=is_asked)
+
+
 async def refuse_if_forbidden(desk: HandlerContext, tap: Interaction, about: MeetingBrief, to: str) -> bool:
     """Show a refusal and return True if the user may not perform the action `to`, so they never see its form."""
     finding = await desk.read(why_not, MayQuery(act=tap.act, meeting=about.meeting.id, to=to)) if to else None
@@ -79,22 +89,6 @@ def make_meeting_handler(draw: Draw, to: str = "") -> Handler:
     async def handle(desk: HandlerContext, tap: Interaction) -> Answer:
         await open_meeting_modal(desk, tap, draw, to)
         return None
-
-    return handle
-
-
-def make_meeting_command(draw: Draw, button: str, *, ahead: bool = False) -> Handler:
-    """Return a subcommand handler that opens a modal for the current or next meeting.
-
-    `button` is the action ID that does the same for a given meeting. `ahead` prefers a future meeting.
-    """
-
-    async def handle(desk: HandlerContext, tap: Interaction) -> Answer:
-        result = await resolve_meeting(desk, tap, button, ahead=ahead)
-        if isinstance(result, MeetingBrief):
-            await desk.open_modal(tap, draw(result, await desk.words(tap)))
-            return None
-        return result
 
     return handle
 
@@ -153,17 +147,18 @@ async def refresh_parent_modal(
     """Refresh the modal beneath a form with `text`, so that closing the form leads back to it.
 
     It shows the agenda before the meeting, "Run meeting" during it, and the minutes afterwards. Returns False if there
-    is no such modal, the user may not run the meeting, or the update fails.
+    is no such modal, the user may neither run the meeting nor edit its agenda, or the update fails.
     """
     parent_view_id = tap.view.get("previous_view_id")
     brief = await read_meeting_brief(desk, tap, meeting) if parent_view_id else None
     if parent_view_id is None or brief is None:
         return False
-    if brief.reader is None or not brief.reader.may_run:
+    if brief.reader is None or not (brief.reader.may_run or brief.reader.edits_agenda):
         return False
-    is_starting = brief.sitting.state is SittingState.CALLED and get_meeting_below(tap)
-    if not is_starting and (render := _PAGE_BY_STATE.get(brief.sitting.state)):
-        page = render(brief, await desk.words(tap), text)
+    if brief.sitting.state is SittingState.CALLED and not get_meeting_below(tap):
+        page = await render_agenda_page(desk, tap, brief, text)
+    elif brief.sitting.state is SittingState.CLOSED:
+        page = drafted.minutes(brief, await desk.words(tap), text)
     else:
         page = await render_current(desk, tap, done=text, meeting=brief.meeting.id, position=position)
     try:
@@ -212,10 +207,13 @@ async def show_result_page(desk: HandlerContext, tap: Interaction, result: objec
     if tap.view.get("type") != "modal":
         return
     words = await desk.words(tap)
+    meeting = str(tap.view.get("private_metadata", ""))
     render = _PAGE_BY_CALLBACK.get(str(tap.view.get("callback_id")))
     if isinstance(result, Refusal):
         page = await _render_refusal(desk, tap, result.finding)
-    elif render and (brief := await read_meeting_brief(desk, tap, str(tap.view.get("private_metadata", "")))):
+    elif tap.view.get("callback_id") in _AGENDA_PAGES and (brief := await read_meeting_brief(desk, tap, meeting)):
+        page = await render_agenda_page(desk, tap, brief, words.say(key))
+    elif render and (brief := await read_meeting_brief(desk, tap, meeting)):
         page = render(brief, words, words.say(key))
     else:
         page = pages.receipt(words.say(key), words)

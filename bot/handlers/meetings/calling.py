@@ -12,13 +12,14 @@ from bot.handlers.core.meeting_answers import (
     make_meeting_handler,
     read_meeting_brief,
     refresh_run_modal,
+    render_agenda_page,
     resolve_meeting,
     respond_to_meeting_form,
 )
 from bot.handlers.core.naming import build_ephemeral
 from bot.handlers.core.typed_words import with_words
 from bot.handlers.meetings.agenda_check import ask_about_lines, read_line_answers, render_check
-from bot.handlers.meetings.edit_agenda import read_added_items, render_editor
+from bot.handlers.meetings.edit_agenda import read_added_items
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
 from bot.services.meetings.attendance import NoteSelf, note_self
@@ -157,7 +158,7 @@ async def call(desk: HandlerContext, tap: Interaction) -> Answer:
     if isinstance(result, MeetingAsked):
         return await confirm_sent(desk, tap, result, "meeting-requested-done")
     if isinstance(result, MeetingCalled) and result.is_past:
-        view = await render_editor(desk, tap, await read_meeting_brief(desk, tap, result.meeting))
+        view = await render_agenda_page(desk, tap, await read_meeting_brief(desk, tap, result.meeting))
         return {"response_action": "update", "view": view}
     return await respond_to_meeting_form(desk, replace(tap, value=command.body), result, "meeting-called-done")
 

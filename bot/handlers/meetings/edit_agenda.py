@@ -1,4 +1,4 @@
-"""The Edit agenda screen. Each change is saved at once, and the screen is then rendered again."""
+"""Open and edit the Agenda page. Each change is saved at once, and the page is then rendered again."""
 
 from __future__ import annotations
 
@@ -14,6 +14,8 @@ from bot.handlers.core.meeting_answers import (
     notify_if_unseen,
     read_meeting_brief,
     refuse_if_forbidden,
+    render_agenda_page,
+    resolve_meeting,
     respond_to_meeting_form,
 )
 from bot.handlers.core.slack_people import fetch_person_if_unknown
@@ -24,13 +26,12 @@ from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.meetings import agenda_editing as editing
 from bot.services.meetings.agenda_heading import EditHeading, edit_heading
-from bot.services.meetings.agenda_sending import SendAgenda, is_with_others, send_agenda
-from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
-from bot.services.read_models.meeting import meeting_of_item
+from bot.services.meetings.agenda_sending import SendAgenda, send_agenda
+from bot.services.people.meeting_facts import ItemQuery
+from bot.services.read_models.meeting import MeetingBrief, meeting_of_item
 from bot.views.components import pages
 from bot.views.console.screen import CALLBACK
 from bot.views.meetings import edit_agenda as views
-from bot.views.meetings import pages as meeting_pages
 from bot.views.meetings.agenda_lines import add_last_agenda
 from bot.views.votes.refused import knowing
 
@@ -40,28 +41,27 @@ if TYPE_CHECKING:
     from bot.handlers.core.context import Answer, Handler, HandlerContext
     from bot.handlers.core.interactions import Interaction
     from bot.services.read_models.items import ItemBrief
-    from bot.services.read_models.meeting import MeetingBrief
     from bot.text import Words
     from bot.views.components.blocks import Block
 
 _STEPS = {"agenda.move-up": -1, "agenda.move-down": 1}
 
 
-async def render_editor(
-    desk: HandlerContext, tap: Interaction, brief: MeetingBrief | None, outcome: str = "", showing: str = ""
-) -> Block:
-    """Render Edit agenda, or the Agenda page if the reader can't edit it or the meeting has begun."""
-    words = await desk.words(tap)
-    if brief is None:
-        return pages.not_found(words)
-    if brief.reader is None or not brief.reader.edits_agenda:
-        return meeting_pages.agenda(brief, words, outcome, showing=showing)
-    is_asked = await desk.read(is_with_others, MeetingQuery(act=tap.act, meeting=brief.meeting.id))
-    return views.edit_agenda(brief, words, outcome, is_asked=is_asked, showing=showing)
+async def show_agenda(desk: HandlerContext, tap: Interaction) -> Answer:
+    await desk.open_modal(tap, await render_agenda_page(desk, tap, await read_meeting_brief(desk, tap)))
+    return None
+
+
+async def show_next_agenda(desk: HandlerContext, tap: Interaction) -> Answer:
+    result = await resolve_meeting(desk, tap, "agenda.show")
+    if not isinstance(result, MeetingBrief):
+        return result
+    await desk.open_modal(tap, await render_agenda_page(desk, tap, result))
+    return None
 
 
 async def open_editor(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Open the screen. It replaces the Agenda page or Run meeting, so that there is room for a form on top."""
+    """Enter any missing standing items, and open the page. It replaces Run meeting, to leave room for a form."""
     brief = await read_meeting_brief(desk, tap)
     if (
         brief is not None
@@ -72,7 +72,7 @@ async def open_editor(desk: HandlerContext, tap: Interaction) -> Answer:
         await desk.run(editing.prepare_agenda, editing.PrepareAgenda(act=tap.act, meeting=tap.value))
         brief = await read_meeting_brief(desk, tap)
     show = desk.update_modal if tap.view.get("callback_id") in ("page.agenda", CALLBACK) else desk.open_modal
-    await show(tap, await render_editor(desk, tap, brief))
+    await show(tap, await render_agenda_page(desk, tap, brief))
     return None
 
 
@@ -85,7 +85,7 @@ async def _refresh(desk: HandlerContext, tap: Interaction, result: object, key: 
     outcome = words.say(key) if key else ""
     if isinstance(result, Refusal):
         outcome = knowing(words, brief).reason(result.finding, brief.terms)
-    view = await render_editor(desk, tap, brief, outcome, tap.value)
+    view = await render_agenda_page(desk, tap, brief, outcome, tap.value)
     await notify_if_unseen(desk, tap, result, shown=await desk.update_modal(tap, view))
 
 
@@ -121,7 +121,9 @@ async def _respond(desk: HandlerContext, tap: Interaction, result: object, key: 
     parent = tap.view.get("previous_view_id")
     if parent and not isinstance(result, Refusal | FieldErrors):
         words = await desk.words(tap)
-        view = await render_editor(desk, tap, await read_meeting_brief(desk, tap, meeting), words.say(key), tap.value)
+        view = await render_agenda_page(
+            desk, tap, await read_meeting_brief(desk, tap, meeting), words.say(key), tap.value
+        )
         with suppress(SlackApiError, TimeoutError):
             await desk.call_with_deadline(desk.client.views_update(view_id=str(parent), view=view))
             return None
@@ -131,10 +133,7 @@ async def _respond(desk: HandlerContext, tap: Interaction, result: object, key: 
 async def turn_page(desk: HandlerContext, tap: Interaction) -> Answer:
     """Show another page of a long agenda, on the screen that is open."""
     brief = await read_meeting_brief(desk, tap, str(tap.view.get("private_metadata", "")))
-    if brief is None or tap.view.get("callback_id") == views.PAGE:
-        await desk.update_modal(tap, await render_editor(desk, tap, brief, showing=tap.value))
-    else:
-        await desk.update_modal(tap, meeting_pages.agenda(brief, await desk.words(tap), showing=tap.value))
+    await desk.update_modal(tap, await render_agenda_page(desk, tap, brief, showing=tap.value))
     return None
 
 
@@ -243,7 +242,9 @@ async def remove(desk: HandlerContext, tap: Interaction) -> Answer:
     return await _respond(desk, tap, result, "agenda-item-removed", getattr(result, "meeting", ""))
 
 
+VERBS = {"agenda": show_next_agenda}
 ACTIONS = {
+    "agenda.show": show_agenda,
     "agenda.edit": open_editor,
     "agenda.add-items": ask_for_items,
     "agenda.use-last": use_last_agenda,

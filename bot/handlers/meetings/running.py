@@ -8,7 +8,6 @@ from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import (
     ask_which_meeting,
-    make_meeting_command,
     make_meeting_handler,
     open_meeting_modal,
     read_meeting_brief,
@@ -34,7 +33,6 @@ from bot.views.components.check_step import Check
 from bot.views.decisions.money import MONEY
 from bot.views.meetings import before_vote, closing, confidences
 from bot.views.meetings import forms as meeting_forms
-from bot.views.meetings import pages as meeting_pages
 from bot.views.meetings.times import read_times
 from bot.views.minutes import drafted
 from storage.facts import ItemState
@@ -60,7 +58,7 @@ async def item(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def mark(desk: HandlerContext, tap: Interaction) -> Answer:
     """Mark an agenda item as confidential, or as no longer confidential."""
-    command = KeepConfidential(act=tap.act, item=tap.entered("item"), reason=tap.entered("reason"))
+    command = KeepConfidential(act=tap.act, item=tap.entered("item"), reason=tap.entered("reason"), is_marking=True)
     result = await desk.run(keep_confidential, command)
     key = "confidential-done" if getattr(result, "confidential", False) else "confidential-ended"
     return await respond_to_meeting_form(desk, tap, result, key)
@@ -190,7 +188,6 @@ async def approve(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 ACTIONS = {
-    "agenda.show": make_meeting_handler(meeting_pages.agenda),
     "agenda.add": make_meeting_handler(meeting_forms.add_item, "agenda-item"),
     "agenda.agree": agree,
     "agenda.confidential": make_meeting_handler(confidences.marking),
@@ -211,6 +208,5 @@ VIEWS = {
     "meeting.close": close,
 }
 VERBS = {
-    "agenda": make_meeting_command(meeting_pages.agenda, "agenda.show"),
     "minutes": read_minutes,
 }

@@ -36,6 +36,8 @@ class KeepConfidential:
     act: Act
     item: str
     reason: str = ""
+    is_marking: bool = False
+    """The user chose Mark confidential, so an open item needs a reason."""
 
 
 @service_result
@@ -68,7 +70,8 @@ def keep_confidential(tx: Transaction, command: KeepConfidential) -> Kept | Refu
     if finding is not None:
         return refuse_at(tx, "confidence", finding, meeting)
     reason = clean_text(command.reason, lines=True)
-    if (error := check_words(reason, name="reason", limit=REASON_LIMIT, required=False)) is not None:
+    is_required = command.is_marking and item.confidential is None
+    if (error := check_words(reason, name="reason", limit=REASON_LIMIT, required=is_required)) is not None:
         return FieldErrors(errors={"reason": error})
     if not reason and (code := _find_bar_to_opening(tx, item)):
         return refuse_at(tx, "confidence", not_met(meeting.terms, code, "meeting"), meeting)

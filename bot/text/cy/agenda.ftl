@@ -11,7 +11,6 @@ agenda-part-two = Rhan II (cyfrinachol)
 agenda-awaiting = Yn aros am gytundeb
 agenda-rows-cut = Mae rhagor o eitemau. Lawrlwythwch yr agenda i weld pob un.
 agenda-minutes = { $count } munud
-agenda-no-paper = Dim papur eto
 agenda-new-title = Teitl newydd, yn aros am gytundeb: { $title }
 agenda-updated = Agenda wedi’i diweddaru
 agenda-status-unsent = Heb ei hanfon eto
@@ -21,7 +20,7 @@ agenda-goes-to = Cyn i’r aelodau ei chael, rhaid cael cytundeb y rhain: { $peo
 agenda-waiting-for = Yn aros am y rhain: { $people }.
 agenda-change-waits = Agenda wedi’i chytuno, gyda newid i’w gytuno gan y rhain: { $seats }
 agenda-papers-due = Rhaid anfon y papurau erbyn { $day }.
-agenda-done = Wedi gorffen
+button-add-detailed-item = Ychwanegu eitem fanwl
 button-send-agenda = Anfon yr agenda
 button-send-update = Anfon diweddariad
 button-agenda-edit-item = Golygu
@@ -92,7 +91,6 @@ agenda-opening-words = Geiriau agoriadol
 agenda-heading-saved = Pennawd wedi’i gadw.
 finding-position-unknown = Dewiswch safle arall. Mae’r agenda wedi newid ers i chi agor y ffurflen hon
 finding-minutes-allowed-unreadable = Rhowch rif cyfan o 1 i { $most }
-agenda-papers = Papurau: { $count }
 
 ## The agenda and the pack as documents
 

@@ -2,6 +2,7 @@
 
 title-agenda-check = Gwirio’r agenda
 agenda-check = Pa un o’ch llinellau yw pob eitem? Daw eich llinellau eraill yn eitemau newydd.
+    .public = Mae eitemau newydd yn mynd i Ran I, hyd yn oed o dan linell fel “Rhan II”. Hepgorwch fusnes cyfrinachol, a’i ychwanegu wedyn gyda’r rheswm.
     .effect = Mae eitem yn cymryd geiriad ei llinell, ac yn cadw ei phapurau, ei buddiannau, ei phleidleisiau procsi a’i chyfrinachedd.
     .keep = Ddim ar fy rhestr: ei chadw
     .off = Ddim ar fy rhestr: ei hepgor

@@ -83,7 +83,6 @@ home-deputy-on = { CAP($alternate) } ar ran { $who } yng nghyfarfod { $day }
 ## Buttons
 
 button-home-show-all = Dangos pob un ({ $count })
-button-home-edit-agenda = Golygu’r agenda
 button-home-search = Chwilio pob pwyllgor
 button-home-register = Cofrestru buddiant
 button-home-admin = Gweinyddu

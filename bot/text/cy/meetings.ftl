@@ -205,8 +205,6 @@ papers-withdrawn = Papurau a dynnwyd yn ôl ({ $day }): { $count }.
 headline-papers-changed = Papurau wedi newid
 papers-not-told = Nid yw’r aelodau wedi cael gwybod. Anfonwch ddiweddariad i roi gwybod iddynt.
 headline-papers-told = Mae’r agenda ddiweddaraf gan yr aelodau
-papers-none = Dim papur eto: { $items }
-papers-none-more = { $count } arall
 papers-wait = Gellir anfon y papurau ar ôl cytuno ar yr agenda.
 papers-late = Aeth yr agenda a’r papurau allan { $days ->
     [one] ddiwrnod

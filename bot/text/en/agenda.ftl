@@ -11,7 +11,6 @@ agenda-part-two = Part II (confidential)
 agenda-awaiting = Awaiting agreement
 agenda-rows-cut = There are more items. Download the agenda to see them all.
 agenda-minutes = { $count } min
-agenda-no-paper = No paper yet
 agenda-new-title = New title, awaiting agreement: { $title }
 agenda-updated = Agenda updated
 agenda-status-unsent = Not sent yet
@@ -21,7 +20,7 @@ agenda-goes-to = Before members get it, it goes for agreement to { $people }.
 agenda-waiting-for = Waiting for { $people }.
 agenda-change-waits = Agenda agreed, with a change to be agreed by { $seats }
 agenda-papers-due = Papers are due by { $day }.
-agenda-done = Done
+button-add-detailed-item = Add item with details
 button-send-agenda = Send agenda
 button-send-update = Send update
 button-agenda-edit-item = Edit
@@ -92,10 +91,6 @@ agenda-opening-words = Opening words
 agenda-heading-saved = Heading saved.
 finding-position-unknown = Choose another position. The agenda has changed since you opened this form
 finding-minutes-allowed-unreadable = Enter a whole number from 1 to { $most }
-agenda-papers = { $count ->
-    [one] 1 paper
-   *[other] { $count } papers
-}
 
 ## The agenda and the pack as documents
 

@@ -2,6 +2,7 @@
 
 title-agenda-check = Check agenda
 agenda-check = Which of your lines is each item? Your other lines become new items.
+    .public = New items go in Part I, even under a line such as “Part II”. Leave confidential business out, and add it afterwards with its reason.
     .effect = An item takes its line’s wording, and keeps its papers, interests, proxy votes and confidentiality.
     .keep = Not in my list: keep it
     .off = Not in my list: leave it off

@@ -131,7 +131,6 @@ home-deputy-on = { CAP($alternate) } for { $who } at the meeting on { $day }
 ## Buttons
 
 button-home-show-all = Show all { $count }
-button-home-edit-agenda = Edit agenda
 button-home-search = Search all decisions
 button-home-register = Register an interest
 button-home-admin = Admin

@@ -210,8 +210,6 @@ papers-withdrawn = { $count ->
 headline-papers-changed = Papers changed
 papers-not-told = Members haven’t been told. Send an update to tell them.
 headline-papers-told = Members have the updated agenda
-papers-none = No paper yet: { $items }
-papers-none-more = { $count } more
 papers-wait = Papers can be sent once the agenda is agreed.
 papers-late = The agenda and papers were sent { $days ->
     [one] 1 day

@@ -97,7 +97,7 @@ def render_start(console: Console, entered: Entered, words: Words) -> Middle:
         if brief.reader is not None and brief.reader.stands_down:
             row.append(button("meeting.stand-down", words.say("title-stand-down"), brief.meeting.id))
     if brief.is_agenda_past and brief.reader is not None and brief.reader.edits_agenda:
-        row.append(button("agenda.edit", words.say("button-home-edit-agenda"), brief.meeting.id))
+        row.append(button("agenda.edit", words.say("button-agenda"), brief.meeting.id))
     if console.incoming:
         blocks.append(section(*(_describe_incoming(entry, words) for entry in console.incoming)))
     blocks.append(actions("start", *row))

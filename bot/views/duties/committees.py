@@ -150,7 +150,7 @@ def _render_meetings(page: CommitteePage, words: Words) -> list[Block]:
         if meeting == running and page.is_officer:
             action, key = "meeting.run", "button-run"
         elif page.is_secretary:
-            action, key = "agenda.edit", "button-home-edit-agenda"
+            action = "agenda.edit"
         when = _describe_meeting(meeting, summary, words)
         rows.append(section(strong(when), accessory=row_button(action, key, meeting.id, when, words)))
     return rows or [section(strong(words.say("committee-no-meeting")))]

@@ -230,11 +230,11 @@ def _is_coming_up(entry: HomeMeeting) -> bool:
 
 def _render_meeting(entry: HomeMeeting, names: Mapping[str, str], words: Words) -> Block:
     when, committee = _format_start(entry, words), own(entry.role.body.name, MAX_COMMITTEE_LENGTH)
-    detail, key = words.say("home-meeting", committee=committee), "button-agenda"
+    detail = words.say("home-meeting", committee=committee)
     if entry.role.is_secretary:
         apologies = words.say("home-apologies", count=entry.apologies) if entry.apologies else ""
         to_ratify = words.say("home-to-ratify", count=entry.to_ratify) if entry.to_ratify else ""
-        detail, key = join_facts(committee, apologies, to_ratify), "button-home-edit-agenda"
+        detail = join_facts(committee, apologies, to_ratify)
     away = words.say("absent-sent") if entry.is_away else ""
     cover = [
         words.say("deputy-away", who=own(names.get(mandate.person, ""), MAX_NAME_LENGTH) or person(mandate.person))
@@ -243,7 +243,7 @@ def _render_meeting(entry: HomeMeeting, names: Mapping[str, str], words: Words) 
         for mandate in entry.cover
     ]
     action = "agenda.edit" if entry.role.is_secretary else "agenda.show"
-    return render_row([when, detail, away, *cover], row_button(action, key, entry.meeting.id, when, words))
+    return render_row([when, detail, away, *cover], row_button(action, "button-agenda", entry.meeting.id, when, words))
 
 
 def _render_meeting_now(entry: HomeMeeting, words: Words) -> Block:

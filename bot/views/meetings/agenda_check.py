@@ -75,7 +75,9 @@ def add_check(
     showing = showing or next(iter(unanswered), "")
     pages = _list_pages(check)
     number = next((at for at, page in enumerate(pages) if any(row.key == showing for row in page)), 0)
-    blocks = [{**section(words.say("agenda-check")), "block_id": START + check.version}]
+    blocks = [
+        {**section(words.say("agenda-check"), words.say("agenda-check.public")), "block_id": START + check.version}
+    ]
     for row in pages[number]:
         blocks.append(_render_row(row, chosen.get(row.key, row.preset), brief, words))
         if error and row.key == showing:

@@ -1,4 +1,4 @@
-"""An agenda as numbered rows under Part I and Part II, as Edit agenda and the Agenda page both show it."""
+"""An agenda as numbered rows under Part I and Part II, as the Agenda page shows it."""
 
 from __future__ import annotations
 

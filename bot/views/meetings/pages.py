@@ -21,30 +21,27 @@ from bot.views.components.blocks import (
     spaced,
     top_text,
 )
-from bot.views.components.files import file_button
 from bot.views.components.form import modal
 from bot.views.decisions.buttons import each_about
 from bot.views.meetings.agenda import describe_item
+from bot.views.meetings.agenda_controls import render_controls, render_item_menu
 from bot.views.meetings.agenda_rows import needs_agreement, render_rows
-from bot.views.meetings.attendance import invite
+from bot.views.meetings.agenda_status import can_run, describe_next, describe_status, may_agree
 from bot.views.meetings.buttons import minutes_button
-from bot.views.meetings.confidences import mark
 from bot.views.meetings.consent import describe_consent
 from bot.views.meetings.items import listed_title
 from bot.views.meetings.meeting import (
-    away_button,
     coming,
     heading,
     kind_of,
-    nothing_to_declare,
     render_buttons,
     render_opening_words,
     state_of,
     where,
 )
 from bot.views.meetings.moving import offer_change
-from bot.views.meetings.papers import offer_update, offer_uploads, papers_buttons, papers_lines
-from bot.views.meetings.proxy_votes import offer_recording, warn_of_votes
+from bot.views.meetings.papers import papers_lines
+from bot.views.meetings.proxy_votes import warn_of_votes
 from bot.views.meetings.recalled import recalled
 from bot.views.meetings.who_is_there import presence
 
@@ -73,83 +70,34 @@ def not_in_progress(brief: MeetingBrief, words: Words, notice: str = "") -> Bloc
     return _render_page("meeting.run", words.say("title-run"), blocks, brief, words)
 
 
-def _can_run(brief: MeetingBrief) -> bool:
-    """Return whether the meeting is in progress or can be started now."""
-    return brief.sitting.state in ("called", "sitting") and brief.begins_at is None
+def agenda(brief: MeetingBrief, words: Words, said: str = "", *, showing: str = "", is_asked: bool = False) -> Block:
+    """Render the Agenda page, where it is both read and edited.
 
-
-def _may_agree(brief: MeetingBrief) -> bool:
-    reader = brief.reader
-    return reader is not None and (reader.may_run if reader.may_agree is None else reader.may_agree)
-
-
-def _has_business(brief: MeetingBrief) -> bool:
-    """Return whether the agenda has any items besides the declarations and standing items."""
-    return any(
-        entry.item.kind not in ("declarations", "standing") and entry.item.state != "not-taken" for entry in brief.items
-    )
-
-
-def _describe_agreement(brief: MeetingBrief, words: Words) -> str:
-    """Say whether the agenda is agreed or, once it has business on it, whose agreement it needs."""
-    if brief.agenda_waits and _has_business(brief):
-        waits = [holder_of(brief.terms, seat, words) for seat in brief.agenda_waits]
-        key = "agenda-waits" if brief.sitting.agenda_agreed_at is None else "agenda-change-waits"
-        return words.say(key, seats=words.listing(waits))
-    unset = brief.agenda_waits or brief.sitting.agenda_agreed_at is None
-    return words.say("agenda-not-set" if unset else "agenda-complete")
-
-
-def agenda(brief: MeetingBrief, words: Words, said: str = "", *, showing: str = "") -> Block:
-    """Render the Agenda page with the buttons that the reader may use. `said` confirms the last action."""
+    `said` is the outcome of the last action. `is_asked` means that others have been asked to agree the agenda.
+    """
     words = words.naming(brief.held)
-    rows = render_rows(brief, words, lambda entry: describe_item(entry, brief, words), showing=showing)
-    blocks = [context(said)] if said else []
-    runs = brief.reader is not None and brief.reader.may_run and brief.sitting.state == "called"
-    lines = [
-        kind_of(brief, words),
-        *where(brief, words),
-        _describe_agreement(brief, words),
-        *papers_lines(brief, words),
-    ]
-    is_held_up = brief.around.papers.due is not None and brief.sitting.agenda_agreed_at is None
-    lines += [words.say("papers-wait")] if runs and is_held_up else []
-    lines += presence(brief, words, seats=False) if runs else []
+    is_waiting = is_asked and needs_agreement(brief)
+    status = describe_status(brief, words, is_waiting=is_waiting)
+    lines = [kind_of(brief, words), *where(brief, words), status, *papers_lines(brief, words)]
+    if brief.reader is not None and brief.reader.may_run and brief.sitting.state == "called":
+        lines += presence(brief, words, seats=False)
+    rows = render_rows(
+        brief,
+        words,
+        lambda entry: describe_item(entry, brief, words),
+        lambda entry: render_item_menu(entry, brief, words),
+        showing=showing,
+    )
+    blocks = [section(said)] if said else []
     blocks += [header(heading(brief, words)), rich(*(paragraph(line) for line in spaced(lines)))]
     blocks += render_opening_words(brief)
     blocks += rows or [rich(paragraph(words.say("agenda-empty")))]
-    blocks += recalled(brief, words)
-    reader = brief.reader
-    adds = reader is None or reader.adds
-    row = [button("agenda.add", words.say("submit-item"), brief.meeting.id)] if adds else []
-    if reader is not None and reader.edits_agenda:
-        row.insert(0, button("agenda.edit", words.say("button-home-edit-agenda"), brief.meeting.id))
-    row += [*offer_uploads(brief, words), *invite(brief, words), *mark(brief, words)]
-    row += [*papers_buttons(brief, words), *offer_update(brief, words)]
-    unset = not brief.agenda_waits and needs_agreement(brief)
-    if reader is not None and _has_business(brief) and (reader.sets_agenda or (unset and _may_agree(brief))):
-        row.insert(0, button("agenda.agree", words.say("button-agree-agenda"), brief.meeting.id))
-    if brief.around.mine:
-        row.append(nothing_to_declare(brief, words))
-    row += [*offer_change(brief, words), *offer_recording(brief, words)]
-    if reader is not None and reader.seats and brief.sitting.state == "called":
-        row.append(away_button(brief, words))
-    if reader is not None and reader.stands_down and brief.sitting.state == "called":
-        row.append(button("meeting.stand-down", words.say("title-stand-down"), brief.meeting.id))
-    if reader is not None and reader.may_run and _can_run(brief):
-        row.append(button("meeting.run", words.say("button-run"), brief.meeting.id))
-    row += [*_list_panel_buttons(brief, words), file_button("agenda", brief.meeting.id, words)]
-    blocks.append(actions("agenda", *row))
+    blocks += recalled(brief, words)[:1]  # Its button is among the controls.
+    blocks.append(render_controls(brief, words, is_waiting=is_waiting))
     notice = [] if brief.notice is None else [words.finding(brief.notice, brief.terms)]
-    blocks += [context(line) for line in describe_consent(brief, words) or notice]
+    notes = [describe_next(brief, words, is_waiting=is_waiting), *(describe_consent(brief, words) or notice)]
+    blocks += [context(line) for line in notes if line]
     return _render_page("page.agenda", words.say("title-agenda"), blocks, brief, words)
-
-
-def _list_panel_buttons(brief: MeetingBrief, words: Words) -> list[Block]:
-    """Return what Slack offers only in the channel during a meeting, for a reader on the web page."""
-    if not words.is_away or brief.sitting.state != "sitting" or brief.reader is None:
-        return []
-    return [button("meeting.leave", words.say("button-leave"), brief.meeting.id)]
 
 
 def meetings(briefs: tuple[MeetingBrief, ...], words: Words, calls: str = "", *, asks: str = "") -> Message:
@@ -178,7 +126,7 @@ def _list_meeting_buttons(brief: MeetingBrief, words: Words, *, is_ahead: bool) 
     buttons = [button("agenda.show", words.say("button-agenda"), meeting)]
     if brief.sitting.state == "closed":
         buttons.append(button("minutes.show", words.say("title-minutes"), meeting))
-    elif brief.reader is not None and brief.reader.may_run and _can_run(brief):
+    elif brief.reader is not None and brief.reader.may_run and can_run(brief):
         buttons.append(button("meeting.run", words.say("button-run"), meeting))
     buttons += offer_change(brief, words)
     return [*buttons, *(coming(brief, words)[1] if is_ahead else [])]
@@ -209,7 +157,7 @@ def waiting(brief: MeetingBrief, words: Words) -> list[Block]:
     text = words.say("late-waiting", people=words.listing(seats), **facts) if seats else words.say("late-now", **facts)
     blocks = [rich(paragraph(text))]
     reader = brief.reader
-    if reader is None or not (reader.sets_agenda or (not seats and _may_agree(brief))):
+    if reader is None or not (reader.sets_agenda or (not seats and may_agree(brief))):
         return blocks
     agree = button("agenda.agree", words.say("button-next-agenda"), brief.meeting.id)
     leave_out = button("agenda.leave-out", words.say("button-leave-out"), late[0].item.id)

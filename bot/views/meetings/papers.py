@@ -25,7 +25,6 @@ if TYPE_CHECKING:
     from bot.text import Words
 
 TITLE = 150
-MAX_NAMED = 5
 
 
 def adding(brief: MeetingBrief, words: Words, *, reads_files: bool = False) -> Block:
@@ -48,28 +47,23 @@ def adding(brief: MeetingBrief, words: Words, *, reads_files: bool = False) -> B
 
 
 def papers_lines(brief: MeetingBrief, words: Words) -> list[str]:
-    """Say that the papers went out late, or else tell the secretariat which items have no paper yet."""
+    """Say that the papers went out late, if they did."""
     papers = brief.around.papers
-    if papers.late:
-        return [words.say("papers-late", days=papers.late, cited=words.cited(papers.clause))]
-    mine = (entry for entry in brief.items if entry.item.id in papers.mine)
-    bare = [listed_title(entry, brief, words) for entry in mine if not (entry.item.papers or entry.item.uploads)]
-    is_awaited = brief.reader is not None and brief.reader.may_run and papers.due is not None and papers.sent_at is None
-    if len(bare) > MAX_NAMED:
-        bare[MAX_NAMED - 1 :] = [words.say("papers-none-more", count=len(bare) - MAX_NAMED + 1)]
-    return [words.say("papers-none", items=words.listing(bare))] if bare and is_awaited else []
+    return [words.say("papers-late", days=papers.late, cited=words.cited(papers.clause))] if papers.late else []
 
 
-def papers_buttons(brief: MeetingBrief, words: Words) -> list[Block]:
-    """Return the buttons to add a paper and to send the papers out, as far as the reader may."""
-    papers, row = brief.around.papers, []
-    if papers.mine:
-        row.append(button("agenda.paper", words.say("submit-paper"), brief.meeting.id))
-    if papers.sends:
-        label = words.say("button-papers-out")
-        send = button("agenda.papers-out", label, brief.meeting.id)
-        row.append(asking_first(send, label, words.say("papers-out-sure"), label, words.say("close-form")))
-    return row
+def offer_adding(brief: MeetingBrief, words: Words) -> list[Block]:
+    """Return the button that adds a paper, if the reader can add one to any item."""
+    return [button("agenda.paper", words.say("submit-paper"), brief.meeting.id)] if brief.around.papers.mine else []
+
+
+def offer_sending(brief: MeetingBrief, words: Words) -> list[Block]:
+    """Return the button that sends the papers, if the reader can send them now."""
+    if not brief.around.papers.sends:
+        return []
+    label = words.say("button-papers-out")
+    send = button("agenda.papers-out", label, brief.meeting.id)
+    return [asking_first(send, label, words.say("papers-out-sure"), label, words.say("close-form"))]
 
 
 def count_uploads(entry: ItemBrief, words: Words) -> list[str]:
@@ -128,8 +122,7 @@ def render_papers_changed(brief: MeetingBrief, _data: Mapping[str, object], word
     if brief.sitting.state != "called":
         return render_message(brief, words, headline, [state_of(brief, words)])
     agenda = button("agenda.show", words.say("button-agenda"), meeting)
-    edit = button("agenda.edit", words.say("button-home-edit-agenda"), meeting)
-    buttons = [*(offer_update(brief, words) or [edit]), agenda]
+    buttons = [*offer_update(brief, words), agenda]
     return render_message(brief, words, headline, [words.say("papers-not-told")], buttons)
 
 

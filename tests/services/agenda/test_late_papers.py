@@ -24,7 +24,6 @@ from bot.services.read_models.uploads import meeting_uploads
 from bot.text import words
 from bot.views.emails import write_text
 from bot.views.meetings import pages
-from bot.views.meetings.edit_agenda import edit_agenda
 from bot.views.meetings.uploads import render_papers
 from bot.views.messages import AT_MEETINGS
 from bot.views.papers import agenda, minutes
@@ -79,7 +78,7 @@ async def test_a_late_paper_changes_the_agenda_and_is_offered_dated_and_minuted(
     else:
         await (adds(world, item, SECRETARY) if route == "link" else upload(world, item))
     brief = await look(world, meeting, SECRETARY)
-    assert "Changed since it was sent" in show(edit_agenda(brief, SAY))
+    assert "Changed since it was sent" in show(pages.agenda(brief, SAY))
     page = pages.agenda(brief, SAY)
     assert "agenda.send" in list_actions(page["blocks"])
     assert "Added 24 Nov" in show(page)
@@ -157,7 +156,7 @@ async def test_a_withdrawn_paper_changes_the_agenda_and_is_minuted(world, route)
     else:
         await world.do(erase_paper, ErasePaper, SECRETARY, body=world.body, paper=paper, reason="Wrong file")
     brief = await look(world, meeting, SECRETARY)
-    assert "Changed since it was sent" in show(edit_agenda(brief, SAY))
+    assert "Changed since it was sent" in show(pages.agenda(brief, SAY))
     assert len(await world.parcels("papers-changed")) == 2
     assert "1 paper was withdrawn on 3 Dec." in write_text("agenda", brief, {}, SAY)
     assert "1 paper was withdrawn on 3 Dec." in said_in(agenda.agenda(brief, SAY))

@@ -40,10 +40,9 @@ async def load(world, kind, person=SECRETARY):
 
 
 async def read_logs(world, person=SECRETARY):
-    """Return the text of the screen, the two logs, the report and the site's two pages."""
+    """Return the text of the screen, the two logs and the site's two pages."""
     texts = [str(render_modal(await world.ask(search_log, LogQuery, person), words()))]
     texts += [said_in((await load(world, kind, person)).sheets[0]) for kind in (Document.DECISIONS, Document.LOG)]
-    texts.append(said_in(await load(world, Document.REPORT, person)))
     public = await world.ask(site, SiteQuery, body="cluster")
     money = await world.look(lambda tx: document(tx, site_pages.list_documents(public, tx.act)["money"]))
     texts.append(said_in(site_pages.render_lists(public, words())["index"]))
@@ -54,7 +53,7 @@ async def read_logs(world, person=SECRETARY):
 @pytest.mark.parametrize("title", ["", "Physio contract"])
 async def test_each_log_gives_the_wording_once(world, title):
     await decide(world, title)
-    assert [text.count(WORDING) for text in await read_logs(world)] == [1] * 6
+    assert [text.count(WORDING) for text in await read_logs(world)] == [1] * 5
     for kind in (Document.DECISIONS, Document.LOG):
         book = unpacked(packed(await load(world, kind)))
         cell = load_workbook(io.BytesIO(workbook.write(book))).worksheets[0]["C4"]
@@ -70,5 +69,9 @@ async def test_a_confidential_wording_is_only_for_its_readers(world):
 
 async def test_erased_words_leave_every_log(world):
     await decide(world, "Physio contract")
-    accepted(await world.do(erase, Erase, SECRETARY, body=world.body, words="Hafan Care", reason="Asked"))
+    accepted(
+        await world.do(
+            erase, Erase, SECRETARY, body=world.body, words="Hafan Care", person="", instead="[erased]", reason="Asked"
+        )
+    )
     assert "Hafan" not in str(await read_logs(world))

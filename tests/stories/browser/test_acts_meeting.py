@@ -44,7 +44,7 @@ def before_it(day: str) -> tuple[Step, ...]:
         Step(who=DEPUTY, at=MESSAGES, on=("Agree the agenda",), taps="agenda.show", shows=("Flu clinics",)),
         Step(who=DEPUTY, at=MESSAGES, on=("Agree the agenda",), taps="agenda.agree"),
         Step(who=DEPUTY, sees=("Agenda agreed", "Flu clinics")),
-        Step(who=SECRETARY, types="/quorate agenda", shows=("No paper yet: Winter pressures",), keeps=True),
+        Step(who=SECRETARY, types="/quorate agenda", shows=("Winter pressures",), keeps=True),
         Step(who=SECRETARY, at=OPEN, taps="agenda.paper", fills=PAPER, shows=("Paper added",)),
         Step(who=SECRETARY, types="/quorate agenda", shows=("https://files.example/rota",), keeps=True),
         Step(who=SECRETARY, at=OPEN, taps="agenda.papers-out", sure=True, shows=("Agenda and papers sent",)),

@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from tests.stories.acts import AGENDA_CHECK, OPEN, Step, play
+from tests.stories.acts import AGENDA_CHECK, HOME, OPEN, Step, play
 from tests.stories.browser.test_acts_meeting import LEAD, SECRETARY
 
 pytestmark = pytest.mark.browser
@@ -23,8 +23,7 @@ async def test_an_agenda_is_edited_on_the_page(demo, visit):
     call = {"kind": "Additional", "date": day, "time": "14:00", "place": "Town hall", "matters": "Flu clinics"}
     steps = (
         Step(who=LEAD, types="/quorate meeting new", fills=call, sees=("Meeting called.",)),
-        Step(who=SECRETARY, types="/quorate agenda", shows=("Flu clinics",), keeps=True),
-        edit("agenda.edit", shows=("Not sent yet",)),
+        Step(who=SECRETARY, at=HOME, taps="agenda.edit", shows=("Flu clinics", "Not sent yet"), keeps=True),
         edit("agenda.add-items", fills={"titles": "Parking\nContract"}, shows=("Added to the agenda",)),
         edit("agenda.move-up", "Declarations of", shows=("1. Declarations",)),
         edit("agenda.move-down", "Declarations of", shows=("2. Declarations",)),
@@ -55,8 +54,7 @@ async def test_an_agenda_starts_from_the_last_one_on_the_page(demo, visit):
     steps = (
         Step(who=LEAD, types="/quorate meeting new", shows=("Use last agenda",), keeps=True),
         Step(who=LEAD, at=OPEN, taps="call.use-last", fills=again, sees=("2. Hall",)),
-        Step(who=SECRETARY, types="/quorate agenda", keeps=True),
-        edit("agenda.edit", shows=("Not sent yet",)),
+        Step(who=SECRETARY, types="/quorate agenda", shows=("Not sent yet",), keeps=True),
         edit("agenda.add-items", shows=("Use last agenda",)),
         edit("agenda.use-last", sends=True, shows=("1. Apologies",)),
     )

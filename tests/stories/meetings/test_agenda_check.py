@@ -27,7 +27,6 @@ def get_preset(screen, label):
 async def paste(workspace, *boxes):
     screen = await open_screen(workspace, SECRETARY, "/quorate agenda")
     screen.accepts_agenda_check = False
-    await screen.press("agenda.edit")
     await screen.press("agenda.add-items")
     for number, text in enumerate(boxes, 1):
         await screen.choose(f"titles+{number}" if number > 1 else "titles", text)
@@ -48,6 +47,7 @@ async def test_calling_drafting_or_entering_a_meeting_takes_one_more_tap(workspa
     assert is_agenda_check(screen.view)
     assert screen.submit_label == label
     assert "Which of your lines" in show(screen.view).text
+    assert "New items go in Part I" in show(screen.view).text
     await screen.choose(find_row(screen, "Declarations"), "1. Members")
     await screen.submit(time="15:00")
     assert not is_agenda_check(screen.view)

@@ -1,4 +1,4 @@
-"""The secretary builds and sends an agenda from the Edit agenda screen."""
+"""The secretary builds and sends an agenda from the Agenda page."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ import json
 
 from tests.stories.agenda_check import submit_and_accept
 from tests.stories.meetings.running import CHANNEL, GP, LEAD, MANAGER, SECRETARY, called, words, workspace
+from tests.views.reading import controls
 
 __all__ = ["workspace"]
 
@@ -31,7 +32,6 @@ async def choose(workspace, title, label, values=None):
 
 async def open_editor(workspace):
     await workspace.slack.command(SECRETARY, CHANNEL, "/quorate agenda")
-    await workspace.slack.press_view(SECRETARY, "agenda.edit")
 
 
 async def send_and_agree(workspace):
@@ -62,7 +62,8 @@ async def test_an_agenda_is_built_and_sent_from_one_screen(workspace):
     await choose(workspace, "Any other business", "Edit", {"presenter": LEAD})
     rows = [row["text"]["text"] for row in list_rows(workspace)]
     assert rows[0] == "*1. Welcome and apologies*"
-    assert find_row(workspace, "Flu")["text"]["text"].endswith(". Flu jabs*\n20 min · 1 paper")
+    assert find_row(workspace, "Flu")["text"]["text"].endswith(". Flu jabs*\n20 min")
+    assert "https://files.example/rota" in json.dumps(workspace.slack.view(SECRETARY))
     assert [row.split(". ", 1)[1].split("*")[0] for row in rows[-4:]] == [
         "Flu jabs",
         "Winter pressures",
@@ -74,7 +75,7 @@ async def test_an_agenda_is_built_and_sent_from_one_screen(workspace):
     await workspace.slack.command(GP, CHANNEL, "/quorate agenda")
     page = json.dumps(workspace.slack.view(GP))
     assert all(text in page for text in ("Part II (confidential)", "20 min", "agenda.add"))
-    assert not any(text in page for text in ("overflow", "agenda.edit"))
+    assert not any(text in page for text in ("agenda.edit", "agenda.add-items", "agenda.send"))
 
 
 async def test_an_item_that_moves_to_part_two_leaves_every_agenda_that_was_posted(workspace):
@@ -101,5 +102,39 @@ async def test_a_removal_that_is_not_allowed_is_refused_before_it_is_confirmed(w
     await open_editor(workspace)
     await send_and_agree(workspace)
     await choose(workspace, "Flu clinics", "Remove")
-    assert workspace.slack.view(SECRETARY)["callback_id"] == "page.edit-agenda"
+    assert workspace.slack.view(SECRETARY)["callback_id"] == "page.agenda"
     assert "Only those who agree the agenda can remove" in words(workspace.slack.view(SECRETARY))
+
+
+def list_buttons(workspace, person):
+    shown = controls(workspace.slack.view(person)["blocks"])
+    return [control["text"]["text"] for control in shown if control["type"] == "button"]
+
+
+async def test_each_reader_has_a_few_buttons_with_their_next_step_first(workspace):
+    await called(workspace)
+    for person in (SECRETARY, LEAD, GP):
+        await workspace.slack.command(person, CHANNEL, "/quorate agenda")
+        assert "No paper" not in words(workspace.slack.view(person))
+    assert list_buttons(workspace, SECRETARY) == ["Send agenda", "Add items", "Add paper"]
+    assert list_buttons(workspace, LEAD) == ["Agree agenda", "Add items", "Add paper"]
+    assert list_buttons(workspace, GP) == ["Nothing to declare", "Add item", "I’m away", "Download"]
+
+
+async def test_adding_a_paper_leads_back_to_the_same_screen(workspace):
+    await called(workspace)
+    await open_editor(workspace)
+    await workspace.slack.press_view(SECRETARY, "agenda.send")
+    item = list_choices(workspace, "Flu")["Edit"].partition("|")[2]
+    await workspace.slack.press_view(SECRETARY, "agenda.paper")
+    await workspace.slack.submit(SECRETARY, {"item": item, "title": "Rota", "link": "https://files.example/rota"})
+    assert all(text in words(workspace.slack.view(SECRETARY)) for text in ("Paper added", "Awaiting agreement"))
+    assert "Edit" in list_choices(workspace, "Flu")
+
+
+async def test_marking_an_open_item_confidential_needs_a_reason(workspace):
+    await called(workspace)
+    await open_editor(workspace)
+    item = list_choices(workspace, "Flu")["Edit"].partition("|")[2]
+    await workspace.slack.press_view(SECRETARY, "agenda.confidential")
+    assert list((await workspace.slack.submit(SECRETARY, {"item": item})).errors) == ["reason"]

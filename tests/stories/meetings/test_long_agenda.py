@@ -47,7 +47,6 @@ async def prepare_agenda(workspace):
     assert "The rest doesn’t fit here." in notice
 
     editor = await open_screen(workspace, SECRETARY, "/quorate agenda")
-    await editor.press("agenda.edit")
     for part in (LINES[40:70], LINES[70:]):
         await editor.press("agenda.add-items")
         await paste(editor, "titles", part)
@@ -61,7 +60,7 @@ async def prepare_agenda(workspace):
     await page.submit(item=LAST, title="Plan", link="https://files.example/plan")
 
     editor = await open_screen(workspace, SECRETARY, "/quorate agenda")
-    for action in ("agenda.edit", "agenda.later-items", "agenda.later-items"):
+    for action in ("agenda.later-items", "agenda.later-items"):
         await editor.press(action)
     row = next(block for block in editor.view["blocks"] if LAST in block.get("text", {}).get("text", ""))
     await workspace.slack.press_view(
@@ -124,7 +123,6 @@ async def test_an_agenda_starts_from_the_last_one(workspace):
     await form.submit(date=day(workspace, 30), time="14:00", matters="")
 
     editor = await open_screen(workspace, SECRETARY, "/quorate agenda")
-    await editor.press("agenda.edit")
     assert "Heading saved" in await editor.fill_in("agenda.heading", name="Annual meeting")
     await editor.press("agenda.add-items")
     await editor.press("agenda.use-last")

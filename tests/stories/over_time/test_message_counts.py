@@ -90,13 +90,11 @@ class Quarter:
         for title in items:
             await (await self.type(SECRETARY, "/quorate agenda")).fill_in("agenda.add", title=title)
         screen = await self.type(SECRETARY, "/quorate agenda")
-        await screen.press("agenda.edit")
         await screen.press("agenda.send")
         await self.settle()
         for person in (LEAD, "U0DEVELOPMENTMANAGER"):
             await self.press(person, "agenda.agree")
         await self.type(SECRETARY, "/quorate agenda")
-        await screen.press("agenda.edit")
         await screen.press("agenda.papers-out")
         await self.settle()
 

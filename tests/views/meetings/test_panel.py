@@ -42,7 +42,7 @@ def test_those_who_do_not_run_the_meeting_get_no_buttons_for_it():
     assert {"agenda.agree", "meeting.run", "meeting.invite"} <= set(mine)
     other = reader(may_run=False, sets_agenda=False, stands_down=False, invites=False)
     theirs = [one["action_id"] for one in buttons(meeting_pages.agenda(brief(reader=other), SAY)["blocks"])]
-    assert theirs == ["agenda.add", "agenda.confidential", "file.ask"]
+    assert theirs == ["agenda.add", "file.ask", "agenda.confidential"]
 
 
 @pytest.mark.parametrize(
