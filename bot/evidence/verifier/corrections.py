@@ -10,6 +10,7 @@ ACTS = (
     *("slack:signature:given", "slack:entry:confirmed", "slack:entry:refused"),
 )
 """The log entries that make a motion's result more than one person's own entry."""
+ANSWERS = ("slack:ratification:recorded", "slack:write-up:to-confirm")
 
 
 class Corrections:
@@ -25,12 +26,15 @@ class Corrections:
         self.by_meeting = False
         self.is_slip = False
         self.closed_meetings: set[str] = set()
+        self.answered_by: dict[str, str] = {}
         self.acted_on: dict[str, set[str]] = {}
 
     def add(self, said: Any) -> None:
         kind, data, person = said["type"], said["data"], said["actor"]["user"]
         if kind in ACTS and not self.covers(said):
             self.acted_on.setdefault(data.get("decision"), set()).add(person)
+        elif kind in ANSWERS and not self.covers(said):
+            self.answered_by[data.get("decision")] = person
         elif kind == "slack:meeting:closed":
             self.closed_meetings.add(data.get("meeting"))
         elif kind == "slack:correction:entered":
@@ -52,6 +56,10 @@ class Corrections:
     def is_own_slip(self, motion: str) -> bool:
         """Return whether the set was applied before the meeting first closed, by the only person behind a result."""
         return self.is_slip and len(self.authors) == 1 and self.acted_on.get(motion) == self.authors
+
+    def is_own_answer(self, decision: str) -> bool:
+        """Return whether the set is a slip by the person who recorded the answer on a ratification."""
+        return self.is_slip and self.authors == {self.answered_by.get(decision)}
 
     def is_settled(self, said: Any) -> bool:
         """Return whether an entry carries out what a later meeting has just agreed."""

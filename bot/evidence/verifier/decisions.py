@@ -133,6 +133,8 @@ class Decisions:
         data, closed, known = said["data"], self.closed[ident], self.motions.get(ident)
         if kind in ("slack:ratification:recorded", "slack:ratification:voided"):
             is_changed = "ratified" in data and data["ratified"] is not closed.get("ratified")
+            if is_changed and self.corrections.is_own_answer(ident):  # A refusal is sent at once, so is never a slip.
+                is_changed = closed.get("ratified") is False
             self.check_correction(closed, changes_result=is_changed, set_aside=set(), changes_own_votes=False)
         elif known and kind == "slack:ballot:recorded" and data.get("received") == "show-of-hands":
             known["ballots"][data["ballot"]] = data

@@ -152,9 +152,9 @@ def add_to_batch(tx: Transaction, body: str, meeting: str, entry: str) -> Batch:
     return batch
 
 
-def remove_from_batch(tx: Transaction, meeting: str, entry: str) -> None:
+def remove_from_batch(tx: Transaction, meeting: str, entry: str, kinds: Iterable[str] = (SUMMARY, RECEIPT)) -> None:
     """Take an entry off the held summary and receipts, and drop any that has nothing else to say."""
-    for key, data, _ in (*tx.held_messages(meeting, SUMMARY), *tx.held_messages(meeting, RECEIPT)):
+    for key, data, _ in [message for kind in kinds for message in tx.held_messages(meeting, kind)]:
         entries = str(data.get("entries", "")).split()
         if entries == [entry]:
             tx.discard_held_messages([key])

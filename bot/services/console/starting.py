@@ -10,6 +10,7 @@ from bot.rules.schema.basics import Office
 from bot.services.agenda.order import is_listed
 from bot.services.common.refusals import refuse_unknown
 from bot.services.console.notes import SaveNotes, save_notes
+from bot.services.corrections.opening_list import correct_opening_list
 from bot.services.meetings.attendance import NoteActing, Noted, NoteOthers, guest_key, note_acting, note_others
 from bot.services.meetings.beginning import Begin, Preside, begin, preside
 from bot.services.people.at_meeting import list_notified_seats, load_meeting
@@ -18,9 +19,10 @@ from bot.services.people.chair_order import rank_chairs
 from bot.services.people.room import THERE
 from bot.services.record.roll import list_mandates
 from storage.facts import Act, Mandate, MandateKind, PresenceState
+from storage.facts.record_corrections import AttendanceChange
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Iterator, Sequence
 
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.transaction import Transaction
@@ -119,6 +121,8 @@ def start_meeting(tx: Transaction, command: StartMeeting) -> Noted | Refusal:
     )
     if isinstance(result, Refusal):
         return result
+    if any(entry.is_recorded for entry in expected):
+        correct_opening_list(tx, meeting.meeting, _list_differences(meeting, expected, arrived))
     wrongly_recorded = (entry for entry in expected if entry.is_recorded and entry not in arrived)
     seats = {entry.seat or entry.key: PresenceState.EXPECTED.value for entry in wrongly_recorded}
     excused = (entry for entry in expected if entry.key in command.apologies and not entry.is_deputy)
@@ -136,6 +140,20 @@ def start_meeting(tx: Transaction, command: StartMeeting) -> Noted | Refusal:
     if command.notes and (first := next(filter(is_listed, tx.items(command.meeting)), None)) is not None:
         save_notes(tx, SaveNotes(act=act, item=first.id, shown="", typed=command.notes))
     return next((result for result in results if isinstance(result, Refusal)), results[-1])
+
+
+def _list_differences(
+    meeting: MeetingFacts, expected: Sequence[Expected], arrived: Sequence[Expected]
+) -> list[AttendanceChange]:
+    """List the members and deputies whose ticks differ from the attendance that was reported earlier."""
+    changes = []
+    for entry in expected:
+        if entry.seat not in meeting.holders or entry.is_recorded == (entry in arrived):
+            continue
+        arrival = PresenceState.ACTING if entry.is_deputy else PresenceState.PRESENT
+        state = PresenceState.EXPECTED if entry.is_recorded else arrival
+        changes.append(AttendanceChange(seat=entry.seat, person=entry.person, state=state))
+    return changes
 
 
 def _fill_chair(tx: Transaction, command: StartMeeting) -> None:

@@ -12,12 +12,14 @@ from bot.services.corrections.timeline import list_history
 from bot.services.decisions.ratification import hold_answer, release_answer
 from bot.services.meetings.ratification_hands import list_hands
 from bot.services.record.confirmation_requests import request_confirmations
+from bot.services.record.confirmers import list_answer_givers
 from bot.services.record.meeting_entries import is_waiting, list_entries, read_held_answer
 from bot.services.record.proxy_doubts import list_awaited_on_answer
 from bot.services.record.ratification_log import build_vote_fields
-from bot.services.record.ratification_roll import asked_at, cast_free_proxies, load_as_held
+from bot.services.record.ratification_roll import asked_at, cast_free_proxies, find_awaited_nominee, load_as_held
 from bot.services.record.ratification_votes import judged_there
 from bot.services.record.rules_input import load_facts
+from bot.services.record.second_person import is_answer_unchecked
 from storage.facts import ItemKind, ItemState, Ratification
 from storage.facts.record_corrections import HowDecided, MissingVote
 
@@ -99,6 +101,8 @@ def _find_question(
         return None
     # An answer that was confirmed later is dated when it was entered.
     entered = next((entry.at for entry in reversed(entries) if entry.at <= closed), None)
+    if entered and item and item.settled_at:  # An entry that replaces another keeps its place in the meeting.
+        entered = item.settled_at
     at = (item and item.settled_at) or closed
     if answer is not None:
         at = entered or tx.answer_given_at(answer)
@@ -154,7 +158,8 @@ def recount_ratification(tx: Transaction, before: Question, after: Question, edi
         if before.waiting is not None and answer != earlier:
             answer = replace(answer, recorded_by=edits.author)
     givers = list_awaited_on_answer(tx, after.decision, answer) if answer and before.waiting is None else {}
-    return replace(_store_answer(tx, before, answer, correction), missing=missing, givers=frozenset(givers.values()))
+    recount = _store_answer(tx, before, answer, correction, is_slip=edits.is_slip)
+    return replace(recount, missing=missing, givers=frozenset(givers.values()))
 
 
 def find_how(answer: Ratification | None) -> HowDecided:
@@ -215,32 +220,46 @@ def _enter_votes(
     return vote if how is HowDecided.REFUSED else cast_free_proxies(vote, cast, unused)
 
 
-def _store_answer(tx: Transaction, question: Question, answer: Ratification | None, correction: str) -> Recount:
-    decision, earlier = question.decision, question.answer
+def _store_answer(
+    tx: Transaction, question: Question, answer: Ratification | None, correction: str, *, is_slip: bool = False
+) -> Recount:
+    """Replace an answer. It waits if the last one did or, after a slip, if it would have when first entered."""
+    decision, earlier, entry = question.decision, question.answer, question.waiting
     if answer == earlier:
         return Recount()
-    data: dict[str, object] = {"meeting": question.asked.meeting.id, "correction": correction}
-    if question.waiting is not None:
-        _replace_entry(tx, question, question.waiting, answer)
+    meeting = load_as_held(tx, question.asked.meeting, question.at if is_slip else None)
+    data: dict[str, object] = {"meeting": meeting.meeting.id, "correction": correction}
+    if entry is not None:
+        tx.answer_meeting_entry(entry.id, tx.act.person, is_correct=False)
+        tx.log(decision.body, "slack:write-up:refused", {"entry": entry.id}, decision=decision.id)
     elif earlier is not None:
         tx.add_ratification(replace(earlier, note="", vote=None, at=tx.now(), voided_by=correction))
         tx.log(decision.body, VOIDED, data, decision=decision.id)
-    if answer is not None and question.waiting is None:
+    must_wait = _needs_confirming(tx, decision, meeting, answer) if is_slip and answer else entry is not None
+    if answer is not None and must_wait:
+        hold_answer(tx, decision, meeting, answer)
+    elif answer is not None:
         tx.add_ratification(answer)
         data |= {"ratified": answer.ratified, "note": None, **build_vote_fields(tx, decision, answer.vote)}
         tx.log(decision.body, "slack:ratification:recorded", data, decision=decision.id)
-    if question.item is not None:
-        state = ItemState.DEFERRED if answer is None else ItemState.DONE
-        tx.update_item(question.item.id, state=state, settled_at=question.item.settled_at or question.at)
+    if entry is not None:
+        release_answer(tx, meeting.meeting, entry, is_correct=False)
+        request_confirmations(tx, entry.meeting)
+    _update_item(tx, meeting, question, is_answered=answer is not None)
     return Recount(is_changed=True)
 
 
-def _replace_entry(tx: Transaction, question: Question, entry: MeetingEntry, answer: Ratification | None) -> None:
-    """Withdraw an answer that is still to be confirmed. The corrected one waits in its place."""
-    decision, meeting = question.decision, load_as_held(tx, question.asked.meeting)
-    tx.answer_meeting_entry(entry.id, tx.act.person, is_correct=False)
-    tx.log(decision.body, "slack:write-up:refused", {"entry": entry.id}, decision=decision.id)
-    if answer is not None:
-        hold_answer(tx, decision, meeting, answer)
-    release_answer(tx, meeting.meeting, entry, is_correct=False)
-    request_confirmations(tx, entry.meeting)
+def _needs_confirming(tx: Transaction, decision: Decision, meeting: MeetingFacts, answer: Ratification) -> bool:
+    is_awaited = find_awaited_nominee(tx, decision, meeting, answer.vote) or list_answer_givers(tx, decision, answer)
+    return bool(is_awaited) or is_answer_unchecked(tx, meeting, answer)
+
+
+def _update_item(tx: Transaction, meeting: MeetingFacts, question: Question, *, is_answered: bool) -> None:
+    """A meeting that is still open can take an unanswered ratification again."""
+    if (item := question.item) is None:
+        return
+    if is_answered or meeting.sitting.closed_at is not None:
+        state = ItemState.DONE if is_answered else ItemState.DEFERRED
+        tx.update_item(item.id, state=state, settled_at=item.settled_at or question.at)
+    else:
+        tx.update_item(item.id, state=ItemState.ACCEPTED, settled_at=None, first_settled_at=None)

@@ -9,6 +9,7 @@ from bot.services.agenda.deferred_parts import pass_on_deferral
 from bot.services.alternates.deputy_votes import find_member_covered
 from bot.services.common.messages import notify, refresh_card, send_confidential_copies
 from bot.services.common.write_ups import find_held_batch, queue_receipts, remove_from_batch
+from bot.services.corrections.ratification_slips import follow_answer_slip
 from bot.services.decisions.casting_vote import ask_presider
 from bot.services.decisions.closing import find_result_recipients
 from bot.services.decisions.matter_interests import apply_interests
@@ -41,6 +42,7 @@ def follow_slip(tx: Transaction, meeting: MeetingFacts, changes: Sequence[Change
     for decision in filter(None, map(tx.decision, sorted(touched))):
         tabled = tx.tabled(decision.id)
         if tabled is None or tabled.meeting != meeting.meeting.id:
+            follow_answer_slip(tx, meeting, decision)
             continue
         tx.discard_unclaimed_messages(decision.id)
         refresh_card(tx, decision)

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 from bot.services.common.write_ups import RECEIPT, SUMMARY
 from bot.services.corrections.business import list_own_votes
 from bot.services.corrections.own_entries import is_own_entry
+from bot.services.corrections.ratification_slips import is_consensus_barred, is_own_answer
 from bot.services.decisions import committed, rescinding
 from bot.services.matters.shared_interests import has_stake
 from bot.services.people.confidence import decision_told
@@ -69,6 +70,8 @@ def _is_own_change(tx: Transaction, meeting: MeetingFacts, change: Change) -> bo
         return is_own_entry(tx, meeting, change)
     if isinstance(change, ResultChange) and change.how is HowDecided.NOT_PUT:
         return not _is_needed_on_record(tx, meeting, change.decision)
+    if isinstance(change, ResultChange) and change.how is HowDecided.AGREED:
+        return not is_consensus_barred(tx, meeting, change.decision)
     return isinstance(change, (*_ABOUT_ONE_DECISION, VotesChange))
 
 
@@ -92,15 +95,10 @@ def _is_open_to_slip(tx: Transaction, meeting: MeetingFacts, decision: Decision,
         return False
     tabled = tx.tabled(decision.id)
     if tabled is None or tabled.meeting != meeting.meeting.id:
-        return _is_ratification_unseen(tx, meeting, decision)
+        return is_own_answer(tx, meeting, decision) and is_batch_unsent(tx, meeting.meeting.id, decision.id)
     if is_altered and (not _is_own_motion(tx, decision) or _is_relied_on(tx, decision)):
         return False
     return not _has_response(tx, decision) and _is_motion_unsent(tx, tabled.meeting, decision)
-
-
-def _is_ratification_unseen(_tx: Transaction, _meeting: MeetingFacts, _decision: Decision) -> bool:
-    """A ratification is announced as soon as it is recorded."""
-    return False
 
 
 def _is_own_motion(tx: Transaction, motion: Decision) -> bool:

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Result
 from bot.services.agenda.coming import update_agendas
 from bot.services.common.messages import announce, list_deputies, list_members, notify, refresh_result
+from bot.services.common.write_ups import list_held_batches
 from bot.services.decisions.committed import ask_committed
 from bot.services.decisions.meeting_denials import apply_earlier_denials
 from bot.services.decisions.presence_counted import tell_ratified
@@ -62,17 +63,30 @@ def record_answer(tx: Transaction, decision: Decision, meeting: Meeting, answer:
         ask_to_rule(tx, load_facts(tx, decision))
     else:
         apply_earlier_denials(tx, decision.id, meeting.id)
-        tell_ratified(tx, decision, meeting, answer)
         facts = load_facts(tx, decision)
         # A refusal has a notice of its own.
         update_signatories(tx, facts, was_stopped=was_stopped if answer.ratified else is_stopped(tx, facts))
-        ask_committed(tx, decision)
-        if not answer.ratified:
-            _send_stop_notices(tx, decision, meeting, meeting.id)
-    refresh_result(tx, decision)
+        announce_answer(tx, decision, meeting, answer)
+    _refresh_unless_held(tx, decision, meeting.id)
     for meeting_id in dict.fromkeys((meeting.id, tx.sitting_now(decision.body) or meeting.id)):
         tick(tx, meeting_id, ItemKind.RATIFICATION, decision.id, answer.at)
     update_agendas(tx, decision.body)
+
+
+def announce_answer(tx: Transaction, decision: Decision, meeting: Meeting, answer: Ratification) -> None:
+    tell_ratified(tx, decision, meeting, answer)
+    ask_committed(tx, decision)
+    if not answer.ratified:
+        corrected = len(tx.status_messages(decision.id, CORRECTED))  # An earlier notice may have been lifted.
+        send_stop_notices(tx, decision, meeting, f"{meeting.id}:{corrected}" if corrected else meeting.id)
+
+
+def _refresh_unless_held(tx: Transaction, decision: Decision, meeting: str) -> None:
+    """Those who take part by email hear of an open meeting's answer in its summary."""
+    if any(decision.id in batch.entries for batch in list_held_batches(tx, decision.body, meeting)):
+        tx.changed(decision=decision.id)
+    else:
+        refresh_result(tx, decision)
 
 
 def hold_answer(tx: Transaction, decision: Decision, meeting: MeetingFacts, answer: Ratification) -> None:
@@ -83,9 +97,9 @@ def hold_answer(tx: Transaction, decision: Decision, meeting: MeetingFacts, answ
         tx, meeting, kind, decision.id, note=answer.note, vote=answer.vote, by=answer.recorded_by, nominee=nominee
     )
     if not answer.ratified:
-        _send_stop_notices(tx, decision, meeting.meeting, entry.id, is_unconfirmed=True)
+        send_stop_notices(tx, decision, meeting.meeting, entry.id, is_unconfirmed=True)
     tick(tx, entry.meeting, ItemKind.RATIFICATION, decision.id, answer.at)
-    _refresh_held_answer(tx, decision)
+    _refresh_held_answer(tx, decision, entry.meeting)
 
 
 def release_answer(tx: Transaction, meeting: Meeting, entry: MeetingEntry, *, is_correct: bool) -> None:
@@ -99,11 +113,11 @@ def release_answer(tx: Transaction, meeting: Meeting, entry: MeetingEntry, *, is
         record_answer(tx, decision, meeting, replace(answer, at=tx.now(), waits=waits))
     elif not is_correct:
         lift_stop_notices(tx, decision)
-    _refresh_held_answer(tx, decision)
+    _refresh_held_answer(tx, decision, entry.meeting)
 
 
-def _refresh_held_answer(tx: Transaction, decision: Decision) -> None:
-    refresh_result(tx, decision)
+def _refresh_held_answer(tx: Transaction, decision: Decision, meeting: str) -> None:
+    _refresh_unless_held(tx, decision, meeting)
     update_agendas(tx, decision.body)
 
 
@@ -116,7 +130,7 @@ def _list_stopped(tx: Transaction, decision: Decision) -> list[str]:
     return sorted(people)
 
 
-def _send_stop_notices(
+def send_stop_notices(
     tx: Transaction, decision: Decision, meeting: Meeting, occasion: str, *, is_unconfirmed: bool = False
 ) -> None:
     """Tell the channel and everyone who could act on a decision to stop. Each is told once for each `occasion`."""

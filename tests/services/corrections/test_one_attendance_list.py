@@ -98,3 +98,14 @@ async def test_the_vote_of_someone_who_was_added_to_the_list_is_asked_for(world)
 async def test_it_is_not_final_once_the_write_up_starts_with_too_few(world):
     _, decision = await answer_then_start(world, SEATS[:6], SEATS[:5])
     assert await get_result(world, decision) != RATIFIED
+
+
+@pytest.mark.parametrize(
+    ("reported", "listed"), [(SEATS[:6], SEATS[:9]), (SEATS[:7], SEATS[:6]), (SEATS[:6], (*SEATS[:5], SEATS[6]))]
+)
+async def test_it_follows_the_list_with_which_the_write_up_starts(world, tmp_path, reported, listed):
+    meeting, decision = await answer_then_start(world, reported, listed)
+    assert await list_present(world, decision) == set(listed)
+    assert set(await world.look(lambda tx: tx.present_seats(meeting))) == set(listed)
+    assert await get_result(world, decision) == RATIFIED
+    assert await audit(world, tmp_path) == ""

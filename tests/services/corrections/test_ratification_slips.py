@@ -1,0 +1,106 @@
+"""The recorder changes or removes her own answer on a ratification, until someone has been sent it."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.rules.facts.record import Choice, Ruling
+from bot.services.common.write_ups import MAX_HOLD
+from bot.services.record.confirmation_requests import WRITE_UP_REQUEST
+from storage.facts import ItemState
+from storage.facts.record_corrections import HowDecided, ResultChange
+from tests.services import past_meeting_world as past
+from tests.services.corrections.correcting import LEAD, confirm, draft, list_told, save, voted
+from tests.services.meetings.test_following import signs
+from tests.services.meetings.test_past_meetings import carry_vote, record_ratification
+from tests.services.meetings.test_ratification_interests import item_of, records
+from tests.services.meetings.test_ratification_roll import carry, convene, give_proxies
+from tests.services.secrecy.months import accepted
+from tests.services.world import SECRETARY, SIGNATORY
+from tests.services.write_up_world import audit, finish_meeting, get_result
+
+TRACES = ("result-corrected", "correction-request", "record-corrected", "write-up-refused")
+
+
+async def enter_answer(world, *, ruling=None, proxies=(), **answer):
+    """The Lead records the answer of ten members. Ratifying spending by a vote needs nine (clause 3.2.4)."""
+    decision, meeting = await carry(world, ruling)
+    await give_proxies(world, meeting, *proxies)
+    await convene(world, meeting, 10)
+    accepted(await records(world, decision, **answer))
+    return meeting, decision
+
+
+async def is_slip(world, meeting, decision, how=HowDecided.NOT_PUT, by=LEAD):
+    return accepted(await draft(world, meeting, ResultChange(decision=decision, how=how), by)).is_saved
+
+
+async def assert_no_trace(world, tmp_path):
+    assert not [row["kind"] for row in await world.parcels() if row["kind"] in TRACES]
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_a_removed_answer_can_be_entered_again(either, tmp_path):
+    meeting, decision = await enter_answer(either)
+    assert await is_slip(either, meeting, decision)
+    assert await get_result(either, decision) == ("carried", "ratification", "signature")
+    assert (await item_of(either, meeting)).state is ItemState.ACCEPTED
+    assert await list_told(either, "write-up-receipt") == await list_told(either, "write-up-summary") == []
+    accepted(await records(either, decision, voted=True, against=("gp",)))
+    await finish_meeting(either, meeting)
+    assert await get_result(either, decision) == ("carried", "signature")
+    await assert_no_trace(either, tmp_path)
+
+
+@pytest.mark.parametrize(
+    ("ruling", "proxies", "is_ratified"),
+    [(None, (), True), (Ruling.WITHDRAW, (), False), (Ruling.WITHDRAW, (Choice.FOR,), True)],
+)
+async def test_a_changed_vote_is_counted_and_announced_as_usual(world, tmp_path, ruling, proxies, is_ratified):
+    meeting, decision = await enter_answer(world, ruling=ruling, proxies=proxies, voted=True)
+    receipts = sorted(await list_told(world, "write-up-receipt"))
+    assert accepted(await draft(world, meeting, voted(decision, gp="against"), LEAD)).is_saved
+    assert (await get_result(world, decision))[0] == ("carried" if is_ratified else "not-ratified")
+    assert (SIGNATORY in await list_told(world, "not-ratified")) is not is_ratified
+    assert sorted(await list_told(world, "write-up-receipt")) == receipts
+    await assert_no_trace(world, tmp_path)
+
+
+async def test_a_refusal_has_been_sent_so_it_is_corrected_while_the_meeting_is_open(world, tmp_path):
+    meeting, decision = await enter_answer(world, ratified=False)
+    assert not await is_slip(world, meeting, decision)
+    assert not await is_slip(world, meeting, decision, by=SECRETARY)
+    assert accepted(await save(world, meeting)).is_waiting
+    accepted(await confirm(world, meeting))
+    accepted(await records(world, decision, ratified=False))
+    assert (await list_told(world, "not-ratified")).count(SIGNATORY) == 2
+    assert (await item_of(world, meeting)).state is ItemState.DONE
+    assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize("reason", ["announced", "signed", "another's"])
+async def test_an_answer_that_is_not_hers_alone_is_no_slip(world, reason):
+    meeting, decision = await enter_answer(world)
+    if reason == "announced":
+        world.now += MAX_HOLD
+    if reason == "signed":
+        accepted(await signs(world, decision))
+    assert not await is_slip(world, meeting, decision, by=SECRETARY if reason == "another's" else LEAD)
+
+
+async def test_a_slip_cannot_make_a_consensus_over_a_proxy_against(world):
+    meeting, decision = await enter_answer(world, proxies=(Choice.AGAINST,), voted=True)
+    assert not await is_slip(world, meeting, decision, HowDecided.AGREED)
+
+
+@pytest.mark.parametrize(("how", "requests"), [(HowDecided.REFUSED, 1), (HowDecided.NOT_PUT, 0)])
+async def test_the_second_person_is_asked_only_about_the_answer_that_remains(world, tmp_path, how, requests):
+    await past.set_up(world)
+    decision = await carry_vote(world)
+    meeting = await past.write_up(world)
+    accepted(await record_ratification(world, decision))
+    assert await is_slip(world, meeting, decision, how, SECRETARY)
+    assert await world.look(lambda tx: tx.ratification(decision)) is None
+    assert len(await list_told(world, WRITE_UP_REQUEST)) == requests
+    assert bool(await list_told(world, "not-ratified")) is bool(requests)
+    await assert_no_trace(world, tmp_path)
