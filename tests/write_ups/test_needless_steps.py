@@ -38,21 +38,21 @@ async def test_agreement_is_preset_only_for_a_new_motion(tmp_path):
 
 
 async def test_a_second_decision_is_asked_about_only_if_it_may_replace_the_first(tmp_path):
-    async with open_write_up(tmp_path, AGENDA, has_signatory=True, part_two={"Parks": "Tenders"}) as (_, screen):
+    async with open_write_up(tmp_path, AGENDA, part_two={"Parks": "Tenders"}) as (_, screen):
         await start(screen)
         await screen.tap_row("Parks", "Record interest")
         await screen.submit(member=CAT, kind="Personal", nature="Lives next door", ruling="Left the room")
         await screen.add_decision("Parks", "That the gate be painted.")
-        await screen.add_decision("Parks", "That a swing be bought.", amount="100")
+        await screen.add_decision("Parks", "That dogs be kept on leads.")
         assert "Decision recorded." in screen.text
 
         await screen.tap_row("Parks", "Decision")
         assert "replace or rescind" in str(screen.field("next"))
         await screen.submit(next="put", text="That the gate be oiled instead.")
         assert any("gate be painted" in option for option in screen.options("replaces"))
-        for text, cost in (("That a slide be bought.", "200"), ("That the gate be painted.", ""), ("Rescind it.", "")):
+        for text in ("That the gate be painted.", "That the rule on dogs be rescinded."):
             await screen.press("console.discuss")
-            await screen.submit(next="agreed", text=text, amount=cost)
+            await screen.submit(next="agreed", text=text)
             assert screen.field("replaces"), text
 
 

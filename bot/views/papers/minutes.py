@@ -324,7 +324,7 @@ def _list_corrections(brief: MeetingBrief, words: Words) -> list[Part]:
 def _describe_next_meeting(brief: MeetingBrief, words: Words) -> list[Part]:
     following = brief.minuted.next
     if following is None:
-        return []
+        return [_make_sentence("paper-next-none", words)]
     moment, venue = describe_moment(following.held_at, following.zone, words), brief.minuted.next_venue
     if venue:
         moment = words.say("minute-next-venue", moment=moment, venue=linked(own(venue, PLACE_LIMIT)))

@@ -25,7 +25,10 @@ EN, CY = words("en"), words("cy")
 
 def test_minutes_begin_with_attendance_have_no_summary_or_contents_and_end_with_where_to_sign():
     paper = minutes.minutes(at.closed(), EN)
-    assert headings(paper) == ["Attendance", "Business", "Actions", "Financial log", "Corrections", "Approval"]
+    assert headings(paper) == [
+        "Attendance", "Business", "Actions", "Financial log", "Corrections",
+        "Date of next meeting", "Approval",
+    ]  # fmt: skip
     assert headings(paper, 2)[0] == "1. Declarations of interest"
     assert (paper.contents, agenda.pack(at.closed(), EN).contents) == ("", "Contents")
     note = list(lines(minutes.note(at.closed(), EN)))
@@ -144,10 +147,9 @@ def test_where_nothing_was_on_the_agenda_each_section_says_so():
     told = list(lines(minutes.minutes(dataclasses.replace(at.closed(), items=(), actions=()), EN)))
     for nothing in (
         "There were no items on the agenda.", "No actions were agreed, and none remain open.",
-        "There were no spending decisions.",
+        "There were no spending decisions.", "To be confirmed.",
     ):  # fmt: skip
         assert nothing in told
-    assert not any("Date of next meeting" in line for line in told), "Quorate has no later meeting"
 
 
 def test_the_pack_leads_to_each_paper_by_its_title():
