@@ -79,6 +79,9 @@ class Database:
         rows = self._connection.execute('SELECT kind, "to", data FROM outbox ORDER BY number')
         return [(kind, to, json.loads(data)) for kind, to, data in rows]
 
+    def list_message_keys(self) -> list[str]:
+        return [key for (key,) in self._connection.execute("SELECT key FROM outbox ORDER BY number")]
+
     def read(self, person: str = "") -> Transaction:
         """Return a read-only transaction, which is valid until the next service runs."""
         connection = BatchReadConnection(self._connection, self._dialect, self._known)

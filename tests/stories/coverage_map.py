@@ -12,7 +12,8 @@ _STORIES = {
     """,
     "test_every_act_around_a_meeting_is_done_on_the_page": """
         agenda.paper agenda.paper+ agenda.papers-out abstain.ask abstain.ask+ /acting /actions /agenda /here /invite /meeting /minutes /run
-        console.agenda console.agenda+ console.declare console.declare+ console.defer console.everyone
+        console.agenda console.agenda+ console.declare console.declare+
+        console.change-interest console.change-interest+ meeting.mistake console.defer console.everyone
         console.hands console.others console.supporters meeting.run+ notes console.motion
         action.done agenda.add agenda.add+ agenda.agree agenda.confidential agenda.confidential+ agenda.leave-out agenda.show call.date
         alternate.not-sent item.conflict item.rule.speak mandate.accept meeting.acting meeting.acting+

@@ -10,6 +10,7 @@ from importlib import import_module
 from pathlib import Path
 from pkgutil import iter_modules
 
+from bot.evidence.verifier import log
 from storage.proof import phrases
 from tests.write_ups import checks
 from tests.write_ups.corrected import compare_corrected_with_right
@@ -23,7 +24,8 @@ STORY_CHECKS = [module.name for module in iter_modules(checks.__path__) if not m
 def compare(check: str, seed: int, folder: Path) -> tuple[list[str], dict]:
     if check in STORY_CHECKS:
         story = make_story(seed)
-        return [story.meeting.committee.name], import_module(f"{checks.__name__}.{check}").compare(story)
+        differences = import_module(f"{checks.__name__}.{check}").compare(story)
+        return ([], {}) if differences is None else ([story.meeting.committee.name], differences)
     if check == "corrected":
         return compare_corrected_with_right(seed, folder)
     meeting = make_meeting(seed)
@@ -38,7 +40,7 @@ def main() -> int:
     options, failures, compared, tried = parser.parse_args(), 0, 0, Counter()
     seed = options.seed
     if options.check in STORY_CHECKS:
-        phrases.ROUNDS = 1  # Verification codes are slow on purpose, and these checks compare none.
+        phrases.ROUNDS = log.ROUNDS = 1  # Verification codes are slow on purpose, and these checks compare none.
     with tempfile.TemporaryDirectory() as folder:
         while compared < options.meetings:
             try:

@@ -41,7 +41,7 @@ def compare_corrected_with_right(seed: int, folder: Path) -> tuple[list[str], di
         return [], {}
     Corrector(entry, truth).correct()
     _record_nothing_spent(entry)
-    problems = _verify(entry, folder)
+    problems = run_verifiers(entry, folder)
     corrected = read_record(entry)
     right = read_record(enter_meeting(truth, gap))
     del corrected["confirmed returns"], right["confirmed returns"]  # A confirmed log keeps its slips.
@@ -71,7 +71,7 @@ def _record_nothing_spent(entry: Entry) -> None:
         entry.require(record_committed, RecordCommitted, SECRETARY, decision=decision.id, amount="0")
 
 
-def _verify(entry: Entry, folder: Path) -> str:
+def run_verifiers(entry: Entry, folder: Path) -> str:
     tx, out, path = entry.database.read(), io.StringIO(), folder / "evidence.zip"
     path.write_bytes(bundled(tx, BundleQuery(act=tx.act, body=entry.body)))
     status = auditor.verify(str(path), (), None, (), out)

@@ -252,11 +252,11 @@ def describe_motion(motion: Motion) -> dict[str, str]:
     }
 
 
-def record_hands(entry: Entry, decision: str, shown: dict[str, str]) -> None:
+def record_hands(entry: Entry, decision: str, shown: dict[str, str], recorder: str = "") -> None:
     database = entry.database
     answers = {hand.key: shown[hand.key] for hand in read_hands(database, decision, SECRETARY)}
     exceptions = {seat: answer for seat, answer in answers.items() if answer != "for"}
     hands = enter_hands(database, decision, "for", exceptions)
-    entry.attempt(record_show_of_hands, RecordHands, entry.presider, decision=decision, entered=hands)
+    entry.attempt(record_show_of_hands, RecordHands, recorder or entry.presider, decision=decision, entered=hands)
     if database.read().decision(decision).state is DecisionState.OPEN:
-        entry.require(close_vote, CloseVote, entry.presider, decision=decision, asked=True)
+        entry.require(close_vote, CloseVote, recorder or entry.presider, decision=decision, asked=True)

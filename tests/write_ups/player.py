@@ -35,6 +35,9 @@ NEXT_MEETING = {"kind": "ordinary", "date": "2027-07-15", "time": "14:00", "plac
 class Player:
     """Enters one story. Playing it discards whatever was last entered for that committee."""
 
+    recorder = ""
+    """Who enters each show of hands, if not the person in the chair."""
+
     def __init__(self, story: Story) -> None:
         self.story = story
         self.items: dict[str, str] = {}
@@ -113,12 +116,13 @@ class Player:
             return
         self.motions[motion.subject] = put.decision
         if motion.hands is not None:
-            record_hands(self.entry, put.decision, motion.hands)
+            record_hands(self.entry, put.decision, motion.hands, self.recorder)
+        self.break_tie(put.decision)
+
+    def break_tie(self, decision: str) -> None:
         tx = self.entry.database.read()
-        if is_waiting_tie(ended(tx, tx.decision(put.decision))):
-            self.entry.require(
-                record_casting_vote, RecordCastingVote, SECRETARY, decision=put.decision, choice=Choice.FOR
-            )
+        if is_waiting_tie(ended(tx, tx.decision(decision))):
+            self.entry.require(record_casting_vote, RecordCastingVote, SECRETARY, decision=decision, choice=Choice.FOR)
 
     def submit(self, service, command_class, /, **form):
         """Submit a form as the secretary until it has no more questions. Return None if it is refused."""

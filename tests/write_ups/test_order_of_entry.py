@@ -45,24 +45,23 @@ async def test_an_interest_that_is_entered_after_its_decision_asks_which_came_fi
         assert ("left the room" in minute, "afterwards" in minute) == (when == "before", when == "after")
 
 
-async def test_a_missed_tick_is_not_a_late_arrival(tmp_path):
+@pytest.mark.parametrize("is_decided", [False, True])
+async def test_a_missed_tick_is_not_a_late_arrival(tmp_path, is_decided):
     async with open_write_up(tmp_path, AGENDA) as (council, screen):
         await start(screen, CAT)
         await screen.tap_row("Declarations", "None declared")
-        assert "Attendance saved." in await screen.fill_in("meeting.attendance", from_start=[CAT])
+        if is_decided:
+            await screen.add_decision("Budget", "That the precept be unchanged.")
+        await screen.press("meeting.attendance")
+        await screen.choose("mistake", CAT)
+        await screen.submit(state="Present")
+        if is_decided:
+            (vote,) = (block["block_id"] for block in screen.view["blocks"] if block["type"] == "input")
+            await screen.submit(**{vote: "For"})
         await screen.add_decision("Roads", "That the verge be cut.")
         await close(screen, untouched="Dealt with")
         minutes = (await read_record(council)).part_one
         assert (minutes.count(CAT), "from item" in minutes, "Apologies: " in minutes) == (1, False, False)
-
-
-async def test_a_missed_tick_that_needs_a_correction_says_what_was_saved(tmp_path):
-    async with open_write_up(tmp_path, AGENDA) as (_, screen):
-        await start(screen, CAT)
-        await screen.add_decision("Roads", "That the verge be cut.")
-        shown = await screen.fill_in("meeting.attendance", from_start=[CAT])
-        assert "Attendance saved, but" in shown
-        assert "Nothing was recorded" not in shown
 
 
 async def test_one_request_covers_a_motion_that_was_entered_before_the_minutes(tmp_path):

@@ -16,10 +16,12 @@ from bot.handlers.core.meeting_answers import (
 )
 from bot.handlers.core.stored_minutes import backdate_arrivals_and_store
 from bot.handlers.core.typed_people import describe_typed_address, run_for_person
+from bot.handlers.meetings.correcting import open_entry
 from bot.services.console.reading import read_console
 from bot.services.console.steps import Stage
 from bot.services.corrections.late_entries import BackdateArrivals
-from bot.services.meetings.attendance import NoteActing, Noted, NoteOthers, note_acting, note_others
+from bot.services.corrections.mistaken_ticks import save_attendance
+from bot.services.meetings.attendance import NoteActing, Noted, NoteOthers, note_acting
 from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.everybody import NobodyDeclares, NoteEverybody, nobody_declares, note_everybody
 from bot.services.meetings.recorded_nominations import RecordNomination, record_nomination
@@ -68,7 +70,7 @@ async def note_attendance(desk: HandlerContext, tap: Interaction) -> Answer:
     seats |= dict.fromkeys(present - was_present - arriving, "present")
     _, never_there = _read_ticked(tap, NEVER_THERE)
     seats |= {seat.removeprefix(DEPUTY): "expected" for seat in never_there - away}
-    result = await desk.run(note_others, NoteOthers(act=tap.act, meeting=tap.value, seats=seats))
+    result = await desk.run(save_attendance, NoteOthers(act=tap.act, meeting=tap.value, seats=seats))
     doubts = result.doubts if isinstance(result, Noted) else ()
     for value in sorted(arriving):
         if not isinstance(result, Noted):
@@ -79,7 +81,7 @@ async def note_attendance(desk: HandlerContext, tap: Interaction) -> Answer:
     done = "attendance-done"
     if from_start and isinstance(result, Noted):
         act = replace(tap.act, request=f"{tap.act.request}:{FROM_START}")
-        reason = (await desk.words(tap)).say("attendance-missed.reason")
+        reason = (await desk.words(tap)).say("attendance-missed-reason")
         command = BackdateArrivals(act=act, meeting=tap.value, seats=tuple(sorted(from_start)), reason=reason)
         if not isinstance(await desk.run(backdate_arrivals_and_store, command), Noted):
             done = "attendance-done.from-now"
@@ -92,6 +94,11 @@ async def note_attendance(desk: HandlerContext, tap: Interaction) -> Answer:
     return await respond_to_meeting_form(desk, tap, result, done)
 
 
+async def open_correction(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Open the correction of the attendance of the person who was just chosen."""
+    return await open_entry(desk, replace(tap, value=tap.entered("mistake"))) if tap.entered("mistake") else None
+
+
 async def _settle_departures(desk: HandlerContext, tap: Interaction) -> Answer:
     """Save who really left. A deputy who was never there is already left out, and their member's entry must stay."""
     fields = (block["block_id"] for block in tap.view["blocks"] if block["block_id"].startswith(DEPARTURE))
@@ -99,7 +106,7 @@ async def _settle_departures(desk: HandlerContext, tap: Interaction) -> Answer:
     departed = tuple(value.removeprefix(DEPUTY) for value, answer in answers.items() if answer == "left")
     never_there = (value for value, answer in answers.items() if answer == NEVER_THERE)
     seats = {value: "expected" for value in never_there if not value.startswith(DEPUTY)}
-    result = await desk.run(note_others, NoteOthers(act=tap.act, meeting=tap.value, seats=seats, departed=departed))
+    result = await desk.run(save_attendance, NoteOthers(act=tap.act, meeting=tap.value, seats=seats, departed=departed))
     return await respond_to_meeting_form(desk, tap, result, "attendance-done")
 
 
@@ -158,6 +165,7 @@ async def on_nomination(desk: HandlerContext, tap: Interaction) -> Answer:
 
 ACTIONS = {
     "meeting.nomination": on_nomination,
+    "meeting.mistake": open_correction,
     "meeting.everybody": everybody,
     "meeting.nobody-declares": nobody,
     "meeting.attendance": _make_people_form_opener(views.attendance, "attendance"),

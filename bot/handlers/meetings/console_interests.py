@@ -2,19 +2,29 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+from functools import partial
+
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.meeting_answers import make_meeting_handler, refresh_parent_modal, respond_to_meeting_form
+from bot.handlers.core.meeting_answers import (
+    make_meeting_handler,
+    open_meeting_modal,
+    refresh_parent_modal,
+    respond_to_meeting_form,
+)
 from bot.handlers.core.stored_minutes import backdate_interest_and_store
+from bot.handlers.meetings.correcting import respond_to_draft
 from bot.handlers.votes.declaring import render_declaration
 from bot.rules.facts.record import Ruling
 from bot.services.conflicts.declaration_options import DeclarationQuery
 from bot.services.conflicts.recording import InterestRecorded, RecordInterest, record_interest
 from bot.services.console.commands import AskToDeclare, ask_to_declare
 from bot.services.corrections.drafts import CorrectionsSaved
+from bot.services.corrections.interest_changes import ChangeInterest, change_interest
 from bot.services.corrections.late_entries import BackdateInterest
 from bot.text import person
-from bot.views.console.interest_form import BEFORE, WHEN, render_declarer, render_when
+from bot.views.console.interest_form import BEFORE, NONE, WHEN, render_change, render_declarer, render_when
 from bot.views.people.declaration_form import MEETING
 
 
@@ -56,6 +66,26 @@ async def _submit_when(desk: HandlerContext, tap: Interaction) -> Answer:
     return await respond_to_meeting_form(desk, tap, result, key, who=person(member))
 
 
+async def open_change(desk: HandlerContext, tap: Interaction) -> Answer:
+    meeting, _, conflict = tap.value.partition(" ")
+    await open_meeting_modal(desk, replace(tap, value=meeting), partial(render_change, conflict=conflict), "item")
+    return None
+
+
+async def submit_change(desk: HandlerContext, tap: Interaction) -> Answer:
+    meeting, _, conflict = tap.value.partition(" ")
+    command = ChangeInterest(
+        act=tap.act,
+        conflict=conflict,
+        item=tap.entered("item"),
+        person=tap.entered("member"),
+        kind=tap.entered("kind"),
+        nature=tap.entered("nature"),
+        ruling=None if tap.entered("ruling") == NONE else Ruling(tap.entered("ruling")),
+    )
+    return await respond_to_draft(desk, tap, await desk.run(change_interest, command), meeting)
+
+
 def _choose_confirmation(result: InterestRecorded, recorder: str) -> str:
     if result.asked not in (None, recorder):
         return "console-interest-done.waiting"
@@ -72,5 +102,5 @@ async def choose_declarer(desk: HandlerContext, tap: Interaction) -> Answer:
     return await respond_to_meeting_form(desk, tap, result, "console-declare-asked", who=person(member))
 
 
-ACTIONS = {"console.declare": make_meeting_handler(render_declarer, "item")}
-VIEWS = {"console.declare": submit_interest}
+ACTIONS = {"console.declare": make_meeting_handler(render_declarer, "item"), "console.change-interest": open_change}
+VIEWS = {"console.declare": submit_interest, "console.change-interest": submit_change}

@@ -118,6 +118,11 @@ async def submit_change(desk: HandlerContext, tap: Interaction) -> Answer:
     if call is None:  # The form has not filled in yet, or the reader may no longer use it.
         return {"response_action": "update", "view": await _render(desk, tap, meeting, kind, tap.all_entered)}
     result = call if isinstance(call, FieldErrors) else await desk.run(*call)
+    return await respond_to_draft(desk, tap, result, meeting)
+
+
+async def respond_to_draft(desk: HandlerContext, tap: Interaction, result: object, meeting: str) -> Answer:
+    """Close the form if its change was a slip. Otherwise go on to any missing votes, or the preview."""
     if isinstance(result, Drafted) and result.is_saved:
         return await respond_to_meeting_form(desk, tap, result, "slip-changed", meeting)
     if isinstance(result, Drafted):

@@ -76,10 +76,14 @@ def _read_attendance(tap: Interaction, options: Options) -> Change | None:
     attender = next((row for row in options.attendance if get_key(row) == tap.entered("subject")), None)
     if attender is None or not _is_filled_in(tap, "state"):
         return None
-    if (state := PresenceState(tap.entered("state"))) is not PresenceState.PRESENT:
+    if (state := PresenceState(tap.entered("state"))) not in (PresenceState.PRESENT, PresenceState.LEFT):
         return AttendanceChange(seat=attender.seat, person=attender.person, state=state)
     missed = _read_list(tap, "missed")
-    return AttendanceChange(seat=attender.seat, person=attender.person, state=attender.arrives_as, missed=missed)
+    is_open = any(row.has_left is not None for row in options.attendance)
+    has_left = state is PresenceState.LEFT if is_open else None
+    return AttendanceChange(
+        seat=attender.seat, person=attender.person, state=attender.arrives_as, missed=missed, has_left=has_left
+    )
 
 
 def _read_interest(tap: Interaction, _options: Options) -> Change | None:

@@ -22,9 +22,8 @@ def list_held_receipts(tx: Transaction, meeting: str) -> list[HeldMessage]:
 
 def is_unsent(tx: Transaction, entry: ItemConflict) -> bool:
     """Return whether the actor recorded an interest, and no one has yet been sent anything about it."""
-    own = {row.key for row in list_held_receipts(tx, entry.meeting) if row.data["recorded_by"] == tx.act.person}
-    queued = {row.key for row in tx.meeting_messages(entry.meeting) if row.data.get("conflict") == entry.id}
-    return bool(queued) and queued <= own
+    queued = [row for row in tx.lock_messages(meeting=entry.meeting) if row.data.get("conflict") == entry.id]
+    return bool(queued) and all(row.is_held and row.data.get("recorded_by") == tx.act.person for row in queued)
 
 
 def discard_receipts(tx: Transaction, entry: ItemConflict) -> None:

@@ -9,13 +9,17 @@ from bot.rules.conduct.support import check_named_support, seconders
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel, Ruling
 from bot.rules.terms.interests import KINDS
+from bot.services.agenda.order import is_listed
 from bot.services.common.fields import REASON_LIMIT, check_words
+from bot.services.common.permissions import not_met
 from bot.services.corrections.applying import list_taken_order
 from bot.services.corrections.interests import find_seat, list_declared
 from bot.services.corrections.options import list_attendance, list_business, list_open_items
 from bot.services.corrections.timeline import load_timeline
 from bot.services.matters.headings import add_related
+from bot.services.meetings.mistaken_hands import has_voted_personally
 from bot.services.meetings.tabling import is_fully_named
+from bot.services.people.at_meeting import open_at
 from bot.services.people.confidence import is_item_hidden
 from bot.services.people.stays import ARRIVED
 from storage.facts import ItemKind, ItemState
@@ -49,7 +53,8 @@ def check_change(tx: Transaction, meeting: MeetingFacts, change: Change) -> _Err
         case ChairChange():
             return _check_chair(tx, meeting, change)
         case InterestChange():
-            return _check_interest(tx, meeting, change)
+            seat = find_seat(tx, meeting, change.person)
+            return _check_interest(tx, meeting, change) or _check_open_votes(tx, meeting, "member", seat)
         case ResultChange():
             return _check_result(tx, meeting, change)
         case SupportChange():
@@ -77,16 +82,27 @@ def _check_attendance(tx: Transaction, meeting: MeetingFacts, change: Attendance
         return {"guest": error} if error else {}
     if current is None or (change.state in ARRIVED and change.state is not current.arrives_as):
         return _error("person", "correction-not-listed")
-    if not set(change.missed) < set(items) or (change.missed and change.state not in ARRIVED):
+    has_attended = set(change.missed) != set(items) or (change.has_left is False and meeting.sitting.closed_at is None)
+    if not (has_attended and set(change.missed) <= set(items)) or (change.missed and change.state not in ARRIVED):
         return _error("missed", "correction-missed")
-    return (
-        _error("state", UNCHANGED) if (change.state, set(change.missed)) == (current.state, set(current.missed)) else {}
-    )
+    is_same = (change.state, set(change.missed)) == (current.state, set(current.missed))
+    if is_same and change.has_left in (None, current.has_left):
+        return _error("state", UNCHANGED)
+    return _check_open_votes(tx, meeting, "state", change.seat)
+
+
+def _check_open_votes(tx: Transaction, meeting: MeetingFacts, field: str, seat: str) -> _Errors:
+    """A recount protects members' own votes only once they have closed. The chair can't be emptied during one."""
+    for vote in open_at(tx, meeting.meeting.id):
+        voters = (ballot.cast_by for ballot in tx.ballots(vote.id) if ballot.seat == seat)
+        if seat == meeting.chair_seat or any(has_voted_personally(tx, vote, voter) for voter in voters):
+            return {field: not_met(meeting.terms, "vote-still-open", "meeting", ref=vote.ref)}
+    return {}
 
 
 def _check_chair(tx: Transaction, meeting: MeetingFacts, change: ChairChange) -> _Errors:
-    is_listed = set(change.items) <= set(load_timeline(tx, meeting).items)
-    if not is_listed or meeting.holders.get(change.seat) is None or not may_take_chair(meeting.terms, change.seat):
+    was_taken = set(change.items) <= set(load_timeline(tx, meeting).items)
+    if not was_taken or meeting.holders.get(change.seat) is None or not may_take_chair(meeting.terms, change.seat):
         return _error("seat", "correction-not-listed")
     chairs = {entry.seat for entry in tx.chairings(meeting.meeting.id)} | {meeting.sitting.presiding}
     return _error("seat", UNCHANGED) if not change.items and chairs == {change.seat} else {}
@@ -94,6 +110,8 @@ def _check_chair(tx: Transaction, meeting: MeetingFacts, change: ChairChange) ->
 
 def _check_interest(tx: Transaction, meeting: MeetingFacts, change: InterestChange) -> _Errors:
     taken = add_related(tx.items(meeting.meeting.id), load_timeline(tx, meeting).items)
+    if meeting.sitting.closed_at is None:
+        taken |= {item.id for item in tx.items(meeting.meeting.id) if is_listed(item)}
     item = tx.item(change.item) if change.item in taken else None
     if (
         item is None

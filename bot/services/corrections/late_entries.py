@@ -2,24 +2,22 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
-from bot.services.agenda.declarations import answered_seats, declarations_item
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.corrections.applying import preview_corrections
-from bot.services.corrections.drafts import CorrectionsSaved
+from bot.services.corrections.drafts import CorrectionsSaved, build_draft
 from bot.services.corrections.interests import list_declared
 from bot.services.corrections.timeline import list_entries
 from bot.services.corrections.waiting import enter_corrections, list_waiting
 from bot.services.meetings.attendance import noted
 from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
-from storage.facts import ItemState, PresenceState
-from storage.facts.around_meetings import NothingDeclared
-from storage.facts.record_corrections import AttendanceChange, CorrectionState, InterestChange, RecordCorrection
+from storage.facts import PresenceState
+from storage.facts.record_corrections import AttendanceChange, InterestChange, RecordCorrection
 
 if TYPE_CHECKING:
     from bot.services.meetings.attendance import Noted
@@ -70,7 +68,7 @@ def backdate_interest(
 def backdate_arrivals(
     tx: Transaction, command: BackdateArrivals, store_copies: StoreCopies | None = None
 ) -> Noted | Refusal:
-    """Record members as present for every item so far.
+    """Record members as present for every item so far, for an attendance form from before the upgrade.
 
     It is refused if it would wait for votes or for someone's word, because attendance can still change meanwhile.
     """
@@ -92,7 +90,6 @@ def backdate_arrivals(
     if states & {PresenceState.LEFT, PresenceState.ACTING} or not _can_apply_now(tx, meeting, drafts):
         return refuse_at(tx, "attendance", not_met(meeting.terms, "arrival-needs-correction", "meeting"), meeting)
     enter_corrections(tx, meeting, drafts, store_copies)
-    _include_in_declarations(tx, meeting, members)
     return noted(tx, meeting)
 
 
@@ -106,28 +103,5 @@ def _can_apply_now(tx: Transaction, meeting: MeetingFacts, drafts: list[RecordCo
     return not needs_more and not list_waiting(tx, meeting.meeting.id)
 
 
-def _include_in_declarations(tx: Transaction, meeting: MeetingFacts, members: dict[str, str]) -> None:
-    """If everyone else present was recorded as having answered on declarations, that covered these members too."""
-    ident, item, answered = meeting.meeting.id, declarations_item(tx, meeting), answered_seats(tx, meeting)
-    silent = sorted((meeting.there.keys() & meeting.holders.keys()) - answered)
-    if item is None or item.state is not ItemState.DONE or not silent or not members.keys() >= set(silent):
-        return
-    for seat in silent:
-        tx.add_nothing_declared(
-            NothingDeclared(team=tx.team, id=tx.new_id(), meeting=ident, seat=seat, person=members[seat], at=tx.now())
-        )
-    tx.log(meeting.body.id, "slack:meeting:nobody-declares", {"meeting": ident, "of_seats": silent})
-
-
 def _make_draft(tx: Transaction, meeting: MeetingFacts, change: Change, reason: str) -> RecordCorrection:
-    return RecordCorrection(
-        team=tx.team,
-        id=tx.new_id(),
-        body=meeting.body.id,
-        meeting=meeting.meeting.id,
-        author=tx.act.person,
-        change=change,
-        state=CorrectionState.DRAFT,
-        reason=reason,
-        at=tx.now(),
-    )
+    return replace(build_draft(tx, meeting.meeting, change), reason=reason)

@@ -41,6 +41,8 @@ class Attender:
     arrives_as: PresenceState
     state: PresenceState
     missed: tuple[str, ...] = ()
+    has_left: bool | None = None
+    """None unless they attended a meeting that is still open."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -79,6 +81,7 @@ def list_attendance(tx: Transaction, meeting: MeetingFacts) -> list[Attender]:
         *tx.attendees(meeting.body.id).items(),
         *((entry.seat, entry.person) for entry in list_history(tx, meeting.meeting.id) if entry.state in ARRIVED),
     ]
+    is_open = meeting.sitting.closed_at is None
     attenders = []
     for seat, person in dict.fromkeys(people):
         in_seat = PresenceState.PRESENT if holders.get(seat) == person else PresenceState.ACTING
@@ -87,9 +90,14 @@ def list_attendance(tx: Transaction, meeting: MeetingFacts) -> list[Attender]:
         attended = {item for item, entry in timeline.map_occupants(entries).items() if entry.person == person}
         own = [entry.state for entry in entries if entry.person == person]
         away = PresenceState.APOLOGIES if own[-1:] == [PresenceState.APOLOGIES] else PresenceState.EXPECTED
-        missed = tuple(item for item in timeline.items if attended and item not in attended)
-        state = arrives_as if attended else away
-        attenders.append(Attender(seat=seat, person=person, arrives_as=arrives_as, state=state, missed=missed))
+        is_here = is_open and any(entry.person == person and entry.state in ARRIVED for entry in entries[-1:])
+        has_come = bool(attended) or is_here
+        missed = tuple(item for item in timeline.items if has_come and item not in attended)
+        state = arrives_as if has_come else away
+        has_left = not is_here if is_open and has_come else None
+        attenders.append(
+            Attender(seat=seat, person=person, arrives_as=arrives_as, state=state, missed=missed, has_left=has_left)
+        )
     return attenders
 
 

@@ -5,6 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.services.agenda.declarations import answered_seats, declarations_item
+from bot.services.alternates.at_meetings import put_out, take_seat
+from bot.services.alternates.offers import nominations_for
 from bot.services.common.interest_receipts import discard_receipts, is_unsent
 from bot.services.conflicts.recording import queue_interest_receipts
 from bot.services.conflicts.subjects import load_item
@@ -15,7 +17,8 @@ from bot.services.matters.interests import get_interest_id, has_interest
 from bot.services.matters.interests import list_entries as list_copies
 from bot.services.matters.shared_interests import list_ruled_matters
 from bot.services.meetings.attendance import noted
-from bot.services.people.at_meeting import load_meeting
+from bot.services.meetings.mistaken_hands import NEVER_THERE, has_voted_personally, set_aside_hands
+from bot.services.people.at_meeting import load_meeting, open_at
 from bot.services.people.stays import ARRIVED, NOT_THERE
 from storage.facts import InError, ItemState, SittingState
 from storage.facts.around_meetings import NothingDeclared
@@ -62,9 +65,25 @@ def follow_entries(tx: Transaction, meeting_id: str, changes: Sequence[Change], 
     for change in entries:
         if isinstance(change, InterestChange):
             _follow_interest(tx, change, is_slip=is_slip)
+        elif change.seat in meeting.holders:
+            _update_open_votes(tx, meeting, change.seat)
     on_time = {change.person for change in entries if isinstance(change, InterestChange) or not change.missed}
     _include_in_declarations(tx, meeting, on_time)
     noted(tx, meeting)
+
+
+def _update_open_votes(tx: Transaction, meeting: MeetingFacts, seat: str) -> None:
+    """Someone who was not there for a vote that is still open raised no hand in it. A deputy who is there can vote."""
+    ident, holder = meeting.meeting.id, meeting.holders[seat]
+    for vote in open_at(tx, ident):
+        present = {meeting.there.get(seat), tx.present_seats(ident, until=vote.opened_at).get(seat)}
+        deputies = {nomination.person for nomination in nominations_for(tx, vote, seat)}
+        for person in sorted(filter(None, {holder, *deputies} - present)):
+            set_aside_hands(tx, ident, person)
+            if person != holder and not has_voted_personally(tx, vote, person):
+                put_out(tx, meeting, seat, person, NEVER_THERE)
+    if seat in meeting.there and meeting.there[seat] != holder:
+        take_seat(tx, meeting, seat, meeting.there[seat], tx.now())
 
 
 def _follow_interest(tx: Transaction, change: InterestChange, *, is_slip: bool) -> None:

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from bot.rules.facts.record import Ruling
 from bot.rules.terms.interests import KINDS, NOT_DESCRIBED
+from bot.services.agenda.order import is_listed
 from bot.services.read_models.items import ItemBrief
 from bot.services.read_models.meeting import MeetingBrief
-from bot.text import Words, body_words, title_of
+from bot.text import Words, body_words, person, strong, title_of
 from bot.views.components import form
 from bot.views.components.blocks import Block, actions, button, section
 from bot.views.components.fields import carrier
@@ -14,9 +15,14 @@ from bot.views.components.form import Field, question
 from bot.views.console.parts import list_choices
 from bot.views.console.screen import number_item
 from bot.views.people.declaration_form import MAX_NATURE_LENGTH
+from storage.facts import ItemConflict
 
 CALLBACK = "console.declare"
 WHEN, BEFORE = "when", "before"
+CHANGE = "console.change-interest"
+NONE = "none"
+_MAX_RECORDED = 5
+_DECLARABLE = ("matter", "ratification")
 _RULINGS = (Ruling.TAKE_PART, Ruling.SPEAK, Ruling.WITHDRAW)
 
 
@@ -25,33 +31,89 @@ def render_declarer(brief: MeetingBrief, words: Words, conflict: str = "") -> Bl
 
     The form starts from the interest whose ID is `conflict`, if there is one.
     """
-    known = next((entry for item in brief.items for entry in item.declared if entry.id == conflict), None)
-    member, kind_given, nature_given = (known.declared_by, known.kind, known.nature) if known else ("", "", "")
+    known = _find_interest(brief, conflict)
     words = words.naming(brief.held)
     title, items = words.say("title-interest"), [item for item in brief.items if _takes_votes(item)]
+    recorded = [] if known else _list_recorded(brief, words)
     if not items:
-        return form.modal(CALLBACK, title, [section(words.say("interest-no-items"))], close=words.say("close-page"))
-    current = brief.current if brief.current in items else items[0] if len(items) == 1 else None
-    choices = [(item.item.id, number_item(item, brief, words)) for item in items]
-    kinds = [(kind, words.say(f"conflict-kind-{kind}"), "") for kind in KINDS]
-    nature = Field(
-        name="nature", label=words.say("console-nature"), hint=words.say("console-nature.hint"), optional=True
-    )
+        blocks = [section(words.say("interest-no-items")), *recorded]
+        return form.modal(CALLBACK, title, blocks, close=words.say("close-page"))
+    current = items[0] if len(items) == 1 else brief.current
     blocks = [
-        form.one_of(question("member", "console-declarer", words), _list_members_present(brief, words), entered=member),
-        form.chosen(
-            Field(name="item", label=words.say("item-which")), choices, entered=current.item.id if current else ""
-        ),
-        form.picked(Field(name="kind", label=words.say("interest-kind")), kinds, entered=kind_given),
-        form.typed(
-            nature, entered="" if nature_given == NOT_DESCRIBED else nature_given, lines=True, most=MAX_NATURE_LENGTH
-        ),
+        *_ask_details(brief, items, current.item.id if current else "", known, words),
         _ask_what_happened(brief, words),
         *_offer_abstention(brief, words),
+        *recorded,
     ]
     return form.modal(
         CALLBACK, title, blocks, close=words.say("close-form"), submit=words.say("submit-save"), about=brief.meeting.id
     )
+
+
+def render_change(brief: MeetingBrief, words: Words, conflict: str) -> Block:
+    """Show a recorded interest as it was entered, with a further answer that removes it."""
+    known = _find_interest(brief, conflict)
+    if known is None:
+        return render_declarer(brief, words)
+    words = words.naming(brief.held)
+    items = [item for item in brief.items if item.item.kind in _DECLARABLE and is_listed(item.item)]
+    answers = [*list_choices("console-happened", _RULINGS, words), (NONE, words.say("correct-no-interest"), "")]
+    happened = form.picked(
+        Field(name="ruling", label=words.say("console-happened")), answers, entered=known.ruling or ""
+    )
+    fields = [*_ask_details(brief, items, known.item, known, words), happened]
+    for field in fields:  # With the same action IDs, Slack would keep the answers of the form that this replaces.
+        field["element"]["action_id"] += f".{conflict}"
+    return form.modal(
+        CHANGE,
+        words.say("correct-title-interest"),
+        fields,
+        close=words.say("close-form"),
+        submit=words.say("submit-save"),
+        about=f"{brief.meeting.id} {conflict}",
+    )
+
+
+def _find_interest(brief: MeetingBrief, conflict: str) -> ItemConflict | None:
+    return next((entry for item in brief.items for entry in item.declared if entry.id == conflict), None)
+
+
+def _ask_details(
+    brief: MeetingBrief, items: list[ItemBrief], current: str, known: ItemConflict | None, words: Words
+) -> list[Block]:
+    member, kind_given, nature_given = (known.declared_by, known.kind, known.nature) if known else ("", "", "")
+    choices = [(item.item.id, number_item(item, brief, words)) for item in items]
+    kinds = [(kind, words.say(f"conflict-kind-{kind}"), "") for kind in KINDS]
+    nature = question("nature", "console-nature", words, optional=True)
+    return [
+        form.one_of(question("member", "console-declarer", words), _list_members(brief, known, words), entered=member),
+        form.chosen(Field(name="item", label=words.say("item-which")), choices, entered=current),
+        form.picked(Field(name="kind", label=words.say("interest-kind")), kinds, entered=kind_given),
+        form.typed(
+            nature, entered="" if nature_given == NOT_DESCRIBED else nature_given, lines=True, most=MAX_NATURE_LENGTH
+        ),
+    ]
+
+
+def _list_recorded(brief: MeetingBrief, words: Words) -> list[Block]:
+    """List interests with a button to change each: those in the current item, and then the latest."""
+    items = {item.item.id: item for item in brief.items}
+    entries = [
+        entry
+        for item in brief.items
+        for entry in item.declared
+        if not (entry.interest or entry.raised_by or entry.in_error)
+    ]
+    entries.sort(key=lambda entry: (entry.item == brief.sitting.item, entry.declared_at), reverse=True)
+    rows = [
+        section(
+            person(entry.declared_by),
+            number_item(items[entry.item], brief, words),
+            accessory=button(CHANGE, words.say("button-change-action"), f"{brief.meeting.id} {entry.id}"),
+        )
+        for entry in entries[:_MAX_RECORDED]
+    ]
+    return [section(strong(words.say("attendance-mistake"))), *rows] if rows else []
 
 
 def render_when(meeting: str, item: str, member: str, words: Words) -> Block:
@@ -67,14 +129,18 @@ def render_when(meeting: str, item: str, member: str, words: Words) -> Block:
 
 
 def _takes_votes(item: ItemBrief) -> bool:
-    return item.item.kind in ("matter", "ratification") and item.item.state == "accepted"
+    return item.item.kind in _DECLARABLE and item.item.state == "accepted"
 
 
-def _list_members_present(brief: MeetingBrief, words: Words) -> list[tuple[str, str]]:
-    seats = {entry.person: entry.seat for entry in brief.presences if entry.state in ("present", "acting")}
+def _list_members(brief: MeetingBrief, known: ItemConflict | None, words: Words) -> list[tuple[str, str]]:
+    """List the members present. An interest that is being changed may be that of someone who has since left."""
+    states = ("present", "acting", "left") if known else ("present", "acting")
+    seats = {entry.person: entry.seat for entry in brief.presences if entry.state in states}
+    if known:
+        seats.setdefault(known.declared_by, known.seat)
     return [
-        (person, carrier(brief.names.get(person, ""), title_of(brief.terms, seat), words))
-        for person, seat in seats.items()
+        (who, carrier(brief.names.get(who, ""), title_of(brief.terms, seat), words))
+        for who, seat in seats.items()
         if seat in brief.terms.seat_ids
     ]
 

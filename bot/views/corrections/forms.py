@@ -11,7 +11,6 @@ from bot.services.common.fields import REASON_LIMIT, TEXT_LIMIT, TITLE_LIMIT
 from bot.services.decisions.decision_types import find_listed_type
 from bot.services.decisions.funding import sum_written
 from bot.services.matters.headings import add_related
-from bot.services.meetings.attendance import guest_key
 from bot.services.minutes.corrections import WORDS_LIMIT
 from bot.services.people.stays import ARRIVED
 from bot.services.record.chosen_budget import NO_BUDGET
@@ -30,6 +29,7 @@ from bot.views.corrections.wording import (
     name_person,
 )
 from bot.views.decisions.rule import name_class
+from bot.views.meetings.attendance import make_attender_key
 from bot.views.meetings.meeting import which
 from storage.facts import ItemKind, ItemState, PresenceState
 from storage.facts.record_corrections import HowDecided
@@ -123,8 +123,11 @@ class ChangeForm:
         away = (PresenceState.APOLOGIES, PresenceState.EXPECTED)
         states = self._list_choices("correct-state", (PresenceState.PRESENT, *away[attender.arrives_as == "acting" :]))
         current = PresenceState.PRESENT if attender.state in ARRIVED else attender.state
+        if self.brief.sitting.state == "sitting":
+            states.insert(1, (PresenceState.LEFT, self.words.say("departure-left"), ""))
+            current = PresenceState.LEFT if attender.has_left else current
         fields = [who, form.picked(self._field("state", "correct-state"), states, entered=current)]
-        if len(self.options.items) > 1:
+        if len(self.options.items) > 1 or (self.options.items and self.brief.sitting.state == "sitting"):
             field = self._field("missed", "correct-missed", optional=True)
             fields.append(form.several(field, self._list_items(self.options.order), entered=attender.missed))
         return fields
@@ -325,5 +328,4 @@ def list_declarable(brief: MeetingBrief, options: Options) -> list[str]:
 
 
 def get_key(attender: Attender) -> str:
-    """Return the option's value for someone on the attendance list. A guest may be only a name."""
-    return f"{attender.seat}:{guest_key(attender.person)}"
+    return make_attender_key(attender.seat, attender.person)

@@ -25,6 +25,7 @@ if TYPE_CHECKING:
 
 HERE, APOLOGIES, NEVER_THERE = "present", "apologies", "never_there"
 FROM_START = "from_start"
+"""Only a form that was opened before the upgrade has a list with this name, or with `NEVER_THERE`."""
 THERE = ("present", "acting", "attending")
 DEPUTY = "acting."
 """The prefix of a checkbox value that means the seat's deputy and not its member."""
@@ -42,7 +43,7 @@ def invite(brief: MeetingBrief, words: Words) -> list[Block]:
 
 
 def attendance(call: NamedMeeting, words: Words) -> Block:
-    """Render the attendance form, with lists of who is present, who sent apologies and who was never there.
+    """Render the attendance form, with lists of who is present and who sent apologies.
 
     People are in the order of the terms of reference, and those already recorded are ticked.
     """
@@ -57,15 +58,7 @@ def attendance(call: NamedMeeting, words: Words) -> Block:
     absent = [choice for choice in members if choice[0] not in acting]
     deputy = button("meeting.acting", words.say("button-acting", **body_words(call.brief.terms)), call.brief.meeting.id)
     everyone = [*_list_deputies(call, words), *members]
-    marked = [choice for choice in everyone if choice[0] in present or states.get(choice[0]) == "left"]
-    seats = call.brief.holders if call.brief.sitting.state == "sitting" and call.brief.is_recorded_afterwards else {}
-    missed = [choice for choice in absent if choice[0] in seats and choice not in marked]
-    lists = (
-        (present_field, everyone, present),
-        (apologies_field, absent, apologies),
-        (form.question(NEVER_THERE, "attendance-never", words, optional=True), marked, set[str]()),
-        (form.question(FROM_START, "attendance-missed", words, optional=True), missed, set[str]()),
-    )
+    lists = ((present_field, everyone, present), (apologies_field, absent, apologies))
     return form.sheet(
         "meeting.attendance",
         "attendance",
@@ -74,10 +67,31 @@ def attendance(call: NamedMeeting, words: Words) -> Block:
             rich(paragraph(words.say("attendance-intro"))),
             *([actions("others", deputy, *invite(call.brief, words))] if members else []),
             *(form.several(field, choices, entered=ticked) for field, choices, ticked in lists if choices),
+            *_offer_correction(call, everyone, words),
         ],
         words,
         about=call.brief.meeting.id,
     )
+
+
+def _offer_correction(call: NamedMeeting, everyone: list[tuple[str, str]], words: Words) -> list[Block]:
+    """Choosing someone opens the correction of their attendance. `everyone` has the options of the Present list."""
+    brief = call.brief
+    if brief.sitting.state != "sitting" or not everyone:
+        return []
+    keys = {place: make_attender_key(place, who) for place, who in {**brief.holders, **brief.attendees}.items() if who}
+    keys |= {f"{ARRIVING}{seat}:{who}": make_attender_key(seat, who) for seat, who in call.awaited_deputies}
+    for entry in brief.presences:
+        value = DEPUTY + entry.seat if entry.seat else guest_key(entry.person)
+        keys[value] = make_attender_key(entry.seat, entry.person)
+    choices = {f"{brief.meeting.id} attendance {keys[value]}": name for value, name in everyone}
+    field = form.question("mistake", "attendance-mistake", words, optional=True, action="meeting.mistake")
+    return [form.chosen(field, choices.items(), at_once=True)]
+
+
+def make_attender_key(seat: str, who: str) -> str:
+    """Return the option's value for someone whose attendance can be corrected. A guest may be only a name."""
+    return f"{seat}:{guest_key(who)}"
 
 
 def ask_departures(meeting: str, names: Mapping[str, str], words: Words) -> Block:

@@ -12,7 +12,7 @@ from bot.services.meetings.untouched import Unfinished
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.votes.show_of_hands import Hand, HandsEntered, ShowOfHands, Voter
 from bot.views.console import forms
-from bot.views.console.interest_form import render_declarer, render_when
+from bot.views.console.interest_form import render_change, render_declarer, render_when
 from bot.views.console.missing_item_form import render_minutes_date, render_missing_item, render_sub_item
 from bot.views.console.parts import Entered
 from bot.views.console.position import Mode, Position
@@ -99,6 +99,11 @@ def views(own):
     yield "another item", forms.render_agenda(replace(meeting, items=meeting.items[2:]), SAY)
     yield "when they stood back", render_when(meeting.meeting.id, "item", "U1", SAY)
     yield "whose interest", render_declarer(meeting, SAY)
+    declared = replace(
+        meeting,
+        items=tuple(replace(row, declared=(replace(conflict, item=row.item.id),)) for row in meeting.items[-1:]),
+    )
+    yield "an interest to change", render_change(declared, SAY, conflict.id)
     yield from write_up_views(meeting)
 
 

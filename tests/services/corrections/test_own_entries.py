@@ -1,0 +1,118 @@
+"""When a change to a tick or an interest is a slip, and what an open meeting does with it."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+
+from bot.rules.facts.record import Ruling
+from bot.services.common.interest_receipts import list_held_receipts
+from bot.services.common.write_ups import MAX_HOLD
+from bot.services.conflicts.on_items import DeclareOnItem, declare_on_item
+from bot.services.conflicts.recording import RecordInterest, record_interest
+from bot.services.corrections.interest_changes import ChangeInterest, change_interest
+from bot.services.corrections.mistaken_ticks import save_attendance
+from bot.services.meetings.attendance import NoteOthers, note_others
+from tests.services.conflicts.denying import hands
+from tests.services.corrections.correcting import LEAD, confirm, correct, draft, get_count, never_there, was_there
+from tests.services.meeting_world import close, here, put
+from tests.services.meetings.proxy_world import OTHERS, count_hands, plan, start
+from tests.services.secrecy.months import accepted
+from tests.services.world import PEOPLE, SECRETARY
+from tests.services.write_up_world import audit, finish_meeting
+
+SEAT = OTHERS[1]
+INTEREST = {"person": PEOPLE[SEAT], "kind": "financial", "nature": "Owns the van"}
+
+
+async def begin(world, present=10):
+    meeting, item, other = await plan(world)
+    await start(world, meeting, present)
+    world.now += timedelta(minutes=1)
+    return meeting, item, other
+
+
+async def record(world, item, by=SECRETARY):
+    recorded = await world.do(record_interest, RecordInterest, by, item=item, ruling=Ruling.WITHDRAW, **INTEREST)
+    return accepted(recorded).conflict
+
+
+async def remove(world, item, conflict):
+    form = {"conflict": conflict, "item": item, "ruling": None, **INTEREST}
+    return accepted(await world.do(change_interest, ChangeInterest, SECRETARY, **form))
+
+
+async def test_an_interest_that_was_a_slip_is_in_no_query_and_no_message(either, tmp_path):
+    meeting, item, _ = await begin(either)
+    assert (await remove(either, item, await record(either, item))).is_saved
+    assert await get_count(either, await count_hands(either, meeting, item)) == ("carried", 10, 0)
+    assert not await either.look(lambda tx: tx.item_conflicts(meeting) or tx.matters_declared_by(PEOPLE[SEAT]))
+    assert not await either.parcels("item-ruled")
+    assert not await audit(either, tmp_path)
+
+
+@pytest.mark.parametrize("why", ["declared personally", "recorded by the Chair", "sent", "vote in Slack"])
+async def test_an_interest_that_someone_else_knows_of_needs_a_reason(world, why):
+    meeting, item, _ = await begin(world)
+    if why == "declared personally":
+        await world.do(declare_on_item, DeclareOnItem, PEOPLE[SEAT], item=item, kind="financial", nature="Van")
+    conflict = await record(world, item, LEAD if why == "recorded by the Chair" else SECRETARY)
+    if why == "sent":
+        world.now += MAX_HOLD
+    if why == "vote in Slack":
+        accepted(await put(world, meeting, SECRETARY, item))
+    assert not (await remove(world, item, conflict)).is_saved
+    assert (await world.look(lambda tx: tx.item_conflict(conflict))).ruling is Ruling.WITHDRAW
+
+
+async def test_closing_the_meeting_sends_the_receipts_for_an_interest(world):
+    meeting, item, _ = await begin(world)
+    await record(world, item)
+    assert len(await world.look(lambda tx: list_held_receipts(tx, meeting))) == 2
+    await finish_meeting(world, meeting)
+    assert not await world.look(lambda tx: list_held_receipts(tx, meeting))
+
+
+async def test_a_members_own_tick_is_not_the_secretarys_slip(world):
+    meeting, *_ = await begin(world)
+    accepted(await here(world, meeting, "dental"))
+    assert not accepted(await draft(world, meeting, never_there("dental"))).is_saved
+
+
+async def test_an_open_vote_loses_a_mistaken_hand_but_not_a_personal_vote(world):
+    meeting, item, _ = await begin(world)
+    motion = accepted(await put(world, meeting, SECRETARY, item)).decision
+    await world.votes(motion, OTHERS[:1])
+    await hands(world, motion)
+    assert (await draft(world, meeting, never_there(OTHERS[0]))).errors["state"].code == "vote-still-open"
+    assert accepted(await draft(world, meeting, never_there(SEAT))).is_saved
+    await close(world, motion)
+    assert await get_count(world, motion) == ("carried", 9, 0)
+
+
+async def test_a_correction_that_waited_keeps_a_later_departure(world):
+    meeting, item, _ = await begin(world, 9)
+    await count_hands(world, meeting, item)
+    world.now += MAX_HOLD
+    assert await correct(world, meeting, replace(was_there(SEAT, item), has_left=False))
+    world.now += timedelta(minutes=5)
+    accepted(await world.do(note_others, NoteOthers, SECRETARY, meeting=meeting, seats={SEAT: "left"}))
+    accepted(await confirm(world, meeting))
+    assert SEAT not in await world.look(lambda tx: tx.present_seats(meeting))
+
+
+async def test_a_tick_is_undone_by_giving_apologies(world):
+    meeting, item, _ = await begin(world, 8)
+    accepted(await world.do(save_attendance, NoteOthers, SECRETARY, meeting=meeting, seats={"dental": "present"}))
+    motion = await count_hands(world, meeting, item)
+    accepted(await world.do(save_attendance, NoteOthers, SECRETARY, meeting=meeting, seats={"dental": "apologies"}))
+    assert await get_count(world, motion) == ("lost", 8, 0)
+
+
+async def test_an_interest_that_was_removed_can_be_recorded_again(world):
+    meeting, item, _ = await begin(world)
+    await remove(world, item, await record(world, item))
+    await record(world, item)
+    assert await get_count(world, await count_hands(world, meeting, item)) == ("carried", 9, 0)

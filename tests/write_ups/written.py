@@ -1,0 +1,60 @@
+"""Read the minutes, the register and the messages of a story, without references, codes or times of entry."""
+
+from __future__ import annotations
+
+import asyncio
+import re
+from collections import Counter
+from dataclasses import dataclass
+
+from bot.delivery.facts import load_message_data
+from bot.papers.kept import said_in
+from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.read_models.meeting import meeting_brief
+from bot.services.registers.asked import Asked
+from bot.services.registers.registers import Register, registers
+from bot.text import words
+from bot.views.messages import render
+from bot.views.papers.minutes import minutes
+from tests.model.database import Database
+from tests.model.reference import SECRETARY
+from tests.views.reading import read
+from tests.write_ups.entering import Entry
+
+_VARIES = re.compile(r"\b(?:cluster|pcpg|pmg)-\d{4}-\d+|[Vv]erification code.*|\b[0-9a-f]{16,}\b")
+
+
+@dataclass
+class _Store:
+    """Gives the delivery code the one method of a store that it needs."""
+
+    database: Database
+
+    async def read(self, service, query):
+        return service(self.database.read(query.act.person), query)
+
+
+def read_written(entry: Entry) -> dict[str, Counter[str]]:
+    """Count the lines of each document, and of each kind of message. A message's line names its recipient."""
+    tx = entry.database.read(SECRETARY)
+    brief = meeting_brief(tx, MeetingQuery(act=tx.act, meeting=entry.meeting, reader=SECRETARY))
+    register = registers(tx, Asked(body=brief.body, terms=brief.terms, now=tx.now()), [Register.DECISIONS])
+    lines = {
+        "minutes": said_in(minutes(brief, words())).splitlines(),
+        "register": [line.decision.text for line in register.decisions],
+        "interests": [f"{row.declared_by} {row.ruling} {row.ruled_by}" for row in tx.item_conflicts_of(entry.body)],
+    }
+    lines |= asyncio.run(_render_messages(entry.database))
+    return {name: Counter(_VARIES.sub("…", line) for line in text) for name, text in lines.items()}
+
+
+async def _render_messages(database: Database) -> dict[str, list[str]]:
+    lines: dict[str, list[str]] = {}
+    for key in database.list_message_keys():
+        message = database.read().parcel(key)
+        if message.kind in ("file", "refusal"):  # A refusal only answers the person who is typing.
+            continue
+        about, _ = await load_message_data(_Store(database), message)
+        if shown := render(message.kind, about, message.data, (words().at(database.now),)):
+            lines.setdefault(message.kind, []).extend(f"{message.to}: {line}" for line in read(shown.blocks))
+    return lines
