@@ -10,6 +10,7 @@ from storage.facts import PresenceState
 from tests.services.meeting_world import HELD, LEAD, SEVEN, attended, begun, called, close, here, look, put
 from tests.services.meetings.test_following import carried, ratifies
 from tests.services.world import COLLEAGUE, MEETING, PEOPLE, SECRETARY, refused
+from tests.views import reading
 from tests.views.every import SAY
 
 GP = PEOPLE["gp"]
@@ -51,7 +52,7 @@ async def test_a_member_whom_the_lead_named_presides_and_the_meeting_can_decide(
 async def test_a_stand_in_is_offered_an_officers_buttons_only_once_in_the_chair(world):
     async def list_buttons():
         (row,) = (b for b in agenda(await look(world, meeting, GP), SAY)["blocks"] if b.get("block_id") == "agenda")
-        return {button["action_id"] for button in row["elements"]}
+        return {button["action_id"] for button in reading.buttons([row])}
 
     meeting = await called(world)
     await names(world, meeting)

@@ -66,7 +66,7 @@ async def prepare_agenda(workspace):
     await workspace.slack.press_view(
         SECRETARY, "menu", row["accessory"]["options"][0]["value"], block_id=row["block_id"]
     )
-    assert f"{LINES[-1]}\n5 min · 1 paper" in await editor.submit(minutes="5")
+    assert f"{LINES[-1]}\n5 min\nPapers: Plan" in await editor.submit(minutes="5")
     await editor.press("agenda.send")
     for person in (LEAD, MANAGER):
         await workspace.answer(person, "Agree the agenda", "agenda.agree")
