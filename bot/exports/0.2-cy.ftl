@@ -291,6 +291,7 @@ log-change-cost = Cywirwyd y gost i { $amount }
 log-change-no-budget = ddim cyllideb
 log-change-removed = Ers cadarnhau’r cofnod, mae { $ref } wedi’i dynnu o gofnod y cyfarfod hwn.
 log-change-same-amount = Ers cadarnhau’r cofnod, mae { $ref } wedi newid ({ $why }). Mae’n dal i gyfrif { $now }.
+log-change-unconfirmed = Mae { $ref } eto i’w gadarnhau, felly nid yw’n cyfrif eto.
 log-committed-known = Wedi’i ymrwymo eisoes: { $amount } (gweler { $ref }). Peidiwch â thalu swm y penderfyniad hwn ar ben hynny.
 log-committed-unknown = Efallai fod arian wedi’i ymrwymo eisoes (gweler { $ref }). Holwch faint cyn talu.
 log-cost-elsewhere = { $status }. Swm y penderfyniad oedd { $amount }. Mae’r hyn sy’n dal i gyfrif oddi tano yng nghofnod blwyddyn arall

@@ -294,6 +294,7 @@ log-change-cost = Cost corrected to { $amount }
 log-change-no-budget = no budget
 log-change-removed = Since the log was confirmed, { $ref } has been taken out of this meeting’s record.
 log-change-same-amount = Since the log was confirmed, { $ref } has changed ({ $why }). It still counts { $now }.
+log-change-unconfirmed = { $ref } is still to be confirmed, so it does not count yet.
 log-committed-known = Already committed: { $amount } (see { $ref }). Do not pay this decision’s amount on top of that.
 log-committed-unknown = Money may already be committed (see { $ref }). Find out how much before paying.
 log-cost-elsewhere = { $status }. The decision was for { $amount }. What still counts under it is in another year’s log

@@ -113,7 +113,7 @@ class ItemConflicts(Row, table=True):
         owned("bodies", "body"),
         owned("meetings", "meeting"),
         Index(None, "team", "meeting"),
-        holds("kind", "kind IN ('financial', 'professional', 'personal', 'indirect')"),
+        holds("kind", "kind IN ('financial', 'professional', 'personal', 'indirect', 'unstated')"),
         holds("ruling", "ruling IN ('take-part', 'speak', 'withdraw', 'send-alternate')"),
         holds("ruled", "(ruling IS NULL) = (ruled_at IS NULL) AND (ruling IS NULL) = (ruled_by IS NULL)"),
     )

@@ -83,6 +83,8 @@ async def test_what_the_room_agreed_fails_on_a_proxy_against_and_is_offered_to_t
     await story.do(screen.submit(how="Agreed"))
     assert "Not carried" in screen.text
     assert "Agreed without a count; 8 present; 1 proxy vote against; 9 needed in favour" in screen.text
+    await story.do(screen.press("agenda.bring"))
+    assert "Added to the agenda" in screen.text
 
 
 @with_story

@@ -11,6 +11,8 @@ from enum import StrEnum
 from bot.rules.parsing.mutations import named_in
 
 KINDS = ("financial", "professional", "personal", "indirect")
+UNSTATED = "unstated"
+"""The kind of an interest that was recorded at a meeting where no one gave its type."""
 NOTHING = "nothing"
 NOT_DESCRIBED = "\u2014"
 """The nature of an interest that a member declared aloud without describing it. An empty nature means withheld."""

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Ruling
-from bot.rules.terms.interests import KINDS
+from bot.rules.terms.interests import KINDS, UNSTATED
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.conflicts.subjects import Entry, Subject
 from bot.services.decisions.matter_interests import apply_interests, record_ruling
@@ -49,7 +49,9 @@ def read_entry(subject: Subject[Entry], person: str, kind: str, nature: str) -> 
         return subject.refuse("conflict", seat)
     nature = clean_text(nature, lines=True)
     unknown = (
-        None if kind in KINDS else Finding(code="kind-unknown", met=False, facts={"kinds": KINDS}, reading="entry")
+        None
+        if kind in (*KINDS, UNSTATED)
+        else Finding(code="kind-unknown", met=False, facts={"kinds": KINDS}, reading="entry")
     )
     errors = wrong_fields({"kind": unknown, "nature": check_words(nature, name="nature", limit=REASON_LIMIT)})
     return subject.make_entry(seat, person, kind, nature) if errors is None else errors

@@ -8,7 +8,7 @@ from datetime import datetime
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Ruling
-from bot.rules.terms.interests import NOT_DESCRIBED
+from bot.rules.terms.interests import NOT_DESCRIBED, UNSTATED
 from bot.services.common.fields import FieldErrors, clean_text
 from bot.services.common.interest_receipts import discard_receipts, is_unsent
 from bot.services.common.refusals import refuse_unknown
@@ -73,7 +73,9 @@ def record_interest(tx: Transaction, command: RecordInterest) -> InterestRecorde
     if errors := _check_fields(subject, command):
         return FieldErrors(errors=errors)
     is_described = bool(clean_text(command.nature)) or command.person == tx.act.person
-    new = read_entry(subject, command.person, command.kind, command.nature if is_described else NOT_DESCRIBED)
+    new = read_entry(
+        subject, command.person, command.kind or UNSTATED, command.nature if is_described else NOT_DESCRIBED
+    )
     if not isinstance(new, ItemConflict):
         return new
     earlier, ruling = _find_earlier(subject, command.person), command.ruling

@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Ruling
+from bot.rules.terms.interests import UNSTATED
 from bot.services.corrections.timeline import find_chair, list_history
 from bot.services.matters.entries import copy_fields
 from bot.services.matters.headings import (
@@ -120,7 +121,7 @@ def _add_to_item(
         item=item.id,
         seat=find_seat(tx, meeting, change.person),
         declared_by=change.person,
-        kind=change.interest_kind,
+        kind=change.interest_kind or UNSTATED,
         nature=change.nature,
         declared_at=at,
     )

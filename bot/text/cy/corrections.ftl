@@ -137,7 +137,7 @@ correct-chaired = { $count ->
    *[other] Cadeiriodd { $who } eitemau { $numbers }.
 }
 correct-declared-take-part = Datganodd { $who } fuddiant, a chymerodd ran.
-correct-declared-speak = Datganodd { $who } fuddiant, a siaradodd ond ni phleidleisiodd.
+correct-declared-speak = Datganodd { $who } fuddiant, ac arhosodd ond ni phleidleisiodd.
 correct-declared-withdraw = Datganodd { $who } fuddiant, a gadawodd yr ystafell.
 correct-declared-none = Ni ddatganodd { $who } fuddiant.
 correct-was-agreed = Cytunwyd ar hyn heb bleidlais.

@@ -79,6 +79,7 @@ declare-answered = Rydych wedi ateb. Os bydd rhywbeth yn newid, datganwch fuddia
 ## Rulings on an agenda item
 
 item-ruling-asked = { $kind ->
+    [unstated] Mae { $who } wedi datgan buddiant:
     [financial] Mae { $who } wedi datgan buddiant ariannol:
     [professional] Mae { $who } wedi datgan buddiant proffesiynol:
     [personal] Mae { $who } wedi datgan buddiant personol:
@@ -95,7 +96,7 @@ interest-recorded = Mae { $who } wedi cofnodi eich bod wedi datgan buddiant.
     .ruling = Cofnododd { $who } hyn. Mae ganddo effaith dyfarniad gennych chi.
     .happened = { $ruling ->
         [take-part] Cofnodwyd eich bod yn cymryd rhan yn yr eitem hon.
-        [speak] Cofnodwyd eich bod yn siarad ar yr eitem hon ond heb bleidleisio.
+        [speak] Cofnodwyd eich bod wedi aros ar gyfer yr eitem hon ond heb bleidleisio.
         [none] Ni chofnodwyd dyfarniad gydag ef.
        *[withdraw] Cofnodwyd eich bod yn gadael yr ystafell ar gyfer yr eitem hon.
     }

@@ -117,17 +117,17 @@ minute-own-ruling = Dewisodd { $who } { $ruling ->
 }.
 minute-happened = { $ruling ->
     [take-part] Cymerodd { $who } ran yn yr eitem
-    [speak] Siaradodd { $who } ond ni phleidleisiodd
+    [speak] Arhosodd { $who } ond ni phleidleisiodd
    *[withdraw] Gadawodd { $who } yr ystafell
 }.
     .recalled = Roedd { $who } wedi datgan buddiant, { $ruling ->
         [take-part] a chymerodd ran
-        [speak] a siaradodd ond ni phleidleisiodd
+        [speak] ac arhosodd ond ni phleidleisiodd
        *[withdraw] a gadawodd yr ystafell
     } (gweler eitem { $number }).
     .earlier = Pan drafodwyd y mater o’r blaen, { $ruling ->
         [take-part] cymerodd { $who } ran
-        [speak] siaradodd { $who } ond ni phleidleisiodd
+        [speak] arhosodd { $who } ond ni phleidleisiodd
        *[withdraw] gadawodd { $who } yr ystafell
     }.
 minute-late-ruling = Ar ôl y bleidlais, dyfarnodd { $by } { $counted ->

@@ -331,9 +331,9 @@ to-meeting-none-yet = Heb ei ychwanegu, gan nad oes cyfarfod ar y gweill a all e
 
 ruling-needed = Angen dyfarniad
 ruling-needed-by = Angen dyfarniad erbyn { $moment }
-ruling-declared = Mae { $who } wedi datgan buddiant { $kind }:
 ruling-was-asked = Mae { $who } wedi datgan buddiant.
     .item = Mae { $who } wedi datgan buddiant mewn eitem ar yr agenda.
+kind-unstated = math heb ei nodi
 kind-financial = ariannol
 kind-professional = proffesiynol
 kind-personal = personol

@@ -44,6 +44,7 @@ declared = { $seat } ({ $ruling })
 submit-save = Cadw
 close-form = Canslo
 close-page = Cau
+conflict-kind-unstated = Math heb ei nodi
 conflict-kind-financial = Ariannol
     .gloss = Gallech chi, neu eich busnes, ennill neu golli arian
 conflict-kind-professional = Proffesiynol

@@ -137,7 +137,7 @@ correct-chaired = { $count ->
    *[other] { $who } was in the chair for items { $numbers }.
 }
 correct-declared-take-part = { $who } declared an interest, and took part.
-correct-declared-speak = { $who } declared an interest, and spoke but did not vote.
+correct-declared-speak = { $who } declared an interest, and stayed but did not vote.
 correct-declared-withdraw = { $who } declared an interest, and left the room.
 correct-declared-none = { $who } declared no interest.
 correct-was-agreed = This was agreed without a vote.

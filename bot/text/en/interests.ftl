@@ -73,6 +73,7 @@ declare-answered = You’ve answered. If anything changes, declare an interest.
 ## Rulings on an agenda item
 
 item-ruling-asked = { $kind ->
+    [unstated] { $who } has declared an interest:
     [financial] { $who } has declared a financial interest:
     [professional] { $who } has declared a professional interest:
     [personal] { $who } has declared a personal interest:
@@ -89,7 +90,7 @@ interest-recorded = { $who } recorded that you declared an interest.
     .ruling = { $who } recorded this. It has the effect of a ruling by you.
     .happened = { $ruling ->
         [take-part] You are recorded as taking part in this item.
-        [speak] You are recorded as speaking on this item but not voting.
+        [speak] You are recorded as staying for this item but not voting.
         [none] No ruling was recorded with it.
        *[withdraw] You are recorded as leaving the room for this item.
     }

@@ -122,17 +122,17 @@ minute-own-ruling = { CAP($who) } chose to { $ruling ->
 }.
 minute-happened = { CAP($who) } { $ruling ->
     [take-part] took part in the item
-    [speak] spoke but did not vote
+    [speak] stayed but did not vote
    *[withdraw] left the room
 }.
     .recalled = { CAP($who) } had an interest and { $ruling ->
         [take-part] took part
-        [speak] spoke but did not vote
+        [speak] stayed but did not vote
        *[withdraw] left the room
     } (see item { $number }).
     .earlier = When the matter was discussed before, { $who } { $ruling ->
         [take-part] took part
-        [speak] spoke but did not vote
+        [speak] stayed but did not vote
        *[withdraw] left the room
     }.
 minute-late-ruling = After the vote, { $by } ruled that { $who } { $counted ->

@@ -359,9 +359,9 @@ to-meeting-none-yet = Not added, as no meeting that can take it is planned. Try 
 
 ruling-needed = Ruling needed
 ruling-needed-by = Ruling needed by { $moment }
-ruling-declared = { $who } has declared { A($kind) } interest:
 ruling-was-asked = { $who } has declared an interest.
     .item = { $who } has declared an interest in an agenda item.
+kind-unstated = type not stated
 kind-financial = financial
 kind-professional = professional
 kind-personal = personal

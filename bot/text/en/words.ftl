@@ -42,6 +42,7 @@ declared = { $seat } ({ $ruling })
 submit-save = Save
 close-form = Cancel
 close-page = Close
+conflict-kind-unstated = Type not stated
 conflict-kind-financial = Financial
     .gloss = You or your business could gain or lose money
 conflict-kind-professional = Professional

@@ -25,6 +25,7 @@ from bot.views.console.covered_parts import ask_covered
 from bot.views.console.parts import Entered, Middle, ask, get_item, get_motion, list_choices, name_person, render_quote
 from bot.views.console.position import Mode
 from bot.views.decisions import consulted, funding
+from bot.views.decisions.consensus import to_next_agenda
 from bot.views.decisions.layout import join_facts
 from bot.views.decisions.money import MONEY, commits
 from bot.views.decisions.next_steps import NextSteps
@@ -128,7 +129,7 @@ def render_motion(console: Console, _entered: Entered, words: Words) -> Middle:
     """Render the step that asks how a motion is being decided, and for anything else that the rules need."""
     brief, item = console.meeting, get_item(console)
     terms, cost = brief.terms, item.item.motion_cost or ""
-    choices, values = list_way_choices(brief, words), _entered.values
+    choices, values = list_way_choices(brief, words, has_proxy_votes=bool(item.instructed)), _entered.values
     how = Field(name="how", label=words.say("consensus-asked"), hint=hint_at_ways(terms, words))
     blocks = [render_quote(item.item.motion_text or "")]
     if cost and isinstance(pence := parse_amount(cost, terms.currency), int):
@@ -427,6 +428,8 @@ def render_result(console: Console, _entered: Entered, words: Words) -> Middle:
     appoint = _offer_appointment(console, console.step.decision, words)
     if console.offers_appointment:
         blocks.append(actions("appoint", appoint))
+    if console.decision is not None and console.decision.reached.was_agreed:
+        blocks += to_next_agenda(console.decision, words)
     if console.is_waiting:
         blocks.append(section(describe_wait(console, words)))
         return Middle(blocks=blocks, submit="console-save-notes", buttons=[finish_button(item, words)])

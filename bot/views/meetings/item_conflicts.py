@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from datetime import datetime
 
-from bot.rules.terms.interests import KINDS
+from bot.rules.terms.interests import KINDS, UNSTATED
 from bot.services.read_models.ruling_request import ItemRequest
 from bot.text import HOME_ZONE, Words, own, own_lines, person, strong
 from bot.views.components.blocks import Message, actions, button, message, quote, rich, section
@@ -45,7 +45,7 @@ def ruling_asked(about: object, data: Data, words: Words) -> Message:
         footer=[recorded, meeting],
         member=member,
         short_name=member,
-        kind=text_of(data, "kind") if data.get("kind") in KINDS else "indirect",
+        kind=text_of(data, "kind") if data.get("kind") in KINDS else UNSTATED,
         nature=own_lines(text_of(data, "nature"), NATURE),
         vocabulary=own_words,
         in_error=text_of(data, "in_error"),

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Channel
+from bot.rules.terms.interests import UNSTATED
 from bot.services.record.decision_status import (
     FINAL,
     IN_FORCE,
@@ -132,6 +133,8 @@ def classify_due(entry: ToRatify) -> str:
 
 
 def classify_interest(line: InterestLine) -> str | None:
+    if line.on_matter is not None and line.on_matter.made.kind == UNSTATED:
+        return None
     if line.on_matter is not None:
         return "asked-to-abstain" if line.on_matter.made.raised_by else line.on_matter.made.kind
     if line.interest is not None:

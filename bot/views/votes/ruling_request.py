@@ -84,7 +84,7 @@ def render_request(request: Request, words: Words) -> Message:
         parts = _ask_to_withdraw(request, words) if is_in_error else _ask_for_ruling(request)
     else:
         lead = words.say("ruling-passed-on", who=request.rulers) if request.rulers else words.say("ruling-by-no-one")
-    declared = words.say("ruling-declared", who=request.member, kind=words.say(f"kind-{request.kind}"))
+    declared = words.say("item-ruling-asked", who=request.member, kind=request.kind)
     nature = Quote(own_lines(request.nature, NATURE))
     blocks = compose(lead, request.title, nature, *parts, facts=[declared], footer=request.footer).blocks
     if request.is_confidential:

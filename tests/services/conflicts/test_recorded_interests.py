@@ -15,14 +15,18 @@ from bot.services.common.fields import FieldErrors
 from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.conflicts.recording import RecordInterest, record_interest
 from bot.services.conflicts.withdrawing import WithdrawInterest, withdraw_interest
+from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
 from bot.views.messages import render
+from bot.views.papers.documents import drawn
 from bot.views.papers.minutes import minutes
+from bot.views.votes.decided import render_modal
 from tests.services.meeting_world import LEAD, close, gathered, look, matters, put
 from tests.services.minutes.stored_world import change
 from tests.services.participation.test_declared_in_error import assert_verifies
 from tests.services.secrecy.months import accepted
 from tests.services.world import PEOPLE, SEATS, SECRETARY, terms_data
+from tests.services.write_up_world import enter_motion
 from tests.views.reading import read
 
 DENTIST, GP = PEOPLE["dental"], PEOPLE["gp"]
@@ -206,3 +210,16 @@ async def test_only_someone_elses_interest_can_be_recorded_without_a_description
         assert re.search(r"declared a financial interest in item \d+\. ", said_in(minutes(shown, words())))
         assert re.search(r"fuddiant ariannol yn eitem \d+\. ", said_in(minutes(shown, words("cy"))))
     await assert_verifies(world, tmp_path)
+
+
+async def test_an_interest_needs_no_type_and_staying_is_not_speaking(either):
+    meeting = await gathered(either)
+    item = (await matters(either, meeting))[0].id
+    facts = {"item": item, "person": DENTIST, "kind": "", "nature": "", "ruling": Ruling.SPEAK}
+    await either.do(record_interest, RecordInterest, SECRETARY, **facts)
+    motion = await enter_motion(either, meeting)
+    text = said_in(minutes(await look(either, meeting), words()))
+    assert ("declared an interest in item 3." in text, "stayed but did not vote" in text) == (True, True)
+    assert "type not stated" in str(render_modal(await either.brief(motion), words()))
+    register = await either.ask(document, DocumentQuery, SECRETARY, document=Document.INTERESTS, body=either.body)
+    assert "unstated" not in str(drawn(register, words()))

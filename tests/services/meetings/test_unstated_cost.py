@@ -174,3 +174,11 @@ async def test_it_is_refused_where_no_correction_could_follow_or_spending_would_
     spent = accepted(await m.put(world, meeting, consensus="agreed", **UNSTATED | {"amount": "900"})).decision
     again = await m.put(world, meeting, consensus="agreed", replaces=spent, **UNSTATED)
     assert get_errors(again) == {"amount": "class-replaces-spending"}
+
+
+async def test_a_later_vote_that_gives_the_cost_is_asked_about_the_motion(world):
+    meeting, motion = await agree_scales(world)
+    await finish_meeting(world, meeting)
+    matter = await world.look(lambda tx: tx.decision(motion).matter)
+    (question,) = (await world.open(**SCALES, amount="3000", date="2026-12-11", can_ask=True)).errors
+    assert matter in question

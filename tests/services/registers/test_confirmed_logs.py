@@ -264,7 +264,7 @@ async def test_a_result_that_waited_for_a_second_person_was_no_nil_return(world,
     meeting = await start_write_up(world)
     first = await enter_motion(world, meeting, **SPENDING)
     await finish_meeting(world, meeting)
-    assert (await read_return(world))[:2] == (1, 6000)
+    assert await read_return(world) == (1, 6000, "talks-2026-1 is still to be confirmed, so it does not count yet.")
     later(world)
     accepted(await answer(world, "lead", first, is_correct=is_correct))
     count, pounds, note = await read_return(world)
