@@ -54,6 +54,7 @@ async def test_a_second_decision_is_asked_about_only_if_it_may_replace_the_first
             await screen.press("console.discuss")
             await screen.submit(next="agreed", text=text)
             assert screen.field("replaces"), text
+            assert not screen.field("same.rescinds"), "one question is enough"
 
 
 @pytest.mark.parametrize("refused", [None, 0, 1], ids=["confirmed", "approval refused", "decision refused"])
