@@ -11,7 +11,7 @@ from storage.facts import ItemState
 from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.services import past_meeting_world as past
 from tests.services.corrections.correcting import LEAD, confirm, draft, list_told, save, voted
-from tests.services.meetings.test_following import signs
+from tests.services.meetings.test_following import carried, signs
 from tests.services.meetings.test_past_meetings import carry_vote, record_ratification
 from tests.services.meetings.test_ratification_interests import item_of, records
 from tests.services.meetings.test_ratification_roll import carry, convene, give_proxies
@@ -104,3 +104,13 @@ async def test_the_second_person_is_asked_only_about_the_answer_that_remains(wor
     assert len(await list_told(world, WRITE_UP_REQUEST)) == requests
     assert bool(await list_told(world, "not-ratified")) is bool(requests)
     await assert_no_trace(world, tmp_path)
+
+
+async def test_a_slip_on_a_confidential_decision_sends_nothing(world):
+    decision = await carried(world, confidential="Commercially sensitive")
+    (meeting,) = await world.look(lambda tx: tx.meetings(world.body))
+    await convene(world, meeting.id, 10)
+    before = {row["key"] for row in await world.parcels()}
+    accepted(await records(world, decision))
+    assert await is_slip(world, meeting.id, decision)
+    assert {row["key"] for row in await world.parcels()} == before
