@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Capacity, Entry
 from bot.services.record.disputes import dispute_of
+from bot.services.record.named_votes import was_agreed_without_count
 from bot.services.record.outcomes import opened_again, outcome_now
 from bot.services.record.owing_votes import list_outstanding_votes, list_uncast_proxies
 from bot.services.record.rules_input import load_facts
@@ -71,7 +72,7 @@ def find_standing(tx: Transaction, ident: str) -> Standing:
     return Standing(
         outcome=outcome,
         pence=decision.amount_pence or None,
-        is_agreed=facts.room is None or facts.room.agreed,
+        is_agreed=facts.room is None or facts.room.agreed or was_agreed_without_count(tx, decision),
         is_disputed=dispute is not None and dispute.stops_action and not dispute.overtaken,
     )
 

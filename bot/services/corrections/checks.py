@@ -132,7 +132,9 @@ def _check_interest(tx: Transaction, meeting: MeetingFacts, change: InterestChan
     if not change.nature:
         return _error("nature", "correction-nature")
     error = check_words(change.nature, name="nature", limit=REASON_LIMIT)
-    return {"nature": error} if error else {} if change.interest_kind in KINDS else _error("kind", "correction-kind")
+    if error:
+        return {"nature": error}
+    return {} if change.interest_kind in (*KINDS, "") else _error("kind", "correction-kind")
 
 
 def _check_result(tx: Transaction, meeting: MeetingFacts, change: ResultChange) -> _Errors:

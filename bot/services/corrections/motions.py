@@ -10,6 +10,7 @@ from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Choice, Entry, UnnamedCount
 from bot.services.alternates.applied_mandates import list_ended_by_rulings, renew_proxy
 from bot.services.alternates.at_meetings import let_act
+from bot.services.corrections.agreement import counts_as_consensus, is_consensus
 from bot.services.corrections.business import Recount, can_restore, list_hands, list_own_votes, list_voters, map_choices
 from bot.services.decisions.closing import RECOUNTED, STRUCK_OUT, describe_result
 from bot.services.decisions.funding import store_funding
@@ -18,6 +19,7 @@ from bot.services.people.recusals import recusals_on
 from bot.services.record.entries import ENTRY_EVENTS, add_entry_step, hold_if_unchecked
 from bot.services.record.facts import is_casting_vote_disowned
 from bot.services.record.frozen import describe_cost, text_digest
+from bot.services.record.named_votes import was_agreed_without_count
 from bot.services.record.objection_endings import CORRECTED
 from bot.services.record.proxy_doubts import list_awaited_on_motion
 from bot.services.record.rules_input import build_record, load_facts, serialize_record
@@ -82,6 +84,14 @@ def recount_motion(tx: Transaction, stored: Decision, before: Poll, edits: Edits
     after = poll()
     if _admit_deputies(tx, before, after):
         after = poll()
+    was_agreed = is_consensus(before.facts) or was_agreed_without_count(tx, stored)
+    is_agreed = was_agreed if edits.how is None else edits.how is HowDecided.AGREED
+    if is_agreed:
+        if counts_as_consensus(tx, after.facts, edits) is not is_consensus(after.facts):
+            motion = replace(motion, agreed=not is_consensus(after.facts))
+            poll = partial(take_poll, tx, motion, correction, is_slip=edits.is_slip)
+            after = poll()
+        edits = _add_agreeing(before, after, edits)
     set_aside = _end_lost_votes(tx, before, after, edits, moved)
     missing = _record_votes(tx, before, poll() if set_aside else after, edits)
     facts = load_facts(tx, after.facts.decision)
@@ -89,6 +99,7 @@ def recount_motion(tx: Transaction, stored: Decision, before: Poll, edits: Edits
     if casting is not None and is_casting_vote_disowned(facts) and not is_casting_vote_disowned(before.facts):
         set_aside.add(casting.person)
     is_changed = is_restored or motion != stored or _summarise(facts) != _summarise(before.facts)
+    is_changed = is_changed or is_agreed is not was_agreed
     if is_changed:
         facts = _hold_as_if_new(tx, facts) if edits.is_slip else facts
         _store_result(tx, stored, facts, edits)
@@ -111,6 +122,14 @@ def _hold_as_if_new(tx: Transaction, facts: DecisionFacts) -> DecisionFacts:
     return load_facts(tx, motion)
 
 
+def _add_agreeing(before: Poll, after: Poll, edits: Edits) -> Edits:
+    """Count as in favour those who are newly part of an agreement that the rule for a vote decides."""
+    if is_consensus(after.facts):
+        return edits
+    voters = after.listed if edits.how or is_consensus(before.facts) else after.listed - before.listed
+    return replace(edits, votes={**{seat: Choice.FOR for seat, _ in voters}, **edits.votes})
+
+
 def _map_answers(facts: DecisionFacts) -> dict[_Voter, Choice | None]:
     """Return how the record says that each person present voted. A count without names says nothing of anyone."""
     if facts.room is None or facts.unnamed is not None:
@@ -123,7 +142,7 @@ def _summarise(facts: DecisionFacts) -> object:
 
 
 def _apply_edits(motion: Decision, edits: Edits, before: Poll) -> Decision:
-    was_agreed = before.facts.room is not None and before.facts.room.agreed
+    was_agreed = is_consensus(before.facts)
     if edits.how is not None and (edits.how is HowDecided.AGREED) is not was_agreed:
         motion = replace(motion, agreed=not was_agreed)
     if (new := edits.wording) is not None:
@@ -167,7 +186,7 @@ def _end_lost_votes(tx: Transaction, before: Poll, after: Poll, edits: Edits, mo
     """End the votes of those who can no longer vote, and hands that are replaced. Return whose own votes ended."""
     facts, set_aside = after.facts, set()
     own = list_own_votes(tx, facts)
-    has_no_hands = edits.numbers is not None or (facts.room is not None and facts.room.agreed)
+    has_no_hands = edits.numbers is not None or is_consensus(facts)
     votes: list[CastBallotFact | ProxyVote] = [*facts.ballots, *facts.proxy_votes]
     for vote in votes:
         voter = vote.seat, vote.cast_by

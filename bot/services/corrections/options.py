@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.terms.counting_seats import map_second_seats
 from bot.services.agenda.order import is_listed
+from bot.services.corrections.agreement import is_consensus
 from bot.services.corrections.business import can_restore, list_closed_motions, list_hands, list_own_votes
 from bot.services.corrections.ratifications import find_how, list_questions
 from bot.services.corrections.timeline import list_entries, list_history, load_timeline
@@ -14,10 +15,11 @@ from bot.services.meetings.ratification import is_awaiting_ratification
 from bot.services.people.confidence import decision_told, is_item_hidden
 from bot.services.people.stays import ARRIVED
 from bot.services.record.disputes import disputed
-from bot.services.record.named_votes import can_name_voters, is_recorded_vote
+from bot.services.record.named_votes import can_name_voters, is_recorded_vote, was_agreed_without_count
 from bot.services.record.outcomes import list_motions
 from bot.services.record.ratification_roll import list_named_deputies
 from bot.services.record.rules_input import load_facts
+from bot.services.votes.show_of_hands import allows_show_of_hands
 from storage.facts import ItemKind, PresenceState
 from storage.facts.record_corrections import HowDecided
 
@@ -141,14 +143,14 @@ def _describe_motion(tx: Transaction, motion: Decision) -> Business:
     has_own_votes = bool(own)
     hands = list_hands(tx, facts)
     ways = {
-        HowDecided.AGREED: terms.consensus is not None and not has_own_votes,
+        HowDecided.AGREED: (terms.consensus is not None or allows_show_of_hands(terms)) and not has_own_votes,
         HowDecided.COUNTED: bool(hands),
         HowDecided.NOT_PUT: not has_own_votes,
     }
     votes = (vote for cast in (facts.proxy_votes, facts.ballots) for vote in cast if vote.id not in own)
     return Business(
         decision=motion,
-        how=HowDecided.AGREED if facts.room is not None and facts.room.agreed else HowDecided.COUNTED,
+        how=HowDecided.AGREED if is_consensus(facts) or was_agreed_without_count(tx, motion) else HowDecided.COUNTED,
         ways=tuple(way for way, is_possible in ways.items() if is_possible),
         hands=hands,
         choices={vote.seat: vote.choice for vote in votes},

@@ -88,7 +88,7 @@ def _ask_details(
     return [
         form.one_of(question("member", "console-declarer", words), _list_members(brief, known, words), entered=member),
         form.chosen(Field(name="item", label=words.say("item-which")), choices, entered=current),
-        form.picked(Field(name="kind", label=words.say("interest-kind")), kinds, entered=kind_given),
+        form.picked(Field(name="kind", label=words.say("interest-kind"), optional=True), kinds, entered=kind_given),
         form.typed(
             nature, entered="" if nature_given == NOT_DESCRIBED else nature_given, lines=True, most=MAX_NATURE_LENGTH
         ),

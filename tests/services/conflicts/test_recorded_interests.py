@@ -26,7 +26,7 @@ from tests.services.minutes.stored_world import change
 from tests.services.participation.test_declared_in_error import assert_verifies
 from tests.services.secrecy.months import accepted
 from tests.services.world import PEOPLE, SEATS, SECRETARY, terms_data
-from tests.services.write_up_world import enter_motion
+from tests.services.write_up_world import enter_motion, finish_meeting
 from tests.views.reading import read
 
 DENTIST, GP = PEOPLE["dental"], PEOPLE["gp"]
@@ -218,8 +218,9 @@ async def test_an_interest_needs_no_type_and_staying_is_not_speaking(either):
     facts = {"item": item, "person": DENTIST, "kind": "", "nature": "", "ruling": Ruling.SPEAK}
     await either.do(record_interest, RecordInterest, SECRETARY, **facts)
     motion = await enter_motion(either, meeting)
+    await finish_meeting(either, meeting)
     text = said_in(minutes(await look(either, meeting), words()))
-    assert ("declared an interest in item 3." in text, "stayed but did not vote" in text) == (True, True)
+    assert ("declared an interest in item 3." in text, "stayed but did not vote" in text) == (True, True), text
     assert "type not stated" in str(render_modal(await either.brief(motion), words()))
     register = await either.ask(document, DocumentQuery, SECRETARY, document=Document.INTERESTS, body=either.body)
     assert "unstated" not in str(drawn(register, words()))
