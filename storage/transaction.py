@@ -189,6 +189,14 @@ class Transaction(
         """Send at once the messages with these keys that an earlier transaction posted with `not_before`."""
         outbox.release(self._link, self.team, self.now(), keys)
 
+    def release_about(self, decision: str, kinds: Collection[str]) -> None:
+        """Send at once a decision's held messages of these kinds, including any that this transaction posted."""
+        for message, _ in self._messages:
+            if message["decision"] == decision and message["kind"] in kinds:
+                message["ready_at"] = None
+        if keys := [message.key for kind in kinds for message in self.status_messages(decision, kind)]:
+            self.release_messages(keys)
+
     def discard_held_messages(self, keys: Collection[str]) -> None:
         """Delete those of an earlier transaction's messages that still wait for `not_before`, freeing their keys."""
         outbox.discard_held(self._link, self.team, self.now(), keys)

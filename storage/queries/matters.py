@@ -8,7 +8,7 @@ from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts import AgendaItem, Conflict, Decision, InError, ItemConflict, MatterRuling
 from storage.queries.conflict_mapper import exclude_slips
-from storage.queries.decisions import DECISIONS
+from storage.queries.decisions import DECISIONS, IS_ON_RECORD
 from storage.queries.interests import ITEM_CONFLICTS
 from storage.queries.meetings import ITEMS, MeetingQueries
 from storage.queries.offers import CONFLICTS
@@ -30,6 +30,7 @@ _SELECT_CONFLICTS = Prepared(
     CONFLICTS.select()
     .join(_decisions, (_decisions.c.team == _conflicts.c.team) & (_decisions.c.id == _conflicts.c.decision))
     .where(_decisions.c.matter == _matter)
+    .where(IS_ON_RECORD | _conflicts.c.part.is_not(None))  # A ruling can refer to an interest borrowed from a part.
     .order_by(_conflicts.c.number)
 )
 _SELECT_ITEM_CONFLICTS = Prepared(

@@ -63,6 +63,9 @@ _STORIES = {
         console.no-interests console.action console.interest console.notes console.add-item console.add-item+
         console.sub-item console.sub-item+ console.close+ console.undefer console.minutes console.minutes+
     """,
+    "test_the_secretary_changes_and_removes_a_decision": """
+        console.change console.change+ console.remove-decision console.leave-hands correct.entry
+    """,
     "test_the_secretary_says_what_was_on_the_summons": "summons.yes summons.all summons.no",
     "test_the_secretary_enters_a_late_count_again": "console.recount console.names console.numbers",
     "test_every_act_about_people_and_bodies_is_done_on_the_page": """

@@ -11,7 +11,14 @@ from bot.rules.facts.record import Channel
 from bot.services.common.cover import is_current, is_in_force, list_accepted_cover
 from bot.services.common.interest_receipts import release_receipts
 from bot.services.common.outside_copies import copy_outside, list_outside
-from bot.services.common.write_ups import HELD_WITH_MOTION, find_held_batch, find_release_time, has_card
+from bot.services.common.write_ups import (
+    HELD_WITH_MOTION,
+    HELD_WITHOUT_CARD,
+    find_held_batch,
+    find_release_time,
+    find_wording_release,
+    has_card,
+)
 from storage.facts import MandateKind, OfferState
 
 if TYPE_CHECKING:
@@ -55,6 +62,7 @@ def list_deputies(tx: Transaction, decision: Decision) -> tuple[str, ...]:
 def post_card(tx: Transaction, motion: Decision) -> None:
     """Give a motion a card, so that it can be voted on in Slack."""
     _post_to_channel(tx, "card", motion, motion.id, share=True)
+    tx.release_about(motion.id, HELD_WITHOUT_CARD)
     if (tabled := tx.tabled(motion.id)) is not None:
         release_receipts(tx, tabled.meeting)
 
@@ -122,6 +130,11 @@ def notify(
     With `anew`, an existing message is rendered again, typically because its question has been answered or withdrawn.
     A motion's result, and a request to sign or confirm it, wait until its meeting's receipts are sent.
     """
+    not_before = None
+    if kind in HELD_WITHOUT_CARD:
+        not_before = find_wording_release(tx, decision)
+    elif kind in HELD_WITH_MOTION and not anew:
+        not_before = find_release_time(tx, decision)
     tx.post(
         kind,
         body=decision.body,
@@ -129,7 +142,7 @@ def notify(
         key=f"{kind}:{about}:{person}",
         decision=decision.id,
         data=dict(data or {}),
-        not_before=find_release_time(tx, decision) if kind in HELD_WITH_MOTION and not anew else None,
+        not_before=not_before,
         share=anew,
     )
 

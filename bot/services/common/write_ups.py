@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
 from bot.services.common.outside_copies import list_outside
+from storage.facts import DecisionState
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -28,6 +29,8 @@ MAX_HOLD = timedelta(hours=2)
 MAX_IN_BATCH = 30
 """The most entries that fit in one receipt."""
 SUMMARY, RECEIPT = "write-up-summary", "write-up-receipt"
+HELD_WITHOUT_CARD = ("matter-told", "proxy-ballot")
+"""These give a motion's wording as soon as it is put, which only a vote in Slack needs."""
 HELD_WITH_MOTION = ("signature-request", "confirmation-request", "result-notice")
 
 
@@ -123,6 +126,14 @@ def find_release_time(tx: Transaction, decision: Decision) -> datetime | None:
     return batch.due_at if batch else None
 
 
+def find_wording_release(tx: Transaction, decision: Decision) -> datetime | None:
+    """Return until when a motion's wording is held, or None if it has been put in Slack or announced."""
+    if decision.channel is not Channel.MEETING or has_card(tx, decision):
+        return None
+    is_open = (tx.decision(decision.id) or decision).state is DecisionState.OPEN
+    return decision.opened_at + MAX_HOLD if is_open else find_release_time(tx, decision)
+
+
 def hold_motion(tx: Transaction, motion: Decision, *, is_agreed: bool = False) -> Batch | None:
     """Put a motion whose votes or result are being recorded in a batch. Return None for a vote taken in Slack."""
     tabled = tx.tabled(motion.id) if motion.channel is Channel.MEETING else None
@@ -195,6 +206,10 @@ def release_batches(tx: Transaction, meeting: str) -> None:
     """Send what a closed meeting has held. A summary that is still held is dropped, as the closing one replaces it."""
     keys = [message.key for kind in (SUMMARY, RECEIPT) for message in tx.held_messages(meeting, kind)]
     for tabled in tx.tabled_at(meeting):
-        keys += [message.key for kind in HELD_WITH_MOTION for message in tx.status_messages(tabled.decision, kind)]
+        keys += [
+            message.key
+            for kind in (*HELD_WITH_MOTION, *HELD_WITHOUT_CARD)
+            for message in tx.status_messages(tabled.decision, kind)
+        ]
         tx.changed(decision=tabled.decision)
     tx.release_messages(keys)

@@ -107,6 +107,13 @@ def find_motion_draft(tx: Transaction, reader: str, meeting: str, item: str) -> 
     return max(drafts, key=lambda draft: (draft.person == reader, draft.stamp), default=None)
 
 
+def preset_hands(tx: Transaction, meeting: str, item: str, decision: str, hands: TypedHands) -> None:
+    """Fill in a motion's show of hands, as if the actor had typed it."""
+    blank = NoteDraft(team=tx.team, person=tx.act.person, meeting=meeting, item=item, shown="", typed="", stamp="")
+    draft = find_draft(tx, tx.act.person, meeting, item) or blank
+    store_draft(tx, replace(draft, hands=json.dumps({"decision": decision, **asdict(hands)})))
+
+
 def find_hands_draft(tx: Transaction, reader: str, meeting: str, decision: str) -> TypedHands | None:
     """Return the reader's draft of the votes on a motion, or else the latest of anyone else's."""
     drafts = sorted(tx.note_drafts_at(meeting), key=lambda draft: (draft.person == reader, draft.stamp), reverse=True)

@@ -10,3 +10,6 @@ slip-remove = Dileu penderfyniad
 slip-unsent = Nid yw hwn wedi’i anfon at neb eto. Dim ond y log archwilio fydd yn dangos y newid.
 slip-is-correction = Mae newid hwn yn gywiriad. Mae angen rheswm, ac efallai ail berson.
 slip-finish = Dilëwyd y cofnod blaenorol. Gorffennwch hwn i gofnodi’r penderfyniad.
+slip-count-next = Os codwyd dwylo, byddwch yn gwirio’r cyfrif nesaf.
+slip-gone = Ni ellir newid y penderfyniad hwn yma mwyach.
+slip-back-refused = Mae’r cynnig hwn eisoes ar y cofnod. Cofnodwch y pleidleisiau, neu tynnwch ef yn ôl gyda /quorate withdraw.

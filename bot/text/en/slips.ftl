@@ -10,3 +10,6 @@ slip-remove = Remove decision
 slip-unsent = No one has been sent this yet. Only the audit log will show the change.
 slip-is-correction = Changing this is a correction. It needs a reason, and may need a second person.
 slip-finish = The earlier entry was removed. Finish this one to record the decision.
+slip-count-next = For a show of hands, you check the count next.
+slip-gone = This decision can’t be changed here any more.
+slip-back-refused = This motion is already on the record. Record its votes, or withdraw it with /quorate withdraw.

@@ -24,7 +24,7 @@ from bot.views.components.blocks import (
 from bot.views.components.boxes import is_box, render_boxes
 from bot.views.components.form import Field
 from bot.views.console import business, motions, summons
-from bot.views.console.parts import MAX_NAME, Entered, Middle, get_item, render_details
+from bot.views.console.parts import MAX_NAME, Entered, Middle, get_item, get_motion, render_details
 from bot.views.console.position import Mode, Position
 from bot.views.meetings import left_rules, pages
 from bot.views.meetings.agenda import details
@@ -284,6 +284,7 @@ def _render_controls(console: Console, middle: Middle, entered: Entered, words: 
     back = button("console.rows", words.say("write-up-back"), console.step.item or meeting)
     options = [
         button("console.declare", words.say("button-declare-interest"), meeting) if item is not None else None,
+        _offer_change(console, words),
         *middle.menu,
         summons.offer_correction(item, words, summons.get_message_prefix(brief))
         if is_free and not console.is_hidden
@@ -313,6 +314,17 @@ def _render_controls(console: Console, middle: Middle, entered: Entered, words: 
         back if is_alone and is_free else None,
         more_menu(words.say("details-more"), *listed),
     )
+
+
+def _offer_change(console: Console, words: Words) -> Block | None:
+    """Offer the way back from the reader's own show of hands, or to a decision under this item."""
+    step = console.step
+    if console.item is None or console.is_hidden:
+        return None
+    if step.stage is Stage.HANDS and get_motion(console).decision.opened_by == console.reader:
+        return button("console.leave-hands", words.say("slip-back"), step.decision)
+    has_result = any(motion.outcome for motion in console.item.put)
+    return button("console.change", words.say("change-decision"), step.item) if has_result else None
 
 
 def _describe_next(console: Console, words: Words, *, is_alone: bool) -> str:

@@ -142,6 +142,8 @@ def _list_controls(entry: ItemBrief, console: Console, title: str, words: Words)
     """Return a button for everything that can be done to an item, the likeliest first."""
     item, brief = entry.item, console.meeting
     choices = _list_choices(entry, brief)
+    if any(motion.outcome for motion in entry.put):
+        choices.insert(1, ("console.change", "change-decision"))
     is_datable = can_date_minutes(item, entry.minutes_of, has_business=bool(entry.put or entry.declared))
     if is_datable and item.kind is ItemKind.MINUTES:
         choices.append(("console.minutes", "write-up-approval.change"))

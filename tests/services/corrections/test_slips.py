@@ -7,7 +7,9 @@ from datetime import timedelta
 
 import pytest
 
+from bot.rules.facts.record import Ruling
 from bot.services.common.write_ups import MAX_HOLD
+from bot.services.conflicts.recording import RecordInterest, record_interest
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
 from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.running import CloseMeeting, close_meeting
@@ -15,7 +17,8 @@ from bot.text import words
 from bot.views.votes.signing import signature_request
 from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.services.corrections.correcting import LEAD, TEN, confirm, draft, get_count, list_told, save, voted
-from tests.services.meeting_world import gathered
+from tests.services.meeting_world import gathered, matters, put
+from tests.services.meetings import proxy_world
 from tests.services.secrecy.months import accepted
 from tests.services.world import SECRETARY, SIGNATORY
 from tests.services.write_up_world import (
@@ -128,3 +131,46 @@ async def test_an_undo_that_races_with_the_announcement_is_silent_or_a_correctio
     is_announced = any(motion in (message.decision, message.data.get("entries")) for message in claimed)
     assert result.is_saved is not is_announced
     assert result.is_saved or (await save(either, meeting)).is_waiting
+
+
+@pytest.mark.parametrize("is_in_slack", [False, True])
+async def test_a_free_proxys_holder_is_asked_at_once_only_for_a_vote_in_slack(world, is_in_slack):
+    meeting, item, other = await proxy_world.plan(world)
+    accepted(await proxy_world.instruct(world, meeting, {other: "for"}))
+    await proxy_world.start(world, meeting, 9)
+    way = {"consensus": "vote" if is_in_slack else "agreed"}
+    motion = accepted(await put(world, meeting, SECRETARY, item, **way)).decision
+    messages = await world.look(lambda tx: tx.lock_messages(decision=motion))
+    assert [row.is_held for row in messages if row.kind == "proxy-ballot"] == [not is_in_slack]
+    assert is_in_slack or (await draft(world, meeting, never_put(motion))).is_saved
+
+
+async def test_business_in_which_she_has_an_interest_is_never_a_slip(world):
+    meeting = await start_write_up(world)
+    item = (await matters(world, meeting))[0].id
+    interest = {"item": item, "person": LEAD, "kind": "personal", "nature": "Kin", "ruling": Ruling.TAKE_PART}
+    accepted(await world.do(record_interest, RecordInterest, SECRETARY, **interest))
+    motions = [await enter_motion(world, meeting, number, by=LEAD) for number in (0, 1)]
+    assert (await draft(world, meeting, never_put(motions[1]), LEAD)).is_saved
+    assert not (await draft(world, meeting, never_put(motions[0]), LEAD)).is_saved
+
+
+async def test_removing_a_replacement_restores_the_decision_that_it_replaced(world, tmp_path):
+    meeting = await start_write_up(world)
+    first = await enter_motion(world, meeting)
+    before = (await world.brief(first)).status
+    second = await enter_motion(world, meeting, text="That we wait.", replaces=first)
+    assert (await world.brief(first)).status != before
+    assert (await draft(world, meeting, never_put(second))).is_saved
+    assert (await world.brief(first)).status == before
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_the_auditor_rejects_a_slip_in_someone_elses_entry(world, tmp_path):
+    meeting, motion = await enter_spending(world)
+    await draft(world, meeting, voted(motion, dental="against"))
+
+    def change_opener(log):
+        next(entry for entry in log if entry["type"] == "slack:decision:opened")["actor"]["user"] = LEAD
+
+    assert "without a second person" in await audit(world, tmp_path, change_opener)

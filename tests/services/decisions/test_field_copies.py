@@ -34,7 +34,7 @@ OTHER_FIELDS = {
     """,
     Draft: """
         decision_class channel amount_pence closes_at entered zone budget project opened_by holders matter rescinds
-        replaced_pence cost_confirmed_by named_pence lacks_cost was_asked asked_matter is_additional
+        replaced_pence cost_confirmed_by named_pence lacks_cost was_asked had_slip is_removed asked_matter is_additional
     """,
     Decision: """
         agreed correction hold rescinds uploads
@@ -44,7 +44,7 @@ OTHER_FIELDS = {
         committed_pence committed_at
         reminded_at corrected_as extended_at votes_from asked_at veto_until unopposed_at edition translated matter
         casting_until downtime_seconds
-        replaced_pence reported_pence named_pence cost_confirmed_by lacks_cost was_asked
+        replaced_pence reported_pence named_pence cost_confirmed_by lacks_cost was_asked had_slip is_removed
         title_history chair_extended_by chair_extended_at
     """,
 }

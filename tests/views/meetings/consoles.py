@@ -5,13 +5,16 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import timedelta
 
+from bot.services.console.entered_motions import EnteredMotion
 from bot.services.console.reading import Console, read_console
 from bot.services.console.starting import Expected
 from bot.services.console.steps import MeetingStep, Stage
+from bot.services.meetings.tabling import PutDecision
 from bot.services.meetings.untouched import Unfinished
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.votes.show_of_hands import Hand, HandsEntered, ShowOfHands, Voter
 from bot.views.console import forms
+from bot.views.console.change_decision import render_change_decision
 from bot.views.console.interest_form import render_change, render_declarer, render_when
 from bot.views.console.missing_item_form import render_minutes_date, render_missing_item, render_sub_item
 from bot.views.console.parts import Entered
@@ -105,6 +108,21 @@ def views(own):
     )
     yield "an interest to change", render_change(declared, SAY, conflict.id)
     yield from write_up_views(meeting)
+    yield from change_views(meeting)
+
+
+def change_views(meeting):
+    item, motion = next((entry.item, put.decision) for entry in meeting.items for put in entry.put)
+    form = PutDecision(act=None, item=item.id, title="", text=motion.text, decision_class=motion.decision_class)
+    slip = EnteredMotion(
+        meeting=item.meeting, decision=motion, form=form, way="hands", is_slip=True, can_enter_again=True
+    )
+    yield "changing a slip", render_change_decision([slip], meeting, SAY)
+    yield "which decision to change", render_change_decision([slip, slip], meeting, SAY)
+    yield (
+        "changing what was sent",
+        render_change_decision([replace(slip, is_slip=False, can_enter_again=False)], meeting, SAY),
+    )
 
 
 def write_up_views(meeting):

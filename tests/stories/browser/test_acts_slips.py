@@ -1,0 +1,48 @@
+"""Changing and removing a decision in a write-up, on the page."""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta
+
+import pytest
+
+from tests.stories.acts import OPEN, Step, play
+from tests.stories.meetings import running
+
+pytestmark = pytest.mark.browser
+
+
+def step(*shows: str, **action) -> Step:
+    return Step(who="Mair Hopkin", at=OPEN, shows=shows, keeps=True, **action)
+
+
+async def test_the_secretary_changes_and_removes_a_decision(demo, visit):
+    demo.now = datetime.fromisoformat((await demo.move(seconds=1))["now"])
+    await running.called(demo)
+    held = datetime.fromisoformat(f"{running.day(demo, 10)}T14:00:00+00:00")
+    await demo.move(to=(held + timedelta(days=2)).isoformat())
+    secretary = running.console(demo, running.SECRETARY)
+    await secretary.start()
+    await secretary.submit(interests="none")
+    await secretary.submit(next="hands", text="That beds be opened.")
+    await demo.slack.close(secretary.user)
+    window = await visit()
+    steps = (
+        Step(who="Mair Hopkin", types="/quorate run", shows=("That beds be opened.",), keeps=True),
+        step("Next step", taps="console.leave-hands"),
+        step("How is it being decided?", sends=True),
+        step("Flu clinics", fills={"how": "Agreed by consensus"}),
+        step("Remove decision", row="Winter pressures", taps="console.change"),
+        step("Entry changed.", fills={"text": "That wards be opened."}),
+        step("Remove decision", taps="console.change"),
+        step("Decision removed.", taps="console.remove-decision"),
+    )
+    await play(window, steps)
+    await window.page.keyboard.press("Escape")
+    await play(window, [step("Flu clinics", fills={"text": "That beds be opened."})])
+    await demo.move(seconds=3 * 3600)
+    steps = (
+        step("is a correction", row="Winter pressures", taps="console.change"),
+        step("The motion was never put", row="How something was decided", taps="correct.entry"),
+    )
+    await play(window, steps)
