@@ -37,6 +37,7 @@ NEVER_RENDERED = {
     "counted-said-{}": {"nothing"},  # Such an answer is left out of the dispute.
     "away-request-{}": {"offered"},  # It uses away-not-covered.
     "cover-{}": {"offered", "accepted"},  # These use cover-ask and cover-accepted.
+    "in-error-{}": {"slip"},  # No query returns a slip.
     "item-asks-{}": {"nothing"},  # A report that asks nothing gets no agenda item.
     "item-became-{}": {"proposed", "accepted", "done"},
     "item-standing-{}": {"confirmation"},  # It has the title of its decision.

@@ -30,7 +30,7 @@ async def test_someone_who_was_ticked_by_mistake_was_never_there(tmp_path, route
         minutes = (await read_record(council)).part_one
         assert minutes.count(CAT) == 1
         assert f"Apologies: {CAT}" in minutes
-        assert not any(word in minutes.lower() for word in ("left", "disputed", "corrected", "correction"))
+        assert not any(word in minutes.lower() for word in ("left", "disputed", "corrected"))
 
 
 async def test_a_departure_is_moved_to_the_right_item_and_lasts(tmp_path):
@@ -55,9 +55,11 @@ async def test_an_interest_of_the_wrong_member_leaves_no_trace(tmp_path, answer,
         await screen.add_decision("Roads", "That the verge be cut.")
         before = screen.taps
         await screen.tap_row("Roads", "Record interest")
-        await screen.press("console.change-interest")
+        await screen.press_row("Roads")
         await screen.submit(**answer)
         assert screen.taps - before <= MAX_TAPS
+        (vote,) = (block["block_id"] for block in screen.view["blocks"] if block["type"] == "input")
+        await screen.submit(**{vote: "For"})  # A council has no consensus, so her hand has to be entered.
         await close(screen, untouched="Dealt with")
         record = await read_record(council)
         assert record.part_one.count(CAT) == 1

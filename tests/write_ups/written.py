@@ -21,6 +21,9 @@ from tests.model.reference import SECRETARY
 from tests.views.reading import read
 from tests.write_ups.entering import Entry
 
+_NOT_RENDERED = ("file", "meeting-notice")
+_COPIED = ("write-up-summary", "meeting-over")
+"""Rendering is slow, so only the recipients of notices, and of copies of the channel's posts, are compared."""
 _VARIES = re.compile(r"\b(?:cluster|pcpg|pmg)-\d{4}-\d+|[Vv]erification code.*|\b[0-9a-f]{16,}\b")
 
 
@@ -52,7 +55,10 @@ async def _render_messages(database: Database) -> dict[str, list[str]]:
     lines: dict[str, list[str]] = {}
     for key in database.list_message_keys():
         message = database.read().parcel(key)
-        if message.kind in ("file", "refusal"):  # A refusal only answers the person who is typing.
+        if message.kind == "refusal":  # It only answers the person who is typing.
+            continue
+        if message.kind in _NOT_RENDERED or (message.kind in _COPIED and message.kind in lines):
+            lines.setdefault(message.kind, []).append(message.to)
             continue
         about, _ = await load_message_data(_Store(database), message)
         if shown := render(message.kind, about, message.data, (words().at(database.now),)):

@@ -235,6 +235,13 @@ def let_those_there_act(
                 ask_for_vote(tx, house, decision, seat, person)
 
 
+def ask_deputies(tx: Transaction, meeting: MeetingFacts, decision: Decision) -> None:
+    """Ask each deputy present to vote, when a show of hands becomes a vote in Slack."""
+    for nomination in tx.nominations(decision=decision.id):
+        if nomination.state is OfferState.ACCEPTED and meeting.there.get(nomination.seat) == nomination.person:
+            ask_for_vote(tx, meeting, decision, nomination.seat, nomination.person)
+
+
 def restore_deputies(tx: Transaction, decision: Decision) -> None:
     """Give an open motion's vote back to each deputy in the room who lost it to a ruling that has since changed."""
     tabled = tx.tabled(decision.id)

@@ -10,6 +10,7 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Choice
 from bot.services.agenda.declarations import seat_at
 from bot.services.agenda.drafts import forget_motions, save_meeting_drafts
+from bot.services.alternates.at_meetings import ask_deputies
 from bot.services.common.fields import TEXT_LIMIT, FieldErrors, check_words, clean_text, parse_amount
 from bot.services.common.messages import post_card
 from bot.services.common.permissions import not_met
@@ -143,6 +144,7 @@ def set_progress(tx: Transaction, command: SetProgress) -> ProgressSet | Refusal
     for motion in open_at(tx, item.meeting) if command.stage is Stage.VOTE else ():
         if not is_too_late_for_card(tx, motion):
             post_card(tx, motion)
+            ask_deputies(tx, meeting, motion)
     return ProgressSet(item=item.id)
 
 

@@ -495,7 +495,7 @@ def _put(
     data = {"meeting": house.meeting.id, "item": item.id, "agreed": agreed, "presiding": tabled.presiding}
     data |= {"supported_by": tabled.supported_by.split(",")} if tabled.supported_by else {}
     tx.log(house.body.id, "slack:decision:put-to-the-meeting", data, decision=decision.id)
-    let_those_there_act(tx, house, decision, now, votes=not agreed)
+    let_those_there_act(tx, house, decision, now, votes=form.is_in_slack and not agreed)
     if item.heading:
         apply_to_item(tx, item, announce=False)
     apply_to_decision(tx, decision)

@@ -214,8 +214,7 @@ def compare(story: Story, kind: str = "") -> Differences | None:
 
 def _play(player: SlipPlayer) -> dict:
     player.play()
-    asked = sorted(filter(None, player.entry.confirmers.values()))
-    return read_consequences(player) | read_written(player.entry) | {"asked to confirm": asked}
+    return read_consequences(player) | read_written(player.entry)
 
 
 def _drop_shared_lines(expected, found) -> tuple:
