@@ -221,7 +221,9 @@ def test_the_minutes_say_that_nothing_was_declared_and_who_has_a_copy():
     meeting = with_around(closed())
     assert "No interests were declared." not in read(minutes.minutes(meeting, SAY)["blocks"])
     declarations, *others = meeting.items
-    taken = dataclasses.replace(declarations, item=dataclasses.replace(declarations.item, state=ItemState.DONE))
+    taken = dataclasses.replace(
+        declarations, item=dataclasses.replace(declarations.item, state=ItemState.DONE, note="")
+    )
     said = read(minutes.minutes(dataclasses.replace(meeting, items=(taken, *others)), SAY)["blocks"])
     assert "No interests were declared." in said
     assert "- Copies due to the authorised officers by Thu 10 Dec 2026" in said
