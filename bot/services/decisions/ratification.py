@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Result
 from bot.services.agenda.coming import update_agendas
 from bot.services.common.messages import announce, list_deputies, list_members, notify, refresh_result
-from bot.services.common.write_ups import list_held_batches
 from bot.services.decisions.committed import ask_committed
 from bot.services.decisions.meeting_denials import apply_earlier_denials
 from bot.services.decisions.presence_counted import tell_ratified
@@ -67,7 +66,7 @@ def record_answer(tx: Transaction, decision: Decision, meeting: Meeting, answer:
         # A refusal has a notice of its own.
         update_signatories(tx, facts, was_stopped=was_stopped if answer.ratified else is_stopped(tx, facts))
         announce_answer(tx, decision, meeting, answer)
-    _refresh_unless_held(tx, decision, meeting.id)
+    refresh_result(tx, decision)
     for meeting_id in dict.fromkeys((meeting.id, tx.sitting_now(decision.body) or meeting.id)):
         tick(tx, meeting_id, ItemKind.RATIFICATION, decision.id, answer.at)
     update_agendas(tx, decision.body)
@@ -81,14 +80,6 @@ def announce_answer(tx: Transaction, decision: Decision, meeting: Meeting, answe
         send_stop_notices(tx, decision, meeting, f"{meeting.id}:{corrected}" if corrected else meeting.id)
 
 
-def _refresh_unless_held(tx: Transaction, decision: Decision, meeting: str) -> None:
-    """Those who take part by email hear of an open meeting's answer in its summary."""
-    if any(decision.id in batch.entries for batch in list_held_batches(tx, decision.body, meeting)):
-        tx.changed(decision=decision.id)
-    else:
-        refresh_result(tx, decision)
-
-
 def hold_answer(tx: Transaction, decision: Decision, meeting: MeetingFacts, answer: Ratification) -> None:
     """Keep a meeting's answer until it, or the nomination that it rests on, is confirmed. A refusal stops spending."""
     kind = EntryKind.RATIFIED if answer.ratified else EntryKind.NOT_RATIFIED
@@ -99,7 +90,7 @@ def hold_answer(tx: Transaction, decision: Decision, meeting: MeetingFacts, answ
     if not answer.ratified:
         send_stop_notices(tx, decision, meeting.meeting, entry.id, is_unconfirmed=True)
     tick(tx, entry.meeting, ItemKind.RATIFICATION, decision.id, answer.at)
-    _refresh_held_answer(tx, decision, entry.meeting)
+    _refresh_held_answer(tx, decision)
 
 
 def release_answer(tx: Transaction, meeting: Meeting, entry: MeetingEntry, *, is_correct: bool) -> None:
@@ -113,11 +104,11 @@ def release_answer(tx: Transaction, meeting: Meeting, entry: MeetingEntry, *, is
         record_answer(tx, decision, meeting, replace(answer, at=tx.now(), waits=waits))
     elif not is_correct:
         lift_stop_notices(tx, decision)
-    _refresh_held_answer(tx, decision, entry.meeting)
+    _refresh_held_answer(tx, decision)
 
 
-def _refresh_held_answer(tx: Transaction, decision: Decision, meeting: str) -> None:
-    _refresh_unless_held(tx, decision, meeting)
+def _refresh_held_answer(tx: Transaction, decision: Decision) -> None:
+    refresh_result(tx, decision)
     update_agendas(tx, decision.body)
 
 
