@@ -1,6 +1,7 @@
 # Changing or removing a decision while its meeting is open.
 
 change-decision = Newid penderfyniad
+change-ratification = Newid cadarnhad
 slip-changed = Newidiwyd y cofnod.
 slip-removed = Dilëwyd y penderfyniad.
 slip-back = Yn ôl i’r cynnig

@@ -1,6 +1,7 @@
 # Changing or removing a decision while its meeting is open.
 
 change-decision = Change decision
+change-ratification = Change ratification
 slip-changed = Entry changed.
 slip-removed = Decision removed.
 slip-back = Back to the motion

@@ -24,6 +24,7 @@ from bot.views.components.blocks import (
 from bot.views.components.boxes import is_box, render_boxes
 from bot.views.components.form import Field
 from bot.views.console import business, motions, summons
+from bot.views.console.change_ratification import offer_ratification_change
 from bot.views.console.parts import MAX_NAME, Entered, Middle, get_item, get_motion, render_details
 from bot.views.console.position import Mode, Position
 from bot.views.meetings import left_rules, pages
@@ -286,6 +287,7 @@ def _render_controls(console: Console, middle: Middle, entered: Entered, words: 
         button("console.declare", words.say("button-declare-interest"), meeting) if item is not None else None,
         _offer_change(console, words),
         *middle.menu,
+        *offer_ratification_change(brief.items if is_free and not is_alone else (), brief, words),
         summons.offer_correction(item, words, summons.get_message_prefix(brief))
         if is_free and not console.is_hidden
         else None,

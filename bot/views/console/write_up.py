@@ -25,6 +25,7 @@ from bot.views.components.blocks import (
     section,
 )
 from bot.views.console import business
+from bot.views.console.change_ratification import offer_ratification_change
 from bot.views.console.position import Mode, Position
 from bot.views.console.screen import LONG_MENU, NOTICE, frame_screen, number_item
 from bot.views.console.summons import get_message_prefix
@@ -151,7 +152,8 @@ def _list_controls(entry: ItemBrief, console: Console, title: str, words: Words)
         choices.insert(0, ("console.minutes", "write-up-approval"))
     if can_undo_deferral(item, has_result=any(motion.outcome for motion in entry.put)):
         choices.insert(0, ("console.undefer", "write-up-undefer"))
-    controls = [row_button(action, key, item.id, title, words) for action, key in choices]
+    controls = offer_ratification_change([entry], brief, words)
+    controls += [row_button(action, key, item.id, title, words) for action, key in choices]
     arising = button("action.arising", words.say("title-earlier-actions"), item.meeting)
     if console.has_arising and item.standing == StandingItem.MATTERS_ARISING:
         controls.insert(0, arising)

@@ -97,3 +97,23 @@ async def test_the_same_hands_give_a_ratification_and_a_motion_the_same_result(w
     minutes = await chair.close_meeting(confirmed="yes")
     assert ratification in minutes
     assert motion in minutes
+
+
+@pytest.mark.parametrize("is_written_up", [False, True])
+async def test_a_mistaken_answer_is_changed_where_it_was_entered(workspace, chair, is_written_up):
+    if is_written_up:
+        await workspace.move(seconds=2 * 24 * 3600)
+    await chair.submit(ratification="Ratified by consensus")
+    if is_written_up:
+        chair.uses_agenda = True
+        await chair.press("console.rows")
+    chair.taps = 0
+    await chair.press("correct.entry")
+    await chair.choose("how", "A vote was taken")
+    assert "Entry changed." in await chair.submit(against=["gp"])
+    assert chair.taps <= 6
+    chair.uses_agenda = False
+    await chair.go_item_by_item()
+    minutes = await chair.close_meeting(confirmed="yes")
+    assert "RESOLVED (11 for, 1 against): to ratify" in minutes
+    assert "corrected" not in minutes.lower()
