@@ -55,9 +55,6 @@ async def test_a_missed_tick_is_not_a_late_arrival(tmp_path, is_decided):
         await screen.press("meeting.attendance")
         await screen.choose("mistake", CAT)
         await screen.submit(state="Present")
-        if is_decided:
-            (vote,) = (block["block_id"] for block in screen.view["blocks"] if block["type"] == "input")
-            await screen.submit(**{vote: "For"})
         await screen.add_decision("Roads", "That the verge be cut.")
         await close(screen, untouched="Dealt with")
         minutes = (await read_record(council)).part_one

@@ -58,8 +58,6 @@ async def test_an_interest_of_the_wrong_member_leaves_no_trace(tmp_path, answer,
         await screen.press_row("Roads")
         await screen.submit(**answer)
         assert screen.taps - before <= MAX_TAPS
-        (vote,) = (block["block_id"] for block in screen.view["blocks"] if block["type"] == "input")
-        await screen.submit(**{vote: "For"})  # A council has no consensus, so her hand has to be entered.
         await close(screen, untouched="Dealt with")
         record = await read_record(council)
         assert record.part_one.count(CAT) == 1

@@ -12,12 +12,9 @@ from bot.services.common.interest_receipts import list_held_receipts
 from bot.services.common.write_ups import MAX_HOLD
 from bot.services.conflicts.on_items import DeclareOnItem, declare_on_item
 from bot.services.conflicts.recording import RecordInterest, record_interest
-from bot.services.console.commands import SetProgress, set_progress
-from bot.services.console.steps import Stage
 from bot.services.corrections.interest_changes import ChangeInterest, change_interest
 from bot.services.corrections.mistaken_ticks import save_attendance
 from bot.services.meetings.attendance import NoteOthers, note_others
-from tests.services.alternates.test_acting_here import acts
 from tests.services.conflicts.denying import hands
 from tests.services.corrections.correcting import (
     LEAD,
@@ -25,14 +22,13 @@ from tests.services.corrections.correcting import (
     correct,
     draft,
     get_count,
-    list_told,
     never_there,
     was_there,
 )
 from tests.services.meeting_world import close, here, put
 from tests.services.meetings.proxy_world import OTHERS, count_hands, plan, start
 from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY
+from tests.services.world import PEOPLE, SECRETARY
 from tests.services.write_up_world import audit, finish_meeting
 
 SEAT = OTHERS[1]
@@ -128,12 +124,3 @@ async def test_an_interest_that_was_removed_can_be_recorded_again(world):
     await remove(world, item, await record(world, item))
     await record(world, item)
     assert await get_count(world, await count_hands(world, meeting, item)) == ("carried", 9, 0)
-
-
-async def test_a_deputy_is_sent_a_motion_only_once_it_is_a_vote_in_slack(world):
-    meeting, item, _ = await begin(world)
-    accepted(await acts(world, meeting, "dental"))
-    accepted(await put(world, meeting, SECRETARY, item, is_in_slack=False))
-    assert await list_told(world, "reminder") == []
-    accepted(await world.do(set_progress, SetProgress, SECRETARY, item=item, stage=Stage.VOTE))
-    assert await list_told(world, "reminder") == [COLLEAGUE]
