@@ -43,7 +43,9 @@ async def test_everyone_stays_when_everything_is_renamed_and_reordered(workspace
 
 async def test_a_new_lead_is_asked_for_and_shown_for_approval(workspace):
     voters = (await open_members(workspace, "C0PCPG"))["voters"]
-    await save_rule(workspace, "members", {"voters": voters.replace("Chief Officer CVC", "Warden / Third Sector\nBursar")})
+    await save_rule(
+        workspace, "members", {"voters": voters.replace("Chief Officer CVC", "Warden / Third Sector\nBursar")}
+    )
     await save_rule(workspace, "members", {"became.cvc-chief-officer": "no"})
     assert "Who casts the vote of Third Sector?" in read_page(workspace, USER)
     await save_rule(workspace, "members", {"lead.third-sector": "bursar"})

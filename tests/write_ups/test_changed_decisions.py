@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import difflib
 import re
 from datetime import timedelta
 
@@ -73,10 +72,12 @@ async def test_the_minutes_are_the_same_as_without_the_slips(tmp_path_factory):
             assert await list_decisions(council) == [(SWING, None, 4), (VERGE, 60000, 0)]
             record = await read_record(council)
             records.append(
-                (re.sub(r"-2027-\d+|(?i:verification code).*", "", record.part_one).splitlines(), record.agendas)
+                (
+                    re.sub(r"-2027-\d+|at entry \d+|(?i:verification code).*", "", record.part_one).splitlines(),
+                    record.agendas,
+                )
             )
-    assert "\n".join(difflib.unified_diff(records[0][0], records[1][0], n=0)) == ""
-    assert records[0][1] == records[1][1]
+    assert records[0] == records[1]
 
 
 async def test_a_live_count_keeps_its_names_and_is_counted_with_those_who_were_there(tmp_path):
@@ -104,6 +105,7 @@ async def open_wording(screen):
     await screen.slack.press_view(screen.user, "correct.entry", block_id=row["block_id"])
 
 
+@pytest.mark.long
 async def test_new_wording_is_questioned_as_at_first_and_an_announced_one_needs_a_reason(tmp_path):
     async with open_write_up(tmp_path, AGENDA) as (council, screen):
         await start(screen)

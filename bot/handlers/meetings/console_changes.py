@@ -14,7 +14,14 @@ from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Channel
 from bot.services.common.fields import FieldErrors
 from bot.services.console.entered_motions import list_entered, move_form
-from bot.services.console.entering_again import EnterAgain, RemoveMotion, enter_again, go_back_to_motion, remove_motion
+from bot.services.console.entering_again import (
+    EnterAgain,
+    RemoveMotion,
+    enter_again,
+    go_back_to_motion,
+    refuse_change,
+    remove_motion,
+)
 from bot.services.decisions.decision_types import fit_type_to_cost
 from bot.services.meetings.tabling import DecisionPut
 from bot.services.people.meeting_facts import ItemQuery
@@ -60,19 +67,24 @@ async def open_form(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def save(desk: HandlerContext, tap: Interaction) -> Answer:
     entries, brief = await _read(desk, tap)
-    if brief is None or not entries[0].can_enter_again:  # It may have been announced while the form was open.
+    words = await desk.words(tap)
+    result: object
+    if brief is not None and entries[0].can_enter_again:
+        words = words.in_currency(brief.terms.currency)
+        result = await desk.run(enter_again, _read_command(tap, entries[0], brief))
+    else:  # It may have been announced while the form was open.
+        result = await desk.run(refuse_change, RemoveMotion(act=tap.act, decision=tap.value))
+    if isinstance(result, Refusal) and result.finding.code == "step-changed":
         return {"response_action": "update", "view": await _render(desk, tap)}
-    words = (await desk.words(tap)).in_currency(brief.terms.currency)
-    command = _read_command(tap, entries[0], brief)
-    result = await desk.run(enter_again, command)
     if isinstance(result, FieldErrors) and (questions := _list_questions(tap, result, words)):
         return {"response_action": "update", "view": await _render(desk, tap, questions)}
     key = "slip-changed" if isinstance(result, DecisionPut) and result.result else "slip-finish"
-    position = Position(Mode.ITEM, command.motion.item) if get_position_below(tap).mode else Position()
+    meeting = get_meeting_below(tap)
+    position = Position(Mode.ITEM, tap.entered("item")) if get_position_below(tap).mode else Position()
     is_saved = not isinstance(result, Refusal | FieldErrors)
-    if is_saved and await refresh_parent_modal(desk, tap, words.say(key), brief.meeting.id, position):
+    if is_saved and await refresh_parent_modal(desk, tap, words.say(key), meeting, position):
         return None
-    return await respond_to_meeting_form(desk, tap, result, key, brief.meeting.id)
+    return await respond_to_meeting_form(desk, tap, result, key, meeting)
 
 
 def _read_command(tap: Interaction, entry: EnteredMotion, brief: MeetingBrief) -> EnterAgain:

@@ -51,16 +51,20 @@ def find_continued(tx: Transaction, decision: Decision) -> Decision | None:
 
 def list_continuations(tx: Transaction, decision: Decision) -> list[Decision]:
     decisions = tx.matter_decisions(decision.matter)
-    position = [other.id for other in decisions].index(decision.id)
-    candidates = (*decisions[position + 1 :], *list_moved_versions(tx, decision))
+    candidates = (*_list_after(decisions, decision), *list_moved_versions(tx, decision))
     return [later for later in candidates if is_continuation(tx, later, decision)]
+
+
+def _list_after(decisions: tuple[Decision, ...], decision: Decision) -> tuple[Decision, ...]:
+    """Nothing follows a motion that was removed as a slip, which is in no list."""
+    ids = [other.id for other in decisions]
+    return decisions[ids.index(decision.id) + 1 :] if decision.id in ids else ()
 
 
 def list_moved_versions(tx: Transaction, decision: Decision) -> list[Decision]:
     """Return a proposal's later versions that are on another matter: that of its heading, or of a part."""
     versions = list_versions(tx, decision)
-    position = [version.id for version in versions].index(decision.id)
-    return [later for later in versions[position + 1 :] if later.matter != decision.matter]
+    return [later for later in _list_after(versions, decision) if later.matter != decision.matter]
 
 
 def has_moved(tx: Transaction, decision: Decision) -> bool:

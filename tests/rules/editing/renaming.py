@@ -35,5 +35,7 @@ def _hold_votes(terms):
         present = random.sample(sorted(terms.seat_ids), random.randint(1, len(terms.seats)))
         ballots = tuple(Ballot(seat=seat, choice=random.choice((Choice.FOR, Choice.AGAINST))) for seat in present)
         kind = random.choice(sorted(terms.classes))
-        outcome = decide(terms, Record(channel=Channel.MEETING, decision_class=kind, ballots=ballots, present=frozenset(present)))
+        outcome = decide(
+            terms, Record(channel=Channel.MEETING, decision_class=kind, ballots=ballots, present=frozenset(present))
+        )
         yield outcome.result, outcome.votes_for, outcome.votes_against

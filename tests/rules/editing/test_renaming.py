@@ -76,7 +76,9 @@ def test_the_health_boards_name_in_the_details_has_a_second_vote_only_by_choice(
     assert hold_vote(terms, ("county-director", "bursar"))[1] == votes
 
 
-@pytest.mark.parametrize(("lead", "votes"), [("director-of-planning", (1, 0)), ("county-director", (0, 1)), (NO, (0, 0))])
+@pytest.mark.parametrize(
+    ("lead", "votes"), [("director-of-planning", (1, 0)), ("county-director", (0, 1)), (NO, (0, 0))]
+)
 def test_the_chosen_role_casts_the_organisations_vote(lead, votes):
     terms = change(load("pcpg"), "members", lead__health_board=lead).terms
     assert hold_vote(terms, ("director-of-planning",), ("county-director",))[1:] == votes

@@ -6,11 +6,12 @@ import pytest
 
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.console.commands import SetProgress, change_progress
+from bot.services.console.entering_again import RemoveMotion, remove_motion
 from bot.services.console.steps import Stage
 from bot.services.meetings.running import SettleItem, settle_item
 from storage.facts import ItemState
 from tests.services.agenda.test_unfinished import AGAINST, FOR, call_ordinary, finish, list_business, start
-from tests.services.corrections.correcting import confirm, correct, voted
+from tests.services.corrections.correcting import confirm, correct, draft, voted
 from tests.services.duties.owing import named, owed
 from tests.services.meeting_world import HELD, add, close, put
 from tests.services.meetings.test_meeting_others import CHIEF, COUNCIL, FINANCE, partners
@@ -218,3 +219,15 @@ async def test_a_returned_referral_that_is_deferred_goes_only_to_a_later_meeting
     assert not await list_business(world, group.meetings[0])
     later = group.meetings[1] if is_next_called else await call_ordinary(world, "2027-04-07")
     assert len(await list_business(world, later)) == 1
+
+
+@pytest.mark.parametrize("is_removed", [True, False])
+async def test_a_split_that_was_a_slip_is_neither_a_referral_nor_an_attempt(world, group, is_removed):
+    motion = (await group.answer("beds", is_in_slack=False)).decision
+    await record_hands(world, motion, against=[CCG], by=CHIEF)
+    if is_removed:
+        accepted(await world.do(remove_motion, RemoveMotion, CHIEF, decision=motion))
+        assert await group.vote("beds", SPLIT) == "referred"
+    else:
+        assert (await draft(world, group.meetings[0], voted(motion, **{CCG: "for"}), CHIEF)).is_saved
+        assert (await world.look(lambda tx: tx.item(group.item))).state is ItemState.DONE

@@ -16,6 +16,7 @@ from bot.services.bodies.handovers import AnswerHandover, answer_handover
 from bot.services.bodies.holders import Place, Term, current, enrol, leave
 from bot.services.bodies.members import MembersQuery, members
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.console.entering_again import RemoveMotion, remove_motion
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
 from bot.services.decisions.casting_vote import GiveCastingVote, give_casting_vote
@@ -493,3 +494,12 @@ async def test_agreeing_an_election_asks_no_one_else_to_agree_it(world):
     await agree(world, request)
     sent = {message["to"]: message["data"]["state"] for message in await world.parcels("handover-asked")}
     assert sent == dict.fromkeys(request.asked, "agreed")
+
+
+async def test_an_election_is_a_slip_only_until_its_appointment_is_asked_for(world):
+    await make_board(world, "council")
+    meeting = await start(world, LATER)
+    accepted(await world.do(remove_motion, RemoveMotion, SECRETARY, decision=await move(world, meeting)))
+    motion = await move(world, meeting)
+    await ask(world, CAT, decision=motion, since="2026-12-03")
+    refused(await world.do(remove_motion, RemoveMotion, SECRETARY, decision=motion), "step-changed")

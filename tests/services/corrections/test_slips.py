@@ -13,6 +13,8 @@ from bot.services.conflicts.recording import RecordInterest, record_interest
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
 from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.running import CloseMeeting, close_meeting
+from bot.services.record.restored import AcceptLoss, Freeze, freeze
+from bot.services.restore.acceptance import accept_loss
 from bot.text import words
 from bot.views.votes.signing import signature_request
 from storage.facts.record_corrections import HowDecided, ResultChange
@@ -85,13 +87,16 @@ async def test_a_tie_that_a_slip_hid_still_gets_its_casting_vote(world, tmp_path
     assert await audit(world, tmp_path) == ""
 
 
-@pytest.mark.parametrize("why", ["sent", "card", "signed", "not-hers", "reopened"])
+@pytest.mark.parametrize("why", ["sent", "card", "signed", "not-hers", "restored", "reopened"])
 async def test_anything_else_is_not_a_slip(world, why):
     meeting, motion = await enter_spending(world, is_in_slack=why == "card")
     if why == "sent":
         world.now += MAX_HOLD
     if why == "signed":
         accepted(await world.do(sign, Sign, SIGNATORY, decision=motion, signed=True))
+    if why == "restored":
+        await world.do(freeze, Freeze, "", body=world.body, missing=3)
+        accepted(await world.do(accept_loss, AcceptLoss, LEAD, body=world.body))
     if why == "reopened":
         accepted(await world.do(close_meeting, CloseMeeting, SECRETARY, meeting=meeting, confirmed=True))
         accepted(await world.do(reopen_meeting, ReopenMeeting, SECRETARY, meeting=meeting, reason="Too soon."))

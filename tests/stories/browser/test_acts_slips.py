@@ -24,6 +24,10 @@ async def test_the_secretary_changes_and_removes_a_decision(demo, visit):
     secretary = running.console(demo, running.SECRETARY)
     await secretary.start()
     await secretary.submit(interests="none")
+    await secretary.fill_in("console.agenda", go_to="Flu clinics")
+    await secretary.submit(next="put", text="That jabs be offered.")
+    await secretary.submit(how="agreed")
+    await secretary.fill_in("console.agenda", go_to="Winter pressures")
     await secretary.submit(next="hands", text="That beds be opened.")
     await demo.slack.close(secretary.user)
     window = await visit()
@@ -39,10 +43,10 @@ async def test_the_secretary_changes_and_removes_a_decision(demo, visit):
     )
     await play(window, steps)
     await window.page.keyboard.press("Escape")
-    await play(window, [step("Flu clinics", fills={"text": "That beds be opened."})])
+    await play(window, [step("Flu clinics", taps="console.rows")])
     await demo.move(seconds=3 * 3600)
     steps = (
-        step("is a correction", row="Winter pressures", taps="console.change"),
+        step("is a correction", row="Flu clinics", taps="console.change"),
         step("The motion was never put", row="How something was decided", taps="correct.entry"),
     )
     await play(window, steps)
