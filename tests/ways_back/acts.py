@@ -80,7 +80,7 @@ _UNDONE = {
     "start_meeting > save_corrections": "test_undoing.py::test_attendance_is_corrected_however_it_was_entered[start]",
     "note_everybody > save_corrections": "test_undoing.py::test_attendance_is_corrected_however_it_was_entered[everybody]",
     "save_attendance > save_attendance": "corrections/test_own_entries.py::test_a_tick_is_undone_by_giving_apologies",
-    "change_interest > record_interest": "corrections/test_own_entries.py::test_an_interest_that_was_removed_can_be_recorded_again",
+    "change_recorded_interest > record_interest": "corrections/test_own_entries.py::test_an_interest_that_was_removed_can_be_recorded_again",
     "note_others > save_corrections": "test_undoing.py::test_attendance_is_corrected_however_it_was_entered[others]",
     "backdate_arrivals > save_corrections": "corrections/test_late_entries.py::test_a_member_who_was_left_out_was_there_for_the_declarations",
     "note_self > save_corrections": "test_undoing.py::test_attendance_is_corrected_however_it_was_entered[self]",

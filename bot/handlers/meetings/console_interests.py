@@ -21,7 +21,7 @@ from bot.services.conflicts.declaration_options import DeclarationQuery
 from bot.services.conflicts.recording import InterestRecorded, RecordInterest, record_interest
 from bot.services.console.commands import AskToDeclare, ask_to_declare
 from bot.services.corrections.drafts import CorrectionsSaved
-from bot.services.corrections.interest_changes import ChangeInterest, change_interest
+from bot.services.corrections.interest_changes import ChangeRecordedInterest, change_recorded_interest
 from bot.services.corrections.late_entries import BackdateInterest
 from bot.text import person
 from bot.views.console.interest_form import BEFORE, NONE, WHEN, render_change, render_declarer, render_when
@@ -74,7 +74,7 @@ async def open_change(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def submit_change(desk: HandlerContext, tap: Interaction) -> Answer:
     meeting, _, conflict = tap.value.partition(" ")
-    command = ChangeInterest(
+    command = ChangeRecordedInterest(
         act=tap.act,
         conflict=conflict,
         item=tap.entered("item"),
@@ -83,7 +83,7 @@ async def submit_change(desk: HandlerContext, tap: Interaction) -> Answer:
         nature=tap.entered("nature"),
         ruling=None if tap.entered("ruling") == NONE else Ruling(tap.entered("ruling")),
     )
-    return await respond_to_draft(desk, tap, await desk.run(change_interest, command), meeting)
+    return await respond_to_draft(desk, tap, await desk.run(change_recorded_interest, command), meeting)
 
 
 def _choose_confirmation(result: InterestRecorded, recorder: str) -> str:

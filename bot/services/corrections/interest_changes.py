@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ChangeInterest:
+class ChangeRecordedInterest:
     """The interest whose ID is `conflict` should have been this one. With no `ruling`, none was declared."""
 
     act: Act
@@ -34,7 +34,7 @@ class ChangeInterest:
     ruling: Ruling | None
 
 
-def change_interest(tx: Transaction, command: ChangeInterest) -> Drafted | Refusal | FieldErrors:
+def change_recorded_interest(tx: Transaction, command: ChangeRecordedInterest) -> Drafted | Refusal | FieldErrors:
     """Draft the correction. For another member or item that is two changes, which are counted together."""
     entry, item = tx.item_conflict(command.conflict), tx.item(command.item)
     if entry is None or item is None or is_item_hidden(tx, entry.item, tx.act.person):

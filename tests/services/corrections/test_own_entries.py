@@ -12,7 +12,7 @@ from bot.services.common.interest_receipts import list_held_receipts
 from bot.services.common.write_ups import MAX_HOLD
 from bot.services.conflicts.on_items import DeclareOnItem, declare_on_item
 from bot.services.conflicts.recording import RecordInterest, record_interest
-from bot.services.corrections.interest_changes import ChangeInterest, change_interest
+from bot.services.corrections.interest_changes import ChangeRecordedInterest, change_recorded_interest
 from bot.services.corrections.mistaken_ticks import save_attendance
 from bot.services.meetings.attendance import NoteOthers, note_others
 from tests.services.conflicts.denying import hands
@@ -49,7 +49,7 @@ async def record(world, item, by=SECRETARY):
 
 async def remove(world, item, conflict):
     form = {"conflict": conflict, "item": item, "ruling": None, **INTEREST}
-    return accepted(await world.do(change_interest, ChangeInterest, SECRETARY, **form))
+    return accepted(await world.do(change_recorded_interest, ChangeRecordedInterest, SECRETARY, **form))
 
 
 async def test_an_interest_that_was_a_slip_is_in_no_query_and_no_message(either, tmp_path):

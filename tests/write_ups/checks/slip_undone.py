@@ -12,7 +12,7 @@ from random import Random
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.conflicts.recording import RecordInterest, record_interest
 from bot.services.corrections.drafts import DraftChange, DraftVotes, draft_change, draft_votes, list_drafts
-from bot.services.corrections.interest_changes import ChangeInterest, change_interest
+from bot.services.corrections.interest_changes import ChangeRecordedInterest, change_recorded_interest
 from bot.services.corrections.options import list_business
 from bot.services.corrections.waiting import get_preview
 from bot.services.corrections.wording import DraftWording, draft_wording
@@ -88,8 +88,8 @@ def list_slips(story: Story, truth: Typed) -> dict[str, Typed]:
         slips["count"] = replace(truth, motion=replace(motion, hands=dict.fromkeys(motion.hands, side)))
     if motion.pounds:
         slips["cost"] = replace(truth, motion=replace(motion, pounds=motion.pounds * 10))
-    if meeting.ratification:
-        answer = replace(meeting.ratification, ratified=not meeting.ratification.ratified)
+    if meeting.ratification and not meeting.ratification.ratified:  # A mistaken refusal is sent at once.
+        answer = replace(meeting.ratification, ratified=True)
         slips["ratification"] = replace(truth, meeting=replace(meeting, ratification=answer))
     return slips
 
@@ -147,7 +147,7 @@ class SlipPlayer(Player):
     def _undo_interest(self) -> None:
         right = self._describe_interest(self.truth)
         if right != self._describe_interest(self.typed):
-            self._save(change_interest, ChangeInterest, conflict=self.interest.conflict, **right)
+            self._save(change_recorded_interest, ChangeRecordedInterest, conflict=self.interest.conflict, **right)
 
     def _undo_ratification(self) -> None:
         right = self.truth.meeting.ratification

@@ -16,7 +16,7 @@ MORE = [
     (3, "count"),
     (3, "member for deputy"),
     (4, "interest in another item"),
-    (6, "ratification"),
+    (30, "ratification"),
     (7, "interest of another member"),
     (8, "wrongly absent"),
     (9, "ruling"),
