@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from sqlalchemy import bindparam, delete, select
 
+from storage.database.batch_reads import among, listed
 from storage.database.connection import Prepared
 from storage.queries.outbox import TABLE
 from storage.queries.scope import TransactionScope
@@ -22,7 +23,9 @@ _SELECT = {
     for locks in (False, True)
 }
 _DISCARD = Prepared(
-    delete(TABLE).where(_c.team == bindparam("by_team"), _c.decision == bindparam("by_decision"), _c.taken == 0)
+    delete(TABLE).where(
+        _c.team == bindparam("by_team"), _c.decision == bindparam("by_decision"), _c.taken == 0, ~among(_c.kind, "kept")
+    )
 )
 
 
@@ -43,5 +46,5 @@ class UnsentQueries(TransactionScope):
         now = self.now()
         return [LockedMessage(kind, to, data, due, not taken and due > now) for kind, to, data, due, taken in rows]
 
-    def discard_unclaimed_messages(self, decision: str) -> None:
-        self._link.change(_DISCARD, by_team=self.team, by_decision=decision)
+    def discard_unclaimed_messages(self, decision: str, *, kept_kinds: tuple[str, ...] = ()) -> None:
+        self._link.change(_DISCARD, by_team=self.team, by_decision=decision, kept=listed(kept_kinds))

@@ -29,7 +29,7 @@ MAX_HOLD = timedelta(hours=2)
 MAX_IN_BATCH = 30
 """The most entries that fit in one receipt."""
 SUMMARY, RECEIPT = "write-up-summary", "write-up-receipt"
-HELD_WITHOUT_CARD = ("matter-told", "proxy-ballot")
+HELD_WITHOUT_CARD = ("matter-told", "proxy-ballot", "proxy-void")
 """These give a motion's wording as soon as it is put, which only a vote in Slack needs."""
 HELD_WITH_MOTION = ("signature-request", "confirmation-request", "result-notice")
 

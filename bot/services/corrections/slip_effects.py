@@ -8,7 +8,7 @@ from bot.services.agenda.coming import update_agendas
 from bot.services.agenda.deferred_parts import pass_on_deferral
 from bot.services.alternates.deputy_votes import find_member_covered
 from bot.services.common.messages import notify, refresh_card, send_confidential_copies
-from bot.services.common.write_ups import find_held_batch, queue_receipts, remove_from_batch
+from bot.services.common.write_ups import HELD_WITHOUT_CARD, find_held_batch, queue_receipts, remove_from_batch
 from bot.services.corrections.ratification_slips import follow_answer_slip
 from bot.services.decisions.casting_vote import ask_presider
 from bot.services.decisions.closing import find_result_recipients
@@ -44,7 +44,7 @@ def follow_slip(tx: Transaction, meeting: MeetingFacts, changes: Sequence[Change
         if tabled is None or tabled.meeting != meeting.meeting.id:
             follow_answer_slip(tx, meeting, decision)
             continue
-        tx.discard_unclaimed_messages(decision.id)
+        tx.discard_unclaimed_messages(decision.id, kept_kinds=() if decision.is_removed else HELD_WITHOUT_CARD)
         refresh_card(tx, decision)
         if decision.outcome is None:
             _forget_motion(tx, decision, tabled)

@@ -95,7 +95,7 @@ async def test_anything_else_is_not_a_slip(world, why):
     if why == "signed":
         accepted(await world.do(sign, Sign, SIGNATORY, decision=motion, signed=True))
     if why == "restored":
-        await world.do(freeze, Freeze, "", body=world.body, missing=3)
+        await world.do(freeze, Freeze, "", request="", body=world.body, missing=3)
         accepted(await world.do(accept_loss, AcceptLoss, LEAD, body=world.body))
     if why == "reopened":
         accepted(await world.do(close_meeting, CloseMeeting, SECRETARY, meeting=meeting, confirmed=True))
