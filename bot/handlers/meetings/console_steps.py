@@ -57,6 +57,7 @@ from bot.services.meetings.tabling import DecisionPut, PutDecision
 from bot.services.minutes.minutes import ApproveMinutes, MinutesApproved, MinutesSent, SendMinutes
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import meeting_brief
+from bot.services.record.ratification_votes import needs_secret_vote
 from bot.services.votes.counts import MISSING_FIELD, RecordCount
 from bot.services.votes.show_of_hands import (
     CONSENSUS_FIELD,
@@ -88,7 +89,7 @@ from bot.views.meetings.count_form import ask_about_missing, has_count_fields
 from bot.views.meetings.forms import read_replaces
 from bot.views.meetings.times import read_times
 from bot.views.minutes import drafted
-from bot.views.votes.decision_forms import describe_proxies_against, field_errors
+from bot.views.votes.decision_forms import field_errors
 from bot.views.votes.refused import knowing
 from storage.facts import Conflict, InError, ItemState
 
@@ -391,8 +392,8 @@ def _plan_ratification(console: Console, tap: Interaction, words: Words) -> Plan
     answer, asked = tap.entered("ratification"), console.ratification
     if answer not in ("consensus", "vote", "refused") or asked is None:
         return None
-    if answer == "consensus" and describe_proxies_against(asked, words):
-        return Mistake("ratification", words.say("console-ratify-proxy"))
+    if answer == "consensus" and needs_secret_vote(asked):
+        return Mistake("ratification", words.say("ratify-proxy-secret"))
     decision, entered = console.step.decision, read_entered(tap).hands
     command = Ratify(act=tap.act, decision=decision, ratified=answer != "refused")
     if answer == "consensus" or (answer == "refused" and not entered.most):

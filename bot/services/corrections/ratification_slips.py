@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.record import Choice
-from bot.rules.forecast.ratified import count_proxy_votes
 from bot.services.common.write_ups import RECEIPT, remove_from_batch
 from bot.services.corrections.ratifications import list_questions
 from bot.services.decisions import committed
@@ -46,12 +44,12 @@ def is_own_answer(tx: Transaction, meeting: MeetingFacts, decision: Decision) ->
 
 
 def is_consensus_barred(tx: Transaction, meeting: MeetingFacts, decision: str) -> bool:
-    """Return whether this is a ratification that could not have been entered as a consensus in the first place."""
+    """Return whether this is a ratification that could not have been entered as agreed in the first place."""
     question = _find_question(tx, meeting, decision)
     if question is None:
         return False
     asked = question.asked
-    if needs_secret_vote(asked) or Choice.AGAINST in count_proxy_votes(asked.terms, asked.vote).values():
+    if needs_secret_vote(asked):
         return True
     return not judged_there(tx, question.decision, cast_free_proxies(asked.vote, {}), ratified=True).met
 

@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Choice
-from bot.rules.forecast.ratified import count_proxy_votes
 from bot.services.agenda.coming import update_agendas
 from bot.services.agenda.items import enter_item, note_outcome
 from bot.services.common.fields import FieldErrors
@@ -248,13 +247,7 @@ def _check_outcome(
         ratify = replace(
             ratify, voted=True, against=outcome.against, abstained=outcome.abstained, consensus=outcome.consensus
         )
-    checked = check_answer(tx, ratify)
-    if outcome.answer is Answer.CONSENSUS and isinstance(checked, Checked) and checked.answer.vote is not None:
-        proxies = count_proxy_votes(checked.asked.terms, checked.answer.vote)
-        if seats := tuple(seat for seat, choice in proxies.items() if choice is Choice.AGAINST):
-            finding = not_met(checked.asked.terms, "proxy-against", "proxies", seats=seats)
-            return FieldErrors(errors={"outcome": finding})
-    return checked
+    return check_answer(tx, ratify)
 
 
 def _defer(tx: Transaction, decision: Decision, command: RecordOutcomes) -> None:

@@ -104,7 +104,6 @@ console-ratify-vote = Cynnal pleidlais
 console-ratify-refused = Heb ei gadarnhau
     .gloss = Bydd pawb yn cael neges i stopio.
 console-ratify-too-few = Nid oes digon yma a all bleidleisio i gadarnhau hyn, hyd yn oed os yw pawb yn cytuno. Gallwch ei ohirio o’r ddewislen.
-console-ratify-proxy = Dewiswch Cynnal pleidlais, am fod procsi yn erbyn.
 console-not-quorate = Nid oes cworwm ar gyfer yr eitem hon.
 console-address-unconfirmed = Nid yw { $who } yn cyfrif nes bod swyddog yn cadarnhau’r cyfeiriad e-bost.
 console-add-to-decide = I benderfynu rhywbeth, ychwanegwch ef fel eitem. Mae hynny’n cofnodi bod y person yn y gadair wedi’i ganiatáu.

@@ -593,7 +593,6 @@ outcome-sure = Cofnodi na chafodd ei gadarnhau?
     .yes = Ie, gwrthododd y cyfarfod ef
     .gloss = Ni allwch ddadwneud hyn
 outcome-not-saved = Heb ei gadw eto. Atebwch y cwestiynau newydd isod, yna cadwch eto.
-outcome-proxy-against = Dewiswch “Nodi’r pleidleisiau”. Mae procsi yn erbyn, felly nid oedd consensws.
 outcome-inquorate = Gwiriwch y rhestr bresenoldeb, neu dewiswch “Heb ei drafod”. { $why }
 outcome-inquorate-run = Teipiwch /quorate run i gywiro’r rhestr bresenoldeb, neu i gau’r cyfarfod a symud hwn i’r nesaf. { $why }
     .away = Agorwch y cyfarfod i gywiro’r rhestr bresenoldeb, neu i gau’r cyfarfod a symud hwn i’r nesaf. { $why }

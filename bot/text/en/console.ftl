@@ -107,7 +107,6 @@ console-ratify-vote = Take a vote
 console-ratify-refused = Not ratified
     .gloss = Everyone is told to stop.
 console-ratify-too-few = Too few here can vote to ratify this, even if they all agree. You can defer it from the menu.
-console-ratify-proxy = Choose Take a vote, because a proxy is against.
 console-not-quorate = Not quorate for this item.
 console-address-unconfirmed = { $who } does not count until an officer confirms their email address.
 console-add-to-decide = To decide something, add it as an item. That records that the person in the chair allowed it.

@@ -621,7 +621,6 @@ outcome-sure = Record as not ratified?
     .yes = Yes, the meeting refused it
     .gloss = You can’t undo this
 outcome-not-saved = Not saved yet. Answer the new questions below, then save again.
-outcome-proxy-against = Choose “Enter the votes”. A proxy is against, so there was no consensus.
 outcome-inquorate = Check the attendance, or choose “Not reached”. { $why }
 outcome-inquorate-run = Type /quorate run to correct the attendance, or to close the meeting and move this to the next. { $why }
     .away = Open Run meeting to correct the attendance, or to close the meeting and move this to the next. { $why }

@@ -13,6 +13,7 @@ from bot.services.console.steps import Stage
 from bot.services.meetings.ratification_hands import list_hands
 from bot.services.record.dispute_stage import END, NOTICE
 from bot.services.record.outcomes import settled_by
+from bot.services.record.ratification_votes import needs_secret_vote
 from bot.text import body_words, holder_of, own, person, plainly, strong, title_of
 from bot.text.urgent import choose_urgent_key
 from bot.views.components import form
@@ -374,18 +375,20 @@ def render_ratification(console: Console, entered: Entered, words: Words) -> Mid
     if answer in ("vote", "refused") and ratification is not None:
         render = render_show_of_hands if answer == "vote" else render_optional_hands
         blocks += render(list_hands(decision.id, ratification), entered.hands, words)
+    proxies = describe_proxies_against(ratification, words) if ratification else ""
     details = [
         way_out(item.dispute, words),
-        obstacle if answer not in ("vote", "refused") else "",
+        (obstacle or proxies) if answer not in ("vote", "refused") else "",
     ]
     explain = button("decision.explain", words.say("button-how-decided"), decision.id)
     return Middle(blocks=blocks, submit="console-record-outcome", buttons=[explain], details=details)
 
 
 def _explain_no_consensus(console: Console, words: Words) -> str:
-    """Say why the meeting can't ratify by consensus, or return "" if it can."""
-    proxies = describe_proxies_against(console.ratification, words) if console.ratification else ""
-    return proxies or (words.say("console-ratify-too-few") if console.is_out_of_reach else "")
+    """Say why the meeting can't ratify without a count, or return "" if it can."""
+    if console.ratification is not None and needs_secret_vote(console.ratification):
+        return words.say("ratify-proxy-secret")
+    return words.say("console-ratify-too-few") if console.is_out_of_reach else ""
 
 
 def render_end(console: Console, _entered: Entered, words: Words) -> Middle:

@@ -11,7 +11,7 @@ from zoneinfo import ZoneInfo
 from bot.papers import Para, Run
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Channel, Choice
-from bot.rules.forecast.ratified import count_proxy_votes, count_votes
+from bot.rules.forecast.ratified import count_present, count_proxy_votes, count_votes
 from bot.rules.terms.by_class import as_for
 from bot.services.matters.headings import list_parts
 from bot.services.meetings.running import is_split
@@ -476,14 +476,19 @@ def _describe_ratification(
         # A refusal can be recorded without a count, and then no one is listed as against.
         has_abstention = vote.abstained or (abstained and terms.consensus is None)  # A proxy's prevents no consensus.
         voted = bool(vote.voted or vote.against or (answer.ratified and (against or has_abstention)))
-        if voted:
+        attendance = words.say("refused-vote", **counts)
+        if against and answer.ratified and not vote.is_counted:
+            voted = False
+            figures = words.say("uncounted-figures", present=count_present(terms, vote), against=against)
+            attendance = words.say("full-stop", sentence=figures)
+        elif voted:
             label = words.say(
                 "minute-by-vote", result=result, figures=_format_votes(in_favour, against, abstained, words)
             )
         elif kind == "resolved" and not (dispute and dispute.denials):
             # An earlier record is the same for consensus and for a vote with everyone in favour.
             label = words.say("minute-no-one-against", result=result)
-        details.append(words.say("refused-vote", **counts))
+        details.append(attendance)
         used = {seat: holders[seat] for seat in proxied if proxied[seat]}
         details += _describe_proxies(used, brief, words, voted=voted)
     if status == "unsigned":

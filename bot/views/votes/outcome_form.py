@@ -157,15 +157,13 @@ def _render_free_proxies(
 def describe_errors(
     errors: Mapping[str, Finding], pending: PendingRatifications, fields: Sequence[str], words: Words
 ) -> dict[str, str]:
-    """Word each error, at its own field or else at the first. Whose proxy is against stays secret."""
+    """Word each error, at its own field or else at the first."""
     words, described = words.naming(pending.members), {}
     for name, finding in errors.items():
         if finding.code == UNANIMOUS_BUT_SHORT:  # It is asked once the errors are corrected.
             continue
         text = words.why(finding, pending.terms)
-        if finding.code == "proxy-against":
-            text = words.say("outcome-proxy-against")
-        elif name == PRESENT:
+        if name == PRESENT:
             text = words.say("outcome-inquorate-run" if pending.was_run else "outcome-inquorate", why=text)
         elif name.startswith("against.") and finding.code not in {"vote-unclear", "denied-before"}:
             text = words.say("outcome-too-few", why=text)

@@ -88,9 +88,12 @@ async def test_an_answer_that_is_not_hers_alone_is_no_slip(world, reason):
     assert not await is_slip(world, meeting, decision, by=SECRETARY if reason == "another's" else LEAD)
 
 
-async def test_a_slip_cannot_make_a_consensus_over_a_proxy_against(world):
+async def test_a_count_can_become_an_agreement_that_outvotes_a_proxy(world):
     meeting, decision = await enter_answer(world, proxies=(Choice.AGAINST,), voted=True)
-    assert not await is_slip(world, meeting, decision, HowDecided.AGREED)
+    assert await is_slip(world, meeting, decision, HowDecided.AGREED)
+    answer = await world.look(lambda tx: tx.ratification(decision))
+    assert (answer.ratified, answer.vote.is_counted) == (True, False)
+    assert [proxy.instruction for proxy in answer.vote.proxies] == [Choice.AGAINST]
 
 
 @pytest.mark.parametrize(("how", "requests"), [(HowDecided.REFUSED, 1), (HowDecided.NOT_PUT, 0)])

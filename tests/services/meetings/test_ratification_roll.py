@@ -235,7 +235,7 @@ async def test_no_one_learns_whose_proxy_is_against_before_the_vote(world):
     await convene(world, meeting, 8)
     asked = await world.ask(find_ratifying_meeting, AskedToRatify, LEAD, decision=decision)
     form = decision_forms.ratify(await world.brief(decision, LEAD), EN, ratified=True, asked=asked)
-    assert "A vote is needed, because a proxy is against." in json.dumps(form)
+    assert "A proxy is against, so the rule for a vote decides." in json.dumps(form)
     on_motion = await world.look(lambda tx: check_consensus(take_roll(tx, load_meeting(tx, meeting, lock=False))))
     assert EN.bare(on_motion, asked.terms).endswith("a proxy vote is against")
 

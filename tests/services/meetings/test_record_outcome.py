@@ -6,6 +6,7 @@ from datetime import timedelta
 
 import pytest
 
+from bot.papers.kept import said_in
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.common.fields import FieldErrors
@@ -22,6 +23,7 @@ from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import meeting_brief
 from bot.text import words
 from bot.views.meetings.meeting import state_of
+from bot.views.papers.minutes import minutes
 from bot.views.votes.decided import render_modal
 from bot.views.votes.outcome_form import describe_errors, read_deputies, read_present, render_form
 from tests.services.alternates.naming import answer, lodge
@@ -32,6 +34,7 @@ from tests.services.meetings.test_ratification_interests import item_of
 from tests.services.meetings.test_ratification_roll import carry, convene, give_proxies
 from tests.services.meetings.test_roll import assert_verifies, name_deputy, rule_out
 from tests.services.world import CHANNEL, COLLEAGUE, MEETING, PEOPLE, SEATS, SECRETARY
+from tests.services.write_up_world import audit
 from tests.views.reading import buttons, read
 
 AFTER = MEETING + timedelta(days=1)
@@ -107,23 +110,29 @@ async def test_consensus_needs_a_quorum_and_sets_the_attendance(world):
 
 
 @pytest.mark.parametrize("was_run", [False, True])
-async def test_consensus_is_refused_if_a_proxy_is_against_although_a_vote_would_carry(world, was_run):
+@pytest.mark.parametrize(("agreeing", "is_ratified"), [(8, False), (9, True), (10, True)])
+async def test_agreement_with_a_proxy_against_needs_nine_of_twelve(world, was_run, agreeing, is_ratified):
     decision, meeting = await carry(world)
     await give_proxies(world, meeting, Choice.AGAINST)
     if was_run:
-        await convene(world, meeting, 9)
+        await convene(world, meeting, agreeing)
     else:
         world.now = AFTER
-    present, field = () if was_run else SEATS[:9], f"outcome.{decision}"
-    entered = {"present": present, "declared": "Asked at the start."}
-    errors = (await record(world, ItemOutcome(decision=decision, answer=Answer.CONSENSUS), **entered)).errors
-    assert await state(world, decision) == ("carried", {"signature", "ratification"})
-    pending = await world.ask(find_pending, PendingQuery, LEAD, about=decision)
-    assert describe_errors(errors, pending, ["present", field], words()) == {
-        field: "Choose “Enter the votes”. A proxy is against, so there was no consensus."
-    }
-    recorded = await record(world, ItemOutcome(decision=decision, answer=Answer.VOTES), **entered)
-    assert [outcome for _, outcome in recorded.outcomes] == ["ratified"]
+    entered = {"present": () if was_run else SEATS[:agreeing], "declared": "Asked at the start."}
+    result = await record(world, ItemOutcome(decision=decision, answer=Answer.CONSENSUS), **entered)
+    assert isinstance(result, FieldErrors) is not is_ratified
+    assert await state(world, decision) == ("carried", {"signature"} if is_ratified else {"signature", "ratification"})
+
+
+async def test_the_minutes_claim_no_vote_for_agreement_with_a_proxy_against(world, tmp_path):
+    decision, meeting = await carry(world)
+    await give_proxies(world, meeting, Choice.AGAINST)
+    await convene(world, meeting, 9)
+    await record(world, ItemOutcome(decision=decision, answer=Answer.CONSENSUS), declared="Asked at the start.")
+    text = said_in(minutes(await world.ask(meeting_brief, MeetingQuery, LEAD, meeting=meeting), words()))
+    assert "Agreed without a count; 9 present; 1 proxy vote against" in text
+    assert "RESOLVED: " in text
+    assert await audit(world, tmp_path) == ""
 
 
 @pytest.mark.parametrize(("instruction", "also_present"), [(Choice.FOR, ()), (Choice.AGAINST, SEATS[-1:])])
@@ -147,12 +156,9 @@ async def test_consensus_asks_how_a_free_proxy_was_cast_and_records_that_answer(
     assert (question["block_id"], question.get("optional", False)) == (f"proxy.{SEATS[-1]}.{decision}", False)
     assert "initial_option" not in question["element"]
     agreed = ItemOutcome(decision=decision, answer=Answer.CONSENSUS, proxy_votes=((SEATS[-1], cast),))
-    result = await record(world, agreed, present=SEATS[:9])
+    await record(world, agreed, present=SEATS[:9])
     stored = await world.look(lambda tx: tx.ratification(decision))
-    if cast is Choice.AGAINST:
-        assert (result.errors[f"outcome.{decision}"].code, stored) == ("proxy-against", None)
-    else:
-        assert [proxy.instruction for proxy in stored.vote.proxies] == [cast]
+    assert [proxy.instruction for proxy in stored.vote.proxies] == [cast]
 
 
 @pytest.mark.parametrize("outcome", [Answer.CONSENSUS, Answer.NOT_REACHED])
