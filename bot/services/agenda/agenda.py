@@ -19,7 +19,6 @@ from bot.services.agenda.agreement import (
     setters,
 )
 from bot.services.agenda.coming import prepared, update_agendas
-from bot.services.agenda.declarations import ask_to_declare
 from bot.services.agenda.items import is_late, is_other_business, set_title
 from bot.services.agenda.order import place_item
 from bot.services.agenda.other_business import can_raise, find_waiting_item, take_raised_item
@@ -262,8 +261,7 @@ def _finalise_agenda(tx: Transaction, meeting: MeetingFacts, now: datetime) -> N
         if item.notified_at is None and item.state is ItemState.ACCEPTED and item.id not in raised:
             tx.update_item(item.id, notified_at=now)
     meeting = change(tx, meeting, agenda_agreed_at=now)
-    if not post_agenda(tx, meeting, now):
-        ask_to_declare(tx, meeting)
+    post_agenda(tx, meeting, now)
 
 
 def check_may_agree(tx: Transaction, house: MeetingFacts, person: str) -> Finding | None:

@@ -3,24 +3,19 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from datetime import timedelta
 from typing import TYPE_CHECKING
-from zoneinfo import ZoneInfo
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.parsing.notes import clean_notes
 from bot.services.agenda.items import note_outcome
 from bot.services.agenda.notes import NOTE_LIMIT, merge_notes
-from bot.services.common.crowds import told_alone
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.people.at_meeting import (
     limit_to_own_messages,
     load_meeting,
-    members,
     refuse_at,
-    tell_at,
     unfit_at,
 )
 from bot.services.people.attendance import load_attendance_list
@@ -38,8 +33,6 @@ if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
     from storage.facts import AgendaItem, Meeting
     from storage.transaction import Transaction
-
-DAY_BEFORE = timedelta(days=1)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -135,21 +128,6 @@ def unanswered(tx: Transaction, house: MeetingFacts) -> tuple[str, ...]:
 def asks_at_meetings(terms: Terms) -> bool:
     """Return whether the terms require declarations of interest at each meeting."""
     return any(duty.name == "declarations" for duty in terms.duties)
-
-
-def ask_to_declare(tx: Transaction, house: MeetingFacts) -> None:
-    """Ask members who have not answered for their declarations, if the meeting is no more than a day away.
-
-    If the agenda is agreed earlier, the reminder on the day before asks them. A very large committee is asked at the
-    meeting instead.
-    """
-    zone = ZoneInfo(house.terms.time_zone)
-    if house.meeting.held_at.astimezone(zone).date() - tx.now().astimezone(zone).date() > DAY_BEFORE:
-        return
-    waiting = {house.holders.get(seat) for seat in silent_seats(tx, house)}
-    for person in told_alone(members(house)):
-        if person in waiting:
-            tell_at(tx, "declare-asked", house, person)
 
 
 def undeclared(tx: Transaction, house: MeetingFacts) -> tuple[str, ...]:

@@ -11,6 +11,7 @@ from bot.services.common.cover import list_cover_at, list_meeting_cover, list_re
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify
 from bot.services.common.permissions import not_met
+from bot.services.common.write_ups import has_card
 from bot.services.people.at_meeting import after_votes, list_notified_seats, load_meeting, open_at, tell_at
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.came import sent_enough
@@ -221,11 +222,12 @@ def take_seat(tx: Transaction, house: MeetingFacts, seat: str, person: str, now:
         put_out(tx, house, seat, house.there[seat], "named-came")
     for decision in open_at(tx, house.meeting.id):
         let_act(tx, decision, seat, person, now)
-        ask_for_vote(tx, house, decision, seat, person)
+        if has_card(tx, decision):
+            ask_for_vote(tx, house, decision, seat, person)
 
 
 def let_those_there_act(
-    tx: Transaction, house: MeetingFacts, decision: Decision, now: datetime, *, votes: bool
+    tx: Transaction, house: MeetingFacts, decision: Decision, now: datetime, *, votes: bool = False
 ) -> None:
     """Give each alternate present their seat's vote on a new motion. If `votes` is set, also ask them to vote."""
     for seat, person in house.there.items():
@@ -233,13 +235,6 @@ def let_those_there_act(
             let_act(tx, decision, seat, person, now)
             if votes:
                 ask_for_vote(tx, house, decision, seat, person)
-
-
-def ask_deputies(tx: Transaction, meeting: MeetingFacts, decision: Decision) -> None:
-    """Ask each deputy present to vote, when a show of hands becomes a vote in Slack."""
-    for nomination in tx.nominations(decision=decision.id):
-        if nomination.state is OfferState.ACCEPTED and meeting.there.get(nomination.seat) == nomination.person:
-            ask_for_vote(tx, meeting, decision, nomination.seat, nomination.person)
 
 
 def restore_deputies(tx: Transaction, decision: Decision) -> None:
@@ -254,7 +249,8 @@ def restore_deputies(tx: Transaction, decision: Decision) -> None:
     for seat, person in sorted(ended):
         if meeting.there.get(seat) == person and seat not in acting | barred:
             let_act(tx, decision, seat, person, tx.now())
-            ask_for_vote(tx, meeting, decision, seat, person)
+            if has_card(tx, decision):
+                ask_for_vote(tx, meeting, decision, seat, person)
 
 
 def ask_for_vote(tx: Transaction, house: MeetingFacts, decision: Decision, seat: str, person: str) -> None:

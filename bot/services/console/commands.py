@@ -10,9 +10,7 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Choice
 from bot.services.agenda.declarations import seat_at
 from bot.services.agenda.drafts import forget_motions, save_meeting_drafts
-from bot.services.alternates.at_meetings import ask_deputies
 from bot.services.common.fields import TEXT_LIMIT, FieldErrors, check_words, clean_text, parse_amount
-from bot.services.common.messages import post_card
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.write_ups import is_too_late_for_card
@@ -24,6 +22,7 @@ from bot.services.meetings.closing_checks import check_may_close
 from bot.services.meetings.running import ItemSettled, SettleItem, TakeItem, is_split, settle_item, take_item
 from bot.services.meetings.show_of_hands import record_count, record_show_of_hands
 from bot.services.meetings.tabling import DecisionPut, PutDecision, put_decision
+from bot.services.meetings.vote_requests import open_in_slack
 from bot.services.people.at_meeting import load_meeting, open_at, refuse_at, tell_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
 from bot.services.record.outcomes import ended, list_motions
@@ -143,8 +142,7 @@ def set_progress(tx: Transaction, command: SetProgress) -> ProgressSet | Refusal
     tx.update_item(item.id, progress="" if command.stage is Stage.VOTE else command.stage.value)
     for motion in open_at(tx, item.meeting) if command.stage is Stage.VOTE else ():
         if not is_too_late_for_card(tx, motion):
-            post_card(tx, motion)
-            ask_deputies(tx, meeting, motion)
+            open_in_slack(tx, meeting, motion)
     return ProgressSet(item=item.id)
 
 

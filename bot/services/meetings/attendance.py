@@ -18,11 +18,13 @@ from bot.services.common.messages import refresh_card
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
+from bot.services.common.write_ups import has_card
 from bot.services.decisions.casting_vote import review_ties
 from bot.services.decisions.meeting_denials import list_business
 from bot.services.decisions.presence_denied import dispute_attendance
 from bot.services.meetings.apologies import ask_absent, sent_apologies, welcome_back
 from bot.services.meetings.mistaken_hands import NEVER_THERE, has_voted_personally, set_aside_hands
+from bot.services.meetings.vote_requests import ask_members_present
 from bot.services.people.address_checks import request_address_checks
 from bot.services.people.at_meeting import (
     after_votes,
@@ -376,6 +378,8 @@ def noted(tx: Transaction, house: MeetingFacts, *, is_attendance_taken: bool = F
         refresh_panel(tx, house)
     for decision in open_at(tx, house.meeting.id):
         refresh_card(tx, decision)
+        if has_card(tx, decision):
+            ask_members_present(tx, house, decision)
     update_proxy_notices(tx, house, is_attendance_taken=is_attendance_taken)
     review_ties(tx, house.meeting.id)
     seats = [seat for seat in house.there if seat in house.holders]

@@ -6,6 +6,7 @@ from collections.abc import Collection
 from dataclasses import dataclass
 
 from bot.rules.facts.findings import Refusal
+from bot.rules.facts.record import Channel
 from bot.services.alternates.ending_absences import end_absences, mark_report_ended
 from bot.services.alternates.mandate_answers import MandateEnded, end, found_mandate
 from bot.services.alternates.returns import AskToReturn, ReturnAsked, ask_to_return
@@ -13,6 +14,7 @@ from bot.services.common.cover import ENDED_ON_REQUEST, is_current, is_in_force,
 from bot.services.common.messages import notify
 from bot.services.common.permissions import check_timing, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
+from bot.services.common.write_ups import has_card
 from bot.services.meetings.apologies import sent_apologies
 from bot.services.meetings.attendance import NoteSelf, note_self
 from bot.services.people.at_meeting import load_meeting
@@ -143,8 +145,12 @@ def ask_for_returned_votes(tx: Transaction, body: str, member: str, cover: str) 
             for offer in tx.nominations(decision=vote.id)
         )
         for seat, person in owing(tx.terms_on(vote), load_facts(tx, vote)) if was_covered else ():
-            if person == member:
+            if person != member:
+                continue
+            if vote.channel is not Channel.MEETING:
                 notify(tx, "reminder", vote, member, f"{vote.id}:{seat}:{cover}", data={"seat": seat})
+            elif has_card(tx, vote):  # This is the request that arriving sends, so they don't get two.
+                notify(tx, "reminder", vote, member, f"{vote.id}:{seat}", data={"seat": seat})
 
 
 def _has_ended_since(offer: Nomination, mandate: Mandate) -> bool:

@@ -22,7 +22,7 @@ from bot.services.agenda.summons import check_business_notified, check_motion_no
 from bot.services.alternates.applied_mandates import carry_over
 from bot.services.alternates.at_meetings import let_those_there_act
 from bot.services.common.fields import TEXT_LIMIT, TITLE_LIMIT, FieldErrors, clean_text
-from bot.services.common.messages import post_card, refresh_card
+from bot.services.common.messages import refresh_card
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.write_ups import was_entered_late
@@ -52,6 +52,7 @@ from bot.services.meetings.replacing import (
     list_offered,
 )
 from bot.services.meetings.seat_returns import return_seats
+from bot.services.meetings.vote_requests import open_in_slack
 from bot.services.people.at_meeting import (
     actors_at,
     first_met,
@@ -495,13 +496,13 @@ def _put(
     data = {"meeting": house.meeting.id, "item": item.id, "agreed": agreed, "presiding": tabled.presiding}
     data |= {"supported_by": tabled.supported_by.split(",")} if tabled.supported_by else {}
     tx.log(house.body.id, "slack:decision:put-to-the-meeting", data, decision=decision.id)
-    let_those_there_act(tx, house, decision, now, votes=form.is_in_slack and not agreed)
+    let_those_there_act(tx, house, decision, now)
     if item.heading:
         apply_to_item(tx, item, announce=False)
     apply_to_decision(tx, decision)
     tx.update_sitting(house.meeting.id, item=item.id)
     if form.is_in_slack and not (agreed or was_entered_late(house.meeting, decision)):
-        post_card(tx, decision)
+        open_in_slack(tx, house, decision)
     refresh_card(tx, decision)
     result = close_now(tx, house, decision, item, tx.now()).result.value if agreed else ""
     return DecisionPut(

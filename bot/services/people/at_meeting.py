@@ -11,6 +11,7 @@ from bot.rules.conduct.meetings import sets_agenda
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.common.agenda_posts import list_agenda_posts
 from bot.services.common.cover import is_in_force, lasts, list_accepted_cover, list_meeting_cover, list_register
+from bot.services.common.crowds import told_alone
 from bot.services.common.outside_copies import copy_outside
 from bot.services.common.permissions import PERMISSIONS, check_role, not_met
 from bot.services.common.refusals import refuse_in
@@ -227,20 +228,25 @@ def limit_to_own_messages(tx: Transaction, meeting: MeetingFacts, member: str) -
 def post_agenda(
     tx: Transaction, house: MeetingFacts, at: datetime, *, is_update: bool = False, with_papers: bool = False
 ) -> bool:
-    """Post the agenda in the channel, and send it to each deputy, who may not be in the channel.
+    """Post the agenda in the channel, and send it to each member and deputy with the question about interests.
 
-    If an item is confidential, each member gets the full agenda too, with the question about interests. Returns
-    whether they did.
+    A very large committee's members get a copy only if an item is confidential. Returns whether members got one.
     """
     about = f"{house.meeting.id}:{at.isoformat()}"
     posts = " ".join(dict.fromkeys((*list_agenda_posts(house.sitting), at.isoformat())))
     change(tx, house, agenda_posts=posts, agenda_edited_at=None)
     data = {"update": True} if is_update else {"with_papers": True} if with_papers else {}
     announce_at(tx, "agenda", house, about, **data)
-    has_confidential = any(item.confidential is not None for item in tx.items(house.meeting.id))
-    for person in (*(members(house) if has_confidential else ()), *list_meeting_deputies(tx, house)):
+    told = list_agenda_recipients(tx, house)
+    for person in (*told, *list_meeting_deputies(tx, house)):
         tell_at(tx, "agenda", house, person, about, **data)
-    return has_confidential
+    return bool(told)
+
+
+def list_agenda_recipients(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:
+    """Return the members who get their own copy of the agenda."""
+    has_confidential = any(item.confidential is not None for item in tx.items(meeting.meeting.id))
+    return members(meeting) if has_confidential else told_alone(members(meeting))
 
 
 def name_papers_offer(meeting: MeetingFacts) -> str:

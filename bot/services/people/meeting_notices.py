@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from bot.services.common.crowds import told_alone
 from bot.services.common.outside_copies import list_outside
 from bot.services.people.at_meeting import (
+    list_agenda_recipients,
     list_meeting_deputies,
     load_meeting,
     members,
@@ -73,7 +74,7 @@ def send_notices_to_appointee(tx: Transaction, body: str, person: str) -> None:
             tell_at(tx, "meeting-moved", meeting, person, moved[-1].id, moving=moved[-1].id)
         else:
             tell_at(tx, "meeting-notice", meeting, person)
-        if is_emailed or (is_member and any(item.confidential is not None for item in tx.items(meeting.meeting.id))):
+        if is_emailed or person in list_agenda_recipients(tx, meeting):
             _send_agenda(tx, meeting, person)
 
 

@@ -3,15 +3,16 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import TYPE_CHECKING
 
+from bot.services.common.agenda_posts import list_agenda_posts
 from bot.services.decisions.vote_reminders import LAST_CALL
 from bot.services.reminders.calendar_invitations import EMAILED
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
-    from datetime import date, datetime
+    from datetime import date
 
     from bot.services.duties.duty import Duty
     from storage.facts import Act, OutboxMessage
@@ -53,7 +54,17 @@ def just_asked(tx: Transaction, owed: Duty, person: str, at: datetime) -> bool:
         return False
     about = ASKED_IN[owed.name].format(decision=owed.decision, meeting=owed.meeting, subject=owed.subject)
     asked_at = tx.posted_at(f"{about}:{person}")
+    if owed.name == "declarations" and asked_at is None:
+        asked_at = _find_agenda_sent(tx, owed.meeting or "", person)
     return asked_at is not None and at - asked_at < THE_SAME_HOURS
+
+
+def _find_agenda_sent(tx: Transaction, meeting: str, person: str) -> datetime | None:
+    """Return when the person was last sent the agenda, which asks about interests."""
+    sitting = tx.sitting(meeting)
+    posts = list_agenda_posts(sitting) if sitting else []
+    sent = (datetime.fromisoformat(at) for at in posts if tx.has_message(f"agenda:{meeting}:{at}:{person}"))
+    return max(sent, default=None)
 
 
 def asked_since(owed: Duty, rung_on: date, now: datetime) -> bool:
