@@ -319,7 +319,7 @@ class Life:
         require(not self.meeting and (decision or scope == "meeting") and not self._has_inherited_proxy(seat, holder))
         member, carrier = self.model.get_holder(seat), self.model.get_holder(holder)
         proxies = decision.proxies if decision else self.model.next_proxies
-        require(all(seat not in (proxy.seat, proxy.holder) and holder != proxy.seat for proxy in proxies))
+        require(all(proxy.seat not in (seat, holder) for proxy in proxies))
         if decision:
             require(member not in self.model.away and all(ballot.seat != seat for ballot in decision.ballots))
             require(carrier not in self.model.get_rulings(decision.matter))

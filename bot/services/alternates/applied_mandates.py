@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.acting import are_deputies_voteless
 from bot.rules.conduct.votes import find_barring_seat, may_give_proxy
 from bot.rules.facts.record import Channel
-from bot.services.alternates.offers import end_nomination, end_proxies, nominations_for, proxies_of
+from bot.services.alternates.offers import end_nomination, end_proxies, nominations_for
 from bot.services.common.cover import MEETING_LENGTH, lasts, list_cover_at, list_cover_moments, list_register
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify
@@ -234,15 +234,12 @@ def _is_needed(tx: Transaction, decision: Decision, mandate: Mandate) -> bool:
     if mandate.kind is MandateKind.ALTERNATE:
         is_ruler = person in list_asked_about(tx, decision.id, seat)
         return not is_ruler and seat not in ruled.barred({seat: person}, acting=True)
-    holder = mandate.holder or ""
-    if _is_barred(mandate, ruled) or proxies_of(tx, decision, holder):
+    if _is_barred(mandate, ruled):
         return False
-    if any(
+    return not any(
         nomination.mandate is None and nomination.state is OfferState.ACCEPTED
         for nomination in nominations_for(tx, decision, seat)
-    ):
-        return False
-    return all(proxy.holder != seat or proxy.state not in LIVE_OFFER_STATES for proxy in tx.proxies(decision.id))
+    )
 
 
 def _apply_mandates(

@@ -292,8 +292,6 @@ def cannot_carry(tx: Transaction, body: Body, seat: str, holder: str, span: Span
     if any(m.seat == holder for m in overlapping):
         return not_met(terms, "proxy-chain", "proxies", seat=holder)
     carried = [m for m in overlapping if m.state is OfferState.ACCEPTED and m.seat != seat]
-    if any(m.holder == seat for m in carried):
-        return not_met(terms, "proxy-chain", "proxies", seat=seat)
     held_count = sum(m.holder == holder for m in carried)
     finding = may_give_proxy(terms, by=seat, holder=holder, holder_has=held_count)
     return None if finding.met else finding

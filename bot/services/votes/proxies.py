@@ -152,7 +152,7 @@ def _store_proxy(tx: Transaction, decision: Decision, proxy: LodgedProxy, instru
 
 
 def _check_proxy(tx: Transaction, decision: Decision, terms: Terms, proxy: LodgedProxy) -> Finding | None:
-    """Return why a proxy is not allowed, such as an existing vote or alternate or a chain of proxies, or None."""
+    """Return why a proxy is not allowed, such as an existing vote or alternate or a holder who is away, or None."""
     seat, holder = proxy.grantor, proxy.holder
     voted, elsewhere = tx.live_ballots_for(decision.id, seat, proxy.lodged_by)
     if voted is not None:
@@ -164,8 +164,6 @@ def _check_proxy(tx: Transaction, decision: Decision, terms: Terms, proxy: Lodge
     if proxies_of(tx, decision, holder):
         return not_met(terms, "proxy-chain", "proxies", seat=holder)
     holders = [p.holder for p in tx.proxies(decision.id) if p.state is OfferState.ACCEPTED and p.grantor != seat]
-    if seat in holders:
-        return not_met(terms, "proxy-chain", "proxies", seat=seat)
     barred = recusals_on(tx, decision.id).barred({seat: proxy.lodged_by, holder: proxy.holder_person})
     finding = may_give_proxy(terms, by=seat, holder=holder, holder_has=holders.count(holder), recused=barred)
     return None if finding.met else finding

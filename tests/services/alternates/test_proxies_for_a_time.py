@@ -48,12 +48,12 @@ async def test_a_proxy_for_a_period_goes_with_each_decision_of_it(either):
     assert [p["to"] for p in await either.parcels("proxy-void")] == [PEOPLE["gp"]] * 2
 
 
-async def test_nobody_carries_a_proxy_on_an_open_decision_where_they_have_given_one_themselves(world):
+async def test_an_accepted_proxy_joins_an_open_vote_on_which_its_holder_has_given_their_own(world):
     decision = await world.opened()
     given = {"decision": decision, "holder_person": PEOPLE["ahp"], "instruction": Choice.FOR}
     await world.do(give_proxy, GiveProxy, PEOPLE["gp"], **given)
     await answer(world, await lodge(world, instruction=Choice.AGAINST), "gp")
-    assert [one.grantor for one in await world.look(lambda tx: tx.proxies(decision))] == ["gp"]
+    assert [one.grantor for one in await world.look(lambda tx: tx.proxies(decision))] == ["gp", "dental"]
 
 
 async def test_the_cap_of_the_terms_holds_for_a_time_too(world):
@@ -63,7 +63,7 @@ async def test_the_cap_of_the_terms_holds_for_a_time_too(world):
     assert (finding.facts["held"], finding.facts["most"]) == (1, 1)
     refused(await lodge(world, by="nursing"), "proxy-over-limit", "3.2.2")
     refused(await lodge(world, by="nursing", to="dental"), "proxy-chain", "3.2.2")
-    refused(await lodge(world, by="gp", to="lead"), "proxy-chain", "3.2.2")
+    assert (await lodge(world, by="gp", to="lead")).seat == "gp"
 
 
 async def test_a_new_proxy_for_the_same_time_ends_the_one_before_once_it_is_accepted(world):

@@ -77,11 +77,11 @@ async def test_of_two_offers_to_one_holder_only_one_can_be_accepted(world):
     assert (await answer(world, first, accept=False)).accepted is False
 
 
-async def test_proxies_make_no_chain(world):
+async def test_a_member_who_has_given_a_proxy_takes_on_no_other(world):
     decision = await world.opened()
     await answer(world, await give(world, decision, "dental", "gp"))
     refused(await give(world, decision, "ahp", "dental"), "proxy-chain", "3.2.2")
-    refused(await give(world, decision, "gp", "ahp"), "proxy-chain", "3.2.2")
+    refused(await give(world, decision, "gp", "dental"), "proxy-chain", "3.2.2")
 
 
 @pytest.mark.parametrize(
