@@ -115,7 +115,7 @@
   cues: [{do: choose_committee, key: cluster}]
   steps:
     - number: 1
-      words: You’re Carys Llewellyn, the Chair, and a vaccine fridge has failed. Type “/quorate new”. Under “Urgent vote”, tap “Start vote”. Enter a title, the proposal and a cost, and tap “Start vote”.
+      words: You’re Carys Llewellyn, the Chair, and a vaccine fridge has failed. Type “/quorate new”. Under “Urgent vote”, tap “Start vote”. Enter a title, the proposal and a cost, choose “In 1 hour”, and tap “Start vote”.
     - number: 2
       when: {state: open}
       words: Every member has been asked to vote. On “{title}”, tap “For”.

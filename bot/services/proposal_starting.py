@@ -11,7 +11,6 @@ from bot.rules.facts.findings import Refusal
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.decisions.opening import open_decision
 from bot.services.decisions.proposals import build_opening
-from bot.services.decisions.urgent_deadline import choose_urgent_deadline
 from bot.services.read_models.register import BodiesQuery, bodies_to_open_in
 from storage.facts.proposals import BY_MEETING, BY_URGENT_VOTE
 
@@ -37,20 +36,22 @@ def start_proposal(
     if not opening.may_open.met:
         return refuse_in(tx, "decision", opening.may_open, body=proposal.body)
     form = build_opening(opening.terms, proposal, command.act)
-    deadline = get_proposed_deadline(proposal, opening) or _choose_deadline(proposal, opening, form.decision_class)
-    return open_decision(tx, replace(form, date=deadline.get("date", ""), time=deadline.get("time", "")))
+    deadline = get_proposed_deadline(proposal, opening) or _choose_deadline(proposal, opening)
+    form = replace(form, date=deadline.get("date", ""), time=deadline.get("time", ""), zone=opening.zone)
+    return open_decision(tx, form)
 
 
 def get_proposed_deadline(proposal: Proposal, opening: OpeningBrief) -> dict[str, str]:
-    """Return the date and time that the proposer chose, in the opener's time zone. Empty if they chose none."""
+    """Return the date and time that the proposer chose, in the committee's time zone. Empty if they chose none."""
     closes_at = proposal.get_answer("closes_at")
     return _split(datetime.fromisoformat(closes_at), opening.zone) if closes_at else {}
 
 
-def _choose_deadline(proposal: Proposal, opening: OpeningBrief, decision_class: str) -> dict[str, str]:
-    if proposal.route == BY_URGENT_VOTE:
-        return choose_urgent_deadline(opening, decision_class)
-    return _split(opening.usual, opening.zone) if opening.usual else {}
+def _choose_deadline(proposal: Proposal, opening: OpeningBrief) -> dict[str, str]:
+    """An urgent vote has no usual deadline, so the person who starts it is asked."""
+    if proposal.route == BY_URGENT_VOTE or opening.usual is None:
+        return {}
+    return _split(opening.usual, opening.zone)
 
 
 def _split(moment: datetime, zone: str) -> dict[str, str]:

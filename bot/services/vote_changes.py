@@ -24,6 +24,7 @@ from bot.services.decisions.paper_changes import check_may_change_papers, tell_o
 from bot.services.decisions.papers import attach_papers, check_room, store_files
 from bot.services.decisions.titles import EditTitle, check_new_title, check_title_editable, edit_title
 from bot.services.people.on_decision import offices
+from bot.services.record.changed_papers import record_changed_papers
 from bot.services.record.rules_input import load_facts
 from bot.services.record.withdrawals import check_free_to_end, check_withdrawal
 from storage.facts import Act
@@ -119,7 +120,9 @@ def change_vote(tx: Transaction, command: ChangeVote) -> VoteChanged | Refusal |
         return extended
     if new_title is not None:
         edit_title(tx, EditTitle(act=command.act, decision=decision.id, title=new_title))
-    attach_papers(tx, decision, store_files(tx, decision.body, command.files))
+    uploads = store_files(tx, decision.body, command.files)
+    attach_papers(tx, decision, uploads)
+    record_changed_papers(tx, decision, uploads, is_removal=False)
     if note:
         data = {"ref": decision.ref, "note": tx.text(note)}
         tx.log(decision.body, "slack:decision:note-sent", data, decision=decision.id)

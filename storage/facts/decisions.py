@@ -191,6 +191,8 @@ class Decision:
 
     It is None before 0.5.0, and from a Python caller who had no form to be asked in and gave no answer.
     """
+    has_changed_papers: bool | None = None
+    """Someone changed its papers after someone else had voted, so it runs to its deadline."""
     had_slip: bool | None = None
     """True if `correction` only put its recorder's slip right, so that it counts as if entered that way."""
     is_removed: bool | None = None

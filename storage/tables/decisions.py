@@ -81,6 +81,7 @@ class Decisions(Row, table=True):
     cost_confirmed_by: str | None = None
     lacks_cost: bool | None = None
     was_asked: bool | None = None
+    has_changed_papers: bool | None = None
     had_slip: bool | None = None
     is_removed: bool | None = None
     unsettled: bool = flag(default=True)

@@ -161,6 +161,7 @@ _STORIES = {
     """,
     "test_the_chooser_leads_to_an_urgent_vote_and_an_extraordinary_meeting": """
         decision.new decision.open decision.urgent-vote meeting.call-extra meeting.request meeting.request+ new.body
+        open.hours
         meeting.call-draft meeting.withdraw-draft
         meeting.decline-request meeting.decline-request+
     """,

@@ -125,8 +125,10 @@ async def test_a_members_urgent_proposal_reaches_the_chair_as_urgent(workspace):
         assert workspace.slack.view(MEMBER)["title"] == "Propose urgent vote"
     await submit(workspace, MEMBER, text="That we replace it.")
     await workspace.answer(LEAD, "Will you start this urgent vote?", "proposal.take")
+    assert await find_decision(workspace, "Replace the fridge") is None
+    await submit(workspace, LEAD, hours="3")
     vote = await find_decision(workspace, "Replace the fridge")
-    assert (vote.closes_at.date(), vote.closes_at.hour) == (vote.opened_at.date(), 17)
+    assert (vote.closes_at.date(), vote.closes_at.hour) == (vote.opened_at.date(), 12)
 
 
 async def test_chairs_action_turns_into_an_urgent_vote_with_what_was_entered(workspace):

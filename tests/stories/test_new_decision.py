@@ -52,7 +52,11 @@ async def test_every_route_to_a_vote_stores_the_same_spending_decision(workspace
     routes["Leaflets"] = "home > decision.new > decision.open"
     for title, route in routes.items():
         await follow(workspace, route)
-        assert list(list_fields(workspace, LEAD)) == ["title", "text", "amount", "class", "date", "time", "file"]
+        closing = ["date", "time"]
+        if "urgent" in route:
+            await workspace.slack.press_view(LEAD, "open.hours", "chosen")
+            closing.insert(0, "hours")
+        assert list(list_fields(workspace, LEAD)) == ["title", "text", "amount", "class", *closing, "file"]
         await submit(workspace, LEAD, title=title, text=title, amount="450", date=day(workspace, 9), time="17:00")
         assert workspace.slack.view(LEAD) is None, route
         vote = await find_decision(workspace, title)
@@ -61,13 +65,13 @@ async def test_every_route_to_a_vote_stores_the_same_spending_decision(workspace
     await wait_for_confirmation(workspace, LEAD, "Vote started.")
 
 
-async def test_an_urgent_vote_without_a_cost_is_ordinary_and_its_preset_close_outlasts_the_typing(workspace):
+async def test_an_urgent_vote_without_a_cost_is_ordinary_and_its_hour_starts_after_the_typing(workspace):
     await follow(workspace, "new > decision.urgent-vote")
     await workspace.advance(timedelta(minutes=25))
-    assert (await submit(workspace, LEAD, **FRIDGE)).errors == {}
+    assert (await submit(workspace, LEAD, **FRIDGE, hours="1")).errors == {}
     vote = await find_decision(workspace, FRIDGE["title"])
     assert vote.decision_class == "ordinary"
-    assert (vote.closes_at.date(), vote.closes_at.hour) == (vote.opened_at.date(), 17)
+    assert timedelta(hours=1) <= vote.closes_at - vote.opened_at < timedelta(minutes=61)
 
 
 async def test_a_sum_in_the_proposal_cannot_pass_as_ordinary_by_leaving_the_cost_blank(workspace):

@@ -44,6 +44,7 @@ from bot.views.components import pages
 from bot.views.components.blocks import Block
 from bot.views.components.form import MORE
 from bot.views.decisions import opening_form
+from bot.views.decisions.closing_hours import HOURS, read_hours
 from bot.views.decisions.funding import is_budget_preset
 from bot.views.decisions.new_decision import CHOOSER, URGENT_VOTE
 from bot.views.decisions.paper_fields import FILE
@@ -60,7 +61,7 @@ _FORMS = {
     "decision.restart": "restart",
 }
 _CORRECTIONS = frozenset({"decision.correct", "decision.restart"})
-_FIELDS_SHOWN_ON_DEMAND = frozenset({"class", "budget", "plan_line", "consulted", "time"})
+_FIELDS_SHOWN_ON_DEMAND = frozenset({"class", "budget", "plan_line", "consulted", "date", "time"})
 
 
 def _read_metadata(tap: Interaction) -> tuple[str, str, str]:
@@ -79,13 +80,11 @@ async def _read_command(desk: HandlerContext, tap: Interaction) -> OpenDecision:
     command, is_time_hidden = _parse_form(tap), "date" in tap.all_entered and "time" not in tap.all_entered
     if tap.entered(RELATION) == SEPARATE and (followed := await _read_followed(desk, tap, command.after)):
         command = replace(command, after="", matter=followed.matter)
-    if command.decision_class and not (is_time_hidden or command.amount or command.money):
-        return command
     for opening in await desk.read(bodies_to_open_in, BodiesQuery(act=tap.act, body=command.body)):
         kind = command.decision_class or infer_type(opening.terms, command.channel, command.amount, command.money)
         kind = fit_type_to_cost(opening.terms, command.channel, kind, command.amount, command.money)
         time = opening_form.get_usual_time(opening) if is_time_hidden else command.time
-        return replace(command, decision_class=kind, time=time)
+        return replace(command, decision_class=kind, time=time, zone=opening.zone)
     return command
 
 
@@ -110,6 +109,7 @@ def _parse_form(tap: Interaction) -> OpenDecision:
         amount=tap.entered("amount"),
         date=tap.entered("date"),
         time=tap.entered("time"),
+        hours=read_hours(tap.entered(HOURS)),
         which=tap.entered("which"),
         reason=tap.entered("reason"),
         plan_line=tap.entered("plan_line"),
@@ -157,7 +157,7 @@ async def start(desk: HandlerContext, tap: Interaction) -> Answer:
     if first.proposes:
         form = proposals.proposing(first, words, entered, is_urgent=is_urgent_vote, papers=papers)
     else:
-        entered |= opening_form.preset_earliest_close(first) if is_urgent_vote else {}
+        entered |= opening_form.preset_urgent_close(first) if is_urgent_vote else {}
         form = opening_form.opening(usable, words, entered, form_of="urgent" if is_action else "opening", papers=papers)
     await (desk.update_modal if is_instead else desk.open_modal)(tap, form)
     return None
@@ -223,7 +223,7 @@ def _has_other_wording(tap: Interaction) -> bool:
 
 
 async def _switch_wording(desk: HandlerContext, tap: Interaction) -> Block:
-    kept = {name: value for name, value in tap.all_entered.items() if name in ("date", "time", "confidential")}
+    kept = {name: value for name, value in tap.all_entered.items() if name in (HOURS, "date", "time", "confidential")}
     kept |= {FILE: "yes"} if list_uploaded_files(tap) else {}
     return await _render_following(desk, tap, _read_metadata(tap)[1], tap.entered(RELATION), kept)
 
@@ -369,7 +369,7 @@ async def take(desk: HandlerContext, tap: Interaction) -> Answer:
 async def _respond(desk: HandlerContext, tap: Interaction, result: object) -> Answer:
     if isinstance(result, ActionHeld):
         return await respond_to_form(desk, tap, result, "same-matter-held-done", who=person(result.asked))
-    done = "decision-opened-done" if "date" in tap.all_entered else "urgent-decided-done"
+    done = "decision-opened-done" if tap.all_entered.keys() & {HOURS, "date"} else "urgent-decided-done"
     done = "petition-vote-done" if isinstance(result, ToBeSeconded) else done
     return await respond_to_form(desk, tap, result, done)
 
@@ -418,6 +418,7 @@ ACTIONS = {
     "open.body": redraw,
     "open.class": redraw,
     "open.date": redraw,
+    "open.hours": redraw,
     "open.time": redraw,
     "open.more": redraw,
     "open.relation": redraw,

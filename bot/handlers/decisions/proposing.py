@@ -86,8 +86,11 @@ async def _render_opening(desk: HandlerContext, tap: Interaction, errors: Mappin
     entered = {"title": proposal.title, "text": proposal.text, "amount": proposal.amount}
     entered |= {name: proposal.get_answer(name) for name in ANSWERS if proposal.get_answer(name)}
     entered |= {"budget": proposal.budget} if proposal.budget else {}
-    entered |= opening_form.preset_earliest_close(bodies[0]) if proposal.route == BY_URGENT_VOTE else {}
-    entered |= get_proposed_deadline(proposal, bodies[0])
+    if deadline := get_proposed_deadline(proposal, bodies[0]):
+        entered |= deadline
+    elif proposal.route == BY_URGENT_VOTE:
+        entered |= opening_form.preset_urgent_close(bodies[0])
+        errors = {name: finding for name, finding in errors.items() if name != "date"}  # The form asks for it.
     by_field = {name: finding for name, finding in errors.items() if name != "date"}
     papers = await read_paper_options(desk, tap, proposal.id)
     form = opening_form.opening(bodies, words, entered, by_field, proposal=proposal.id, papers=papers)

@@ -13,8 +13,10 @@ from bot.services.agenda.uploads import GONE, detach_from_votes, detach_upload
 from bot.services.bodies.erasure import WordsErased, check_authority
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.refusals import refuse_in, refuse_unknown
+from bot.services.decisions.paper_changes import tell_of_change
 from bot.services.people.at_meeting import load_meeting
-from storage.facts import Act
+from bot.services.record.changed_papers import record_changed_papers
+from storage.facts import Act, DecisionState
 from storage.proof.matching import Phrase
 
 if TYPE_CHECKING:
@@ -62,6 +64,10 @@ def erase_paper(tx: Transaction, command: ErasePaper) -> WordsErased | FieldErro
         if (meeting := load_meeting(tx, item.meeting)) is not None:
             note_paper_change(tx, meeting, tx.item(item.id) or item, withdrawn=1)
         detach_upload(tx, tx.item(item.id) or item, upload)
+    vote = tx.lock_decision(upload.decision, exclusive=True) if upload.decision else None
+    if person and vote is not None and vote.state is DecisionState.OPEN and upload.id in (vote.uploads or "").split():
+        record_changed_papers(tx, vote, [upload.id], is_removal=True)
+        tell_of_change(tx, vote, is_removal=True)
     detach_from_votes(tx, upload)
     for tree in tx.agendas_issued_since(upload):
         if (stored := tx.text_of(tree)) is not None and title.is_in(said_in(unpacked(stored))):
@@ -69,5 +75,6 @@ def erase_paper(tx: Transaction, command: ErasePaper) -> WordsErased | FieldErro
     tx.forget_text(upload.mark)
     tx.delete_upload(upload.id)
     data = {"upload": upload.id, "reason": tx.text(reason)}
-    tx.log(body.id, f"{'slack' if person else 'terminal'}:{PAPER_ERASED}", data)
+    named_in = vote.id if vote is not None and vote.has_changed_papers else None  # Its request to sign is updated.
+    tx.log(body.id, f"{'slack' if person else 'terminal'}:{PAPER_ERASED}", data, decision=named_in)
     return WordsErased(body=body.id, places=1)

@@ -65,7 +65,7 @@ _PUBLIC_FIELDS = {
         corrected_as withheld outstanding needs_no_vote casting_by casting_until signature_asked_at ratified_at
         withdrawal corrects is_casting_on_hold casting_held_by has_casting_passed
         referred_to proposed_by waiting_answer rescinds rule_answers rule_confirmers refusal_count
-        comment_count is_unannounced compromise endings
+        comment_count is_unannounced compromise endings was_urgent
     """,
     "DecisionLine": """
         decision terms outcome dispute withheld meeting agreed again signature ratification dated_at ratified_at

@@ -134,6 +134,8 @@ def _find_early_close(tx: Transaction, decision: Decision, now: datetime) -> tup
         return None
     if decision.closes_at is not None and now >= decision.closes_at:
         return None
+    if decision.has_changed_papers:
+        return None  # Those who had voted have until the deadline to reconsider.
     facts = load_facts(tx, decision)
     if facts.needs_no_vote:
         return None  # Members have until the deadline to call a vote.

@@ -12,6 +12,7 @@ from bot.services.common.messages import list_members, send_confidential_copies
 from bot.services.decisions.vote_reminders import OPENED, Asked, ask_to_vote, queue_vote_reminder, queue_vote_reminders
 from bot.services.people.clocks import when_awake
 from bot.services.record.rules_input import load_facts
+from bot.services.record.urgency import is_urgent
 from bot.terms.bank_holidays import bank_holidays
 from storage.facts import Act, DecisionState
 
@@ -53,8 +54,10 @@ def ask_members(tx: Transaction, decision: Decision) -> None:
     members = list_members(tx, decision.body)
     if is_crowd(members) or decision.confidential is not None:
         return
+    terms = tx.terms_on(decision)
+    latest = tx.now() if is_urgent(terms, decision) else decision.votes_from
     for person in (member for member in members if member != decision.opened_by):
-        awake = when_awake(tx, person, tx.terms_on(decision), tx.now(), decision.votes_from)
+        awake = when_awake(tx, person, terms, tx.now(), latest)
         queue_vote_reminder(tx, decision, Asked("reminder", person, person, {}), DISCUSSION, awake)
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import date, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.actors import named, not_met
@@ -308,6 +308,10 @@ def _read_deadline(
     rule = terms.channels.get(form.channel)
     if form.channel is Channel.MEETING or (rule is not None and rule.alone):
         return None
+    if form.hours > 0:
+        closes = now + timedelta(hours=form.hours, minutes=1) - timedelta.resolution
+        closes = closes.astimezone(UTC).replace(second=0, microsecond=0)
+        return Deadline(instant=closes, entered=f"{closes:%Y-%m-%dT%H:%M}", zone="UTC")
     for field in ("date", "time"):
         if not getattr(form, field).strip():
             errors[field] = Finding(code="deadline-missing", met=False, reading="entry")
@@ -332,7 +336,7 @@ def _explain_past(zone: str, now: datetime) -> Finding:
 
 
 def zone_of(tx: Transaction, terms: Terms, person: str) -> str:
-    """Return the name of the time zone in which a person reads and enters times."""
+    """Return the name of a person's time zone, which applies if a Python caller gives a deadline without one."""
     return clocks_of(tx.person(person), terms).key
 
 

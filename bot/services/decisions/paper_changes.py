@@ -16,6 +16,7 @@ from bot.services.decisions.proposals import openers
 from bot.services.decisions.reopening import list_everybody, tell_those_who_acted
 from bot.services.people.confidence import decision_told
 from bot.services.people.on_decision import SECRETARIAT, offices
+from bot.services.record.changed_papers import record_changed_papers
 from storage.facts import Act
 from storage.queries.inbox import service_result
 
@@ -80,6 +81,7 @@ def remove_vote_paper(tx: Transaction, command: RemoveVotePaper) -> VotePaperRem
     tx.update_decision(decision.id, uploads=drop_upload(decision.uploads, command.paper))
     data = {"ref": decision.ref, "upload": command.paper}
     tx.log(decision.body, "slack:decision:paper-removed", data, decision=decision.id)
+    record_changed_papers(tx, decision, [command.paper], is_removal=True)
     tell_of_change(tx, decision, is_removal=True)
     return VotePaperRemoved(subject=decision.id)
 

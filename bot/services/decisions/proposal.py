@@ -126,6 +126,8 @@ class OpenDecision:
     """The IDs of the questions in which someone else confirmed that a chair's action is a different matter."""
     rescinds: bool = False
     """Whether it rescinds the decision in `after` instead of replacing it."""
+    hours: int = 0
+    """If set, the vote closes this many hours after it starts, and `date` and `time` are ignored."""
 
     @property
     def opened_by(self) -> str:

@@ -26,7 +26,7 @@ from bot.services.common.messages import notify_about_body
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.decisions.decision_types import fit_type_to_cost, infer_type
-from bot.services.decisions.form import FIELD_OF, permitted, read_draft, zone_of
+from bot.services.decisions.form import FIELD_OF, permitted, read_draft
 from bot.services.decisions.papers import check_room, store_files
 from bot.services.decisions.proposal import OpenDecision
 from bot.services.people.away import find_away
@@ -175,7 +175,7 @@ def _add_answers(
     terms, now = tx.terms(body.terms), tx.now()
     answers = {name: clean_text(command.answers.get(name, ""), lines=True) for name in ANSWERS}
     form = build_opening(terms, replace(proposal, form=answers), replace(command.act, person=opener))
-    form = replace(form, date=command.date, time=command.time, zone=zone_of(tx, terms, command.act.person))
+    form = replace(form, date=command.date, time=command.time, zone=terms.time_zone)
     draft = read_draft(tx, body, form, now)
     errors = dict(draft.errors) if isinstance(draft, FieldErrors) else {}
     if not (command.date or command.time):

@@ -1,4 +1,4 @@
-"""Chase the signature on a chair's action within hours, so that it is signed on the same day."""
+"""Chase the signature on a chair's action or an urgent vote within hours, so that it is signed on the same day."""
 
 from __future__ import annotations
 
@@ -18,6 +18,7 @@ from bot.services.people.seats import signing_under
 from bot.services.record.disputes import waits_for
 from bot.services.record.first_asked import find_first_asked
 from bot.services.record.rules_input import load_facts
+from bot.services.record.urgency import is_signature_urgent
 from storage.facts import Act, DecisionState
 
 if TYPE_CHECKING:
@@ -85,9 +86,11 @@ def decider_told_at(decided: datetime, zone: ZoneInfo) -> datetime:
 
 
 def steps_of(tx: Transaction, decision: Decision) -> tuple[Step, ...]:
-    """Return the schedule of follow-up messages for an unsigned chair's action, earliest first, or else nothing."""
+    """Return the schedule of follow-up messages for an urgent signature, earliest first, or else nothing."""
     closed = decision.closed_at
-    if decision.channel is not Channel.URGENT or decision.state is not DecisionState.CLOSED or closed is None:
+    if decision.state is not DecisionState.CLOSED or closed is None or decision.channel is Channel.MEETING:
+        return ()
+    if not is_signature_urgent(tx.terms_on(decision), decision):
         return ()
     signing = signing_under(tx, decision.body, tx.terms_on(decision))
     asked_at = find_first_asked(tx, REQUEST, decision, signing) or closed
@@ -127,7 +130,7 @@ def due_steps(tx: Transaction, decision: Decision) -> tuple[Step, ...]:
 
 
 def ask_again(tx: Transaction, command: AskAgain) -> int:
-    """Queue the follow-up messages that are due for an unsigned chair's action, and return their number."""
+    """Queue the follow-up messages that are due for an urgent signature, and return their number."""
     decision = tx.decision(command.decision)
     if decision is None:
         return 0

@@ -17,7 +17,7 @@ from bot.services.people.presiding import list_vote_rulers
 from bot.services.record.awaited_rulings import missing_rulings
 from bot.services.record.owing_votes import list_other_deputies, owing, reminder_key, unused_proxies
 from bot.services.record.rules_input import load_facts
-from bot.services.record.urgency import TIME_TO_ACT, compute_last_call, is_short
+from bot.services.record.urgency import TIME_TO_ACT, compute_last_call, is_short, is_urgent
 from storage.facts import Act, DecisionState
 from storage.queries.inbox import service_result
 
@@ -90,8 +90,10 @@ def ask_to_vote(tx: Transaction, decision: Decision) -> None:
     confidential decision, who get a copy of the card.
     """
     requests = list_opening_requests(tx, decision)
+    can_wait = not is_urgent(tx.terms_on(decision), decision)
     for request in select_direct(tx, requests):
-        queue_vote_reminder(tx, decision, request, OPENED, _choose_send_time(tx, decision, request.person))
+        send_at = _choose_send_time(tx, decision, request.person) if can_wait else tx.now()
+        queue_vote_reminder(tx, decision, request, OPENED, send_at)
 
 
 def repeat_requests(tx: Transaction, body: str, person: str, occasion: str) -> None:
@@ -184,9 +186,6 @@ def queue_vote_reminders(tx: Transaction, facts: DecisionFacts, terms: Terms, sl
     If very many votes are outstanding, post a single reminder in the channel instead.
     """
     reminders = list_vote_reminders(terms, facts)
-    if slot == LAST_CALL and not is_crowd(reminders):
-        held = _list_held_requests(tx, facts.decision)
-        reminders = [reminder for reminder in reminders if reminder not in held]
     if is_large := is_crowd(reminders):
         remind_all(tx, facts.decision, slot)
     for conflict in () if is_large else missing_rulings(facts):
@@ -196,14 +195,6 @@ def queue_vote_reminders(tx: Transaction, facts: DecisionFacts, terms: Terms, sl
     for reminder in select_direct(tx, reminders) if is_large else reminders:
         queue_vote_reminder(tx, facts.decision, reminder, slot, _choose_send_time(tx, facts.decision, reminder.person))
     return len(reminders)
-
-
-def _list_held_requests(tx: Transaction, decision: Decision) -> list[Asked]:
-    """List the opening requests that quiet hours still hold back. A reminder would arrive at the same moment."""
-    terms, start = tx.terms_on(decision), decision.votes_from or decision.opened_at
-    latest = (decision.closes_at or start) - timedelta(minutes=CUTOFF_MINUTES)
-    requests = list_opening_requests(tx, decision)
-    return [request for request in requests if when_awake(tx, request.person, terms, start, latest) >= tx.now()]
 
 
 def remind_all(tx: Transaction, decision: Decision, slot: str) -> None:

@@ -30,6 +30,7 @@ from bot.services.record.spending import find_question_time
 from bot.services.record.spending_reports import with_cost
 from bot.services.record.ties import find_casting_end, find_casting_voter, is_awaiting_ruling
 from bot.services.record.unchecked_rules import map_rule_confirmers
+from bot.services.record.urgency import is_signature_urgent
 from storage.facts import DecisionState, ItemKind, ItemState
 
 if TYPE_CHECKING:
@@ -163,7 +164,7 @@ def _build_signature_duty(here: BodyThatDay, terms: Terms, facts: DecisionFacts)
     signers = signatories(here.tx, terms, facts)
     people = signers or naming_of(here.tx, here.body, terms).people
     duty = _build_duty(here, facts.decision, "sign", people, clause)
-    if facts.decision.channel is Channel.URGENT and duty.since is not None:
+    if is_signature_urgent(terms, facts.decision) and duty.since is not None:
         on = here.day(duty.since)
         duty = replace(duty, on=on, due=here.end(on))
     if signers and facts.signature is not None:

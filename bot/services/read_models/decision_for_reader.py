@@ -126,7 +126,7 @@ def brief_of(
         attendees=tx.attendees(body.id),
         **_describe_turnout(facts, terms),
         chosen=_find_proxy_choices(facts, reader),
-        **(_name_people(tx, facts, signing, recorded, reached.lodged, with_proposer=is_full) if names else {}),
+        **(_name_people(tx, facts, signing, recorded, reached.officers, with_proposer=is_full) if names else {}),
         **_describe_stage(facts) | (describe_comments(tx, decision, reader or "") if is_full else {}),
         money=money_brief(tx, decision, presiding.person if presiding else None),
         **_describe_recorded(tx, facts, recorded),
@@ -184,12 +184,12 @@ def _name_people(
     facts: DecisionFacts,
     signing: Mapping[str, Any],
     recorded: tuple[RecordedVote, ...],
-    lodgers: Iterable[str],
+    officers: Iterable[str],
     *,
     with_proposer: bool,
 ) -> dict[str, Any]:
     proposer = _find_proposer(tx, facts.decision) if with_proposer else ""
-    return {"proposed_by": proposer, "names": _load_names(tx, facts, signing, recorded, (proposer, *lodgers))}
+    return {"proposed_by": proposer, "names": _load_names(tx, facts, signing, recorded, (proposer, *officers))}
 
 
 def _find_proposer(tx: Transaction, decision: Decision) -> str:

@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.conduct.periods import earliest_close, latest_close, open_for, usual_close, voting_begins
 from bot.rules.facts.record import Channel
 from bot.services.common.looking import find_visible_decision
-from bot.services.decisions.form import explain_to_deputy, zone_of
+from bot.services.decisions.form import explain_to_deputy
 from bot.services.decisions.proposal import OpeningBrief
 from bot.services.decisions.proposals import may_open_some, openers
 from bot.services.decisions.vote_reminders import reminder_times
@@ -162,7 +162,7 @@ def _describe_opening(tx: Transaction, body: Body, person: str, way: Channel, af
         earliest=min(soonest.values()),
         earliest_of=soonest,
         usual=_default_deadline(terms, max(soonest.values()), now),
-        zone=zone_of(tx, terms, person),
+        zone=terms.time_zone,
         budgets=budgets_now(tx, body, person, ended=paying),
         today=now.astimezone(ZoneInfo(terms.time_zone)).date(),
         proposes=way is Channel.REMOTE and can_propose,

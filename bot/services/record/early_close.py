@@ -47,7 +47,9 @@ def closes_when_all_vote(terms: Terms, facts: DecisionFacts) -> bool:
     decision, rule = facts.decision, terms.channels[facts.decision.channel].early_close
     if rule is None or rule.when != "all-answered" or decision.state is not DecisionState.OPEN:
         return False
-    return decision.closes_at is not None and not (decision.money_class or facts.needs_no_vote)
+    return decision.closes_at is not None and not (
+        decision.money_class or decision.has_changed_papers or facts.needs_no_vote
+    )
 
 
 def is_in_last_wait(tx: Transaction, facts: DecisionFacts) -> bool:

@@ -19,6 +19,7 @@ from bot.services.matters.headings import find_motion_scope
 from bot.services.people.proxy_instructions import list_set_aside, load_instructions
 from bot.services.people.recusals import list_declared_on, recusals
 from bot.services.record.called_votes import can_call_vote
+from bot.services.record.changed_papers import ChangedPaper, list_changed_papers
 from bot.services.record.named_votes import was_agreed_without_count
 from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState, OfferState, StepKind
@@ -65,11 +66,17 @@ class HowReached:
     """The meeting only agreed it. Votes in favour were stored because the terms or a proxy allow no consensus."""
     rightful_chair: str = ""
     """The seat in the chair, if a tie is left undecided because someone else had given the casting vote."""
+    changed_papers: tuple[ChangedPaper, ...] = ()
 
     def explain(self, finding: Finding) -> Finding:
         """Return a finding as it is to be read. A tie that lost its casting vote had no count corrected."""
         is_set_aside = finding.code == "tie-revealed" and self.rightful_chair
         return replace(finding, facts={"presiding": self.rightful_chair}) if is_set_aside else finding
+
+    @property
+    def officers(self) -> tuple[str, ...]:
+        """The people who lodged proxy votes or changed papers."""
+        return (*self.lodged, *(paper.by for paper in self.changed_papers))
 
     def list_seats(self, why: SetAside) -> list[str]:
         return [seat for seat, reason in self.set_aside.items() if reason is why]
@@ -105,6 +112,7 @@ def read_how_reached(tx: Transaction, decision: Decision, outcome: Outcome | Non
         lodged=dict(Counter(_list_lodgers(tx, decision, outcome))),
         is_uncounted=was_agreed and not needs_figures,
         was_agreed=was_agreed,
+        changed_papers=list_changed_papers(tx, decision),
         rightful_chair=_find_rightful_chair(tx, decision) if outcome.count_problem else "",
     )
 

@@ -51,6 +51,11 @@ def is_urgent(terms: Terms, decision: Decision) -> bool:
     return is_earliest or is_short(terms, decision)
 
 
+def is_signature_urgent(terms: Terms, decision: Decision) -> bool:
+    """Return whether a signature is due on the day that it is requested. A vote's veto keeps its full period."""
+    return decision.channel is Channel.URGENT or (decision.veto_until is None and is_urgent(terms, decision))
+
+
 def compute_last_call(terms: Terms, decision: Decision) -> datetime | None:
     """Return the time three working hours before a vote closes, or halfway through its working hours if that is later.
 

@@ -15,6 +15,7 @@ from bot.services.common.roles import Role
 from bot.services.people.at_meeting import days_off
 from bot.services.people.clocks import clocks_of
 from bot.services.people.in_body import bodies_of
+from bot.services.record.urgency import is_signature_urgent, is_urgent
 from bot.services.reminders.notification_policy import WEIGHT, Weight
 from bot.services.reminders.reminders import Call, into_digest, not_gone, owed_now
 from storage.facts import Act, DecisionState, Notices, Person, PersonKind
@@ -178,11 +179,14 @@ def _find_next_morning(tx: Transaction, body: Body, person: str) -> tuple[date, 
 
 
 def _find_deadline(tx: Transaction, query: WayQuery) -> datetime | None:
-    """Return when a message must be read by. Chair's actions and motions at a meeting are due at once."""
+    """Return when a message must be read by. Urgent business and motions at a meeting are due at once."""
     decision = tx.decision(query.decision) if query.decision else None
     if decision is not None and decision.channel is not Channel.REMOTE:
         return tx.now()
+    if decision is not None and decision.state is DecisionState.OPEN:
+        return tx.now() if is_urgent(tx.terms_on(decision), decision) else decision.closes_at
     if decision is not None:
-        return decision.closes_at if decision.state is DecisionState.OPEN else None
+        is_due = query.kind == "signature-request" and is_signature_urgent(tx.terms_on(decision), decision)
+        return tx.now() if is_due else None
     meeting = tx.meeting(query.meeting) if query.meeting else None
     return None if meeting is None else meeting.held_at

@@ -32,7 +32,8 @@ TABLE: tuple[Told, ...] = (
     Told(
         what="A vote between meetings opens",
         who="everyone who can vote",
-        when=f"{BY_DAY}, and on the last working day before it closes (three working hours before, for a short vote)",
+        when="at once (next morning if at night, unless it is urgent), and on the last working day before it closes "
+        "(three working hours before, for a short vote)",
         weight=Weight.ASKS,
         kinds=("reminder", "proxy-reminder", "proxy-ballot", "vote-asked", "rule-changed", "card-direct"),
     ),
@@ -176,9 +177,9 @@ TABLE: tuple[Told, ...] = (
         kinds=("matter-question",),
     ),
     Told(
-        what="A chair's action is still unsigned",
-        who="the person who took it",
-        when="the same day",
+        what="A chair's action or an urgent vote is still unsigned",
+        who="the person who took or started it",
+        when="the same day (next morning if at night)",
         weight=Weight.ALWAYS,
         kinds=("unsigned",),
     ),

@@ -31,3 +31,7 @@ reached-allowed = { $count ->
 reached-recorded = Cofnododd { $who } bleidleisiau ar ran aelodau ({ $count }).
 reached-counted = Cofnododd { $who } y cyfrif, heb enwau.
 reached-lodged = Cyflwynodd { $who } bleidleisiau procsi ar ran aelodau ({ $count }).
+reached-paper-added = Ychwanegodd { $who } bapur ar ôl i { $count } bleidleisio.
+    .named = Ychwanegodd { $who } bapur ar ôl i { $count } bleidleisio: { $title }
+reached-paper-removed = Tynnodd { $who } bapur ar ôl i { $count } bleidleisio.
+    .named = Tynnodd { $who } bapur ar ôl i { $count } bleidleisio: { $title }

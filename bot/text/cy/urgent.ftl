@@ -54,3 +54,13 @@ delegated-finding-decided-remotely = Penderfynwyd { $channel ->
 lint-urgent-by-members = Mae “{ $role }” wedi’i restru ar gyfer penderfyniadau brys, ond dim ond deiliad swydd neu’r ysgrifennydd sy’n cael eu gwneud.
     .why = Ni fyddai penderfyniad brys aelod o’r fath byth yn dod i rym.
     .mend = Rhestrwch swyddi neu secretariat yn unig o dan opened_by.
+
+## Urgent votes
+
+open-hours = Pryd mae’r bleidlais yn cau?
+    .in = { $count ->
+        [one] Ymhen awr
+       *[other] Ymhen { $count } awr
+    }
+    .chosen = Dewis amser
+unsigned-vote = Derbyniwyd eich cynnig brys, ond nid yw wedi’i lofnodi eto.

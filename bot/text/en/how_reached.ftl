@@ -41,3 +41,7 @@ reached-lodged = { $count ->
     [one] { $who } lodged 1 proxy vote on behalf of a member.
    *[other] { $who } lodged { $count } proxy votes on behalf of members.
  }
+reached-paper-added = { $who } added a paper after { $count } had voted.
+    .named = { $who } added a paper after { $count } had voted: { $title }
+reached-paper-removed = { $who } removed a paper after { $count } had voted.
+    .named = { $who } removed a paper after { $count } had voted: { $title }

@@ -54,3 +54,13 @@ delegated-finding-decided-remotely = Decided { $channel ->
 lint-urgent-by-members = “{ $role }” is listed for urgent decisions, but only someone with an office, or the secretary, can make one.
     .why = Such a member’s urgent decision would never take effect.
     .mend = List only offices or secretariat in opened_by.
+
+## Urgent votes
+
+open-hours = When does voting close?
+    .in = { $count ->
+        [one] In 1 hour
+       *[other] In { $count } hours
+    }
+    .chosen = Choose a time
+unsigned-vote = Your urgent vote was carried, but is not signed yet.

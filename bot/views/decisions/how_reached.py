@@ -19,6 +19,7 @@ if TYPE_CHECKING:
     from bot.text import Words
 
 MAX_PLAN_LINE = 200
+MAX_PAPER_TITLE = 80
 
 
 def list_for_signatory(brief: DecisionBrief, words: Words) -> list[str]:
@@ -38,6 +39,7 @@ def list_for_signatory(brief: DecisionBrief, words: Words) -> list[str]:
         *(words.say(key, who=some(names, words), count=len(names)) for key, names in interests.items() if names),
         *describe_recorders(brief, words),
         *describe_lodgers(brief, words),
+        *describe_changed_papers(brief, words, with_titles=True),
     ]
 
 
@@ -93,6 +95,17 @@ def describe_recorders(brief: DecisionBrief, words: Words) -> list[str]:
 def describe_lodgers(brief: DecisionBrief, words: Words) -> list[str]:
     """Say who lodged the counted proxy votes that members did not lodge themselves."""
     return _list_officers("reached-lodged", brief.reached.lodged, brief, words)
+
+
+def describe_changed_papers(brief: DecisionBrief, words: Words, *, with_titles: bool = False) -> list[str]:
+    """Say who changed the papers after others had voted. Titles are only for a reader who may open the papers."""
+    lines = []
+    for paper in brief.reached.changed_papers:
+        key = "reached-paper-removed" if paper.is_removal else "reached-paper-added"
+        title = own(paper.title, MAX_PAPER_TITLE) if with_titles else ""
+        who = by_names(brief, [paper.by], words)
+        lines.append(words.say(f"{key}.named" if title else key, who=who, count=paper.voted, title=title))
+    return lines
 
 
 def _list_officers(key: str, counts: Mapping[str, int], brief: DecisionBrief, words: Words) -> list[str]:

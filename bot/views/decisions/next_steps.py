@@ -273,9 +273,10 @@ class NextSteps:
 
 
 def compute_signature_due(brief: DecisionBrief, asked_at: datetime | None = None) -> datetime:
-    """Return when the signature is due. For a chair's action, that is the day on which it is requested."""
+    """Return when the signature is due. For a chair's action or an urgent vote, that is the day of the request."""
     since = asked_at or brief.signature_asked_at or brief.closed_at or brief.opened_at
-    return since if brief.terms.channels[brief.channel].alone else since + timedelta(days=brief.terms.ladder.within)
+    is_urgent = brief.terms.channels[brief.channel].alone or brief.was_urgent
+    return since if is_urgent else since + timedelta(days=brief.terms.ladder.within)
 
 
 def describe_casting_deadline(brief: DecisionBrief, words: Words, *, in_document: bool = False) -> str:

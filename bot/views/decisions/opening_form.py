@@ -23,6 +23,7 @@ from bot.views.components.clock_fields import WHICH, bank_holiday, twice, which_
 from bot.views.components.committee_field import render_committee
 from bot.views.components.form import MAX_FIELDS, MORE, Field, question
 from bot.views.decisions import consulted, funding, translation
+from bot.views.decisions.closing_hours import CHOSEN_TIME, HOURS, ask_hours
 from bot.views.decisions.money import MONEY, commits
 from bot.views.decisions.new_decision import URGENT_VOTE
 from bot.views.decisions.paper_fields import FILE, NO_PAPERS, PaperOptions, ask_files, ask_which_to_keep
@@ -128,21 +129,45 @@ def _render_further_fields(
     """Render the deadline and the optional fields. Those beyond `room` fields wait behind More options."""
     is_alone = brief.terms.channels[channel].alone
     extras = [*ask_files(papers, words), *_render_extra_fields(brief, channel, values, words)]
-    if not is_alone:
-        room, extras = room - 1, [_render_time(brief, values, words), *extras]
+    is_urgent = HOURS in values
+    if is_urgent:
+        room -= 2  # It may need both a date and a time.
+    elif not is_alone:
+        room -= 1
+        extras.insert(0, _render_time(brief, values, words))
     shown = [block for block in extras if block["block_id"] in {"time", FILE, "papers"}][: max(room, 0)]
     hidden = extras[len(shown) :]
     is_open = bool(values.get(MORE)) or any(
         _needs_showing(extra["block_id"], brief, values, errors) for extra in hidden
     )
-    closing = [] if is_alone else _render_date(brief, values, words, with_time=not (shown or is_open))
+    if is_alone:
+        closing = []
+    elif is_urgent:
+        closing = _render_urgent_close(brief, values, errors, words)
+    else:
+        closing = _render_date(brief, values, words, with_time=not (shown or is_open))
     reveal = button("open.more", words.say("open-more"), MORE, words.say("open-more.accessible"))
     return [*closing, *shown, *form.more_options(reveal, hidden, is_open=is_open)]
 
 
-def preset_earliest_close(brief: OpeningBrief) -> dict[str, str]:
+def _render_urgent_close(
+    brief: OpeningBrief, values: Values, errors: Mapping[str, Finding], words: Words
+) -> list[Block]:
+    hours = ask_hours(brief, values, words, is_refused="date" in errors)
+    if hours and values[HOURS] != CHOSEN_TIME:
+        return hours
+    values = {**preset_earliest_close(brief, values.get("class", "")), **values}
+    return [*hours, *_render_date(brief, values, words, with_time=False), _render_time(brief, values, words)]
+
+
+def preset_earliest_close(brief: OpeningBrief, decision_class: str = "") -> dict[str, str]:
     """Return the date and time for an urgent vote, which must still be allowed once the form is filled in."""
-    return choose_urgent_deadline(brief, delay=TIME_TO_FILL_IN)
+    return choose_urgent_deadline(brief, decision_class, TIME_TO_FILL_IN)
+
+
+def preset_urgent_close(brief: OpeningBrief) -> dict[str, str]:
+    """Return the values that make the form ask when an urgent vote closes."""
+    return {HOURS: "", **preset_earliest_close(brief)}
 
 
 def preset_budget(brief: OpeningBrief, values: Values, *, is_dated_today: bool = False) -> str:
@@ -221,7 +246,7 @@ def _render_main_fields(
         _render_text(cost, values, AMOUNT),
     ]
     if len(brief.budgets) == 1 or is_spending or values.get("amount") or values.get("budget"):
-        preset = preset_budget(brief, values, is_dated_today=rule.alone)
+        preset = preset_budget(brief, values, is_dated_today=rule.alone or HOURS in values)
         blocks += funding.asked(brief.budgets, words, values, optional=not is_spending, preset=preset)
     blocks += _render_type(brief, channel, values, words, has_error="class" in errors)
     if kind is not None and kind.needs_plan_line:

@@ -1,4 +1,4 @@
-"""Tells the person who took chair's action that it has not been signed yet, and who was asked."""
+"""Tells the person who took chair's action or started an urgent vote that it is not signed yet, and who was asked."""
 
 from __future__ import annotations
 
@@ -18,11 +18,12 @@ if TYPE_CHECKING:
 
 
 def unsigned(brief: DecisionBrief, data: Mapping[str, object], words: Words) -> Message | None:
-    """Say that a chair's action is still unsigned and who was asked. It is updated when someone signs."""
+    """Say that an urgent decision is still unsigned and who was asked. It is updated when someone signs."""
     asked = data.get("asked")
     people = [str(person) for person in asked] if isinstance(asked, list | tuple) else []
+    key = "unsigned-vote" if brief.was_urgent else choose_urgent_key("unsigned-yet", brief.terms)
     lead, detail = (
-        words.say(choose_urgent_key("unsigned-yet", brief.terms)),
+        words.say(key),
         words.say("unsigned-asked", who=waiting_for(people, words)) if people else "",
     )
     if brief.signature is not None and brief.signature.signed:

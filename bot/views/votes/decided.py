@@ -34,7 +34,7 @@ from bot.views.decisions.consensus import all_said
 from bot.views.decisions.details import list_background, render_withheld
 from bot.views.decisions.entries import list_entry_buttons
 from bot.views.decisions.funding import left_after, list_answers
-from bot.views.decisions.how_reached import describe_lodgers, describe_recorders
+from bot.views.decisions.how_reached import describe_changed_papers, describe_lodgers, describe_recorders
 from bot.views.decisions.layout import MAX_NAME, get_cost, get_first_name, get_title, join_facts
 from bot.views.decisions.money import money_said
 from bot.views.decisions.next_steps import NextSteps
@@ -102,6 +102,7 @@ def render_sections(brief: DecisionBrief, outcome: Outcome, words: Words) -> lis
         )
     by_hands = describe_show_of_hands(brief, words)  # It names who recorded them.
     recording = [*([by_hands] if by_hands else describe_recorders(brief, words)), *describe_lodgers(brief, words)]
+    recording += describe_changed_papers(brief, words)
     labelled = {
         "result-declared": [_describe_interest(brief, conflict, words) for conflict in brief.conflicts],
         "result-uncounted": uncounted(brief, outcome, words),

@@ -13,7 +13,7 @@ from bot.views.components import pages
 from bot.views.components.blocks import Block, actions
 from bot.views.decisions import buttons, translation
 from bot.views.decisions.funding import NO_BUDGET
-from bot.views.decisions.opening_form import preset_earliest_close
+from bot.views.decisions.opening_form import preset_urgent_close
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Finding
@@ -48,13 +48,13 @@ def to_correct(about: DecisionBrief, opening: OpeningBrief) -> dict[str, str]:
 
 
 def keep_deadline(about: DecisionBrief, opening: OpeningBrief) -> dict[str, str]:
-    """Return the deadline if the terms still allow it. If not, an urgent vote gets the earliest that they do."""
+    """Return the deadline if the terms still allow it. If not, an urgent vote asks again when it closes."""
     closes, earliest = about.closes_at, opening.earliest_of.get(about.decision_class, opening.earliest)
     if closes is not None and closes >= earliest:
         local = closes.astimezone(ZoneInfo(opening.zone))
         return {"date": local.date().isoformat(), "time": f"{local:%H:%M}"}
     is_urgent = about.periods.is_urgent or about.was_urgent
-    return preset_earliest_close(replace(opening, earliest=earliest, earliest_of={})) if is_urgent else {}
+    return preset_urgent_close(replace(opening, earliest=earliest, earliest_of={})) if is_urgent else {}
 
 
 def too_late(finding: Finding, about: DecisionBrief | None, words: Words) -> Block:

@@ -73,7 +73,7 @@ def signature_request(brief: DecisionBrief, _data: Data, words: Words) -> Messag
 def _describe_deadline(brief: DecisionBrief, asked_at: str, words: Words) -> str:
     if brief.periods.veto_until is not None:
         return words.say("veto-asked", moment=words.deadline(brief.periods.veto_until, brief.zone))
-    if brief.terms.channels[brief.channel].alone:
+    if brief.terms.channels[brief.channel].alone or brief.was_urgent:
         return words.say("signature-urgent")
     due = compute_signature_due(brief, datetime.fromisoformat(asked_at) if asked_at else None)
     return words.say("signature-asked", date=words.due(due, brief.zone))

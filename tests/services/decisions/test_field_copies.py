@@ -27,7 +27,7 @@ SAMPLE = {name: f"Sample {name}" for name in (*TEXT_FIELDS, "project")}
 
 OTHER_FIELDS = {
     OpenDecision: """
-        withdraws withdrawal_reason
+        withdraws withdrawal_reason hours
         files uploads papers_from dropped
         act body decision_class channel amount date time which zone budget project money under agreed after proposal
         elsewhere title_there text_there matter same_matter can_ask confirmed rescinds replaces
@@ -45,6 +45,7 @@ OTHER_FIELDS = {
         reminded_at corrected_as extended_at votes_from asked_at veto_until unopposed_at edition translated matter
         casting_until downtime_seconds
         replaced_pence reported_pence named_pence cost_confirmed_by lacks_cost was_asked had_slip is_removed
+        has_changed_papers
         title_history chair_extended_by chair_extended_at
     """,
 }

@@ -11,7 +11,8 @@ from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.reminding import RemindNow, remind_now
 from bot.services.decisions.vote_reminders import reminder_times
 from bot.services.duties.home import HomeQuery, home_of
-from bot.services.record.urgency import is_urgent
+from bot.services.record.urgency import is_signature_urgent, is_urgent
+from bot.services.reminders.reminders import owed_now
 from bot.text import words
 from bot.views.duties.naming import format_due
 from bot.views.emails import write_text
@@ -19,7 +20,7 @@ from tests.services.conflicts.test_conflicts import declare
 from tests.services.inbox import Inbox
 from tests.services.participation.routes import name_deputy
 from tests.services.reminded import A_SECOND, acted, goes_to, london
-from tests.services.world import CHANNEL, COLLEAGUE, PEOPLE, SEATS, SECRETARY
+from tests.services.world import CHANNEL, COLLEAGUE, PEOPLE, SEATS, SECRETARY, SIGNATORY
 
 LEAD, LAST = PEOPLE["lead"], PEOPLE[SEATS[-1]]
 OPENS, LAST_CALL, CLOSES = london(11, 24, 12, 58), london(11, 25, 11), london(11, 25, 14)
@@ -190,3 +191,19 @@ async def test_a_long_vote_is_warned_of_too_and_its_warning_follows_the_vote(wor
     assert "1 of 12" in (await inbox.texts(CHANNEL))[0]
     await world.do(withdraw_decision, WithdrawDecision, LEAD, decision=decision, reason="No longer needed.")
     assert "withdrawn" in (await inbox.texts(CHANNEL))[0].lower()
+
+
+async def test_the_signature_on_a_confidential_urgent_vote_is_due_that_day(world):
+    decision = await start(world, SEATS[:11], confidential="Names staff")
+    await world.close(decision, CLOSES)
+    (request,) = await Inbox(world, "signature-request").texts(SIGNATORY)
+    assert "Signature needed urgently" in request
+    duties = await world.look(lambda tx: owed_now(tx, tx.body(world.body), world.now))
+    assert [duty.on for duty in duties if duty.act == "sign"] == [CLOSES.date()]
+
+
+async def test_an_urgent_vote_does_not_shorten_the_time_for_a_veto(world):
+    ident = await start(world, ())
+    terms, decision = await world.look(lambda tx: (tx.terms_on(tx.decision(ident)), tx.decision(ident)))
+    assert is_signature_urgent(terms, decision)
+    assert not is_signature_urgent(terms, replace(decision, veto_until=london(12, 2, 14)))

@@ -18,6 +18,7 @@ from bot.services.bodies.paper_erasure import ErasePaper, erase_paper
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
 from bot.services.decision_corrections import CorrectDecision, correct_decision
 from bot.services.decisions.checking_actions import TakeAction, check_action, take_action
+from bot.services.decisions.closing import CloseEarly, may_close_now
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.paper_changes import RemoveVotePaper, remove_vote_paper
 from bot.services.decisions.proposal import OpenDecision
@@ -30,7 +31,18 @@ from tests.services.decisions.test_titles import audit, list_problems
 from tests.services.inbox import Inbox
 from tests.services.running.test_missed_quorums import all_of, due, where_missed
 from tests.services.secrecy.months import accepted
-from tests.services.world import ATTENDING, COLLEAGUE, DEADLINE, GUEST, OTHER, PEOPLE, SECRETARY, SIGNATORY, refused
+from tests.services.world import (
+    ATTENDING,
+    COLLEAGUE,
+    DEADLINE,
+    GUEST,
+    OTHER,
+    PEOPLE,
+    SEATS,
+    SECRETARY,
+    SIGNATORY,
+    refused,
+)
 from tests.writers.uploaded import make_pdf
 
 LEAD, GP, DENTIST, ATTENDEE = PEOPLE["lead"], PEOPLE["gp"], PEOPLE["dental"], next(iter(ATTENDING.values()))
@@ -219,3 +231,47 @@ async def test_a_title_that_was_changed_by_mistake_is_changed_back(world):
         accepted(await world.do(change_vote, ChangeVote, SECRETARY, decision=decision, title=title))
     brief = await world.brief(decision)
     assert (brief.title, brief.earlier_titles[-1]) == ("Wound clinic", "Parking")
+
+
+@pytest.mark.parametrize("change", ["add", "remove", "erase"])
+@pytest.mark.parametrize("voted", [0, 1])
+async def test_a_vote_runs_to_its_deadline_if_its_papers_change_after_a_vote(world, change, voted):
+    decision = await world.opened(files=(QUOTE,))
+    paper = (await list_papers(world, decision))["Quote"]
+    await world.votes(decision, SEATS[:voted])
+    if change == "add":
+        await world.do(change_vote, ChangeVote, SECRETARY, decision=decision, files=(PLAN,))
+    elif change == "remove":
+        await world.do(remove_vote_paper, RemoveVotePaper, SECRETARY, subject=decision, paper=paper)
+    else:
+        await world.do(erase_paper, ErasePaper, SECRETARY, body=world.body, paper=paper, reason="Names a patient")
+    await world.votes(decision, SEATS[voted:])
+    world.now += timedelta(minutes=10)
+    assert await world.ask(may_close_now, CloseEarly, LEAD, decision=decision) is (not voted)
+
+
+async def test_ones_own_vote_does_not_make_a_paper_late(world):
+    decision = await world.opened()
+    await world.vote(decision, LEAD)
+    await world.do(change_vote, ChangeVote, LEAD, decision=decision, files=(PLAN,))
+    await world.votes(decision, SEATS[1:])
+    world.now += timedelta(minutes=10)
+    assert await world.ask(may_close_now, CloseEarly, LEAD, decision=decision)
+
+
+@pytest.mark.parametrize("reason", ["", "Names staff"])
+async def test_the_signatory_reads_who_swapped_the_quote_and_how_many_had_voted(world, reason):
+    decision = await world.opened(files=(QUOTE,), confidential=reason)
+    paper = (await list_papers(world, decision))["Quote"]
+    await world.votes(decision, SEATS[1:])
+    await world.do(remove_vote_paper, RemoveVotePaper, LEAD, subject=decision, paper=paper)
+    await world.do(change_vote, ChangeVote, LEAD, decision=decision, files=(PLAN,))
+    await world.vote(decision, LEAD)
+    await world.close(decision)
+    (request,) = await Inbox(world, "signature-request").texts(SIGNATORY)
+    assert f"Person {LEAD} removed a paper after 11 had voted: Quote" in request
+    assert f"Person {LEAD} added a paper after 11 had voted: Plan" in request
+    await world.do(erase_paper, ErasePaper, SECRETARY, body=world.body, paper=paper, reason="Names a patient")
+    (request,) = await Inbox(world, "signature-request").texts(SIGNATORY)
+    assert "removed a paper after 11 had voted." in request
+    assert not await list_problems(world)

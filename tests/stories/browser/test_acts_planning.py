@@ -97,7 +97,8 @@ async def test_the_chooser_leads_to_an_urgent_vote_and_an_extraordinary_meeting(
         Step(who=LEAD, types="/quorate new", taps="decision.open", shows=("Start a vote",)),
         Step(who=LEAD, at=HOME, taps="decision.new", keeps=True, shows=("Chair’s action",)),
         Step(who=LEAD, at=OPEN, taps="new.body", picks="Planning", shows=("are made only at meetings",)),
-        Step(who=LEAD, types="/quorate new", taps="decision.urgent-vote", keeps=True, shows=("Closing time",)),
+        Step(who=LEAD, types="/quorate new", taps="decision.urgent-vote", keeps=True, shows=("In 3 hours",)),
+        Step(who=LEAD, at=OPEN, taps="open.hours", picks="Choose a time", keeps=True, shows=("Closing time",)),
         Step(who=LEAD, at=OPEN, fills=FRIDGE, sees=("Vote started.",)),
         Step(
             who=GP, types="/quorate new", taps="meeting.request", fills={"title": "Flooding"}, sees=("has been sent",)

@@ -124,7 +124,10 @@ class Quarter:
         await self.go_to(at(12, 1, 9))
         await self.type(LEAD, "/quorate new")
         await self.slack.press_view(LEAD, "decision.urgent-vote")
-        await Console(self.slack, LEAD, CHANNEL).submit(title="Shared locum list", text="Share it this week.")
+        await self.slack.press_view(LEAD, "open.hours", "chosen")
+        await Console(self.slack, LEAD, CHANNEL).submit(
+            title="Shared locum list", text="Share it this week.", time="17:00"
+        )
         await self.settle()
         await self.vote("Shared locum list", *VOTERS)
         await self.press(PROMPT, "vote.abstain", "Shared locum list", CHANNEL)

@@ -121,6 +121,7 @@ async def test_the_secretary_adds_a_paper_and_the_chair_restarts_an_urgent_vote_
     slack = workspace.slack
     await slack.command(LEAD, CHANNEL, "/quorate new")
     await slack.press_view(LEAD, "decision.urgent-vote")
+    await slack.press_view(LEAD, "open.hours", "chosen")
     deadline = read_deadline(slack)
     await slack.submit(LEAD, CLINIC)
     card = await workspace.said(CLINIC["text"])
@@ -150,6 +151,6 @@ async def test_the_secretary_adds_a_paper_and_the_chair_restarts_an_urgent_vote_
     await slack.close(LEAD)
     await workspace.move(to=f"{deadline[0]}T{deadline[1]}:00+00:00")
     await slack.command(LEAD, CHANNEL, f"/quorate again cluster-{YEAR}-3")
-    await slack.submit(LEAD, {"text": "That we open on Mondays.", "kept": []})
+    await slack.submit(LEAD, {"text": "That we open on Mondays.", "kept": [], "hours": "1"})
     card = await workspace.said("That we open on Mondays.")
     assert ("Urgent" in shown(card), "Papers (" in str(card)) == (True, False)

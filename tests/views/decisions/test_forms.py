@@ -9,6 +9,7 @@ import pytest
 
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel
+from bot.rules.schema.period_slots import OpenFor
 from bot.services.decisions.decision_types import infer_type
 from bot.services.decisions.proposal import OpeningBrief
 from bot.text import words
@@ -152,17 +153,27 @@ def test_rarely_used_fields_wait_behind_a_button_unless_one_has_a_value():
     [("10:30", ("2026-12-01", "11:00")), ("10:31", ("2026-12-01", "12:00")), ("23:10", ("2026-12-02", "00:30"))],
 )
 def test_an_urgent_vote_closes_at_the_first_full_hour_that_leaves_time_to_type(earliest, preset):
-    channels = dict(b.terms().channels)
-    channels[Channel.REMOTE] = channels[Channel.REMOTE].model_copy(update={"early_close": None})
-    terms = dataclasses.replace(b.terms(), channels=channels)
-    brief = _opening(terms=terms, earliest=datetime.fromisoformat(f"2026-12-01T{earliest}+00:00"))
+    brief = _opening(earliest=datetime.fromisoformat(f"2026-12-01T{earliest}+00:00"))
     assert tuple(opening_form.preset_earliest_close(brief).values()) == preset
 
 
-@pytest.mark.parametrize(("earliest", "day"), [("14:59", "01"), ("15:00", "01"), ("15:01", "02"), ("23:10", "02")])
-def test_an_urgent_vote_that_closes_once_everyone_has_voted_runs_to_the_end_of_a_day(earliest, day):
-    brief = _opening(earliest=datetime.fromisoformat(f"2026-12-01T{earliest}+00:00"))
-    assert opening_form.preset_earliest_close(brief) == {"date": f"2026-12-{day}", "time": "17:00"}
+@pytest.mark.parametrize(
+    ("period", "offered"),
+    [
+        (OpenFor(at_least_hours=1), ["1", "3", "chosen"]),
+        (OpenFor(at_least_hours=2), ["3", "chosen"]),
+        (OpenFor(at_least_hours=1, at_most_hours=2), ["1", "chosen"]),
+        (OpenFor(at_least_days=1, days="working"), []),
+    ],
+)
+def test_an_urgent_vote_offers_only_the_hours_that_the_terms_allow(period, offered):
+    channels = dict(b.terms().channels)
+    channels[Channel.REMOTE] = channels[Channel.REMOTE].model_copy(update={"open_for": period})
+    brief = _opening(terms=dataclasses.replace(b.terms(), channels=channels))
+    view = opening_form.opening([brief], words(), opening_form.preset_urgent_close(brief))
+    fields = {block["block_id"]: block["element"] for block in view["blocks"] if block["type"] == "input"}
+    assert [option["value"] for option in fields.get("hours", {}).get("options", ())] == offered
+    assert ("date" in fields) is (not offered)
 
 
 @pytest.mark.parametrize(("ratified", "callback"), [(True, "ratification.ratified"), (False, "ratification.refused")])
