@@ -34,6 +34,7 @@ if TYPE_CHECKING:
     from storage.facts import Meeting
 
 DAY = timedelta(days=1)
+CALL_FOR_ITEMS = "call-for-items"
 PAPERS = "papers"
 MINUTES = "minutes"
 ACCURACY = "accuracy"

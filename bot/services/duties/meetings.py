@@ -9,6 +9,7 @@ from bot.rules.calendar.duties import from_meeting
 from bot.services.agenda.items import is_limited_to_notice
 from bot.services.common.cover import list_meeting_cover
 from bot.services.duties.around_meetings import (
+    CALL_FOR_ITEMS,
     MINUTES_ACTS,
     after,
     apologies_cover,
@@ -160,7 +161,7 @@ def _own(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due)
     """Return a custom duty that the terms set for each meeting, which someone must mark as done."""
     form = here.form(due.name)
     follows = form is not None and form.due.is_after_meeting
-    if meeting.held_at <= here.now and not (follows and is_held(here.tx, meeting, sitting)):
+    if not _is_ahead(here, meeting, sitting) and not (follows and is_held(here.tx, meeting, sitting)):
         return None
     was_called_later = sitting is not None and sitting.called_by and here.end(due.on) <= sitting.called_at
     if was_called_later and form is not None and form.met_by is None:  # No one could have done it in time.
@@ -168,6 +169,13 @@ def _own(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due)
     if f"{due.name}:{meeting.id}" in here.done or _is_met(here, meeting, form):
         return None
     return _build_duty(here, meeting, due, here.owing(due), DUTY_DONE)
+
+
+def _build_call_duty(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due) -> Duty | None:
+    """Return the task of calling for agenda items, until the agenda is agreed."""
+    if sitting is not None and sitting.agenda_agreed_at is not None:
+        return None
+    return _own(here, meeting, sitting, due)
 
 
 def _is_met(here: BodyThatDay, meeting: Meeting, form: DutyForm | None) -> bool:
@@ -192,6 +200,7 @@ def _build_duty(
 _BUILDERS: dict[str, Callable[[BodyThatDay, Meeting, Sitting | None, Due], Duty | None]] = {
     "agenda-items": _skip_duty,
     "items-asked": _skip_duty,
+    CALL_FOR_ITEMS: _build_call_duty,
     "papers": _build_papers_duty,
     "declarations": _build_declare_duty,
     "financial-log": _build_log_duty,

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.schema.duty_slots import CALENDAR_DUTIES, OWN
 from bot.services.agenda.agenda import agenda_waits_for
-from bot.services.duties.around_meetings import ACCURACY, MINUTES, PAPERS
+from bot.services.duties.around_meetings import ACCURACY, CALL_FOR_ITEMS, MINUTES, PAPERS
 from bot.services.meetings.apologies import arranged, chair_is_covered
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.recusals import list_declared_at
@@ -139,6 +139,7 @@ def _find_accuracy_outcome(tx: Transaction, facts: MeetingFacts, person: str) ->
 _MEETING_OUTCOMES: Mapping[str, Callable[[Transaction, MeetingFacts, str], Ended]] = {
     "agenda-items": _find_item_outcome,
     "items-asked": _find_item_outcome,
+    CALL_FOR_ITEMS: lambda _tx, facts, _: NOT_NEEDED if facts.sitting.agenda_agreed_at else MISSED,
     PAPERS: lambda _tx, facts, _: _done_if(facts.sitting.papers_sent_at),
     "agenda": lambda tx, facts, _: _done_if(facts.sitting.agenda_agreed_at or not agenda_waits_for(tx, facts)),
     "declarations": lambda tx, facts, person: _done_if(_has_declared(tx, facts, person)),
