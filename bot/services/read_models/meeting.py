@@ -33,6 +33,7 @@ from bot.services.read_models.around_meeting import Around, around
 from bot.services.read_models.corrected_items import correct_items, list_applied
 from bot.services.read_models.items import ItemBrief, PutBrief, items_of
 from bot.services.read_models.meeting_as_seen import Parts, as_seen
+from bot.services.read_models.meeting_forecast import MeetingForecast, forecast_meeting
 from bot.services.read_models.minuted import Minuted, minuted, record_attendance
 from bot.services.read_models.minutes_file import FileBrief, describe_file
 from bot.services.read_models.readers import MeetingReader, reader_of
@@ -180,6 +181,8 @@ class MeetingBrief:
     motions_to_confirm: tuple[WaitingEntry, ...] = ()
     """These two are what the reader is asked to confirm. They are loaded only for that request."""
     elected: tuple[Elected, ...] = ()
+    forecast: MeetingForecast | None = None
+    """Only for those who may run the meeting, before it starts."""
 
     @property
     def officers(self) -> tuple[str, ...]:
@@ -365,6 +368,7 @@ def _whole(tx: Transaction, house: MeetingFacts, reader: str | None) -> MeetingB
     named = {*named_there(then, presences, items, details), *named_after(corrections, (*actions, *account.earlier))}
     short_notice = read_short_notice(tx, then)
     named |= {*account.people, *_list_named_in_items(items), *(short_notice.consenting if short_notice else ())}
+    rights = reader_of(tx, house, reader, waits, agreed) if reader else None
     return MeetingBrief(
         meeting=house.meeting,
         body=house.body,
@@ -381,7 +385,8 @@ def _whole(tx: Transaction, house: MeetingFacts, reader: str | None) -> MeetingB
         actions=actions,
         corrections=corrections,
         is_corrected=any(not correction.is_slip for correction in applied),
-        reader=reader_of(tx, house, reader, waits, agreed) if reader else None,
+        reader=rights,
+        forecast=forecast_meeting(tx, house, items, details.absent) if rights and rights.may_run else None,
         now=tx.now(),
         around=details,
         stand_in=then.stand_in,

@@ -114,3 +114,14 @@ agenda-no-papers-in-part = Nid oes papurau ar gyfer y rhan hon o’r cyfarfod.
 agenda-report-attention = Materion i gael sylw:
 agenda-report-concern = Pryderon am gyllid neu gynnydd:
 agenda-report-repeated = O’r adroddiad diwethaf, a anfonwyd ar { $day }:
+
+## What officers are told before a meeting
+
+meeting-forecast-quorate = Mae’r ymddiheuriadau hyd yma yn gadael cworwm.
+meeting-forecast-too-few = Gyda’r ymddiheuriadau hyd yma, ni fydd cworwm yn y cyfarfod: gall { $present } fod yn bresennol (angen { $needed }).
+meeting-forecast-missing = Gyda’r ymddiheuriadau hyd yma, ni fydd cworwm yn y cyfarfod. Bydd rhywun y mae ei angen yn absennol.
+meeting-forecast-proxies =
+    { $count ->
+        [one] Mae pleidleisiau procsi ar yr eitem hon, felly nodwch pwy sy’n cytuno: { $items }
+       *[other] Mae pleidleisiau procsi ar yr eitemau hyn, felly nodwch pwy sy’n cytuno: { $items }
+    }

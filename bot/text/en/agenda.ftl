@@ -114,3 +114,14 @@ agenda-no-papers-in-part = There are no papers for this part of the meeting.
 agenda-report-attention = Matters for attention:
 agenda-report-concern = Concerns about finance or progress:
 agenda-report-repeated = From the last report, sent on { $day }:
+
+## What officers are told before a meeting
+
+meeting-forecast-quorate = The apologies so far leave a quorum.
+meeting-forecast-too-few = With the apologies so far, the meeting will not be quorate: { $present } can attend ({ $needed } needed).
+meeting-forecast-missing = With the apologies so far, the meeting will not be quorate. Someone who is needed will be missing.
+meeting-forecast-proxies =
+    { $count ->
+        [one] This item has proxy votes, so note who agrees: { $items }
+       *[other] These items have proxy votes, so note who agrees: { $items }
+    }

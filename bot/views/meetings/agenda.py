@@ -30,6 +30,7 @@ from bot.views.meetings.agenda_rows import (
     needs_agreement,
     render_numbered,
 )
+from bot.views.meetings.forecast import render_forecast
 from bot.views.meetings.items import (
     add_number,
     describe_outcome,
@@ -82,7 +83,8 @@ def agenda(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     buttons[2:2] = offer_uploads(brief, words)
     marks = recalled(brief, words)
     buttons += [choice for row in marks[1:] for choice in row["elements"]]
-    blocks = [*lead.blocks, *render_opening_words(brief), *render_numbered(lines, brief), *marks[:1]]
+    blocks = [*lead.blocks, *render_forecast(brief, words)]
+    blocks += [*render_opening_words(brief), *render_numbered(lines, brief), *marks[:1]]
     blocks += [rich(paragraph(status))] if status else []
     blocks += [render_buttons("meeting", buttons)] if buttons else []
     subject = words.say("colon", label=headline, said=heading(brief, words))

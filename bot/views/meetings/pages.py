@@ -29,6 +29,7 @@ from bot.views.meetings.agenda_rows import needs_agreement, render_rows
 from bot.views.meetings.agenda_status import can_run, describe_next, describe_status, may_agree
 from bot.views.meetings.buttons import minutes_button
 from bot.views.meetings.consent import describe_consent
+from bot.views.meetings.forecast import describe_forecast
 from bot.views.meetings.items import listed_title
 from bot.views.meetings.meeting import (
     coming,
@@ -80,7 +81,7 @@ def agenda(brief: MeetingBrief, words: Words, said: str = "", *, showing: str = 
     status = describe_status(brief, words, is_waiting=is_waiting)
     lines = [kind_of(brief, words), *where(brief, words), status, *papers_lines(brief, words)]
     if brief.reader is not None and brief.reader.may_run and brief.sitting.state == "called":
-        lines += presence(brief, words, seats=False)
+        lines += [*presence(brief, words, seats=False), *describe_forecast(brief, words)]
     rows = render_rows(
         brief,
         words,

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from bot.views.components.blocks import Message, actions, bullets, button, header, menu, message, paragraph, rich
 from bot.views.components.cover import describe_not_covered
 from bot.views.meetings.declarations import asked_to_declare
+from bot.views.meetings.forecast import describe_forecast, render_forecast
 from bot.views.meetings.items import listed_title
 from bot.views.meetings.meeting import coming, heading, render_buttons, render_facts, render_message, state_of, where
 
@@ -30,8 +31,8 @@ def tomorrow(brief: MeetingBrief, _data: Data, words: Words) -> Message | None:
     absences = (absent for seat, absent in brief.around.absent.items() if brief.reader and seat in brief.reader.seats)
     awaited = [absent.awaited for absent in absences if absent.awaited and brief.now < brief.meeting.held_at]
     warnings = [describe_not_covered(request, brief.names, words) for request in awaited]
-    blocks = [header(headline), render_facts(name, [*place, status, *warnings])]
-    text = [words.say("colon", label=headline, said=name), *warnings, *place, status]
+    blocks = [header(headline), render_facts(name, [*place, status, *warnings]), *render_forecast(brief, words)]
+    text = [words.say("colon", label=headline, said=name), *warnings, *describe_forecast(brief, words), *place, status]
     if brief.reader is None or brief.around.absent.keys().isdisjoint(brief.reader.seats):
         items = [
             listed_title(entry, brief, words)

@@ -1,0 +1,53 @@
+"""Tell a meeting's officers whether the apologies leave a quorum, and which items have proxy votes."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.views.components.blocks import Block, paragraph, rich
+from bot.views.meetings.items import listed_title
+
+if TYPE_CHECKING:
+    from bot.rules.decision.quorum import Quorum
+    from bot.services.read_models.meeting import MeetingBrief
+    from bot.text import Words
+
+MAX_TITLES = 10
+"""A longer list gives the items' numbers instead."""
+
+
+def describe_forecast(brief: MeetingBrief, words: Words) -> list[str]:
+    """Return a line for each. They never say whose a proxy vote is, or which way it goes."""
+    if brief.forecast is None:
+        return []
+    lines = (
+        _describe_quorum(brief.forecast.quorum, words),
+        _describe_proxy_votes(brief, brief.forecast.proxy_items, words),
+    )
+    return [line for line in lines if line]
+
+
+def render_forecast(brief: MeetingBrief, words: Words) -> list[Block]:
+    return [rich(paragraph(line)) for line in describe_forecast(brief, words)]
+
+
+def _describe_quorum(quorum: Quorum | None, words: Words) -> str:
+    if quorum is None or quorum.met is None:
+        return ""
+    if quorum.met:
+        return words.say("meeting-forecast-quorate")
+    if quorum.needed is not None and quorum.present < quorum.needed:
+        return words.say("meeting-forecast-too-few", present=quorum.present, needed=quorum.needed)
+    return words.say("meeting-forecast-missing")
+
+
+def _describe_proxy_votes(brief: MeetingBrief, items: frozenset[str], words: Words) -> str:
+    entries = [entry for _, entry in brief.agenda if entry.item.id in items and not entry.is_withheld]
+    if not entries:
+        return ""
+    if len(entries) > MAX_TITLES:
+        labels = brief.labels
+        names = ", ".join(labels[entry.item.id].cited for entry in entries)
+    else:
+        names = "; ".join(listed_title(entry, brief, words) for entry in entries)
+    return words.say("meeting-forecast-proxies", count=len(entries), items=names)
