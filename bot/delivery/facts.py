@@ -15,6 +15,7 @@ from bot.services.read_models.correcting import CorrectingQuery, read_correcting
 from bot.services.read_models.decision import DecisionBrief
 from bot.services.read_models.meeting import MeetingBrief, meeting_brief
 from bot.services.read_models.own_proxy_votes import LodgedVotesQuery, read_lodged_votes
+from bot.services.read_models.ratification_prompt import PROMPT_KINDS, PromptQuery, read_prompt
 from bot.services.read_models.register import BriefQuery, brief
 from bot.services.read_models.ruling_request import REQUEST_KINDS, ItemRequest, RequestQuery, read_ruling_request
 from bot.services.read_models.write_up_receipt import ReceiptQuery, read_receipt
@@ -32,7 +33,7 @@ if TYPE_CHECKING:
 About = DecisionBrief | MeetingBrief | Seated | ItemRequest
 """The subjects that a message can have, apart from a daily digest."""
 KINDS_WITH_OWN_READER = frozenset(
-    {*REQUEST_KINDS, *ABOUT_CORRECTIONS, RECEIPT, WRITE_UP_REQUEST, proxy_vote_receipts.RECEIPT}
+    {*REQUEST_KINDS, *PROMPT_KINDS, *ABOUT_CORRECTIONS, RECEIPT, WRITE_UP_REQUEST, proxy_vote_receipts.RECEIPT}
 )
 """The kinds of message that need more than the brief of their decision or meeting."""
 
@@ -55,6 +56,9 @@ async def load_message_data(
     if parcel.kind in REQUEST_KINDS:
         request = RequestQuery(act=act, conflict=str(parcel.data.get("conflict", "")), owed=owed)
         about = await store.read(read_ruling_request, request)
+    elif parcel.decision and parcel.kind in PROMPT_KINDS:
+        prompt = PromptQuery(act=act, decision=parcel.decision, meeting=str(parcel.data.get("meeting", "")), owed=owed)
+        about = await store.read(read_prompt, prompt)
     elif parcel.decision:
         with_forecast = parcel.kind not in KINDS_WITHOUT_FORECAST
         # A deputy's receipt names the member. Other receipts name no one, and are sent in bursts.

@@ -28,6 +28,7 @@ from bot.delivery.uploading import SEEN_SECONDS, NotDrawnError, SeenLaterError, 
 from bot.services.bodies.audience import Audience
 from bot.services.common.files import FILE
 from bot.services.minutes.copies import LETTER
+from bot.services.read_models.decision import DecisionBrief
 from bot.services.reminders.calendar_invitations import EMAILED
 from bot.services.reminders.digests import CarryOver, DigestBrief, carry_over, digest_query
 from bot.services.reminders.emails import TO_OLD_ADDRESS
@@ -307,6 +308,8 @@ class Delivery:
         about, language = await load_message_data(self.store, parcel, language=audience.language)
         if about is None and parcel.redraw == Redraw.OTHERS and has_subject(parcel):
             return None  # Its reader can no longer see its subject.
+        if isinstance(about, DecisionBrief) and about.also_to_ratify:
+            link = ""  # No one card is the subject of a list.
         if isinstance(about, DigestBrief) and about.overtaken and not parcel.sent_ts:
             about = await self._carry_over_digest(parcel, about)
         languages = tuple(words.at(self.clock.now()).for_zones(audience.zones) for words in tongues(language))

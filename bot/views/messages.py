@@ -169,7 +169,7 @@ def _require_decision(renderer: Callable[[DecisionBrief, Mapping[str, object], W
     """
 
     def render_unless_withdrawn(brief: DecisionBrief, data: Mapping[str, object], words: Words) -> Message | None:
-        if brief.withdrawal is not None:
+        if brief.withdrawal is not None and not brief.also_to_ratify:
             return render_withdrawn(brief, brief.withdrawal, words)
         return renderer(brief, data, words)
 

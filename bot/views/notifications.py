@@ -59,7 +59,7 @@ def guard_notification(kind: str, about: object, message: Message, languages: Se
     """Return an outbox message as it is sent to Slack. `about` is the brief that it was rendered from."""
     if kind in PUBLIC_KINDS and not _shows_confidential(about):
         return message
-    if isinstance(about, DecisionBrief) and _shows_confidential(about) and _quotes(message.text, about, languages):
+    if isinstance(about, DecisionBrief) and _is_confidential(about) and _quotes(message.text, about, languages):
         lines = [words.say("colon", label=words.say("card-confidential-title"), said=about.ref) for words in languages]
         message = Message(top_text(lines), message.blocks)
     return as_rich_text(message)
@@ -68,11 +68,15 @@ def guard_notification(kind: str, about: object, message: Message, languages: Se
 def _shows_confidential(about: object) -> bool:
     match about:
         case DecisionBrief():
-            return about.confidential is not None and not about.withheld
+            return any(map(_is_confidential, (about, *about.also_to_ratify)))
         case MeetingBrief():
             waiting = (wait.decision.confidential is not None for wait in about.around.hanging)
             return any(waiting) or redact_for_notification(about) is not None
     return False
+
+
+def _is_confidential(brief: DecisionBrief) -> bool:
+    return brief.confidential is not None and not brief.withheld
 
 
 def _quotes(text: str, brief: DecisionBrief, languages: Sequence[Words]) -> bool:

@@ -22,6 +22,7 @@ from bot.services.record.disputes import disputed, is_stopped
 from bot.services.record.entries import hold_entry
 from bot.services.record.meeting_entries import has_waiting_refusal, read_held_answer
 from bot.services.record.outcomes import outcome_now
+from bot.services.record.outdated_notices import list_current_notices, update_notice
 from bot.services.record.ratification_log import build_vote_fields
 from bot.services.record.ratification_meetings import (
     is_meeting_over,
@@ -42,6 +43,7 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 CORRECTED = "result-corrected"
+PROMPT = "ratification-prompt"
 STARTING = "starting"
 """Marks the prompt that is sent at a meeting's start time."""
 
@@ -180,23 +182,45 @@ def settle_answer(tx: Transaction, facts: DecisionFacts) -> None:
         )
 
 
-def ask_to_record(tx: Transaction, decision: Decision, meeting: Meeting, *, anew: bool = False, count: int = 1) -> None:
+def ask_to_record(
+    tx: Transaction,
+    decision: Decision,
+    meeting: Meeting,
+    *,
+    anew: bool = False,
+    count: int = 1,  # noqa: ARG001  released callers pass it
+) -> None:
     """Prompt those who record a meeting's answer: to run the meeting or, once it is over, to record the outcome.
 
-    With `anew`, the recorded answer does not stand, so the question is asked again at once. `count` is the number of
-    decisions that the meeting is to ratify.
+    A person's prompt covers all of the meeting's decisions. With `anew`, the recorded answer on this one does not
+    stand, so the question is asked again at once.
     """
-    terms, sitting = tx.terms_on(decision), tx.sitting(meeting.id)
-    about, people = _build_prompt_key(decision, meeting, anew=anew), list_prompted(tx, decision, meeting)
-    data: dict[str, object] = {"meeting": meeting.id, "held_at": meeting.held_at.isoformat(), "count": count}
-    if not anew and not is_meeting_over(tx, terms, meeting):
-        about, data[STARTING] = f"{meeting.id}:{STARTING}", True  # One prompt covers all of the meeting's decisions.
-        people = tuple(dict.fromkeys((*people, *tx.officers(decision.body, SECRETARIAT))))
-    elif is_held(tx, meeting, sitting) or tx.answered_by(meeting.id):
+    if anew:
+        ask_for_outcome(tx, decision, meeting, f"{decision.id}:{meeting.id}:ruled")
+    elif is_meeting_over(tx, tx.terms_on(decision), meeting):
+        ask_for_outcome(tx, decision, meeting)
+    else:
+        _offer_to_run(tx, decision, meeting)
+
+
+def ask_for_outcome(tx: Transaction, decision: Decision, meeting: Meeting, occasion: str = "") -> None:
+    """Ask what a meeting decided. Each person is asked once, and once more for each `occasion`."""
+    data: dict[str, object] = {"meeting": meeting.id, "held_at": meeting.held_at.isoformat()}
+    if is_held(tx, meeting, tx.sitting(meeting.id)) or tx.answered_by(meeting.id):
         data["held"] = True
-    for person in people:
-        notify(tx, "ratification-prompt", decision, person, about, data=data)
+    for person in list_prompted(tx, decision, meeting):
+        # Earlier releases asked about each decision separately.
+        if occasion or tx.posted_at(f"{PROMPT}:{decision.id}:{meeting.id}:{person}") is None:
+            notify(tx, PROMPT, decision, person, occasion or meeting.id, data=data)
 
 
-def _build_prompt_key(decision: Decision, meeting: Meeting, *, anew: bool) -> str:
-    return f"{decision.id}:{meeting.id}:ruled" if anew else f"{decision.id}:{meeting.id}"
+def _offer_to_run(tx: Transaction, decision: Decision, meeting: Meeting) -> None:
+    """Turn each advance notice into the offer to run the meeting. Only those who had none get a new message."""
+    told = set()
+    for subject, notice in list_current_notices(tx, meeting):
+        update_notice(tx, subject, notice, starting=True)
+        told.add(notice.to)
+    data = {"meeting": meeting.id, "held_at": meeting.held_at.isoformat(), STARTING: True}
+    for person in dict.fromkeys((*list_prompted(tx, decision, meeting), *tx.officers(decision.body, SECRETARIAT))):
+        if person not in told:
+            notify(tx, PROMPT, decision, person, f"{meeting.id}:{STARTING}", data=data)

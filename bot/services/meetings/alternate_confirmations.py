@@ -14,7 +14,7 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.decisions.casting_vote import ask_presider
 from bot.services.decisions.closing import find_result_recipients
-from bot.services.decisions.ratification import ask_to_record
+from bot.services.decisions.ratification import ask_for_outcome
 from bot.services.decisions.reopening import redraw_earlier
 from bot.services.decisions.signature import ask_signatories
 from bot.services.meetings.attendance import note, noted
@@ -125,7 +125,7 @@ def _prompt_ratifications(tx: Transaction, facts: MeetingFacts) -> None:
     """Prompt again for ratifications that the meeting could not record while alternates were unconfirmed."""
     for decision, meeting in find_pending_ratifications(tx, facts.body.id, tx.now()):
         if meeting.id == facts.meeting.id:
-            ask_to_record(tx, decision, meeting, anew=True)
+            ask_for_outcome(tx, decision, meeting, f"{meeting.id}:confirmed")
 
 
 def _lock_closed_votes(tx: Transaction, meeting: MeetingFacts) -> list[Decision]:

@@ -142,15 +142,14 @@ class Prompted:
 
 
 def prompt_ratification(tx: Transaction, command: PromptRatification) -> Prompted:
-    """Queue a prompt for each decision that awaits ratification: to run the meeting, or later to record its answer.
+    """Queue the prompts for a meeting that has decisions to ratify: to run it, or later to record its answers.
 
-    Each prompt is sent once per decision and meeting, until the decision is settled. The notices that go to the Chair
-    ahead of a meeting are queued here too.
+    Each is sent once per person and meeting. The notices that go to the Chair ahead of it are queued here too.
     """
     send_notices(tx, command.body)
     pending = list(find_pending_ratifications(tx, command.body, tx.now()))
     for decision, meeting in pending:
-        ask_to_record(tx, decision, meeting, count=sum(other.id == meeting.id for _, other in pending))
+        ask_to_record(tx, decision, meeting)
     return Prompted(count=len(pending))
 
 

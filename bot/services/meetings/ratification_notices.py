@@ -10,7 +10,7 @@ from bot.rules.days.hours import morning, working_day
 from bot.services.common.messages import notify
 from bot.services.matters.labels import label_items
 from bot.services.people.at_meeting import days_off
-from bot.services.record.outdated_notices import NOTICE, find_meeting_change, retire_outdated_notices
+from bot.services.record.outdated_notices import NOTICE, list_current_notices, retire_outdated_notices
 from bot.services.record.ratification_meetings import list_prompted
 from storage.facts import ItemKind, ItemState
 
@@ -50,34 +50,25 @@ def send_notices(tx: Transaction, body: str) -> None:
 
 
 def _list_unsent(tx: Transaction, body: str) -> Iterator[tuple[Decision, str, str, dict[str, object]]]:
-    """Yield each notice that is due. It is about a person's first decision at the meeting, and covers their others."""
+    """Yield each notice that is due. A person gets one for a meeting, and another only if the meeting is moved."""
     for meeting in list_coming_meetings(tx, body):
-        for person, due in _map_unannounced(tx, meeting).items():
-            (number, decision), *others = due
+        told = {notice.to for _, notice in list_current_notices(tx, meeting)}
+        for person, number, decision in _list_due(tx, meeting):
+            if person in told:
+                continue
+            told.add(person)
             data: dict[str, object] = {"meeting": meeting.id, "held_at": meeting.held_at.isoformat(), "item": number}
-            data |= {"others": " ".join(other.id for _, other in others)} if others else {}
             earlier = sum(notice.to == person for notice in tx.status_messages(decision.id, NOTICE))
             yield decision, person, f"{decision.id}:{earlier}" if earlier else decision.id, data
 
 
-def _map_unannounced(tx: Transaction, meeting: Meeting) -> dict[str, list[tuple[str, Decision]]]:
-    """Return the decisions that each person is due to hear of, with their item numbers.
-
-    A decision is announced once, and again only if that meeting is moved or cancelled.
-    """
+def _list_due(tx: Transaction, meeting: Meeting) -> Iterator[tuple[str, str, Decision]]:
+    """Yield each person who is due to hear of a decision, with its item number."""
     items = tx.items(meeting.id)
     labels = label_items(items)
-    due: dict[str, list[tuple[str, Decision]]] = {}
-    announced: set[tuple[str, str]] = set()
-    for item in (item for item in items if item.id in labels):
-        decision = tx.decision(item.decision) if item.kind is ItemKind.RATIFICATION else None
-        if decision is None or tx.now() < compute_notice_time(tx.terms_on(decision), meeting):
-            continue
-        for notice in tx.status_messages(decision.id, NOTICE):
-            if not find_meeting_change(tx, decision, notice):
-                covered = (decision.id, *str(notice.data.get("others", "")).split())
-                announced.update((notice.to, ident) for ident in covered)
-        for person in list_prompted(tx, decision, meeting) if item.state is ItemState.ACCEPTED else ():
-            due.setdefault(person, []).append((labels[item.id].cited, decision))
-    left = {person: [entry for entry in due[person] if (person, entry[1].id) not in announced] for person in due}
-    return {person: entries for person, entries in left.items() if entries}
+    for item in items:
+        is_due = item.kind is ItemKind.RATIFICATION and item.state is ItemState.ACCEPTED and item.id in labels
+        decision = tx.decision(item.decision) if is_due else None
+        if decision is not None and tx.now() >= compute_notice_time(tx.terms_on(decision), meeting):
+            for person in list_prompted(tx, decision, meeting):
+                yield person, labels[item.id].cited, decision

@@ -319,6 +319,8 @@ class DecisionBrief:
     rule_answers: tuple[RuleAnswer, ...] = ()
     rule_confirmers: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     """Who is asked about each unchecked rule that the result waits for, by the rule's ID."""
+    also_to_ratify: tuple[DecisionBrief, ...] = ()
+    """The same meeting's other decisions. They are loaded only for a prompt to ratify."""
     rules_to_confirm: tuple[HeldResult, ...] = ()
     """The results whose rules the reader is asked about in the same request as this one, which is among them."""
 

@@ -1,12 +1,16 @@
-"""Take back the notice of a ratification when its meeting is moved or cancelled."""
+"""Keep the notice of a meeting's ratifications true when the meeting is moved, cancelled or due to start."""
 
 from __future__ import annotations
 
 from datetime import datetime
 from typing import TYPE_CHECKING
 
+from storage.facts import ItemKind
+
 if TYPE_CHECKING:
-    from storage.facts import Decision
+    from collections.abc import Iterator
+
+    from storage.facts import Decision, Meeting
     from storage.queries.outbox import StatusMessage
     from storage.transaction import Transaction
 
@@ -27,7 +31,19 @@ def retire_outdated_notices(tx: Transaction, decision: Decision) -> None:
     """Mark each notice whose meeting has changed. It stays marked even if the meeting is moved back."""
     for notice in tx.status_messages(decision.id, NOTICE):
         if "change" not in notice.data and (change := find_meeting_change(tx, decision, notice)):
-            data = {**notice.data, "change": change}
-            tx.post(
-                NOTICE, body=decision.body, to=notice.to, key=notice.key, decision=decision.id, data=data, share=True
-            )
+            update_notice(tx, decision, notice, change=change)
+
+
+def update_notice(tx: Transaction, decision: Decision, notice: StatusMessage, **changes: object) -> None:
+    data = {**notice.data, **changes}
+    if data != notice.data:
+        tx.post(NOTICE, body=decision.body, to=notice.to, key=notice.key, decision=decision.id, data=data, share=True)
+
+
+def list_current_notices(tx: Transaction, meeting: Meeting) -> Iterator[tuple[Decision, StatusMessage]]:
+    """Yield each notice that was given for a meeting's present date, with the decision under which it is stored."""
+    for item in tx.items(meeting.id):
+        if item.kind is ItemKind.RATIFICATION and (decision := tx.decision(item.decision)):
+            for notice in tx.status_messages(decision.id, NOTICE):
+                if notice.data.get("meeting") == meeting.id and not find_meeting_change(tx, decision, notice):
+                    yield decision, notice

@@ -25,7 +25,7 @@ BEFORE_RECEIPT = frozenset({"reminder", "vote-asked", "card-direct", "receipt"})
 """The kinds of message that the receipt for a vote replaces."""
 ASKED_IN: Mapping[str, str] = {
     "signature": "signature-request:{decision}",
-    "ratification": "ratification-prompt:{decision}:{meeting}",
+    "ratification": "ratification-prompt:{meeting}",
     "casting-vote": "casting-request:{decision}",
     "result-confirmation": "confirmation-request:{decision}",
     "write-up-confirmation": "write-up-request:{subject}",

@@ -1,5 +1,4 @@
 ## Fewer messages
 
 notices-default = Dyma eich gosodiad presennol. Nes i chi ddewis un, cewch hefyd newyddion na fyddech yn eu gweld fel arall.
-ratification-others = Penderfyniadau eraill i’w cadarnhau hefyd: { $count }.
 summary-approved = Cymeradwywyd cofnodion { $date }.

@@ -543,15 +543,9 @@ ratification-signed = { $carried }, llofnodwyd { $date }
 ratification-item = Eitem { $number } ar yr agenda
 button-view-agenda = Gweld yr agenda
 ratification-starting = Mae cyfarfod { $body } ar fin dechrau
-ratification-due = { $count ->
-    [one] 1 penderfyniad i’w gadarnhau:
-   *[other] Penderfyniadau i’w cadarnhau: { $count }, gan gynnwys:
- }
+ratification-due = 1 penderfyniad i’w gadarnhau:
 ratification-asked-outcome = Beth oedd penderfyniad y cyfarfod ({ $date })?
-ratification-waiting = { $count ->
-    [one] Mae 1 penderfyniad heb ei gadarnhau eto:
-   *[other] Penderfyniadau heb eu cadarnhau eto: { $count }, gan gynnwys:
- }
+ratification-waiting = Mae 1 penderfyniad heb ei gadarnhau eto:
 ratification-short = Ar ôl y dyfarniad, nid yw’r canlyniad a gofnodwyd yn cyfrif. { $why }
 button-not-go-ahead = Ni chafodd ei gynnal
 ratification-waits = Canlyniad wedi’i gofnodi. Mae’n dibynnu ar ddyfarniad ar fuddiant ({ $seats }).

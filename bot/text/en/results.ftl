@@ -571,15 +571,9 @@ ratification-signed = { $carried }, signed on { $date }
 ratification-item = Item { $number } on the agenda
 button-view-agenda = View agenda
 ratification-starting = { $body } is due to start
-ratification-due = { $count ->
-    [one] 1 decision to ratify:
-   *[other] { $count } decisions to ratify, including:
- }
+ratification-due = 1 decision to ratify:
 ratification-asked-outcome = What did the meeting on { $date } decide?
-ratification-waiting = { $count ->
-    [one] 1 decision is still waiting for ratification:
-   *[other] { $count } decisions are still waiting for ratification, including:
- }
+ratification-waiting = 1 decision is still waiting for ratification:
 ratification-short = After the ruling, the recorded outcome does not count. { $why }
 button-not-go-ahead = It didn’t go ahead
 ratification-waits = Outcome recorded. It depends on a ruling on the interest of { $seats }.

@@ -8,29 +8,64 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.record import Channel
 from bot.text import Words, own, strong
 from bot.text.urgent import choose_urgent_key
-from bot.views.components.blocks import Block, Message, actions, button, primary, section, top_text
+from bot.views.components.blocks import (
+    Block,
+    Message,
+    actions,
+    bullets,
+    button,
+    header,
+    message,
+    primary,
+    rich,
+    section,
+    top_text,
+)
 from bot.views.components.message_data import Data, text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.details import kept
 from bot.views.decisions.hindrances import has_waiting_refusal, objections
-from bot.views.decisions.layout import MAX_NAME, Heading, compose_about, get_committee_word, get_cost, get_title
+from bot.views.decisions.layout import (
+    MAX_NAME,
+    Heading,
+    compose_about,
+    get_committee_word,
+    get_cost,
+    get_title,
+    join_facts,
+)
 from bot.views.decisions.next_steps import on_whom
 from bot.views.decisions.result import result
 from bot.views.decisions.titles import by_names, in_short
+from bot.views.decisions.translation import read_in
 
 if TYPE_CHECKING:
+    from collections.abc import Sequence
+
     from bot.services.read_models.decision import DecisionBrief
 
 
 def render_current_notice(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     """Render the notice of a ratification, or None if the meeting has changed or has nothing left to answer."""
-    is_overtaken = brief.dispute is not None and brief.dispute.overtaken
-    return None if data.get("change") or brief.ratification or is_overtaken else render_notice(brief, data, words)
+    waiting = [decision for decision in _list_decisions(brief, words) if not _describe_answer(decision, "", words)]
+    if data.get("change") or not waiting:
+        return None
+    if data.get("starting"):
+        return ratification_prompt(brief, data, words)
+    if not brief.also_to_ratify:
+        return render_notice(brief, data, words)
+    lead = words.say("ratification-ahead", date=words.due(_read_meeting_time(brief, data), brief.zone))
+    agenda = button("agenda.show", words.say("button-view-agenda"), text_of(data, "meeting"))
+    return _render_list(Heading(lead), waiting, "", words, agenda)
 
 
 def render_expired_notice(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Replace a notice that no longer applies. It gives no date for the meeting, which may move again."""
-    lead = _describe_answer(brief, "", words) or words.say("ratification-changed", change=text_of(data, "change"))
+    change = words.say("ratification-changed", change=text_of(data, "change"))
+    if brief.also_to_ratify:
+        lead = change if data.get("change") else words.say("outcome-nothing")
+        return _render_list(lead, _list_decisions(brief, words), "", words)
+    lead = _describe_answer(brief, "", words) or change
     return compose_about(brief, words, lead, buttons.explain(brief, words), facts=[get_cost(brief, words)])
 
 
@@ -50,7 +85,6 @@ def render_notice(brief: DecisionBrief, data: Data, words: Words) -> Message:
         words,
         Heading(words.say("ratification-ahead", date=words.due(held_at, brief.zone))),
         words.say("ratification-item", number=data["item"]) if data.get("item") else "",
-        words.say("ratification-others", count=others) if (others := len(text_of(data, "others").split())) else "",
         objections(brief, words),
         *buttons.offer_papers(brief, words),
         actions("ratification", agenda, buttons.how_decided(brief, words)),
@@ -59,24 +93,80 @@ def render_notice(brief: DecisionBrief, data: Data, words: Words) -> Message:
 
 
 def ratification_prompt(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
-    """Offer to run the meeting at its start time. If that leaves the decision unratified, ask what happened."""
+    """Offer to run the meeting at its start time. If that leaves decisions unratified, ask what happened."""
     meeting = text_of(data, "meeting")
-    if answer := _describe_answer(brief, meeting, words):
+    decisions = _list_decisions(brief, words)
+    waiting = [decision for decision in decisions if not _describe_answer(decision, meeting, words)]
+    if not waiting and brief.also_to_ratify:
+        return _render_list(words.say("outcome-nothing"), decisions, meeting, words)
+    if not waiting:
+        answer = _describe_answer(brief, meeting, words)
         return compose_about(brief, words, answer, objections(brief, words), facts=[get_cost(brief, words)])
-    count, day = data.get("count") or 1, words.past(_read_meeting_time(brief, data), brief.zone)
+    lead, row = _choose_request(decisions, waiting, data, words)
+    if brief.also_to_ratify:
+        return _render_list(Heading(lead), waiting, meeting, words, *row)
     if data.get("starting"):
-        lead = words.say("ratification-starting", body=own(brief.body.name, MAX_NAME))
+        return _render_prompt(brief, words, lead, words.say("ratification-due"), *row)
+    intro = _describe_shortfall(brief, meeting, words) or words.say("ratification-waiting")
+    return _render_prompt(brief, words, lead, intro, *row)
+
+
+def _choose_request(
+    decisions: Sequence[DecisionBrief], waiting: Sequence[DecisionBrief], data: Data, words: Words
+) -> tuple[str, list[Block]]:
+    """Return a prompt's heading and buttons."""
+    first = waiting[0]
+    meeting = text_of(data, "meeting")
+    if data.get("starting"):
         run = primary(button("meeting.run", words.say("button-run"), meeting))
-        return _render_prompt(brief, words, lead, words.say("ratification-due", count=count), run)
-    record = primary(buttons.about(brief, "ratification.record", words.say("title-record-outcome"), words))
-    if (answered := brief.answered) is not None and answered.meeting.id == meeting:
-        why = words.say("ratification-short", why=words.finding(answered.finding, brief.terms, marked=True))
-        return _render_prompt(brief, words, words.say("ratification-asked-outcome", date=day), why, record)
-    waiting = words.say("ratification-waiting", count=count)
-    if data.get("held") or not meeting:
-        return _render_prompt(brief, words, words.say("ratification-asked-outcome", date=day), waiting, record)
+        return words.say("ratification-starting", body=own(first.body.name, MAX_NAME)), [run]
+    label = words.say("title-record-outcome")
+    if len(waiting) > 1:
+        record = primary(button("ratification.record", label, meeting))
+    else:
+        record = primary(buttons.about(first, "ratification.record", label, words))
+    day = words.past(_read_meeting_time(first, data), first.zone)
+    if data.get("held") or not meeting or any(_was_answered(decision, meeting) for decision in decisions):
+        return words.say("ratification-asked-outcome", date=day), [record]
     cancel = button("meeting.stand-down", words.say("button-not-go-ahead"), meeting)
-    return _render_prompt(brief, words, words.say("duty-held", date=day), waiting, record, cancel)
+    return words.say("duty-held", date=day), [record, cancel]
+
+
+def _was_answered(brief: DecisionBrief, meeting: str) -> bool:
+    answers = (brief.ratification, brief.waiting_answer)
+    is_provisional = brief.answered is not None and brief.answered.meeting.id == meeting
+    return is_provisional or any(answer is not None and answer.meeting == meeting for answer in answers)
+
+
+def _list_decisions(brief: DecisionBrief, words: Words) -> list[DecisionBrief]:
+    decisions = [brief, *(read_in(other, words) for other in brief.also_to_ratify)]
+    current = (decision for decision in decisions if decision.withdrawal is None)
+    return sorted(current, key=lambda decision: (decision.opened_at, decision.ref))
+
+
+def _render_list(
+    lead: str | Heading, decisions: Sequence[DecisionBrief], meeting: str, words: Words, *row: Block
+) -> Message:
+    """List a meeting's decisions. The notification has only the reference of a confidential one."""
+    text = [lead.text if isinstance(lead, Heading) else lead]
+    blocks = [header(lead.text) if isinstance(lead, Heading) else section(strong(lead))]
+    lines = []
+    for decision in decisions:
+        named = words.naming(decision.held)
+        facts = (strong(get_title(decision, words)), get_cost(decision, words))
+        answer = _describe_answer(decision, meeting, named) or _describe_shortfall(decision, meeting, named)
+        lines.append("\n".join(filter(None, (join_facts(*facts), answer, objections(decision, named)))))
+        text.append(", ".join(filter(None, (*facts, answer))) if decision.confidential is None else decision.ref)
+    blocks += [rich(bullets(lines))] if lines else []
+    blocks += [actions("ratification", *row)] if row else []
+    return message(text, blocks, rest=words.say("cut-agenda"))
+
+
+def _describe_shortfall(brief: DecisionBrief, meeting: str, words: Words) -> str:
+    """Say why the answer that this meeting gave does not count, or return "" if it gave none."""
+    if brief.answered is None or brief.answered.meeting.id != meeting:
+        return ""
+    return words.say("ratification-short", why=words.finding(brief.answered.finding, brief.terms, marked=True))
 
 
 def _render_prompt(brief: DecisionBrief, words: Words, lead: str, intro: str, *row: Block) -> Message:

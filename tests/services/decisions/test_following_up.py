@@ -32,8 +32,9 @@ async def show(world, message):
 async def test_the_prompt_offers_to_run_the_meeting_and_asks_for_the_answer_the_next_working_morning(world):
     await carried(world)
     await goes_to(world, london(12, 11) - A_SECOND)
-    starting, *others = await world.parcels("ratification-prompt")
-    assert {prompt["to"] for prompt in (starting, *others)} == {LEAD, SECRETARY}
+    assert [prompt["to"] for prompt in await world.parcels("ratification-prompt")] == [SECRETARY]
+    (starting,) = await world.parcels("ratification-notice")
+    assert starting["to"] == LEAD
     blocks = str((await show(world, starting)).blocks)
     assert "meeting.run" in blocks
     assert "ratification.ratified" not in blocks

@@ -178,7 +178,8 @@ async def test_once_the_meeting_is_there_its_own_message_asks_what_it_ratified_a
     assert await told_in(either, lead, MEETING.date(), key) == []
     assert await either.parcels("ratification-prompt") == []
     await goes_to(either, MEETING)
-    assert [one["to"] for one in await either.parcels("ratification-prompt")].count(lead) == 1
+    (notice,) = await either.parcels("ratification-notice")
+    assert (notice["to"], notice["data"]["starting"]) == (lead, True)
     brief = await either.ask(digest, DigestQuery, lead, day=MEETING.date(), first=MEETING.date())
     assert key not in {one.owed.key for one in (*brief.lines, *brief.settled)}
     await goes_to(either, MEETING + 7 * A_DAY)

@@ -114,7 +114,8 @@ async def test_the_next_meeting_is_asked_once_and_its_answer_recorded(world):
     assert await prompted(world, MEETING - timedelta(seconds=1)) == 0
     assert await prompted(world, MEETING) == 1
     assert await prompted(world, MEETING + timedelta(minutes=5)) == 1
-    prompts = [(prompt["to"], prompt["decision"]) for prompt in await world.parcels("ratification-prompt")]
+    sent = [*await world.parcels("ratification-notice"), *await world.parcels("ratification-prompt")]
+    prompts = [(prompt["to"], prompt["decision"]) for prompt in sent]
     assert sorted(prompts) == sorted([(PEOPLE["lead"], decision), (SECRETARY, decision)])
     answer = await ratifies(world, decision, note="Agreed without comment")
     assert isinstance(answer, Ratified)

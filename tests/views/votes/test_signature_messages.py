@@ -80,10 +80,10 @@ def test_no_one_is_asked_to_sign_what_a_meeting_has_ended(signature):
             ["ratification.record", "meeting.stand-down"],
         ),
         (
-            {"held": True, "count": 2},
+            {"held": True},
             [
                 "What did the meeting on 14 Jan 2027 decide?",
-                "2 decisions are still waiting for ratification, including:",
+                "1 decision is still waiting for ratification:",
             ],
             ["ratification.record"],
         ),
