@@ -125,6 +125,8 @@ class ItemConflict:
     interest: str | None = None
     """The ID of the declaration, if that was made on another occasion of the same matter."""
     in_error: InError | None = None
+    recorded_by: str | None = None
+    """The secretary who entered it for the member in a vote between meetings, and so never rules on it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -154,6 +156,8 @@ class Conflict:
     interest: str | None = None
     """The ID of the declaration, if that was made on another occasion of the same matter."""
     in_error: InError | None = None
+    recorded_by: str | None = None
+    """The secretary who entered it for the member in a vote between meetings, and so never rules on it."""
     part: str | None = None
     """The ID of the sub-item that it came from, if this is a motion under a heading."""
 

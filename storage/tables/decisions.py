@@ -185,6 +185,7 @@ class Conflicts(Row, table=True):
     interest: str | None
     in_error: InError | None = column(Words(InError), nullable=True)
     part: str | None = None
+    recorded_by: str | None = None
     __table_args__ = (
         UniqueConstraint("team", "id"),
         owned("decisions", "decision"),

@@ -107,6 +107,7 @@ class ItemConflicts(Row, table=True):
     raised_by: str | None
     interest: str | None
     in_error: InError | None = column(Words(InError), nullable=True)
+    recorded_by: str | None = None
     __tablename__ = "item_conflicts"
     __table_args__ = (
         UniqueConstraint("team", "id"),

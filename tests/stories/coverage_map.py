@@ -111,6 +111,7 @@ _STORIES = {
     "test_the_secretary_takes_a_vote_down_its_member_objects_and_the_lead_decides_urgently": """
         vote.object vote.record
     """,
+    "test_the_secretary_records_an_emailed_interest": "conflict.record conflict.record+",
     "test_an_officer_lets_a_body_go_on_that_was_put_back_to_a_backup": """
         record.accept
     """,

@@ -9,7 +9,7 @@ from bot.services.people.room import Room
 from bot.services.record.periods import Periods
 from bot.services.votes.my_votes import MyVote
 from bot.views.decisions.card import card
-from bot.views.votes import statement_forms
+from bot.views.votes import recorded_interests, statement_forms
 from bot.views.votes.my_votes import my_votes
 from bot.views.votes.objection import render_objection
 from bot.views.votes.receipts import render_own_vote
@@ -89,4 +89,5 @@ def views(own, words):
     brief = b.opened(title=own, reader=b.reader(), decision_class="ordinary", recorded=(b.recorded(),))
     for form in ("concern", "against", "money", "record", "confirm_result"):
         yield f"{form} form", getattr(statement_forms, form)(brief, words)
+    yield "record interest form", recorded_interests.render_form(brief, words)
     yield "objection form", render_objection(brief, words)

@@ -58,6 +58,7 @@ _UNDONE = {
     "rule_on_conflict change_ruling > change_ruling": "test_undoing.py::test_a_ruling_is_changed_and_changed_back[remote]",
     "rule_on_item > change_ruling": "test_undoing.py::test_a_ruling_is_changed_and_changed_back[item]",
     "withdraw_interest > answer_withdrawal": "participation/test_declared_in_error.py::test_the_ruling_applies_until_the_chair_agrees[False-remote]",
+    "record_vote_interest > withdraw_interest": "conflicts/test_received_interests.py::test_the_member_can_object_and_it_cannot_be_recorded_again",
     "record_interest > record_interest": "conflicts/test_recorded_interests.py::test_recording_it_again_gives_the_same_interest_its_ruling[wrong ruling]",
     "backdate_interest > save_corrections": "corrections/test_late_entries.py::test_an_interest_that_changes_no_result_is_counted_at_once",
     "ask_to_abstain > rule_on_conflict": "conflicts/test_abstaining.py::test_it_can_be_taken_back",

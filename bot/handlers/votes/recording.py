@@ -1,4 +1,4 @@
-"""Slack handlers for recording a vote received by phone, email or letter, objecting to one, and listing your votes."""
+"""Slack handlers for recording a vote or an interest for a member, objecting to a vote, and listing your votes."""
 
 from __future__ import annotations
 
@@ -9,11 +9,14 @@ from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import build_ephemeral, make_decision_command
 from bot.rules.facts.record import Choice
+from bot.services.conflicts.on_decisions import ConflictDeclared
+from bot.services.conflicts.received import RecordVoteInterest, record_vote_interest
 from bot.services.decisions.objections import ObjectToVote, WithdrawObjection, object_to_vote, withdraw_objection
 from bot.services.decisions.presence_denied import Deny, deny
 from bot.services.votes.my_votes import VotesQuery, my_votes
 from bot.services.votes.recorded_votes import RecordVote, record_vote
-from bot.views.votes import statement_forms
+from bot.text import person
+from bot.views.votes import recorded_interests, statement_forms
 from bot.views.votes.my_votes import my_votes as message_of
 from bot.views.votes.objection import ON_COUNT, ON_VOTE, VOTE, render_objection
 from storage.facts import ReceivedBy
@@ -32,6 +35,19 @@ async def record(desk: HandlerContext, tap: Interaction) -> Answer:
         reason=tap.entered("reason"),
     )
     return await respond_to_form(desk, tap, await desk.run(record_vote, command), "vote-recorded-done")
+
+
+async def record_interest(desk: HandlerContext, tap: Interaction) -> Answer:
+    command = RecordVoteInterest(
+        act=tap.act,
+        decision=tap.value,
+        person=tap.entered("member"),
+        kind=tap.entered("kind"),
+        nature=tap.entered("nature"),
+    )
+    result = await desk.run(record_vote_interest, command)
+    ruler = person(result.asked) if isinstance(result, ConflictDeclared) and result.asked else ""
+    return await respond_to_form(desk, tap, result, "record-interest-done", who=ruler)
 
 
 async def objects(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -76,8 +92,13 @@ async def votes(desk: HandlerContext, tap: Interaction) -> Answer:
 ask = make_modal_handler(statement_forms.record)
 ask_objection = make_modal_handler(render_objection)
 
-ACTIONS = {"vote.record": ask, "vote.object": ask_objection, "objection.withdraw": withdraws}
-VIEWS = {"vote.record": record, "vote.object": objects}
+ACTIONS = {
+    "vote.record": ask,
+    "vote.object": ask_objection,
+    "objection.withdraw": withdraws,
+    "conflict.record": make_modal_handler(recorded_interests.render_form),
+}
+VIEWS = {"vote.record": record, "vote.object": objects, "conflict.record": record_interest}
 VERBS = {
     "record": make_decision_command(ask, to="recording"),
     "object": make_decision_command(ask_objection, either=True, offered_for="objection"),

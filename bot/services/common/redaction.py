@@ -29,11 +29,11 @@ _PUBLIC_FIELDS = {
     """,
     "Conflict": """
         team id decision seat declared_by kind declared_at ruling ruled_by ruled_at bars_seat bars_person asked
-        raised_by interest in_error part
+        raised_by interest in_error part recorded_by
     """,
     "ItemConflict": """
         team id body meeting item seat declared_by kind declared_at ruling ruled_by ruled_at asked raised_by
-        interest in_error
+        interest in_error recorded_by
     """,
     "Denial": "team id meeting decision seat person said at of_proxy claim",
     "DutyDone": "team id body key name due_on person at needed undone_by undone_at",
@@ -89,6 +89,7 @@ _PUBLIC_FIELDS = {
     """,
     "ConflictBrief": """
         id seat declared_by kind declared_at ruling ruled_by ruled_at asked asked_as of_member raised_by in_error rulers
+        recorded_by
     """,
     "Counted": "meeting seat person by how held_at answer about other_answers is_final",
     "DeputyVote": "id person",

@@ -133,7 +133,8 @@ def _check_fields(subject: ItemSubject, command: RecordInterest) -> dict[str, Fi
 def _can_record_ruling(tx: Transaction, subject: ItemSubject, entry: ItemConflict, ruling: Ruling, ruler: str) -> bool:
     """Return whether the actor's word is enough for a ruling.
 
-    It is not if they have an interest too, or if it would void a vote or replace a ruling that was given in Quorate.
+    It is not if they have an interest too or entered this one between meetings, or if it would void a vote or replace
+    a ruling that was given in Quorate.
     """
     person, matter = tx.act.person, subject.record.matter
     if entry.in_error is InError.ASKED:
@@ -143,7 +144,7 @@ def _can_record_ruling(tx: Transaction, subject: ItemSubject, entry: ItemConflic
         return False
     if person == ruler:
         return True
-    if person == entry.declared_by or has_interest(tx, matter, person):
+    if person in (entry.declared_by, entry.recorded_by) or has_interest(tx, matter, person):
         return False
     votes = (*tx.matter_decisions(matter), *list_governed_motions(tx, subject.record))
     open_votes = (vote.id for vote in votes if vote.state is DecisionState.OPEN)

@@ -143,6 +143,7 @@ def _copy_to_motion(
         declared_at=min(at, source.declared_at),
         bars_seat=meeting.holders.get(source.seat) == source.declared_by,
         raised_by=source.raised_by,
+        recorded_by=source.recorded_by,
         interest=get_interest_id(source),
     )
 

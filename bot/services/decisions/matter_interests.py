@@ -189,4 +189,6 @@ def store_declaration(tx: Transaction, decision: Decision, conflict: Conflict, r
     tx.add_conflict(replace(conflict, asked=ruler.person))
     facts = {"conflict": conflict.id, "seat": conflict.seat, "kind": conflict.kind}
     data = {**facts, "nature": tx.text(conflict.nature), "asked": ruler.person, "as": ruler.as_what}
+    if conflict.recorded_by:
+        data["of"] = conflict.declared_by
     tx.log(decision.body, "slack:conflict:declared", data, decision=decision.id)

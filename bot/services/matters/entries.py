@@ -27,6 +27,7 @@ def copy_fields(tx: Transaction, interest: MatterInterest, *, is_confidential: b
         "kind": interest.kind,
         "nature": interest.nature if is_confidential or not _is_declared_in_confidence(tx, interest) else WITHHELD,
         "raised_by": interest.raised_by,
+        "recorded_by": interest.recorded_by,
         "in_error": interest.in_error,
     }
 

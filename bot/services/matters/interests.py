@@ -35,6 +35,7 @@ class MatterInterest:
     reason: str = ""
     """Why an earlier ruling was changed to this one."""
     in_error: InError | None = None
+    recorded_by: str | None = None
     part: str | None = None
     """The ID of the sub-item that it belongs to, if a motion under the heading has only borrowed it."""
 
@@ -124,6 +125,7 @@ def _as_interest(entry: Conflict | ItemConflict) -> MatterInterest:
         nature=entry.nature,
         declared_at=entry.declared_at,
         raised_by=entry.raised_by,
+        recorded_by=entry.recorded_by,
         in_error=entry.in_error,
         part=_get_part(entry),
     )

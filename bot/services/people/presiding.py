@@ -122,14 +122,14 @@ def _list_eligible(occasion: Occasion, interest: Conflict | ItemConflict | None 
     Anyone who is absent from a meeting comes last. No one rules if they, or the member for whom they act, have an
     interest that no ruling has cleared. Nor does an unconfirmed deputy, because a ruling can remove votes.
     Someone who has an interest but can vote rules only if no one else could. Where the other directors decide, the
-    secretaries come first, because the task is only to record that.
+    secretaries come first, because the task is only to record that. No one rules on an interest that they recorded.
     """
     terms, holders = occasion.terms, occasion.holders
     barred, never = occasion.recusals.seats, occasion.recusals.people
     if interest is not None:
         uncleared = {person for person, can_vote in occasion.interested.items() if not can_vote}
         barred |= {interest.seat, *(seat for seat, person in holders.items() if person in uncleared)}
-        never |= {interest.declared_by, *uncleared}
+        never |= {interest.declared_by, *uncleared, *filter(None, [interest.recorded_by])}
         never |= {person for seat, person in occasion.deputies if seat == interest.seat}
     never |= {person for seat in barred if (person := holders.get(seat))}
     officers = rank_officers(terms, holders, (*occasion.deputies, *occasion.other_deputies), officers=occasion.officers)

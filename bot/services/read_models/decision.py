@@ -135,6 +135,7 @@ class ConflictBrief:
     raised_by: str | None = None
     """The person in the chair, if they asked the member to abstain."""
     in_error: InError | None = None
+    recorded_by: str | None = None
     rulers: tuple[str, ...] | None = None
     """Everyone who can give or change the ruling now. It is only read for the request to rule."""
 

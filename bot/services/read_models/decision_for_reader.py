@@ -467,6 +467,7 @@ def _describe_conflict(
         asked_as=presiding.as_what if presiding else "",
         of_member=conflict.bars_seat,
         raised_by=conflict.raised_by,
+        recorded_by=conflict.recorded_by,
         in_error=conflict.in_error,
     )
 
@@ -498,7 +499,7 @@ def _load_names(
     acted += [facts.decision.opened_by, *(conflict.declared_by for conflict in facts.conflicts)]
     acted += filter(None, (*others, _find_counter(tx, facts), facts.decision.cost_confirmed_by))
     acted += [entry.recorded_by for entry in (*recorded, facts.ratification) if entry is not None]
-    acted += [conflict.ruled_by for conflict in facts.conflicts if conflict.ruled_by]
+    acted += [who for conflict in facts.conflicts for who in (conflict.ruled_by, conflict.recorded_by) if who]
     acted += [nomination.person for nomination in facts.nominations]
     acted += [*facts.alternates.values(), *(proxy.holder_person for proxy in facts.proxies)]
     acted += signing["unsigned"].people if "unsigned" in signing else signing.get("signatories", ())

@@ -48,6 +48,7 @@ from bot.views.decisions.timeline import list_events
 from bot.views.decisions.titles import by_names, listed
 from bot.views.decisions.wording import kind, withdrawn
 from bot.views.votes.further_buttons import acts_after
+from bot.views.votes.recorded_interests import describe_recorder
 from storage.facts import InError
 
 if TYPE_CHECKING:
@@ -272,7 +273,8 @@ def _describe_interest(brief: DecisionBrief, conflict: ConflictBrief, words: Wor
     elif is_directors and conflict.ruling is not None and not conflict.ruling.recuses:
         who = name_directors("", words)
     facts = {"member": member, "name": get_first_name(brief, conflict.declared_by), **body_words(brief.terms)}
-    return words.say("decided-interest", kind=words.say(f"kind-{conflict.kind}"), who=who, ruling=ruling, **facts)
+    declared = words.say("decided-interest", kind=words.say(f"kind-{conflict.kind}"), who=who, ruling=ruling, **facts)
+    return " ".join([declared, *describe_recorder(brief, conflict, words)])
 
 
 def _describe_ratification(brief: DecisionBrief, words: Words) -> list[str]:

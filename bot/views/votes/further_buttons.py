@@ -19,6 +19,7 @@ from bot.views.decisions.rescinding import offer_rescinding
 from bot.views.decisions.ties import CASTING_ANSWERS
 from bot.views.votes.chairs_actions import list_correction_buttons
 from bot.views.votes.committed import render_amount_button
+from bot.views.votes.recorded_interests import can_record_interest
 from bot.views.votes.recorded_votes import can_object, stand_by, withdrawable
 from bot.views.votes.steps import casting
 
@@ -47,6 +48,8 @@ def acts(brief: DecisionBrief, words: Words) -> list[Block]:
     options = main[MAX_TOOL_BUTTONS:]
     if has_begun and reader.is_secretariat and not brief.consenting:
         options.append(_make_button(brief, "vote.record", "title-record", words))
+    if can_record_interest(brief):
+        options.append(_make_button(brief, "conflict.record", "title-record-interest", words))
     if reader.extends or reader.corrects or reader.edits_title or reader.adds_papers:
         options.append(_make_button(brief, "decision.change", "title-change", words))
     is_unruled = any(entry.declared_by == reader.person.id and entry.ruling is None for entry in brief.conflicts)

@@ -20,6 +20,7 @@ from bot.views.decisions.prospects import no_way
 from bot.views.decisions.titles import by_names
 from bot.views.decisions.wording import running, until
 from bot.views.votes.earlier_rulings import change_button
+from bot.views.votes.recorded_interests import describe_recorder
 from bot.views.votes.rulings import SEND_ALTERNATE, final_rulings, rulings
 from storage.facts import InError
 
@@ -166,7 +167,7 @@ def conflict_ruling(brief: DecisionBrief, data: Data, words: Words) -> Message |
         can_rule=conflict.rulers is None or reader in conflict.rulers,
         rulers=by_names(brief, conflict.rulers, words, of_choices=True) if conflict.rulers else "",
         choices=_list_rulings(brief, conflict, words),
-        notes=_list_notes(brief, conflict, words),
+        notes=[*describe_recorder(brief, conflict, words), *_list_notes(brief, conflict, words)],
         deadline=deadline,
         details=_render_details_button(brief, words),
         change_later=change_button(conflict.id, words) if can_change else None,

@@ -15,6 +15,7 @@ from bot.views.decisions.layout import Part, compose_about
 from bot.views.decisions.status import get_headline
 from bot.views.decisions.titles import by_names, presiding
 from bot.views.decisions.wording import running, until, what_follows
+from bot.views.votes.recorded_interests import render_receipt
 from storage.facts import InError
 
 if TYPE_CHECKING:
@@ -58,8 +59,10 @@ def final_rulings(conflict: str, ref: str, who: str, words: Words) -> list[Block
 
 
 def conflict_ruled(brief: DecisionBrief, data: Data, words: Words) -> Message:
-    """Tell the member who declared an interest what the ruling means for their vote."""
+    """Tell the member who declared an interest what the ruling means for their vote, or that it was recorded."""
     conflict_id = text_of(data, "conflict")
+    if data.get("is_receipt") and (entry := next((row for row in brief.conflicts if row.id == conflict_id), None)):
+        return render_receipt(brief, entry, words)
     if text_of(data, "withdrawal"):
         return _render_withdrawal(brief, data, words)
     in_error = [render_ask_button(conflict_id, words)] if data.get("can_withdraw") else []

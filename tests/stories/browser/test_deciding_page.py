@@ -58,6 +58,19 @@ async def test_the_secretary_takes_a_vote_down_its_member_objects_and_the_lead_d
     await window.picture("deciding-votes")
 
 
+async def test_the_secretary_records_an_emailed_interest(demo, visit):
+    window = await visit("U0SECRETARY")
+    await window.tap(window.card(REF), "decision.needed")
+    await window.tap(window.dialog, "conflict.record")
+    await expect(window.field("nature")).to_be_visible()
+    await window.fill(member="Dental", nature="His brother runs the clinic.")
+    await window.send()
+    await window.sees("Interest recorded")
+    await window.become("Huw Bevan")
+    await window.go(MESSAGES)
+    await window.sees("recorded that you declared an interest", "His brother runs the clinic.")
+
+
 async def test_agreement_is_sought_on_the_card_and_the_lead_moves_on_to_the_vote(demo, visit):
     await talks(demo)
     await opens(demo, GENERAL)

@@ -107,7 +107,7 @@ def test_each_reader_has_the_buttons_of_their_own_part():
         "away.open",
         "view.share",
     ]
-    assert tapped(acts(b.opened(reader=secretary), SAY)) == ["vote.record"]
+    assert tapped(acts(b.opened(reader=secretary), SAY)) == ["vote.record", "conflict.record"]
     lead = seeking(reader=b.reader("lead"), presiding=b.person_of("lead"))
     assert tapped(acts(lead, SAY)) == [
         "consensus.vote",
