@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 from urllib.parse import urlsplit
 
 import aiohttp
+from slack_sdk.errors import SlackClientError
 
 from bot.handlers.core.context import restore_slack_ids
 from bot.handlers.core.incidents import report_incident
@@ -15,6 +16,7 @@ from bot.oauth.accounts import AbsentError
 from bot.services.agenda.uploads import CheckedFile
 from bot.services.common.fields import TITLE_LIMIT, clean_text
 from bot.tenant import TEAM
+from bot.views.components.closed_window import add_typed_text, render_missed_page, render_unfinished
 from bot.views.components.form import amend
 from bot.writers.uploads import ENDINGS, MAX_BYTES, MAX_MEGABYTES, UnfitPaperError, check_paper
 
@@ -90,9 +92,17 @@ async def answer_in_time(
     """Return the result of `work` if it is ready within `seconds`. Otherwise show `waiting`, and the result later.
 
     A late result that has no view of its own is shown by `render`, which gets the lines of its errors, if any.
-    With `keeps_form`, errors are shown on the form instead.
+    With `keeps_form`, errors are shown on the form instead. If the window has gone, the result is a direct message.
     """
-    task = desk.run_in_background(work)
+    is_saved = False
+
+    async def run() -> Answer:
+        nonlocal is_saved
+        answer = await work
+        is_saved = desk.recorded()  # Only the task that did the work can tell.
+        return answer
+
+    task = desk.run_in_background(run())
 
     async def wait() -> Answer:
         return await task
@@ -107,14 +117,33 @@ async def answer_in_time(
         errors = result.get("errors", {})
         view = amend(tap.view, errors) if keeps_form and errors else result.get("view")
         view = view or render("\n".join(errors.values()).splitlines())
+        if result.get("response_action") == "push":  # It replaces the form, so there is nothing to go back to.
+            view = {**view, "close": {"type": "plain_text", "text": (await desk.words(tap)).say("close-form")}}
         shown = restore_slack_ids(tap, {"response_action": "update", "view": view})["view"]
-        await desk.client.views_update(view_id=str(tap.view["id"]), view=shown)
+        try:
+            await desk.client.views_update(view_id=str(tap.view["id"]), view=shown)
+        except (SlackClientError, aiohttp.ClientError, TimeoutError):
+            if result.get("response_action") != "clear":  # A form that closes itself has sent its own confirmation.
+                await _send_outcome(desk, tap, view, errors, is_saved=is_saved)
 
     try:
         return await desk.call_with_deadline(wait(), seconds)
     except TimeoutError:
         desk.run_in_background(show_later())
         return {"response_action": "update", "view": waiting}
+
+
+async def _send_outcome(
+    desk: HandlerContext, tap: Interaction, view: Mapping[str, Any], errors: Mapping[str, str], *, is_saved: bool
+) -> None:
+    """Tell the person what the view that they missed means, and send back anything that they must type again."""
+    words = await desk.words(tap)
+    if errors or view.get("submit"):
+        messages = add_typed_text(render_unfinished(tap.view, errors.values(), words), tap.view, words)
+    else:
+        outcome = render_missed_page(tap.view, view, words)
+        messages = [outcome] if is_saved else add_typed_text(outcome, tap.view, words)
+    desk.send_in_order(tap, messages, is_direct=True)
 
 
 async def download_file(client: AsyncWebClient, token: str | None, file: Mapping[str, Any], most: int) -> bytes:

@@ -59,4 +59,5 @@ def render_waiting(view: Mapping[str, Any], words: Words) -> Block:
         if block["type"] == "input"
     ]
     notice = section(strong(words.say("upload-working")))
-    return {**form.replace_blocks(view, [notice, *fields]), "callback_id": "vote-papers.wait"}
+    close = {"type": "plain_text", "text": words.say("close-page")}
+    return {**form.replace_blocks(view, [notice, *fields]), "callback_id": "vote-papers.wait", "close": close}

@@ -8,10 +8,12 @@ import pytest
 
 from bot.handlers.bodies import earlier, founding, letterheads
 from bot.handlers.core import uploaded_files
+from bot.handlers.decisions import vote_papers
 from tests.stories.papers.test_earlier_records import HEAD, save
 from tests.stories.papers.test_list_in_a_file import set_up, workbook
 from tests.stories.workspace import CHANNEL, open_prepared_workspace
 from tests.writers.letterheads import letterhead
+from tests.writers.uploaded import make_word
 
 pytestmark = pytest.mark.e2e
 SECRETARY = "U0SECRETARY"
@@ -32,17 +34,22 @@ def submit_slowly(workspace, monkeypatch):
         await answered.wait()
         return await download(*arguments)
 
-    async def submit(name, data, expected):
+    async def submit(name, data, expected, *, who=SECRETARY, closes=False, **typed):
         slack = workspace.slack
         answered.clear()
-        await slack.submit(SECRETARY, {"file": [slack.hand_in(name, data)]})
-        assert "Keep this window open" in str(slack.view(SECRETARY))
+        await slack.submit(who, {**typed, "file": [slack.hand_in(name, data)]})
+        assert "Keep this window open" in str(slack.view(who))
+        assert slack.view(who)["close"] == "Close"
+        if closes:
+            await slack.close(who)
         answered.set()
-        await workspace.until(lambda: expected in str(slack.view(SECRETARY)), expected)
+        if closes:
+            return await workspace.told(who, expected)
+        return await workspace.until(lambda: expected in str(slack.view(who)), expected)
 
     monkeypatch.setattr(uploaded_files, "download_file", download_late)
     monkeypatch.setattr(uploaded_files, "_ACKNOWLEDGED_SECONDS", 0)
-    for module in (earlier, founding, letterheads):
+    for module in (earlier, founding, letterheads, vote_papers):
         monkeypatch.setattr(module, "WAIT_SECONDS", 0)
     return submit
 
@@ -64,3 +71,28 @@ async def test_a_slow_workbook_is_previewed(workspace, submit_slowly):
     await workspace.slack.command(SECRETARY, CHANNEL, "/quorate earlier")
     data = save({"Decisions": [HEAD, ["Falls classes", "12 May 2026", 12.5, "Ann"]]})
     await submit_slowly("before.xlsx", data, "earlier.preview")
+
+
+async def test_a_question_for_a_closed_window_sends_the_wording_back(workspace, submit_slowly):
+    await workspace.slack.command("U0LEAD", CHANNEL, "/quorate open")
+    typed = {"title": "Locums", "text": "That we pay £4,000 for locum cover"}
+    told = await submit_slowly("Quote.docx", make_word(), "Not finished", who="U0LEAD", closes=True, **typed)
+    assert typed["text"] in str(told["blocks"])
+    assert "locum" not in told["text"].lower()
+
+
+@pytest.mark.parametrize("closes", [True, False])
+async def test_a_late_check_of_a_chairs_action_has_no_back_and_is_not_lost(workspace, submit_slowly, closes):
+    await workspace.slack.command("U0LEAD", CHANNEL, "/quorate urgent")
+    typed = {"title": "Flood", "text": "That we close the hall.", "reason": "It is flooded."}
+    expected = "Not finished" if closes else "without a vote?"
+    await submit_slowly("Note.docx", make_word(), expected, who="U0LEAD", closes=closes, **typed)
+    assert closes or workspace.slack.view("U0LEAD")["close"] == "Cancel"
+
+
+async def test_a_refusal_or_a_preview_for_a_closed_window_is_reported(workspace, submit_slowly):
+    await workspace.slack.command(SECRETARY, CHANNEL, "/quorate earlier")
+    data = save({"Decisions": [HEAD, ["Falls classes", "12 May 2026", 12.5, "Ann"]]})
+    await submit_slowly("before.xlsx", data, "Not finished", closes=True)
+    await workspace.slack.command(SECRETARY, CHANNEL, "/quorate letterhead")
+    await submit_slowly("own.docx", letterhead("Board", "{{papr}}"), "Did you mean", closes=True)
