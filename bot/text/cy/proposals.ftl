@@ -100,16 +100,16 @@ disclosed-done = Nid yw hyn yn gyfrinachol mwyach. Gall pawb yn y sianel ei ddar
 
 ## Chair's action
 
-title-urgent = Cam gan y cadeirydd
+title-urgent = Penderfyniad brys
 submit-urgent = Gweithredu
 urgent-intro = Rydych yn penderfynu nawr a bydd yr aelodau’n cael gwybod.
     .special = Mae angen pleidlais ar y rhain yn lle hynny: { $types }
 urgent-text = Penderfyniad
 urgent-reason = Pam na all hyn aros am gyfarfod neu bleidlais?
     .hint = Gall yr aelodau ddarllen hyn.
-urgent-decided-done = Mae’r cam wedi’i gofnodi. Mae’r aelodau wedi cael gwybod, gyda’ch rheswm.
+urgent-decided-done = Mae’r penderfyniad wedi’i gofnodi. Mae’r aelodau wedi cael gwybod, gyda’ch rheswm.
 urgent-proposed = ⏳ Mae’r cadeirydd yn bwriadu gweithredu
-urgent-fallen = ❌ Nid yw cam y cadeirydd wedi dod i rym
+urgent-fallen = ❌ Nid yw penderfyniad brys y cadeirydd wedi dod i rym
 urgent-by = Penderfynwr: { $who }
 urgent-why = Pam na allai aros:
 urgent-while = Ar y pryd, roedd yr aelodau’n dal i bleidleisio ar yr un busnes ({ $ref }).
@@ -139,8 +139,8 @@ budget-choice = { $budget } ({ $left } ar ôl)
 budget-left = { $budget }: { $left } ar ôl.
 budget-below = minws { $amount }
 open-project = Sut bydd y prosiect yn cael ei werthuso, a phwy sy’n rheoli ei arian?
-card-budget = Cyllideb: { $budget }. Ar ôl cyn hyn: { $left }.
-card-budget-over = Cyllideb: { $budget }. Ar ôl cyn hyn: { $left }. Mae hyn { $over } dros y gyllideb.
+card-budget = Cyllideb: { $budget }. Yn weddill cyn hyn: { $left }.
+card-budget-over = Cyllideb: { $budget }. Yn weddill cyn hyn: { $left }. Mae hyn { $over } dros y gyllideb.
 card-project = Gwerthuso a rheoli’r prosiect: { $project }
 result-budget = { $budget }: { $left } ar ôl wedi hyn.
 money-declined = Mae’r llofnodwr wedi gwrthod llofnodi.

@@ -131,7 +131,7 @@ finding-vote-lost = Ni allwch bleidleisio, am i chi golli { $what ->
      }
  }
     .next = Gallwch bleidleisio eto ar ôl dod i gyfarfod.
-finding-alone-no-ballots = Penderfyniad brys gan y cadeirydd yw hwn, felly nid oes pleidlais
+finding-alone-no-ballots = Penderfyniad brys y cadeirydd yw hwn, felly nid oes pleidlais
 finding-still-discussed = Ni fydd y bleidlais yn agor tan { MEDDAL($earliest) }
     .next = Byddwch yn cael cais i bleidleisio bryd hynny.
 finding-closed = Mae’r bleidlais wedi cau
@@ -452,7 +452,7 @@ finding-deputy-may-not-open = Dim ond { $who } all { $channel ->
     .next = Nid yw dirprwyo’n cynnwys hyn. Gall { $who } wneud hyn, neu gofynnwch i’r ysgrifennydd ei roi gerbron cyfarfod.
 finding-channel-not-allowed = Nid yw’r rheolau’n caniatáu { $channel ->
     [remote] pleidleisio rhwng cyfarfodydd
-    [urgent] penderfyniad brys gan y cadeirydd
+    [urgent] penderfyniad brys y cadeirydd
    *[other] penderfynu fel hyn
  }
     .next = Ewch ag ef i’r cyfarfod nesaf.
@@ -487,7 +487,7 @@ finding-class-replaces-spending = Rhowch y gost gyfan fel gwariant, hyd yn oed o
 finding-replaced-not-in-force = Dewiswch benderfyniad arall, neu gadewch hwn yn wag. Nid yw hwnnw mewn grym ar yr eitem hon
 finding-money-unsaid = Dewiswch a yw hyn yn golygu gwariant
 finding-cost-not-here = Gwiriwch y gost{ $way ->
-    [urgent] , neu dechreuwch bleidlais yn lle hynny. Ni all cam gan y cadeirydd
+    [urgent] , neu dechreuwch bleidlais yn lle hynny. Ni all penderfyniad brys y cadeirydd
     [remote] , neu ewch â hyn i gyfarfod. Ni all pleidlais rhwng cyfarfodydd
    *[other] { "." } Ni all cyfarfod
  } wario { $line ->

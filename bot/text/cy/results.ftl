@@ -6,8 +6,8 @@ outcome-is-final = Derbyniwyd yn derfynol
 outcome-is-not-final = Derbyniwyd, ond nid yn derfynol eto
 outcome-is-casting-vote = Derbyniwyd ar bleidlais fwrw { Y($chair) }
     .other = Derbyniwyd ar bleidlais fwrw
-outcome-is-chairs-action = Penderfynwyd drwy gam gweithredu’r cadeirydd
-outcome-is-chairs-action-not-final = Cam gweithredu’r cadeirydd, nid yn derfynol eto
+outcome-is-chairs-action = Gwnaed drwy benderfyniad brys y cadeirydd
+outcome-is-chairs-action-not-final = Penderfyniad brys y cadeirydd, nid yn derfynol eto
 outcome-is-not-carried = Ni dderbyniwyd
 outcome-is-inquorate = Dim penderfyniad: dim cworwm
 outcome-is-tied = Pleidlais gyfartal
@@ -436,16 +436,16 @@ same-matter-adds = Ie, ac mae { $ref } yn dal i sefyll
     .money = Mae’r { $amount } cynharach yn cyfrif hefyd, fel gyda thaliad misol.
 same-matter-ask-open = Ai’r un mater yw’r rhain? Os felly, mae’r buddiannau a’r dyfarniadau cynharach yn gymwys i’r ddau.
 same-matter-ask-denied = Mae { $who } yn dweud mai materion gwahanol yw’r rhain. Os mai’r un mater ydynt, mae’r buddiannau a’r dyfarniadau cynharach yn gymwys i’r ddau.
-same-matter-ask-held = Ai’r un mater yw’r rhain? Mae { $who } am gymryd cam gweithredu’r cadeirydd, ond mae buddiant yn y mater cynharach. Mae’r cam yn aros am eich ateb.
+same-matter-ask-held = Ai’r un mater yw’r rhain? Mae { $who } am wneud penderfyniad brys y cadeirydd, ond mae buddiant yn y mater cynharach. Mae’r penderfyniad yn aros am eich ateb.
 same-matter-label-earlier = Eisoes ar gofnod:
 same-matter-label-new = Newydd:
 button-same-matter = Yr un mater
 button-different-matter = Materion gwahanol
 same-matter-joined = Mae’r dyfarniadau cynharach yn gymwys o hyn ymlaen. Mae pleidlais sydd wedi cau yn cadw ei chanlyniad.
-same-matter-taken = Mae cam gweithredu’r cadeirydd wedi’i gymryd, ac mae’r aelodau wedi cael gwybod.
-same-matter-refused = Ni chymerwyd cam gweithredu’r cadeirydd.
-same-matter-held = Mae cam gweithredu’r cadeirydd nawr yn aros am ateb ynghylch mater arall.
-same-matter-failed = Ni chymerwyd cam gweithredu’r cadeirydd, am nad yw mewn trefn mwyach. Rhaid ei gyflwyno eto.
+same-matter-taken = Mae penderfyniad brys y cadeirydd wedi’i wneud, ac mae’r aelodau wedi cael gwybod.
+same-matter-refused = Ni wnaed penderfyniad brys y cadeirydd.
+same-matter-held = Mae penderfyniad brys y cadeirydd nawr yn aros am ateb ynghylch mater arall.
+same-matter-failed = Ni wnaed penderfyniad brys y cadeirydd, am nad yw mewn trefn mwyach. Rhaid ei gyflwyno eto.
 
 ## Signatures and vetoes
 
@@ -453,7 +453,7 @@ signature-asked = Angen llofnod erbyn { $date }
 signature-urgent = Angen llofnod ar frys
 veto-asked = Gallwch roi feto cyn { $moment }
 signature-carried-by = Mae { $body } wedi’i dderbyn
-signature-chairs-action = Cam gweithredu’r cadeirydd: { $who }
+signature-chairs-action = Penderfyniad brys y cadeirydd: { $who }
 signature-why = { $money ->
     [yes] Ni all neb wario nes i chi lofnodi.
    *[no] Ni ddaw hyn i rym nes i chi lofnodi.
@@ -538,7 +538,7 @@ confirmation-settled = Mae’r canlyniad wedi’i gadarnhau.
 
 ratification-ahead = I’w gadarnhau { MEDDAL($date) }
 ratification-carried = Derbyniwyd { $date }
-ratification-chairs-action = Cam gweithredu’r cadeirydd, { $date }
+ratification-chairs-action = Penderfyniad brys y cadeirydd, { $date }
 ratification-signed = { $carried }, llofnodwyd { $date }
 ratification-item = Eitem { $number } ar yr agenda
 button-view-agenda = Gweld yr agenda
@@ -749,6 +749,6 @@ record-restored = Mae { $body } wedi’i atal gan fod ei gofnod wedi’i adfer o
 
 ## Problems in a terms file
 
-problem-not-alone = ni ellir ei ddefnyddio ar gyfer cam gweithredu’r cadeirydd
+problem-not-alone = ni ellir ei ddefnyddio ar gyfer penderfyniad brys y cadeirydd
 problem-other-class = nid yw’n ddosbarth arall o benderfyniad
 problem-longest-notice = mae’n llai na’r rhybudd sydd ei angen
