@@ -9,7 +9,7 @@
 - with_email: true
   who: U0PHARMACY
   place: C0CLUSTER
-  words: "Your vote is recorded. The proposal needs 9 of 12 in favour, and some members have yet to vote."
+  words: "Your vote is recorded. Spending needs 75%, or 9 of 12 in favour, and some members have yet to vote."
   button: Let the others vote
   until: {user: U0PHARMACY, place: C0CLUSTER, says: "11 of 12 have voted|All 12 have voted|Carried|Not carried|No decision"}
   deeds:
@@ -29,7 +29,7 @@
 - with_email: false
   who: U0PHARMACY
   place: C0CLUSTER
-  words: "Your vote is recorded. The proposal needs 9 of 12 in favour, and some members have yet to vote."
+  words: "Your vote is recorded. Spending needs 75%, or 9 of 12 in favour, and some members have yet to vote."
   button: Let the others vote
   until: {user: U0PHARMACY, place: C0CLUSTER, says: "All 12 have voted|Carried|Not carried|No decision"}
   deeds:

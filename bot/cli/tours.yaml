@@ -52,7 +52,7 @@
     - {do: vote, choice: for, by: [U0LEAD, U0GP, U0PHARMACY, U0NURSING, U0AHP, U0THIRDSECTOR, U0MEDICINES, U0DEVELOPMENTMANAGER]}
   steps:
     - number: 1
-      words: You’re Siân Maddocks, and you’re going on leave. On “{title}”, open the ⋯ menu and tap “I’m away”. Choose “Dr Ffion Morris” as your deputy, and tap “Ask deputy”.
+      words: You’re Siân Maddocks, and you’re going on leave. On “{title}”, tap “Deputy or proxy”. Choose “Dr Ffion Morris” as your deputy, and tap “Ask deputy”.
     - when: {voters: ".*U0OPTOMETRY:.*"}
       is_early: true
       words: Siân voted herself, so she needs no deputy. Choose the tour again for a new vote.

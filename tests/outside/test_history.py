@@ -86,7 +86,7 @@ def test_a_vote_is_never_in_an_address(action):
 
 
 async def test_a_form_asks_the_questions_that_each_answer_leads_to_and_can_be_changed(demo, phone):
-    first = await phone.press("I’m away")
+    first = await phone.press("Deputy or proxy")
     assert not first.options("Who will cover")
     second = await phone.press("Continue")
     assert (second.options("What will you miss?"), second.options("Deputy")) == ([], [])
@@ -159,7 +159,7 @@ async def test_a_list_of_deputies_has_no_member_in_it(demo, phone):
     members = await run(
         demo, lambda tx: {p.name for p in tx.people(filter(None, tx.holders(cluster).values())).values()}
     )
-    await phone.press("I’m away")
+    await phone.press("Deputy or proxy")
     await phone.press("Continue")
     lists = [list_labels(await phone.press("Continue"), "Deputy")]
     demo.now = datetime.fromisoformat((await demo.move(seconds=1))["now"])
@@ -175,7 +175,7 @@ async def test_a_list_of_deputies_has_no_member_in_it(demo, phone):
 async def test_a_list_of_deputies_for_a_vote_leaves_out_someone_who_is_asked_by_another_member(demo, phone):
     async def list_deputies():
         await phone.open(f"decision/{demo.demo.opened}")
-        for label in ("I’m away", "Continue", "Continue"):
+        for label in ("Deputy or proxy", "Continue", "Continue"):
             await phone.press(label)
         return list_labels(phone.page, "Deputy")
 
@@ -271,7 +271,7 @@ async def test_reload_keeps_the_buttons_of_change_vote(demo, phone):
 
 
 async def test_a_form_changes_language_with_its_answers_and_is_still_one_request(demo, phone):
-    await phone.press("I’m away")
+    await phone.press("Deputy or proxy")
     await phone.press("Continue")
     english = await phone.press("Continue", {"Who will cover": "A proxy"})
     entries, before = {"Proxy": "Anita Desai", "How": "Against"}, count_rows(demo, "proxies", "ballots")
@@ -296,7 +296,7 @@ async def test_a_form_changes_language_with_its_answers_and_is_still_one_request
 
 
 async def test_back_after_a_change_of_language_shows_the_earlier_answers_in_that_language(phone):
-    await phone.press("I’m away")
+    await phone.press("Deputy or proxy")
     await phone.press("Continue")
     english = await phone.press("Continue", {"Who will cover": "A proxy"})
     welsh = await phone.press("Cymraeg", {"Proxy": "Anita Desai", "How": "Against"})
@@ -310,7 +310,7 @@ async def test_back_after_a_change_of_language_shows_the_earlier_answers_in_that
 
 
 async def test_a_form_that_does_two_things_reports_both_and_its_request_stays_in_view(demo, phone):
-    await phone.press("I’m away")
+    await phone.press("Deputy or proxy")
     await phone.press("Continue")
     await phone.press("Continue", {"Who will cover": "A proxy"})
     sent = await phone.press("Ask proxy", {"Proxy": "Anita Desai", "How": "Against", "Your views": "Too dear."})
@@ -345,7 +345,7 @@ async def test_a_deputy_for_a_period_is_confirmed_with_its_dates_and_then_the_ap
 
 
 async def test_a_choice_that_was_not_yet_sent_survives_a_change_of_language(phone):
-    await phone.press("I’m away")
+    await phone.press("Deputy or proxy")
     await phone.press("Continue")
     await phone.press("Cymraeg", {"Who will cover": "A proxy"})
     await phone.press("English")
@@ -375,7 +375,7 @@ async def test_an_end_before_the_start_does_not_pass_continue(phone):
 async def test_a_list_that_slack_cannot_show_still_offers_only_those_who_can_be_chosen(demo, phone, monkeypatch, cause):
     async def list_proxies():
         await phone.open(f"decision/{demo.demo.opened}")
-        await phone.press("I’m away")
+        await phone.press("Deputy or proxy")
         await phone.press("Continue")
         return list_labels(await phone.press("Continue", {"Who will cover": "A proxy"}), "Proxy")
 
@@ -438,8 +438,7 @@ async def test_back_and_reload_in_a_browser_and_its_error_pages(demo, phone, bro
     await page.go_back()
     await expect(page.locator("h1")).to_have_text("Decision log")
     await page.goto(phone.origin + phone.page.url)
-    await page.locator("details", has_text="I’m away").locator("summary").click()
-    await press("I’m away", "What will you miss?")
+    await press("Deputy or proxy", "What will you miss?")
     await press("Continue", "Who will cover")
     await page.get_by_role("radio", name="A proxy").check()
     await press("Continue", "Ask proxy")

@@ -49,7 +49,7 @@ async def test_a_vote_is_accepted_when_a_proxy_makes_the_browser_hide_its_origin
 
 async def test_rule_7_a_button_option_or_person_that_was_not_on_the_page_is_refused(demo, phone):
     card = phone.page
-    first, _, last = [await phone.press(label) for label in ("I’m away", "Continue", "Continue")]
+    first, _, last = [await phone.press(label) for label in ("Deputy or proxy", "Continue", "Continue")]
     before = count_rows(demo)
     assert [away.buttons[-3].attributes["value"] for away in (first, last)] == ["continue", "submit"]
     cases = [(card, {"press": name}) for name in ("99.0", "0.0", "vote.for", "submit", "close", "confirm", "")]

@@ -49,8 +49,8 @@ def test_a_member_sees_the_first_vote_in_full_and_the_next_as_a_row():
         *(f"{CLUSTER} meeting", f"{CLUSTER}: Dental Collaborative Lead"),
     ]
     assert labels(blocks) == [
-        *("For", "Against", "Abstain", "Declare an interest", "Details", "Vote", "Agenda"),
-        *("New decision", "I’m away", SETTINGS),
+        *("For", "Against", "Abstain", "Declare an interest", "Deputy or proxy", "Details", "Vote", "Agenda"),
+        *("New decision", "I’m away", "Deputies and proxies", SETTINGS),
     ]
     assert highlighted(blocks) == []
 
@@ -58,10 +58,13 @@ def test_a_member_sees_the_first_vote_in_full_and_the_next_as_a_row():
 @pytest.mark.parametrize(
     ("roles", "expected"),
     [
-        ((MEMBER,), ["New decision", "Declare an interest", "I’m away"]),
-        ((CHAIR,), ["New decision", "Admin", "Declare an interest", "I’m away"]),
+        ((MEMBER,), ["New decision", "Declare an interest", "I’m away", "Deputies and proxies"]),
+        ((CHAIR,), ["New decision", "Admin", "Declare an interest", "I’m away", "Deputies and proxies"]),
         ((SECRETARY,), ["New decision", "Call a meeting", "Admin"]),
-        ((SECRETARY, MEMBER), ["New decision", "Call a meeting", "Admin", "Declare an interest", "I’m away"]),
+        (
+            (SECRETARY, MEMBER),
+            ["New decision", "Call a meeting", "Admin", "Declare an interest", "I’m away", "Deputies and proxies"],
+        ),
         ((d.role(attends_as="finance"),), []),
     ],
 )
@@ -85,7 +88,7 @@ def test_the_chair_sees_a_ruling_then_an_agenda_and_the_open_vote():
         *(f"Agree the {CLUSTER} agenda", "Due Wed 16 Dec", "Open votes"),
     ]
     assert read(blocks)[-3:] == ["Closes Tue 1 Dec, 5pm", "5 of 12 have voted", f"{CLUSTER}: Lead"]
-    assert labels(blocks)[:3] == ["Give ruling", "Review", "Details"]
+    assert labels(blocks)[:5] == ["New decision", "Admin", "Give ruling", "Review", "Details"]
     assert highlighted(blocks) == ["task.open"]
 
 
@@ -98,7 +101,7 @@ def test_the_secretary_sees_what_is_overdue_from_others_and_how_each_meeting_sta
         *("Overdue from others", "Alun Griffiths: signature", "Wound clinic, due 9 Dec"),
         *("Coming up", "Mon 18 Jan, 2pm", f"{CLUSTER} · 1 apology · 2 decisions to ratify", f"Secretary: {CLUSTER}"),
     ]
-    assert labels(blocks)[:3] == ["Review", "Remind", "Agenda"]
+    assert labels(blocks)[:6] == ["New decision", "Call a meeting", "Admin", "Review", "Remind", "Agenda"]
 
 
 def test_a_deputy_reads_whom_they_cover_and_the_last_day():
@@ -175,7 +178,7 @@ def test_committees_with_a_problem_come_first_and_the_rest_of_twenty_are_behind_
         f"⚠️ No minutes for 1 Dec · {overdue_ones} · 1 vacancy · 3 other tasks overdue",
         *("Group 00", "Next meeting Mon 18 Jan, 2pm"),
     ]
-    assert labels(blocks)[:6] == [*["Open"] * 5, "Show all 20"]
+    assert labels(blocks)[3:9] == [*["Open"] * 5, "Show all 20"]
     assert read(render(roles=(SECRETARY,) * 20))[-1] == "Secretary of all your committees"
 
 

@@ -128,8 +128,8 @@ def test_a_card_in_both_languages_says_all_of_it_in_each_and_has_its_buttons_onc
         "Yn erbyn / Against",
         "Ymatal / Abstain",
         "Datgan buddiant / Declare an interest",
+        "Dirprwy neu brocsi / Deputy or proxy",
         "Manylion / Details",
-        "Rwy’n absennol / I’m away",
     ]
     assert [one["value"] for one in buttons(card.blocks)] == [one["value"] for one in buttons(alone[0].blocks)]
 

@@ -44,10 +44,11 @@ async def show(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def show_committee(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Show the list for the committee in `tap.value`, in place of the one that is open."""
+    """Show the list for the committee in `tap.value`, in place of any that is open."""
     brief, words = await desk.read(read_cover_list, ActingQuery(act=tap.act, body=tap.value)), await desk.words(tap)
     blocks = views.acting(brief, words).blocks if brief else home_pages.sentence(words.say("acting-nobody"))
-    await (desk.update_modal if tap.view else desk.open_modal)(tap, home_pages.page("acting", blocks, words))
+    show_page = desk.update_modal if tap.view.get("type") == "modal" else desk.open_modal
+    await show_page(tap, home_pages.page("acting", blocks, words))
     return None
 
 

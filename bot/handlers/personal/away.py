@@ -10,7 +10,7 @@ from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import make_decision_command
 from bot.handlers.core.typed_people import describe_typed_address, run_for_person
 from bot.handlers.personal.acting import refresh_list
-from bot.handlers.personal.officer_cover import open_for_typed_member
+from bot.handlers.personal.officer_cover import explain_adding_deputy, open_for_typed_member
 from bot.handlers.personal.proxy_votes import open_for_officer
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
@@ -239,9 +239,12 @@ async def on_back(desk: HandlerContext, tap: Interaction) -> Answer:
 async def open_naming(desk: HandlerContext, tap: Interaction) -> Answer:
     """Open "Name your deputy". A typed vote or period is an absence, so that opens "I'm away" instead."""
     typed = await read_typed(desk, tap, DEPUTY)
+    query = AwayQuery(act=tap.act, channel=tap.channel, body=tap.value, key=typed.key, target=PERIOD)
+    away = await desk.read(read_away_options, query)
+    if not (typed.vote or (away and away.seats)) and await explain_adding_deputy(desk, tap, typed):
+        return None
     if typed.vote or typed.is_period:
         return await open_for_deputy(desk, tap)
-    query = AwayQuery(act=tap.act, channel=tap.channel, body=tap.value, key=typed.key, target=PERIOD)
     await desk.open_modal(tap, await _render_naming(desk, tap, query, {"person": typed.person}))
     return None
 

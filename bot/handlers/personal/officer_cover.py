@@ -9,7 +9,8 @@ from bot.services.alternates.overview import ActingQuery, read_cover_list
 from bot.services.meetings.absences import AbsenceRecorded
 from bot.services.meetings.officer_cover import EndCoverAsOfficer, RecordAbsence, end_cover_as_officer, record_absence
 from bot.services.read_models.typed_cover import TypedCover
-from bot.views.components import pages
+from bot.text import body_words
+from bot.views.components import home_pages, pages
 from bot.views.people.officer_cover import (
     END,
     RECORD,
@@ -37,6 +38,18 @@ async def open_for_typed_member(desk: HandlerContext, tap: Interaction, typed: T
     if brief is None or brief.seats or not brief.can_record:
         return False
     await desk.open_modal(tap, render_absence_form(brief, await desk.words(tap), typed))
+    return True
+
+
+async def explain_adding_deputy(desk: HandlerContext, tap: Interaction, typed: TypedCover) -> bool:
+    """Tell an officer who is not a member how to record a member's deputy. Return whether they were told."""
+    query = ActingQuery(act=tap.act, body=tap.value, channel=tap.channel, key=typed.key)
+    brief = await desk.read(read_cover_list, query)
+    if brief is None or brief.seats or not brief.can_record or brief.terms.alternates is None:
+        return False
+    words = await desk.words(tap)
+    advice = home_pages.sentence(words.say("naming-by-officer", **body_words(brief.terms)))
+    await desk.open_modal(tap, home_pages.page("acting", advice, words))
     return True
 
 

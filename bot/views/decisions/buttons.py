@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.text import own
+from bot.rules.conduct.acting import can_deputies_vote
+from bot.text import body_words, own
 from bot.views.components.blocks import LABEL, Block, actions, asking_first, button
 
 if TYPE_CHECKING:
@@ -54,6 +55,20 @@ def declare(brief: DecisionBrief, words: Words) -> Block:
 def away(brief: DecisionBrief, words: Words) -> Block:
     """Return the button that opens the "away" form for this vote."""
     return {**about(brief, "away.open", words.say("button-away"), words), "value": f"vote:{brief.id}"}
+
+
+def offer_cover(brief: DecisionBrief, words: Words) -> Block | None:
+    """Return the "away" button under the name of the cover that the terms allow, or None if they allow none."""
+    terms = brief.terms
+    if brief.room is not None or (brief.reader is not None and not brief.reader.seats):
+        return None
+    if can_deputies_vote(terms):
+        key = "button-deputy-or-proxy" if terms.proxies else "away-submit-deputy"
+    elif terms.proxies:
+        key = "away-submit-proxy"
+    else:
+        return None
+    return {**about(brief, "away.open", words.say(key, **body_words(terms)), words), "value": f"vote:{brief.id}"}
 
 
 def change(brief: DecisionBrief, words: Words) -> Block:

@@ -21,6 +21,7 @@ from bot.views.decisions.details import (
 )
 from bot.views.decisions.funding import paid_from
 from bot.views.decisions.layout import join_facts
+from bot.views.decisions.number_needed import describe_need
 from bot.views.decisions.periods import is_veto
 from bot.views.decisions.presence import has_everyone_voted, list_outstanding, so_far
 from bot.views.decisions.rule import must
@@ -118,7 +119,7 @@ def standing(brief: DecisionBrief, words: Words) -> list[str]:
     elif has_everyone_voted(brief) and brief.closes_at is not None:
         needs = [words.say("card-can-change" if brief.terms.ballots.may_change else "card-result-at-close")]
     else:
-        needs = [must(brief, words)]
+        needs = [describe_need(brief, words)]
     return [so_far(brief, words), *needs, *list_outstanding(brief, words), *list_quorum_risks(brief, words)]
 
 

@@ -45,12 +45,15 @@ def to_answer(brief: DecisionBrief, words: Words) -> list[Block]:
     seats = {*reader.seats, *reader.acting_for} if reader is not None and reader.not_yet is None else None
     if seats is not None and brief.terms.voters.isdisjoint(seats):
         return [actions("besides", buttons.declare(brief, words) if seats else None, details)]
-    options = [] if brief.needs_no_vote or brief.is_being_recorded else [buttons.away(brief, words)]
+    can_miss = not (brief.needs_no_vote or brief.is_being_recorded)
+    cover = buttons.offer_cover(brief, words) if can_miss else None
+    options = [buttons.away(brief, words)] if can_miss and cover is None else []
     if not brief.withheld and not isinstance(by_money(brief), Finding):
         options.append(buttons.about(brief, "money.say", words.say(keyed(brief, "option-spending")), words))
     if brief.terms.deferral is not None and not brief.needs_no_vote:
         options.append(buttons.about(brief, "authority.lack", words.say("option-lack-authority"), words))
-    return [*render_choices(brief, words), actions("besides", buttons.declare(brief, words), details, menu(*options))]
+    others = actions("besides", buttons.declare(brief, words), cover, details, menu(*options))
+    return [*render_choices(brief, words), others]
 
 
 def render_choices(brief: DecisionBrief, words: Words) -> list[Block]:

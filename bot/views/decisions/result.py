@@ -22,6 +22,7 @@ from bot.views.decisions.entries import list_entry_buttons
 from bot.views.decisions.how_reached import describe_set_aside
 from bot.views.decisions.layout import Quote, compose_about, get_cost
 from bot.views.decisions.next_steps import NextSteps
+from bot.views.decisions.number_needed import explain_need
 from bot.views.decisions.status import choose_casting_key, get_headline
 from bot.views.decisions.tallies import describe_figures
 from bot.views.decisions.ties import (
@@ -63,17 +64,21 @@ def result(brief: DecisionBrief, words: Words) -> Message:
     row += [button for block in further for button in block["elements"]]
     row += list_entry_buttons(brief, words)
     has_no_card = brief.room is not None and brief.room.agreed
+    why = explain_need(brief, outcome, words)
+    is_lost = outcome.result is Result.LOST  # Otherwise the next steps matter more, so the reason is small print.
     return compose_about(
         brief,
         words,
         headline,
         Quote(own_lines(brief.text, TEXT, words.say("cut-here-closed")) if has_no_card else ""),
         *list_notes(brief, outcome, words),
+        why if is_lost else "",
         describe_downtime(brief, words),
         *NextSteps(brief, outcome, words).list_lines(),
         *([] if brief.status.state is State.DECLINED else list_completed_steps(brief, words)),
         actions("explain", *row),
         facts=[get_cost(brief, words), describe_figures(brief, outcome, words), name_cost_confirmer(brief, words)],
+        footer=[why.removesuffix(".")] if why and not is_lost else [],
     )
 
 

@@ -55,7 +55,7 @@ def _was_not_voted_on(brief: DecisionBrief) -> bool:
 
 def must(brief: DecisionBrief, words: Words) -> str:
     """Say what the proposal needs, for the card: "Needs 9 in favour to carry". A band gives its reason."""
-    needs, why, outlook = _describe_needs(brief, words), _explain_band(brief, words), brief.outlook
+    needs, why, outlook = _describe_needs(brief, words), explain_band(brief, words), brief.outlook
     if not needs or not why or brief.needs_no_vote:
         return needs
     is_plain = _is_plain_count(brief.terms.classes[brief.decision_class], brief) and not _is_weighted(brief.terms)
@@ -90,7 +90,7 @@ def _is_fixed_number(count: Count) -> bool:
     return is_plain and count.base in {None, "seats", "in_post", "entitled", "eligible"}
 
 
-def _explain_band(brief: DecisionBrief, words: Words) -> str:
+def explain_band(brief: DecisionBrief, words: Words) -> str:
     """Say which cost chose the majority, or return "" if no band applies."""
     kind = class_of(brief.terms, brief.decision_class)
     cost = None if kind is None else _find_threshold(brief.terms, kind, brief.channel)

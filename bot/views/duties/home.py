@@ -69,7 +69,10 @@ def home(brief: HomeBrief, words: Words, visit: str = "") -> Block:
     blocks = _render_to_do(brief, words, several=several)
     for key, rows in sections.items():
         blocks += [header(words.say(key)), *rows] if rows else []
-    blocks += [divider(), *render_footer(brief, words, visit), *render_roles(brief.roles, brief.names, words)]
+    footer = render_footer(brief, words, visit)
+    if any(role.is_officer for role in brief.roles):  # Their Home is long, so the row with New decision goes first.
+        blocks.insert(0, footer.pop(0))
+    blocks += [divider(), *footer, *render_roles(brief.roles, brief.names, words)]
     return {"type": "home", "blocks": blocks}
 
 
@@ -278,8 +281,23 @@ def render_footer(brief: HomeBrief, words: Words, visit: str = "") -> list[Block
         personal.append(button("interest.declare", words.say("button-declare-interest"), ANY))
     if is_member:
         personal.append(button("away.open", words.say("button-away"), ANY))
+        personal += _offer_cover(brief.roles, words)
     personal.append(button(GO, words.say("go-settings"), "settings"))
     return [actions(block_id, *row) for block_id, row in {"tools": tools, "personal": personal}.items() if row]
+
+
+def _offer_cover(roles: Sequence[HomeRole], words: Words) -> list[Block]:
+    """Name the cover that the reader can have, in the first of their committees that allows any."""
+    for role in (role for role in roles if role.seats):
+        terms = role.terms
+        has_proxy = terms.proxies is not None and not terms.voters.isdisjoint(role.seats)
+        if terms.alternates and has_proxy:
+            return [button("acting.show", words.say("go-acting"), role.body.id)]
+        if terms.alternates:
+            return [button("deputy.name", words.say("naming-title", **body_words(terms)), role.body.id)]
+        if has_proxy:
+            return [button("acting.show", words.say("button-proxies"), role.body.id)]
+    return []
 
 
 def render_roles(roles: Sequence[HomeRole], names: Mapping[str, str], words: Words) -> list[Block]:

@@ -10,6 +10,7 @@ import pytest
 from playwright.async_api import expect
 
 from tests.browsers import NARROW
+from tests.stories.workspace import CHANNEL
 from tests.stories.years import YEAR
 
 if TYPE_CHECKING:
@@ -45,25 +46,34 @@ async def skip_to_content(window: Window) -> None:
     await window.page.keyboard.press("Enter")
 
 
-async def test_the_cards_menu_works_by_keyboard(demo, visit):
+@pytest.fixture
+async def with_menu(demo) -> str:
+    """Start a vote with no cost, whose card has a menu, and return its reference."""
+    await demo.slack.command("U0LEAD", CHANNEL, "/quorate open")
+    await demo.fill_in("U0LEAD", title="Flu clinics", text="That we open on Saturdays.")
+    await demo.said("That we open on Saturdays.")
+    return f"cluster-{YEAR}-2"
+
+
+async def test_the_cards_menu_works_by_keyboard(with_menu, visit):
     window = await visit("U0DENTAL")
-    keys, card = window.page.keyboard, window.card(REF)
+    keys, card = window.page.keyboard, window.card(with_menu)
     await skip_to_content(window)
     await press_button(window, card, "Details")
     await expect(window.dialog).to_contain_text("You haven’t voted.")
     await keys.press("Escape")
     await expect(card.get_by_role("button", name="Details")).to_be_focused()
     await press_button(window, card, "More choices")
-    await expect(window.page.get_by_role("menuitem", name="I’m away")).to_be_focused()
+    await expect(window.page.get_by_role("menuitem", name="This involves spending")).to_be_focused()
     await keys.press("Enter")
-    await expect(window.dialog).to_contain_text("What will you miss?")
+    await expect(window.field("reason")).to_be_visible()
     await keys.press("Escape")
     await expect(card.get_by_role("button", name="More choices")).to_be_focused()
 
 
-async def test_a_menu_choice_is_sent_while_the_previous_one_awaits_its_response(demo, visit):
+async def test_a_menu_choice_is_sent_while_the_previous_one_awaits_its_response(with_menu, visit):
     window = await visit("U0DENTAL")
-    more, released = window.card(REF).get_by_role("button", name="More choices"), asyncio.Event()
+    more, released = window.card(with_menu).get_by_role("button", name="More choices"), asyncio.Event()
 
     async def hold_response(route):
         response = await route.fetch()
@@ -72,13 +82,13 @@ async def test_a_menu_choice_is_sent_while_the_previous_one_awaits_its_response(
 
     await window.page.route("**/desk/action", hold_response, times=1)
     await more.click()
-    await window.page.get_by_role("menuitem", name="I’m away").click()
-    await expect(window.dialog).to_contain_text("What will you miss?")
+    await window.page.get_by_role("menuitem", name="This involves spending").click()
+    await expect(window.field("reason")).to_be_visible()
     await window.close()
     await expect(more).to_have_attribute("aria-busy", "true")
     await more.click()
-    await window.page.get_by_role("menuitem", name="I’m away").click()
-    await expect(window.dialog).to_contain_text("What will you miss?")
+    await window.page.get_by_role("menuitem", name="This involves spending").click()
+    await expect(window.field("reason")).to_be_visible()
     released.set()
     await window.answered()
 
@@ -87,9 +97,7 @@ async def test_a_member_declares_an_interest_and_sends_views_by_keyboard(demo, v
     window = await visit("U0DENTAL")
     keys, card = window.page.keyboard, window.card(REF)
     await skip_to_content(window)
-    await press_button(window, card, "More choices")
-    await expect(window.page.get_by_role("menuitem", name="I’m away")).to_be_focused()
-    await keys.press("Enter")
+    await press_button(window, card, "Deputy or proxy")
     await tab_to(window, window.field("cover").get_by_role("radio", checked=True))
     await keys.press("ArrowUp")
     await expect(window.dialog.get_by_role("button", name="Send views")).to_be_visible()
@@ -98,8 +106,7 @@ async def test_a_member_declares_an_interest_and_sends_views_by_keyboard(demo, v
     await keys.type("Mondays suit us.")
     await press_button(window, window.dialog, "Send views")
     await window.sees("Views sent.")
-    await expect(card.get_by_role("button", name="More choices")).to_be_focused()
-    await keys.press("Shift+Tab")
+    await expect(card.get_by_role("button", name="Deputy or proxy")).to_be_focused()
     await keys.press("Shift+Tab")
     await keys.press("Enter")
     await tab_to(window, window.dialog.get_by_role("combobox", name="Type of interest"))
@@ -127,7 +134,7 @@ async def test_home_leads_to_a_new_vote_and_the_decision_log_by_keyboard(demo, v
 
 @pytest.mark.skipif(not os.environ.get("QUORATE_AXE"), reason="QUORATE_AXE names no axe.min.js")
 @pytest.mark.parametrize("settings", [{}, {"viewport": NARROW, "color_scheme": "dark"}], ids=["wide", "narrow-dark"])
-async def test_axe_finds_no_fault_in_the_card_home_or_the_forms(demo, visit, settings):
+async def test_axe_finds_no_fault_in_the_card_home_or_the_forms(with_menu, visit, settings):
     window = await visit("U0LEAD", bypass_csp=True, **settings)
     page, card, faults = window.page, window.card(REF), {}
     await page.add_script_tag(path=os.environ["QUORATE_AXE"])
@@ -138,7 +145,7 @@ async def test_axe_finds_no_fault_in_the_card_home_or_the_forms(demo, visit, set
             faults[screen] = violations
 
     await check("card", card)
-    await card.get_by_role("button", name="More choices").click()
+    await window.card(with_menu).get_by_role("button", name="More choices").click()
     await check("menu", page.get_by_role("menu"))
     await page.keyboard.press("Escape")
     for action, field in (("conflict.declare", "nature"), ("away.open", "miss")):

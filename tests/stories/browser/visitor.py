@@ -19,9 +19,7 @@ SUBJECTS = (
     "Publish a newsletter",
 )
 """What the visitor types in each form's required fields. They differ, or Quorate would ask if it is the same matter."""
-_INSTRUCTION = re.compile(
-    r"\b(on|under|open the ⋯ menu|tap|choose|type|enter|describe|confirm)\b|“([^”]+)”", re.IGNORECASE
-)
+_INSTRUCTION = re.compile(r"\b(on|under|tap|choose|type|enter|describe|confirm)\b|“([^”]+)”", re.IGNORECASE)
 
 
 class Visitor(Window):
@@ -85,19 +83,11 @@ class Visitor(Window):
             await expect(self.dialog).to_have_count(0)
 
     async def _obey(self, words: str) -> None:
-        verb, title, row, is_in_menu = "", "", "", False
+        verb, title, row = "", "", ""
         for word, label in _INSTRUCTION.findall(words):
             verb = word.lower() or verb
             if word and verb in {"enter", "describe"}:
                 await self._fill_in(words)
-            elif word and "⋯" in verb:
-                await self.see_step()
-                await self.message(title, "have voted").get_by_role("button", name="More choices").click()
-                is_in_menu = True
-            elif label and is_in_menu:
-                await self.page.get_by_role("menuitem", name=label, exact=True).click()
-                await self.answered()
-                is_in_menu = False
             elif label and verb == "on":
                 title = label
             elif label and verb == "under":

@@ -20,8 +20,8 @@ from tests.views.vote_briefs import NAMES, in_state
 
 SAY = words().at(b.OPENED)
 VOTE_BY = "Vote by Tue 1 Dec, 5pm · £12,500"
-TURNOUT, NEEDS = "5 of 12 have voted  ●●●●●○○○○○○○", "Needs 9 in favour to carry"
-CHOICES, OTHERS = ["For", "Against", "Abstain"], ["Declare an interest", "Details", "I’m away"]
+TURNOUT, NEEDS = "5 of 12 have voted  ●●●●●○○○○○○○", "Needs 9 in favour to carry (75%, because it is spending)"
+CHOICES, OTHERS = ["For", "Against", "Abstain"], ["Declare an interest", "Deputy or proxy", "Details"]
 
 
 def render(brief):
@@ -48,7 +48,7 @@ def test_an_open_card():
 def test_its_buttons_are_in_two_rows_and_none_is_highlighted():
     drawn = render(in_state("plain"))
     rows = [block["elements"] for block in drawn.blocks if block["type"] == "actions"]
-    assert [[element["type"] for element in row] for row in rows] == [["button"] * 3, ["button", "button", "overflow"]]
+    assert [[element["type"] for element in row] for row in rows] == [["button"] * 3, ["button"] * 3]
     assert list_labels(drawn) == [*CHOICES, *OTHERS]
     assert {button["value"] for button in buttons(drawn.blocks)} == {"D000000001", "vote:D000000001"}
     assert rows[0][0]["accessibility_label"] == "Vote For: Wound-care clinic"
@@ -137,7 +137,7 @@ def test_the_menu_offers_spending_and_authority_only_where_they_apply():
     ordinary = b.opened(decision_class="ordinary", amount_pence=None)
     assert list_labels(render(ordinary))[-1] == "This involves spending"
     partnership = b.opened(terms=b.terms("pmg"), decision_class="ordinary", seats=())
-    assert list_labels(render(partnership))[-2:] == ["I’m away", "I need authority first"]
+    assert list_labels(render(partnership))[-2:] == ["Details", "I need authority first"]
 
 
 def test_a_long_proposal_is_cut_and_a_long_title_leaves_the_cost():

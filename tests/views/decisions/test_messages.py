@@ -186,7 +186,7 @@ def test_a_request_to_vote_has_the_whole_vote_in_it(data):
         TEXT,
         "Rhydfelin Cluster · Proposed by Carys Llewellyn · cluster-2026-3",
     ]
-    assert tapped == [*VOTING, "conflict.declare", "decision.needed", "away.open"]
+    assert tapped == [*VOTING, "conflict.declare", "away.open", "decision.needed"]
     assert text == f"Vote by Tue 1 Dec 2026, 5pm: Wound-care clinic, £12,500. {b.TEXT}"
 
 

@@ -22,8 +22,8 @@ ALL = [
     "vote.against",
     "vote.abstain",
     "conflict.declare",
-    "decision.needed",
     "away.open",
+    "decision.needed",
 ]
 
 

@@ -153,6 +153,7 @@ def test_whoever_took_the_seat_since_the_opening_is_told_apart_in_the_result():
 
 NAMES = {"U0SIGNATORY": "Alun Griffiths", "U0LEAD": "Carys Llewellyn", "U0DENTAL": "Huw Bevan"}
 FIGURES = "£12,500 · 9 for, 1 against, 1 abstention (9 needed)"
+WHY = "Spending needs 75% of the 11 who could vote"
 SIGNED = "Signed by Alun Griffiths on 1 Dec"
 
 
@@ -184,7 +185,7 @@ STATES = {
     "not carried": (
         {"outcome": ended(Result.LOST, votes_for=8, votes_against=3)},
         ["❌ Not carried", "£12,500 · 8 for, 3 against (9 needed)"],
-        [],
+        [f"{WHY}."],
     ),
     "inquorate": (
         {"outcome": ended(Result.INQUORATE, present=5)},
@@ -214,7 +215,8 @@ def test_each_state_of_the_result(state):
     facts, (headline, *opening), rest = STATES[state]
     brief = b.closed(names=NAMES, check="famous-lucky-bonnet-tunnel", **facts)
     shown = result(brief, SAY.at(b.CLOSES))
-    assert read(shown.blocks) == [headline, "Wound-care clinic", *opening, *rest, "cluster-2026-3"]
+    footer = f"{WHY} · cluster-2026-3" if FIGURES in opening else "cluster-2026-3"
+    assert read(shown.blocks) == [headline, "Wound-care clinic", *opening, *rest, footer]
     extra = ["agenda.bring"] if state in {"not carried", "inquorate", "tie falls"} else []
     assert [button["action_id"] for button in buttons(shown.blocks)] == ["decision.explain", *extra]
     assert explained(brief)[-1] == "cluster-2026-3 · Verification code: famous-lucky-bonnet-tunnel"
