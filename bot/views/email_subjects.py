@@ -39,7 +39,7 @@ _KINDS_BY_TOPIC = {
     "address": ("address-changed",),
     "browser": ("browser-disowned",),
     "spending": ("money-said", "rule-changed", "entry-refused", "balances-changed"),
-    "check-vote": ("recorded-receipt", "restore-votes"),
+    "check-vote": ("recorded-receipt",),
     "terms": ("terms-coming", "terms-in-force", "terms-offer"),
     "members": (
         "seat-follows",
@@ -53,7 +53,7 @@ _KINDS_BY_TOPIC = {
         "check-members",
     ),
     "interests": ("confirmations-missing", "publication-notice"),
-    "restore": ("record-restored", "restore-notice", "restore-deadline"),
+    "restore": ("record-restored", "restore-notice", "restore-votes", "restore-deadline"),
     "send-minutes": ("minutes-ready",),
     "new-draft": ("minutes-redrafted",),
     "minutes": ("minutes-released", "minutes-file-question"),

@@ -6,7 +6,7 @@ from contextlib import asynccontextmanager
 
 import pytest
 
-from bot.rules.facts.record import Channel
+from bot.rules.facts.record import Channel, Ruling
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.signature import Sign, sign
 from bot.text import words
@@ -14,7 +14,9 @@ from bot.views.messages import render
 from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.databases import new_database
 from tests.operating.restoring import Database
+from tests.services.conflicts.test_conflicts import declare, rule
 from tests.services.corrections.correcting import LEAD, confirm, correct, hold_meeting
+from tests.services.meetings.proxy_world import DENTIST, GP, NURSE, instruct, lodge, plan
 from tests.services.personal_text import BUSINESS, SENTENCES, erase_tomos, record_about_tomos
 from tests.services.secrecy.months import accepted
 from tests.services.world import CHANNEL, PEOPLE, SECRETARY, SIGNATORY, TEAM, World
@@ -103,3 +105,24 @@ async def test_a_person_is_erased_again_with_everything_that_was_recorded_about_
     async with database.open() as store:
         assert await find_traces(store, TEAM, "", *SENTENCES) == []
     assert BUSINESS in [row["title"] for row in database.rows("decisions", "title")]
+
+
+async def test_a_lost_proxy_vote_or_ruling_is_reported_to_its_maker_and_its_subject(database):
+    async with open_world(database) as world:
+        await world.adopt()
+        meeting, item, _ = await plan(world)
+        accepted(await instruct(world, meeting, {item: "for"}))
+        interest = await declare(world, await world.opened(title="Grievance", confidential="Staffing"), "pharmacy")
+        await database.back_up()
+        accepted(await instruct(world, meeting, {item: "against"}))
+        accepted(await lodge(world, meeting, {item: "against"}, member=NURSE, holder=PEOPLE["ahp"]))
+        await rule(world, interest, Ruling.WITHDRAW)
+    await database.restore()
+
+    own, officers = read_notices(database, "restore-votes"), read_notices(database, "restore-redo")
+    assert not own.keys() & officers.keys()
+    notices = own | officers
+    proxies = {person for person, text in notices.items() if "An earlier proxy vote may count again" in text}
+    assert proxies == {DENTIST, GP, NURSE, PEOPLE["ahp"], SECRETARY}
+    assert {person for person, text in notices.items() if "Keep to any ruling" in text} == {LEAD, PEOPLE["pharmacy"]}
+    assert not [secret for secret in ("grievance", "against", "withdraw") if secret in str(own).lower()]

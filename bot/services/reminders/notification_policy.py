@@ -384,7 +384,7 @@ TABLE: tuple[Told, ...] = (
     ),
     Told(
         what="Votes or results were lost in a restore",
-        who="each member, about their own votes; the channel, about results",
+        who="each person, about their own votes and changes; the channel, about results",
         when=AT_ONCE,
         weight=Weight.ALWAYS,
         kinds=("restore-notice", "restore-votes", "restore-deadline", "message-lost"),

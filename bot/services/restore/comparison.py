@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import json
 from collections import defaultdict
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from bot.services.bodies.erasure import erase
 from bot.services.bodies.paper_erasure import erase_paper
+from bot.services.restore.affected_people import map_lost_changes
 from bot.services.restore.erasures import find_erasures, find_paper_erasures
 from bot.services.restore.history import History, compare_log
 from bot.services.restore.lost_events import list_changed_decisions
@@ -143,10 +145,20 @@ def _plan_known_loss(
     for body, history in held.items():
         lost: dict[str, Any] = {"decisions": tuple(results[body]), "votes": votes[body]}
         lost["membership"] = list_lost_changes(act.team, history.events, replaced)
+        changes = map_lost_changes(act.team, body, history.events, replaced)
+        erased = {command.person for command in erasures[body].commands} if body in erasures else set()
+        lost["changes"] = {person: lines for person, lines in changes.items() if person not in erased}
         yield hold_and_notify, Loss(act=act, body=body, history=history, erasures=erasures.get(body), **lost)
     for row in lost_bodies:
         lost = {"decisions": tuple(results[row["id"]]), "votes": votes[row["id"]], "since": taken_at.isoformat()}
+        lost["people"] = tuple(map_lost_changes(act.team, row["id"], _read_log(row, replaced), replaced))
         yield notify_lost_body, LostBody(act=act, body=row["id"], name=row["name"], channel=row["channel"], **lost)
+
+
+def _read_log(body: Row, database: Snapshot) -> Iterator[dict[str, Any]]:
+    for head in database.rows("heads", "origin", team=body["team"], body=body["id"]):
+        for event in database.events_from(body["team"], head["origin"], 0):
+            yield json.loads(bytes(event["bytes"]))
 
 
 def _find_lost_results(

@@ -71,6 +71,11 @@ EXCUSED = {
     "It is worked out from other events, which are reported.": ("mandates:carried",),
 }
 """The events that no one is told of, by the reason. Each is named in full, so that no new event is excused unseen."""
+VOTES = "votes"
+OWN_LINES = (VOTES, *TO_REDO)
+"""The lines of the list of what one person lost."""
+_NOT_OWN = frozenset({"decision:closed", "checkpoint:witnessed", "paper:issued"})
+"""These follow from something else, such as a last vote or a download, so their actor has nothing to do again."""
 _EXCUSED = frozenset(name for names in EXCUSED.values() for name in names)
 _LINE_OF = {name: line for line, names in TO_REDO.items() for name in names}
 
@@ -92,6 +97,16 @@ def is_excused(event: Event) -> bool:
     """
     is_refused_request = event["type"].endswith(":refused") and "code" in event["data"]
     return is_refused_request or event["type"].partition(":")[2] in _EXCUSED
+
+
+def find_own_line(event: Event) -> str | None:
+    """Return the line that reports an event to the person who caused it, and to those whom it is about."""
+    name = event["type"].partition(":")[2]
+    if is_excused(event) or name in _NOT_OWN:
+        return None
+    if name in ANNOUNCED and name != "decision:opened":
+        return VOTES
+    return find_line(event["type"]) or OTHER
 
 
 def list_changed_decisions(events: Iterable[Event]) -> set[str]:

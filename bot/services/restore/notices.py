@@ -11,8 +11,9 @@ from bot.services.common.outside_copies import copy_outside
 from bot.services.people.places import in_charge
 from bot.services.people.seats import signing_under
 from bot.services.record.restored import BACKUP_RESTORED, Freeze, freeze
-from bot.services.restore.lost_events import list_redo_lines
-from storage.facts import Act, DecisionState
+from bot.services.restore.lost_events import VOTES, list_redo_lines
+from storage.facts import Act, DecisionState, PersonKind
+from storage.facts.addresses import OUTSIDE_PREFIX
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -41,6 +42,8 @@ class Loss:
     """The lost votes, by person."""
     erasures: Erasures | None = None
     membership: tuple[Change, ...] = ()
+    changes: Mapping[str, list[str]] = field(default_factory=dict)
+    """The types of lost change that each person made or was the subject of."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -65,6 +68,8 @@ class LostBody:
     since: str
     decisions: tuple[Entry, ...]
     votes: Mapping[str, list[Entry]]
+    people: tuple[str, ...] = ()
+    """Everyone who made a change in it, or was the subject of one."""
 
 
 def hold_and_notify(tx: Transaction, loss: Loss) -> Held:
@@ -86,8 +91,9 @@ def hold_and_notify(tx: Transaction, loss: Loss) -> Held:
         for person in signing_under(tx, body.id, terms):
             _post(tx, "restore-notice", body.id, person, notice)
     votes = dict(loss.votes) if history.is_complete else _add_open_votes(tx, body, loss.votes)
-    for person, entries in votes.items():
-        _post(tx, "restore-votes", body.id, person, {**data, "decisions": entries})
+    own = {person: lines for person, lines in loss.changes.items() if _can_reach(tx, person)}
+    for person in own.keys() & loss.votes.keys():  # Their votes are listed one by one.
+        own[person] = [line for line in own[person] if line != VOTES]
     titles = {row.id: str(row.shown_title) for row in terms.seats} | {row.id: str(row.title) for row in terms.attendees}
     membership = tuple({**change, "title": titles.get(change["place"], "")} for change in loss.membership)
     if to_redo := _list_to_redo(tx, loss):
@@ -95,7 +101,11 @@ def hold_and_notify(tx: Transaction, loss: Loss) -> Held:
         changes = [{**change, "name": ""} if tx.person(change["person"]) else change for change in membership]
         chairs, secretariat = in_charge(tx, body.id, terms)
         for person in chairs | secretariat:
-            _post(tx, "restore-redo", body.id, person, {**notice, "redo": list(to_redo), "membership": changes})
+            redo = {"redo": list(to_redo), "membership": changes, "changes": own.pop(person, [])}
+            _post(tx, "restore-redo", body.id, person, {**notice, **redo})
+    for person in sorted({*votes, *own}):
+        lost = {"decisions": votes.get(person, []), "changes": own.get(person, [])}
+        _post(tx, "restore-votes", body.id, person, {**data, **lost})
     count = sum(map(len, loss.votes.values()))
     return Held(
         team=tx.team,
@@ -113,7 +123,17 @@ def notify_lost_body(tx: Transaction, lost: LostBody) -> LostBody:
     _post(tx, "restore-notice", "", lost.channel, {**data, "decisions": list(lost.decisions)}, about=lost.body)
     for person, entries in lost.votes.items():
         _post(tx, "restore-votes", "", person, {**data, "decisions": entries}, about=lost.body)
+    for person in lost.people:
+        if person not in lost.votes and _can_reach(tx, person):
+            _post(tx, "restore-notice", "", person, {**data, "decisions": []}, about=lost.body)
     return lost
+
+
+def _can_reach(tx: Transaction, person: str) -> bool:
+    """Someone outside Slack can't be told if their address was lost too. The officers are told of that instead."""
+    known = tx.person(person)
+    is_outside = known.kind is PersonKind.OUTSIDE if known else person.startswith(OUTSIDE_PREFIX)
+    return not is_outside or tx.address_of(person) is not None
 
 
 def _post(tx: Transaction, kind: str, body: str, to: str, data: Mapping[str, object], *, about: str = "") -> None:

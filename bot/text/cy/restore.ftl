@@ -36,6 +36,22 @@ restore-vote = { $state ->
         [none] Nid oes cofnod o bleidlais gennych ar { $ref }. Pleidleisiwch pan fydd y pwyllgor yn parhau, os yw’r bleidlais ar agor o hyd.
        *[lost] Nid oes cofnod o’ch pleidlais ar { $ref }. Pleidleisiwch eto pan fydd y pwyllgor yn parhau, os yw’r bleidlais ar agor o hyd.
         }
+restore-own-lost = Collwyd newid a wnaethoch, neu sy’n ymwneud â chi.
+restore-own-check = Gwiriwch y rhain am newidiadau gennych chi neu amdanoch chi. Ail-wnewch yr hyn sydd ar goll, neu dywedwch wrth yr ysgrifennydd.
+restore-own-change = { $what ->
+    [votes] Pleidleisiau a gofnodwyd a phleidleisiau drwy ddirprwy.
+    [membership] Penodiadau ac aelodaeth.
+    [addresses] Cyfeiriadau e-bost.
+    [interests] Buddiannau a dyfarniadau. Cadwch at unrhyw ddyfarniad a gawsoch.
+    [cover] Absenoldebau, dirprwyon a phleidleisiau drwy ddirprwy. Gall pleidlais gynharach drwy ddirprwy gyfrif eto.
+    [decisions] Cynigion, penderfyniadau a’u papurau.
+    [corrections] Cywiriadau a gwrthwynebiadau.
+    [approvals] Llofnodion a chadarnhadau.
+    [money] Cyllidebau a gwariant.
+    [meetings] Cyfarfodydd, presenoldeb, agendâu, papurau, cofnodion a chamau gweithredu. Gall ffeil a dynnwyd fod ar gael eto.
+    [settings] Rheolau a gosodiadau.
+   *[other] Sylwadau, tasgau, adroddiadau a chofnodion eraill.
+    }
 restore-own-protections = Os gwnaethoch ddatgan buddiant, ei gadw’n ôl neu atal dolen calendr ers hynny, gwnewch hynny eto.
 restore-message-lost = { $what ->
     [vote] Nid oes cofnod o’r bleidlais hon. Cafodd ei cholli pan adferwyd Quorate o gopi wrth gefn.

@@ -37,6 +37,22 @@ restore-vote = { $state ->
         [none] You have no vote on record for { $ref }. Vote when the committee continues, if voting is still open.
        *[lost] Your vote on { $ref } is not on record. Vote again when the committee continues, if voting is still open.
         }
+restore-own-lost = A change that you made, or that concerns you, was lost.
+restore-own-check = Check these for changes by you or about you. Redo what is missing, or tell the secretary.
+restore-own-change = { $what ->
+    [votes] Recorded votes and proxy votes.
+    [membership] Appointments and membership.
+    [addresses] Email addresses.
+    [interests] Interests and rulings. Keep to any ruling that you were given.
+    [cover] Absences, deputies and proxy votes. An earlier proxy vote may count again.
+    [decisions] Proposals, decisions and their papers.
+    [corrections] Corrections and objections.
+    [approvals] Signatures, ratifications and confirmations.
+    [money] Budgets and spending.
+    [meetings] Meetings, attendance, agendas, papers, minutes and actions. A removed file may be available again.
+    [settings] Rules and settings.
+   *[other] Comments, tasks, reports and other records.
+    }
 restore-own-protections = If you declared or withheld an interest, or stopped a calendar link, since then, do it again.
 restore-message-lost = { $what ->
     [vote] This vote is not on record. It was lost when Quorate was restored from a backup.

@@ -44,13 +44,15 @@ def render_channel_notice(_brief: DecisionBrief | None, data: Mapping[str, Any],
 
 
 def render_own_votes(_brief: DecisionBrief | None, data: Mapping[str, Any], words: Words) -> Message:
-    """Tell a member which of their votes a restore lost or, if that is unknown, which are still recorded.
+    """Tell someone what they lost in a restore or, if that is unknown, which of their votes are still recorded.
 
     The message never shows how they voted.
     """
+    headline = "restore-votes-lost" if data["decisions"] else "restore-own-lost"
     lead = [
-        words.say("restore-votes-lost" if data["complete"] else "restore-votes-unknown"),
+        words.say(headline if data["complete"] else "restore-votes-unknown"),
         _say_restored(data, words),
+        *_list_own_changes(data, words),
     ]
     closing = "" if data["complete"] else words.say("restore-own-protections")
     return _render_list(lead, data, "restore-vote", words, closing)
@@ -71,6 +73,7 @@ def render_redo_list(_brief: DecisionBrief | None, data: Mapping[str, Any], word
     """Render the list of what must be done again after a restore."""
     lines = [words.say("restore-redo", body=own(text_of(data, "body_name"), 100))]
     lines += [words.say("restore-redo-item", what=task) for task in data["redo"]]
+    lines += _list_own_changes(data, words)
     changes = [
         section(describe_change(change, own(change["name"], MAX_TITLE_LENGTH) or person(change["person"]), words))
         for change in data.get("membership", ())
@@ -92,6 +95,11 @@ def describe_change(change: Mapping[str, str], who: str, words: Words) -> str:
 def render_lost_message(_brief: DecisionBrief | None, data: Mapping[str, Any], words: Words) -> Message:
     line, title = words.say("restore-message-lost", what=text_of(data, "what")), _get_title(data)
     return message([line, title], [section(strong(title), line)], footer=text_of(data, "ref"))
+
+
+def _list_own_changes(data: Mapping[str, Any], words: Words) -> list[str]:
+    lines = [words.say("restore-own-change", what=change) for change in data.get("changes", ())]
+    return [words.say("restore-own-check"), *lines] if lines else []
 
 
 def _say_restored(data: Mapping[str, Any], words: Words) -> str:
