@@ -162,7 +162,7 @@ class MemberMail:
         texts = tuple((words, text) for words in languages if (text := views.write_text(kind, about, data, words)))
         is_overtaken = message.tried_at and views.is_overtaken(kind, about, data, message.tried_at, self.clock.now())
         is_needless = views.is_superfluous(kind, about, data) or is_stale_welcome(message, envelope.address)
-        if not texts or is_overtaken or is_needless or envelope.is_unasked:
+        if not texts or is_overtaken or is_needless or envelope.is_unasked or envelope.is_in_welcome:
             await self.store.mark_sent(message, "", "")
             return None
         return Draft(message=message, envelope=envelope, texts=texts, location=location, about=about)

@@ -28,6 +28,7 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 WELCOME = "welcome"
+INTRODUCTION = "body-joined"
 TO_OLD_ADDRESS = "address-ended"
 """The one kind that goes to an address that has ended, even if its owner is now in Slack."""
 
@@ -88,6 +89,8 @@ class Envelope:
     is_unasked: bool = False
     """Whether this withdraws a vote about which the reader was sent nothing."""
     both_languages: bool = False
+    is_in_welcome: bool = False
+    """Whether this is an introduction to a committee that the welcome email has given."""
 
 
 def read_envelope(tx: Transaction, query: EmailQuery) -> Envelope | None:
@@ -114,7 +117,12 @@ def read_envelope(tx: Transaction, query: EmailQuery) -> Envelope | None:
         due_at=tx.posted_at(message.key) or tx.now(),
         both_languages=gets_both_languages(tx, address, concerned),
         is_unasked=message.kind == "withdrawn" and not _has_heard_of_vote(tx, message),
+        is_in_welcome=message.kind == INTRODUCTION and _has_introduced(tx, message.to, message.body),
     )
+
+
+def _has_introduced(tx: Transaction, person: str, body: str) -> bool:
+    return any(other.kind == WELCOME and "introduces" in other.data for other in tx.messages_to(person, body, None))
 
 
 def _has_heard_of_vote(tx: Transaction, message: OutboxMessage) -> bool:
@@ -130,7 +138,11 @@ def queue_welcome(tx: Transaction, query: EmailQuery) -> None:
         return
     address, body = envelope.address, envelope.body
     by = address.entered_by if address.entered_by != person and tx.person(address.entered_by) else ""
-    data, key = {"body_name": body.name, "entered_by": by}, f"{WELCOME}:{address.id}:{person}"
+    data: dict[str, object] = {"body_name": body.name, "entered_by": by}
+    introduction = tx.parcel(f"{INTRODUCTION}:{body.id}:{person}")
+    if introduction is not None and not introduction.sent_ts and not _has_introduced(tx, person, body.id):
+        data = {**introduction.data, **data, "introduces": True}
+    key = f"{WELCOME}:{address.id}:{person}"
     tx.post(WELCOME, body=body.id, to=person, key=key, data=data, not_before=envelope.due_at - timedelta(seconds=1))
 
 

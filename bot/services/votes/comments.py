@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
+from bot.rules.facts.record import Channel
 from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.messages import announce, list_deputies, list_members, notify
 from bot.services.people.confidence import can_read_in_confidence
@@ -66,9 +67,20 @@ def add_comment(tx: Transaction, command: AddComment) -> Commented | Refusal | F
 
 def _send(tx: Transaction, decision: Decision, comment: Comment) -> None:
     data = {"comment": comment.id, "author": comment.person}  # Erasing the author finds the message by this.
+    proposer = _find_proposer(tx, decision)
     if not comment.is_confidential:
         announce(tx, COMMENT, decision, data, about=comment.id)
+        if proposer and proposer != comment.person and can_read_in_confidence(tx, decision, proposer):
+            notify(tx, COMMENT, decision, proposer, comment.id, data=data)  # A reply in the thread alerts no one.
         return
-    for person in dict.fromkeys((*list_members(tx, decision.body), *list_deputies(tx, decision))):
-        if person != comment.person and can_read_in_confidence(tx, decision, person):
+    for person in dict.fromkeys((*list_members(tx, decision.body), *list_deputies(tx, decision), proposer)):
+        if person and person != comment.person and can_read_in_confidence(tx, decision, person):
             notify(tx, COMMENT, decision, person, comment.id, data=data)
+
+
+def _find_proposer(tx: Transaction, decision: Decision) -> str:
+    """Return who wrote the proposal, or "" for a motion, whose proposer is in the room."""
+    if decision.channel is Channel.MEETING:
+        return ""
+    proposal = tx.proposal_behind(decision.id)
+    return proposal.proposed_by if proposal else decision.opened_by

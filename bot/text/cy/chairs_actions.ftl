@@ -25,6 +25,7 @@ item-noting-withdrawn = Tynnwyd yn ôl, i’w nodi: { $title } ({ $ref })
 money-withdrawn-action = Tynnwyd yn ôl: { $decision }.
 minute-action-withdrawn = Tynnodd { $who } y penderfyniad yn ôl, { $day }. Rheswm: { $reason }.
 minute-action-replaced = Daeth { $ref } yn ei le.
+signatory-can-still-sign = Gall y llofnodwr lofnodi o hyd.
 ratification-declined = Gwrthododd y llofnodwr lofnodi. Nid yw cadarnhau yn cymryd lle’r llofnod.
 
 finding-not-a-chairs-action = Dim ond pleidlais newydd all newid { $ref }, am mai’r pwyllgor a benderfynodd

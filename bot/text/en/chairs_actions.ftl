@@ -25,6 +25,7 @@ item-noting-withdrawn = Withdrawn, for noting: { $title } ({ $ref })
 money-withdrawn-action = Withdrawn: { $decision }.
 minute-action-withdrawn = { CAP($who) } withdrew it on { $day }. Reason: { $reason }.
 minute-action-replaced = It was replaced by { $ref }.
+signatory-can-still-sign = The signatory can still sign.
 ratification-declined = The signatory declined to sign. Ratifying does not replace the signature.
 
 finding-not-a-chairs-action = Only a new vote can change { $ref }, because the committee decided it

@@ -6,6 +6,7 @@ from datetime import datetime
 from typing import TYPE_CHECKING
 
 from bot.text import Words, own, person, strong
+from bot.views.bodies.changes import describe_role, render_joining_buttons
 from bot.views.components.blocks import Message, actions, button, message, note, section
 from bot.views.components.languages import choosing
 from bot.views.components.message_data import text_of
@@ -23,7 +24,12 @@ def render_welcome(_brief: object, data: Data, words: Words) -> Message:
         return answers.welcome(None, data, words)
     lead, by = words.say("email-welcome", body=own(text_of(data, "body_name"), 100)), text_of(data, "entered_by")
     lines = [words.say("email-welcome.by", who=person(by)) if by else "", words.say("email-welcome.how")]
-    return message([lead, *lines], [section(strong(lead), *lines), choosing(words, everyone=True)])
+    rows = [choosing(words, everyone=True)]
+    if data.get("introduces"):
+        lines += describe_role(data, words)
+        lines += ["" if data.get("votes") else words.say("joined-attends"), words.say("joined-declare")]
+        rows.insert(0, render_joining_buttons(data, words))
+    return message([lead, *lines], [section(strong(lead), *lines), *rows])
 
 
 def render_alert(data: Data, words: Words) -> Message:

@@ -213,16 +213,24 @@ def list_open_votes(data: Data, words: Words) -> list[Entry]:
 def joined(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Welcome a member of a new committee, and ask for their declaration of interests."""
     title = words.say("joined-title", body=_get_body_name(data))
+    lines = describe_role(data, words)
+    lines += [words.say("joined-votes" if data.get("votes") else "joined-attends"), words.say("joined-declare")]
+    return message([title, *lines], [section(strong(title), *lines), render_joining_buttons(data, words)])
+
+
+def describe_role(data: Data, words: Words) -> list[str]:
+    """Name a new member's role and their Chair."""
     lines = [words.say("joined-role", place=_get_role(data, words))]
     if chair := text_of(data, "chair"):
         own_words = data.get("words")
         facts = {**body_words(None), **(own_words if isinstance(own_words, Mapping) else {})}
         lines.append(words.say("review-office-chair", who=person(chair), **facts))
-    lines += [words.say("joined-votes" if data.get("votes") else "joined-attends"), words.say("joined-declare")]
+    return lines
+
+
+def render_joining_buttons(data: Data, words: Words) -> Block:
     members = button("home.members", words.say("button-joined-members"), text_of(data, "body_id"))
-    return message(
-        [title, *lines], [section(strong(title), *lines), actions("joined", _render_declare(data, words), members)]
-    )
+    return actions("joined", _render_declare(data, words), members)
 
 
 def _render_declare(data: Data, words: Words) -> Block:

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.parsing.motion_titles import repeats_title
 from bot.text import own, own_lines, person, strong
-from bot.views.components.blocks import Block, Message, header, message, quote, rich, section
+from bot.views.components.blocks import Block, Message, header, message, paragraph, quote, rich, section
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Sequence
@@ -29,13 +29,20 @@ class Heading:
 
 
 @dataclass(frozen=True, slots=True)
+class Links:
+    """A line with links, which can be clicked only in rich text."""
+
+    text: str
+
+
+@dataclass(frozen=True, slots=True)
 class Quote:
     """Someone's own words."""
 
     text: str
 
 
-Part = str | Quote | Block
+Part = str | Quote | Block | Links
 """A line, a quotation or a finished block. Adjacent lines share a section, and empty ones are dropped."""
 
 
@@ -100,6 +107,8 @@ def join_facts(*facts: str) -> str:
 def _to_text(part: Part) -> str:
     if isinstance(part, Quote):
         return own_lines(part.text, MAX_QUOTE)
+    if isinstance(part, Links):
+        return part.text
     return part if isinstance(part, str) else ""
 
 
@@ -111,5 +120,7 @@ def _to_blocks(parts: Iterable[Part]) -> Iterator[Block]:
         for part in group:
             if isinstance(part, dict):
                 yield part
+            elif isinstance(part, Links) and part.text:
+                yield rich(paragraph(part.text))
             elif isinstance(part, Quote) and part.text:
                 yield rich(quote(own_lines(part.text, MAX_QUOTE)))

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from datetime import datetime
 from typing import TYPE_CHECKING
 
+from bot.services.record.decision_status import State
 from bot.text import Words, own, own_lines, spoken, strong
 from bot.views.components.blocks import (
     Block,
@@ -181,6 +182,8 @@ def signature_given(brief: DecisionBrief, data: Data, words: Words) -> Message:
     if signature.signed and not is_signed:
         signer, day = by_names(brief, [signature.person], words), words.past(signature.at, brief.zone)
         lines.insert(0, words.say("signature-answered", who=signer, answer="signed", date=day))
+    if answer == "declined" and brief.status.state is State.DECLINED:
+        lines.append(words.say("signatory-can-still-sign"))
     reason = Quote(text_of(data, "reason") if "signed" in data else signature.reason)
     row = [] if is_signed else offer_after_decline(brief, words)
     return compose_about(brief, words, lead, reason, *lines, *row, facts=[get_cost(brief, words)])

@@ -98,8 +98,9 @@ def offer_after_decline(brief: DecisionBrief, words: Words) -> list[Block]:
     if not (reader.withdraws or reader.is_chair or reader.is_secretariat or reader.seats):
         return []
     row = list_correction_buttons(brief, words)
-    if not row:
+    if row:
+        row[0] = primary(row[0])
+    else:  # The signatory may only want a question answered, so a new vote is not urged.
         again = [buttons.about(brief, "decision.again", words.say("button-again"), words)]
         row = [*(again if can_start_again(brief) else ()), *offer_rescinding(brief, words)]
-    first, *rest = (*row, buttons.about(brief, "agenda.bring", words.say("button-next-agenda"), words))
-    return [actions("declined", primary(first), *rest)]
+    return [actions("declined", *row, buttons.about(brief, "agenda.bring", words.say("button-next-agenda"), words))]

@@ -16,7 +16,7 @@ async def test_the_agenda_is_set_by_those_whom_the_terms_name_and_then_sent(worl
     assert [p["to"] for p in await world.parcels("agenda-asked")] == [PEOPLE["development-manager"]]
     assert await world.parcels("agenda") == []
     assert (await agree(world, meeting, "development-manager")).missing == ()
-    assert [p["to"] for p in await world.parcels("agenda")] == ["C0CLUSTER"]
+    assert sorted(p["to"] for p in await world.parcels("agenda")) == sorted(["C0CLUSTER", *PEOPLE.values()])
     refused(await agree(world, meeting, "lead"), "agenda-already-set")
 
 

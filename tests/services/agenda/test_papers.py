@@ -59,7 +59,9 @@ async def test_papers_are_out_when_the_secretariat_says_so_and_late_after_their_
     assert not [one for one in named(await owed(world), "papers") if one.meeting == meeting]
     papers = (await look(world, meeting, LEAD)).around.papers
     assert (papers.late, papers.clause, papers.sends) == (late, "5.5", False)
-    assert len(await world.parcels("agenda")) == 1, "with no papers to add, the agenda is not posted again"
+    assert len(await world.parcels("agenda")) == 1 + len(PEOPLE), (
+        "with no papers to add, the agenda is not posted again"
+    )
     refused(await sends(world, meeting), "papers-sent-already")
 
 
@@ -105,4 +107,6 @@ async def test_sending_papers_posts_the_agenda_again_only_if_there_are_any(world
         await agree(world, meeting, person)
     world.now += timedelta(minutes=1)
     await sends(world, meeting)
-    assert [post["data"].get("with_papers") for post in await world.parcels("agenda")] == [None, *[True] * has_paper]
+    for reader in ("C0CLUSTER", PEOPLE["gp"]):
+        posts = [post for post in await world.parcels("agenda") if post["to"] == reader]
+        assert [post["data"].get("with_papers") for post in posts] == [None, *[True] * has_paper]

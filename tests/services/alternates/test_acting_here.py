@@ -64,5 +64,5 @@ async def test_whoever_acts_is_asked_for_their_vote_wherever_they_read(either):
     meeting = await gathered(either)
     await acts(either, meeting, "medicines")
     await put(either, meeting)
-    (asked,) = await either.parcels("reminder")
+    (asked,) = [message for message in await either.parcels("reminder") if message["data"]["seat"] == "medicines"]
     assert (asked["to"], asked["data"]) == (COLLEAGUE, {"seat": "medicines", "here": True})

@@ -14,8 +14,10 @@ from bot.services.conflicts.on_items import DeclareOnItem, declare_on_item
 from bot.services.meetings.apologies import ShareView, share_view
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
+from bot.text import words
 from storage.facts import ItemState, PresenceState
 from tests.services.conflicts.test_item_conflicts import rule
+from tests.services.inbox import Inbox
 from tests.services.meeting_world import HELD, LEAD, agree, begun, called, gathered, here, look, matters, put
 from tests.services.votes.test_urgent import URGENT
 from tests.services.world import ATTENDING, COLLEAGUE, DEADLINE, MEETING, OTHER, PEOPLE, SEATS, SECRETARY, refused
@@ -59,9 +61,8 @@ async def test_one_tap_says_that_there_is_nothing_to_declare_for_this_meeting(ei
     assert (await look(either, meeting, PEOPLE["gp"])).around.nothing == ("gp",)
 
 
-@pytest.mark.parametrize(("ahead", "asks"), [(1, True), (2, False)])
-async def test_with_an_agenda_set_late_every_member_who_has_not_answered_is_asked_once(world, ahead, asks):
-    """Where it is set earlier, the message of the day before the meeting asks them."""
+@pytest.mark.parametrize("ahead", [1, 2])
+async def test_the_agenda_asks_every_member_who_has_not_answered_once(world, ahead):
     meeting = await called(world)
     world.now = HELD - timedelta(days=ahead)
     await nothing(world, meeting, "gp")
@@ -70,9 +71,11 @@ async def test_with_an_agenda_set_late_every_member_who_has_not_answered_is_aske
     for _ in range(2):
         await agree(world, meeting, "lead")
         await agree(world, meeting, "development-manager")
-    asked = sorted(parcel["to"] for parcel in await world.parcels("declare-asked"))
+    inbox, question = Inbox(world, "agenda"), words().say("agenda-ask-interests")
+    asked = sorted([person for person in PEOPLE.values() for text in await inbox.texts(person) if question in text])
+    assert await world.parcels("declare-asked") == []
     silent = {*PEOPLE.values()} - {PEOPLE[one] for one in ("gp", "dental", "ahp")}
-    assert asked == (sorted(silent) if asks else [])
+    assert asked == sorted(silent)
 
 
 async def test_when_the_meeting_opens_it_shows_who_has_not_answered(world):

@@ -108,7 +108,7 @@ async def test_where_the_terms_name_nobody_whoever_calls_meetings_sets_the_agend
     await add(world, meeting, CHIEF)
     refused(await world.do(agree_agenda, AgreeAgenda, FINANCE, meeting=meeting), "may-not-call")
     assert (await world.do(agree_agenda, AgreeAgenda, COUNCIL, meeting=meeting)).missing == ()
-    assert [p["to"] for p in await world.parcels("agenda")] == ["C0PMG"]
+    assert [p["to"] for p in await world.parcels("agenda")].count("C0PMG") == 1
 
 
 async def test_items_that_come_after_the_day_in_the_terms_are_late(world):

@@ -29,12 +29,12 @@ async def list_recipients(world):
     return {message["to"] for message in await world.parcels("comment")}
 
 
-async def test_a_comment_goes_to_the_channel_and_is_neither_vote_nor_presence(either):
+async def test_a_comment_goes_to_the_channel_and_the_proposer_and_is_neither_vote_nor_presence(either):
     world = either
     decision = await world.opened()
     assert isinstance(await comment(world, decision), Commented)
     brief = await world.brief(decision)
-    assert await list_recipients(world) == {brief.body.channel}
+    assert await list_recipients(world) == {brief.body.channel, LEAD}
     assert (brief.votes_received, brief.outlook.present, brief.statements) == (0, 0, ())
     assert await read_comments(world, decision) == [WORDS]
 

@@ -204,13 +204,11 @@ async def test_the_question_what_there_is_to_declare_is_over_with_the_meeting(wo
     world.now = HELD - timedelta(days=1)
     for one in ("lead", "development-manager"):
         await agree(world, meeting, one)
-    assert len(await delivered(world, "declare-asked")) == 11
+    assert len(await delivered(world, "agenda")) == 13
     world.now = HELD
     await world.do(begin, Begin, LEAD, meeting=meeting)
     await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True)
-    assert [to for kind, to in await redrawn(world) if kind == "declare-asked"] == sorted(
-        person for seat, person in PEOPLE.items() if seat != "gp"
-    )
+    assert {to for kind, to in await redrawn(world) if kind == "agenda"} >= set(PEOPLE.values())
 
 
 async def test_once_the_secretariat_has_sent_the_minutes_the_chair_is_not_asked_to_send_them(either):

@@ -17,7 +17,7 @@ from tests.stories.over_time.not_held import mark_meetings_not_held
 from tests.stories.workspace import open_prepared_workspace, shown
 
 MEMBER = "AHP"
-MAX_MESSAGES = {MEMBER: 40, "LEAD": 100, "SECRETARY": 100}
+MAX_MESSAGES = {MEMBER: 46, "LEAD": 100, "SECRETARY": 100}
 """Messages of their own in a year; what the Lead and the secretary leave undone here, they are reminded of."""
 MEETINGS = tuple(date(2027, month, 11) for month in (1, 3, 5, 7, 9, 11))
 VOTES = tuple(date(2027, month, 8) for month in (2, 4, 6, 8))
@@ -138,7 +138,9 @@ async def test_nobody_gets_more_messages_a_year_than_they_can_read(room):
     heard = {who: firsts(room, who) for who in MAX_MESSAGES}
     lines = await read_timeline(room)
     kinds = Counter(line["kind"] for line in lines if line["to"]["id"] == f"U0{MEMBER}")
-    assert all(kinds[kind] >= len(MEETINGS) for kind in ("meeting-notice", "meeting-tomorrow", "minutes-draft"))
+    assert all(
+        kinds[kind] >= len(MEETINGS) for kind in ("meeting-notice", "agenda", "meeting-tomorrow", "minutes-draft")
+    )
     assert kinds["reminder"] >= len(VOTES)
     assert list_reminders_of_past_meetings(lines) == []
     totals = {who: told.total() - count_about_not_held(lines, who) for who, told in heard.items()}
