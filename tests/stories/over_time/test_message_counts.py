@@ -188,17 +188,17 @@ async def play_and_count(folder: Path) -> dict[str, Counter[str]]:
 
 def test_three_months_send_few_messages_and_every_request_arrives(tmp_path):
     counts = run_repeatably(0, play_and_count(tmp_path))
-    for reader, most in ((PROMPT, 12), (LEAD, 30), (EMAIL, 24)):
+    for reader, most in ((PROMPT, 12), (LATE, 13), (LEAD, 30), (SECRETARY, 17), (EMAIL, 22)):
         assert counts[reader].total() <= most, (reader, counts[reader])
 
     # A member is asked for each vote, and for each meeting to declare, to check their record and to check the minutes.
-    member = Counter({"reminder": 4, "meeting-tomorrow": 2, "write-up-receipt": 2, "minutes-draft": 2})
-    chair = Counter({"agenda-asked": 2, "ratification-notice": 2, "ratification-prompt": 2, "write-up-request": 1})
+    member = Counter({"reminder": 4, "meeting-tomorrow": 2, "write-up-receipt": 2, "minutes-draft": 2, "agenda": 2})
+    chair = Counter({"agenda-asked": 2, "ratification-notice": 2, "write-up-request": 1})
     requests = {
         PROMPT: member,
         LATE: member + Counter(reminder=1),  # The urgent vote's last call finds them yet to vote.
         LEAD: member + chair,
-        EMAIL: member + Counter({"reminder": 1, "result-notice": 4, "agenda": 2, "meeting-over": 2}),
+        EMAIL: member + Counter({"reminder": 1, "result-notice": 4, "meeting-over": 2}),
         SECRETARY: Counter({"ratification-prompt": 2, "minutes-ready": 2}),
         SIGNATORY: Counter({"signature-request": 3}),
         CHANNEL: Counter({"card": 4, "result": 4, "agenda": 2, "meeting-over": 2}),
@@ -206,6 +206,7 @@ def test_three_months_send_few_messages_and_every_request_arrives(tmp_path):
     assert {reader: missing for reader in requests if (missing := requests[reader] - counts[reader])} == {}
 
     assert counts[PROMPT] == member
+    assert counts[LEAD]["ratification-prompt"] == 0  # The notice offers to run the meeting when it is due to start.
     assert (counts[LEAD]["ratification-notice"], counts[LEAD]["chair-handed"]) == (2, 0)
     assert (counts[SECRETARY]["result-notice"], counts[SECRETARY]["other"]) == (4, 0)  # A file is "other".
     assert (counts[EMAIL]["result-notice"], counts[EMAIL]["minutes-approved"], counts[CHANNEL]["agenda"]) == (4, 0, 2)
