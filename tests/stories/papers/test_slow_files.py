@@ -51,7 +51,8 @@ def submit_slowly(workspace, monkeypatch):
     monkeypatch.setattr(uploaded_files, "_ACKNOWLEDGED_SECONDS", 0)
     for module in (earlier, founding, letterheads, vote_papers):
         monkeypatch.setattr(module, "WAIT_SECONDS", 0)
-    return submit
+    yield submit
+    answered.set()  # Otherwise a failed test would wait for the download for ever.
 
 
 async def test_a_slow_letterhead_is_refused_on_its_form_and_then_saved(workspace, submit_slowly):
@@ -84,7 +85,7 @@ async def test_a_question_for_a_closed_window_sends_the_wording_back(workspace, 
 @pytest.mark.parametrize("closes", [True, False])
 async def test_a_late_check_of_a_chairs_action_has_no_back_and_is_not_lost(workspace, submit_slowly, closes):
     await workspace.slack.command("U0LEAD", CHANNEL, "/quorate urgent")
-    typed = {"title": "Flood", "text": "That we close the hall.", "reason": "It is flooded."}
+    typed = {"title": "Flood", "text": "That we dry the hall.", "reason": "It is flooded.", "amount": "900"}
     expected = "Not finished" if closes else "without a vote?"
     await submit_slowly("Note.docx", make_word(), expected, who="U0LEAD", closes=closes, **typed)
     assert closes or workspace.slack.view("U0LEAD")["close"] == "Cancel"

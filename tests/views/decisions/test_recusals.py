@@ -110,7 +110,7 @@ def test_whoever_is_sent_because_of_a_conflict_is_told_of_it_and_can_declare_the
     brief = dataclasses.replace(brief, nominations=(accepted,), reader=acts)
     told, tapped = said("alternate-answered", brief, {"nomination": offer.id, "accepted": True})
     assert told[4].startswith("The member has an interest. If you share it,")
-    assert tapped == ALL
+    assert tapped == [*ALL[:4], "decision.needed", "away.open"]  # A deputy is offered no deputy or proxy.
 
 
 def test_a_member_with_a_conflict_is_not_told_to_vote_when_nobody_comes_instead():
