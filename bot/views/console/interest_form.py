@@ -56,7 +56,11 @@ def render_change(brief: MeetingBrief, words: Words, conflict: str) -> Block:
     if known is None:
         return render_declarer(brief, words)
     words = words.naming(brief.held)
-    items = [item for item in brief.items if item.item.kind in _DECLARABLE and is_listed(item.item)]
+    items = [
+        item
+        for item in brief.items
+        if item.item.id == known.item or (item.item.kind in _DECLARABLE and is_listed(item.item))
+    ]
     answers = [*list_choices("console-happened", _RULINGS, words), (NONE, words.say("correct-no-interest"), "")]
     happened = form.picked(
         Field(name="ruling", label=words.say("console-happened")), answers, entered=known.ruling or ""
