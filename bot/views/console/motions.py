@@ -221,8 +221,11 @@ def find_default_answers(console: Console, how: str, words: Words) -> dict[str, 
     others = {field["block_id"] for field in fields} - {"how", "class", "proposed_by", "seconded_by"}
     if _is_further_motion(item):
         others.discard("replaces")  # The question has another name when it needs an answer.
-    without_motions = replace(console, item=replace(item, put=()))  # Listing them is no reason for another screen.
-    if others or not decision_class or _render_warnings(without_motions, words):
+    # Neither earlier motions nor the numbers needed for other types of decision are a reason for another screen.
+    other_types = terms.classes.keys() - {decision_class, *(band.id for band in terms.bands)}
+    shortfalls = tuple(short for short in item.out_of_reach if short.decision_class not in other_types)
+    relevant = replace(console, item=replace(item, put=(), out_of_reach=shortfalls))
+    if others or not decision_class or _render_warnings(relevant, words):
         return None
     return {"how": how, "class": decision_class}
 
@@ -414,7 +417,7 @@ def describe_result(console: Console, words: Words) -> tuple[list[Block], list[s
         raise LookupError(console.step.decision)
     outcome, question = decision.outcome, render_own_rules(decision, words)
     steps, figures = NextSteps(decision, outcome, words), describe_figures(decision, outcome, words)
-    cost = words.money(decision.amount_pence) if decision.amount_pence and outcome.unchecked_rules else ""
+    cost = words.money(decision.amount_pence) if decision.amount_pence else ""
     lines = [strong(get_headline(decision, outcome, words).text), join_facts(cost, figures) if cost else figures]
     lines += [*list_notes(decision, outcome, words), steps.get_instruction() if question else ""]
     return [render_quote(decision.text), section(*lines), *question], [] if question else steps.list_lines()
