@@ -80,6 +80,7 @@ _UNDONE = {
     # Meetings.
     "start_meeting > save_corrections": "test_undoing.py::test_attendance_is_corrected_however_it_was_entered[start]",
     "note_everybody > save_corrections": "test_undoing.py::test_attendance_is_corrected_however_it_was_entered[everybody]",
+    "correct_ticks > correct_ticks": "corrections/test_own_entries.py::test_two_names_are_swapped_without_losing_the_quorum",
     "save_attendance > save_attendance": "corrections/test_own_entries.py::test_a_tick_is_undone_by_giving_apologies",
     "change_recorded_interest > record_interest": "corrections/test_own_entries.py::test_an_interest_that_was_removed_can_be_recorded_again",
     "note_others > save_corrections": "test_undoing.py::test_attendance_is_corrected_however_it_was_entered[others]",

@@ -16,11 +16,12 @@ from bot.handlers.core.meeting_answers import (
 )
 from bot.handlers.core.stored_minutes import backdate_arrivals_and_store
 from bot.handlers.core.typed_people import describe_typed_address, run_for_person
-from bot.handlers.meetings.correcting import open_entry
+from bot.handlers.meetings.correcting import open_entry, respond_to_draft
+from bot.services.common.refusals import refuse_unknown
 from bot.services.console.reading import read_console
 from bot.services.console.steps import Stage
 from bot.services.corrections.late_entries import BackdateArrivals
-from bot.services.corrections.mistaken_ticks import save_attendance
+from bot.services.corrections.mistaken_ticks import CorrectTicks, correct_ticks, save_attendance
 from bot.services.meetings.attendance import NoteActing, Noted, NoteOthers, note_acting
 from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.everybody import NobodyDeclares, NoteEverybody, nobody_declares, note_everybody
@@ -32,6 +33,7 @@ from bot.views.components import pages
 from bot.views.console.parts import name_person
 from bot.views.meetings import attendance as views
 from bot.views.meetings.attendance import APOLOGIES, ARRIVING, DEPARTURE, DEPUTY, FROM_START, HERE, NEVER_THERE
+from storage.facts import PresenceState
 
 
 def _make_people_form_opener(render: Callable[[NamedMeeting, Words], Mapping[str, Any]], to: str) -> Handler:
@@ -64,6 +66,11 @@ async def note_attendance(desk: HandlerContext, tap: Interaction) -> Answer:
         words = await desk.words(tap)
         error = words.say("attendance-both", names=words.listing(names))
         return {"response_action": "errors", "errors": {APOLOGIES: error}}
+    if tap.entered(views.WHY) == views.WAS_WRONG:
+        states = dict.fromkeys((was_present - present) | (was_away - away), PresenceState.EXPECTED)
+        states |= dict.fromkeys(away - was_away, PresenceState.APOLOGIES)
+        states |= dict.fromkeys(present - was_present, PresenceState.PRESENT)
+        return await _correct_lists(desk, tap, states)
     seats = {seat.removeprefix(DEPUTY): "left" for seat in was_present - present}
     seats |= dict.fromkeys(was_away - away, "expected") | dict.fromkeys(away - was_away, "apologies")
     arriving = {value for value in present if value.startswith(ARRIVING)}
@@ -92,6 +99,16 @@ async def note_attendance(desk: HandlerContext, tap: Interaction) -> Answer:
         await refresh_parent_modal(desk, tap, words.say(done))
         return {"response_action": "update", "view": views.ask_departures(tap.value, unclear, words)}
     return await respond_to_meeting_form(desk, tap, result, done)
+
+
+async def _correct_lists(desk: HandlerContext, tap: Interaction, states: Mapping[str, PresenceState]) -> Answer:
+    meeting = await desk.read(named_meeting, MeetingQuery(act=tap.act, meeting=tap.value, reader=tap.act.person))
+    attenders = views.map_attenders(meeting) if meeting else {}
+    if not states.keys() <= attenders.keys():
+        return await respond_to_draft(desk, tap, refuse_unknown("step-changed"), tap.value)
+    ticks = tuple((*attenders[value], state) for value, state in sorted(states.items()))
+    result = await desk.run(correct_ticks, CorrectTicks(act=tap.act, meeting=tap.value, ticks=ticks))
+    return await respond_to_draft(desk, tap, result, tap.value)
 
 
 async def open_correction(desk: HandlerContext, tap: Interaction) -> Answer:

@@ -39,6 +39,8 @@ from storage.facts.record_corrections import (
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
+    from collections.abc import Sequence
+
     from bot.services.minutes.stored import StoreCopies
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.facts import Act, Meeting
@@ -162,6 +164,19 @@ def store_draft(
     if not errors and put_slip_right(tx, meeting, list_drafts(tx, held.id, tx.act.person)):
         return Drafted(meeting=held.id, is_saved=True)
     return _report(tx, held.id, refresh_drafts(tx, held))
+
+
+def store_drafts(tx: Transaction, meeting: MeetingFacts, changes: Sequence[Change]) -> Drafted | Refusal | FieldErrors:
+    """Store several checked changes, which are a slip together or not at all."""
+    held = meeting.meeting
+    earlier = {get_subject(draft.change): draft for draft in list_drafts(tx, held.id, tx.act.person)}
+    if len({*earlier, *map(get_subject, changes)}) + len(list_waiting(tx, held.id)) > MAX_CHANGES:
+        return refuse_at(tx, "minutes-noting", not_met(meeting.terms, "corrections-too-many", "minutes"), meeting)
+    for change in changes[:-1]:
+        if replaced := earlier.get(get_subject(change)):
+            tx.delete_draft_correction(replaced.id)
+        tx.add_record_correction(build_draft(tx, held, change))
+    return store_draft(tx, meeting, changes[-1], {})
 
 
 def build_draft(tx: Transaction, meeting: Meeting, change: Change) -> RecordCorrection:

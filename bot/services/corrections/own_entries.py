@@ -106,11 +106,14 @@ def _follow_interest(tx: Transaction, change: InterestChange, *, is_slip: bool) 
 
 
 def _include_in_declarations(tx: Transaction, meeting: MeetingFacts, people: set[str]) -> None:
-    """If everyone else present was recorded as having answered on declarations, that covered these people too."""
+    """If everyone else who was there for the declarations was recorded as answering, that covered these people too."""
     ident, item = meeting.meeting.id, declarations_item(tx, meeting)
-    seats = (meeting.there.keys() & meeting.holders.keys()) - answered_seats(tx, meeting)
-    silent = {seat: meeting.there[seat] for seat in sorted(seats)}
-    if item is None or item.state is not ItemState.DONE or not silent or not people.issuperset(silent.values()):
+    if item is None or item.state is not ItemState.DONE:
+        return
+    there = tx.present_seats(ident, until=item.settled_at)
+    seats = (there.keys() & meeting.holders.keys()) - answered_seats(tx, meeting)
+    silent = {seat: there[seat] for seat in sorted(seats)}
+    if not silent or not people.issuperset(silent.values()):
         return
     for seat, person in silent.items():
         tx.add_nothing_declared(

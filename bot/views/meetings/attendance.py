@@ -34,6 +34,7 @@ ARRIVING = "arriving."
 DEPARTURE = "departure."
 """The prefix of a field that asks whether someone left or was never there."""
 MAX_DEPARTURES = 90
+WHY, WAS_WRONG = "why", "wrong"
 
 
 def invite(brief: MeetingBrief, words: Words) -> list[Block]:
@@ -75,18 +76,34 @@ def attendance(call: NamedMeeting, words: Words) -> Block:
 
 
 def _offer_correction(call: NamedMeeting, everyone: list[tuple[str, str]], words: Words) -> list[Block]:
-    """Choosing someone opens the correction of their attendance. `everyone` has the options of the Present list."""
+    """Ask whether the lists were wrong, and offer one person's correction. `everyone` has the options of Present."""
     brief = call.brief
     if brief.sitting.state != "sitting" or not everyone:
         return []
-    keys = {place: make_attender_key(place, who) for place, who in {**brief.holders, **brief.attendees}.items() if who}
-    keys |= {f"{ARRIVING}{seat}:{who}": make_attender_key(seat, who) for seat, who in call.awaited_deputies}
-    for entry in brief.presences:
-        value = DEPUTY + entry.seat if entry.seat else guest_key(entry.person)
-        keys[value] = make_attender_key(entry.seat, entry.person)
+    keys = {value: make_attender_key(*attender) for value, attender in map_attenders(call).items()}
     choices = {f"{brief.meeting.id} attendance {keys[value]}": name for value, name in everyone}
     field = form.question("mistake", "attendance-mistake", words, optional=True, action="meeting.mistake")
-    return [form.chosen(field, choices.items(), at_once=True)]
+    reasons = [
+        ("moved", words.say("attendance-moved"), words.say("attendance-moved.hint")),
+        (WAS_WRONG, words.say("attendance-wrong"), words.say("attendance-wrong.hint")),
+    ]
+    return [
+        form.picked(Field(name=WHY, label=words.say("attendance-why")), reasons, entered="moved"),
+        form.chosen(field, choices.items(), at_once=True),
+    ]
+
+
+def map_attenders(call: NamedMeeting) -> dict[str, tuple[str, str]]:
+    """Return the seat and the person that each option in the attendance lists stands for."""
+    brief = call.brief
+    attenders = {place: (place, who) for place, who in {**brief.holders, **brief.attendees}.items() if who}
+    attenders |= {f"{ARRIVING}{seat}:{who}": (seat, who) for seat, who in call.awaited_deputies}
+    for entry in brief.presences:
+        if not entry.seat:
+            attenders[guest_key(entry.person)] = ("", entry.person)
+        elif entry.state == "acting":
+            attenders[DEPUTY + entry.seat] = (entry.seat, entry.person)
+    return attenders
 
 
 def make_attender_key(seat: str, who: str) -> str:

@@ -13,8 +13,9 @@ from bot.services.common.write_ups import MAX_HOLD
 from bot.services.conflicts.on_items import DeclareOnItem, declare_on_item
 from bot.services.conflicts.recording import RecordInterest, record_interest
 from bot.services.corrections.interest_changes import ChangeRecordedInterest, change_recorded_interest
-from bot.services.corrections.mistaken_ticks import save_attendance
+from bot.services.corrections.mistaken_ticks import CorrectTicks, correct_ticks, save_attendance
 from bot.services.meetings.attendance import NoteOthers, note_others
+from storage.facts import PresenceState
 from tests.services.conflicts.denying import hands
 from tests.services.corrections.correcting import (
     LEAD,
@@ -26,7 +27,7 @@ from tests.services.corrections.correcting import (
     was_there,
 )
 from tests.services.meeting_world import close, here, put
-from tests.services.meetings.proxy_world import OTHERS, count_hands, plan, start
+from tests.services.meetings.proxy_world import OTHERS, agree, count_hands, plan, start
 from tests.services.secrecy.months import accepted
 from tests.services.world import PEOPLE, SECRETARY
 from tests.services.write_up_world import audit, finish_meeting
@@ -124,3 +125,31 @@ async def test_an_interest_that_was_removed_can_be_recorded_again(world):
     await remove(world, item, await record(world, item))
     await record(world, item)
     assert await get_count(world, await count_hands(world, meeting, item)) == ("carried", 9, 0)
+
+
+async def swap(world, meeting, absent, present):
+    ticks = ((absent, PEOPLE[absent], PresenceState.EXPECTED), (present, PEOPLE[present], PresenceState.PRESENT))
+    return accepted(await world.do(correct_ticks, CorrectTicks, SECRETARY, meeting=meeting, ticks=ticks))
+
+
+async def test_two_names_are_swapped_without_losing_the_quorum(world, tmp_path):
+    meeting, item, _ = await plan(world)
+    await start(world, meeting, 1)
+    seats = dict.fromkeys(("gp", "pharmacy", "optometry", "ahp", "development-manager"), "present")
+    accepted(await world.do(note_others, NoteOthers, SECRETARY, meeting=meeting, seats=seats))
+    world.now += timedelta(minutes=1)
+    motion = accepted(await agree(world, meeting, item)).decision
+    for absent, present in (("ahp", "nursing"), ("nursing", "ahp")):
+        assert (await swap(world, meeting, absent, present)).is_saved
+        assert (await world.look(lambda tx: tx.present_seats(meeting))).keys() & {absent, present} == {present}
+        assert (await get_count(world, motion))[0] == "carried"
+    assert len(await world.look(lambda tx: tx.matter_items(tx.item(item).matter))) == 1
+    assert not await audit(world, tmp_path)
+
+
+async def test_a_swap_after_the_result_was_sent_needs_a_reason(world):
+    meeting, item, _ = await begin(world)
+    accepted(await agree(world, meeting, item))
+    world.now += MAX_HOLD
+    assert not (await swap(world, meeting, SEAT, "nursing")).is_saved
+    assert (await world.look(lambda tx: tx.present_seats(meeting))).keys() & {SEAT, "nursing"} == {SEAT}

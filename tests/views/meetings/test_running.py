@@ -23,7 +23,7 @@ from tests.views.reading import buttons, read
 
 
 def test_who_is_here_is_one_list_by_name_in_the_order_of_the_terms_with_those_noted_ticked():
-    *_, here, away, never = attendance(NamedMeeting(brief=brief(), names=NAMES), SAY)["blocks"]
+    *_, here, away, why, earlier = attendance(NamedMeeting(brief=brief(), names=NAMES), SAY)["blocks"]
     deputy, *members = [(one["value"], one["text"]["text"]) for one in here["element"]["options"]]
     assert deputy == ("acting.medicines", "Ffion Morris (deputy), Medicines Management representative")
     assert members[:2] == [
@@ -34,9 +34,9 @@ def test_who_is_here_is_one_list_by_name_in_the_order_of_the_terms_with_those_no
     assert {one["value"] for one in here["element"]["initial_options"]} == {*THERE, "acting.medicines"}
     assert [one["value"] for one in away["element"]["initial_options"]] == ["third-sector"]
     assert "medicines" not in {one["value"] for one in away["element"]["options"]}  # that would send the deputy away
-    assert {one["value"] for one in never["element"]["options"]} >= {*THERE, "acting.medicines"}
-    assert "third-sector" not in {one["value"] for one in never["element"]["options"]}
-    assert "initial_options" not in never["element"]
+    assert why["element"]["initial_option"]["text"]["text"] == "Someone arrived or left"
+    assert [row["text"] for row in earlier["element"]["options"]] == [row["text"] for row in here["element"]["options"]]
+    assert "initial_option" not in earlier["element"]
 
 
 def test_of_a_meeting_whose_day_has_passed_nobody_says_that_it_has_not_begun_yet():

@@ -1,0 +1,88 @@
+"""Slips in a write-up of a cluster meeting that 7 of its 12 members attended."""
+
+from __future__ import annotations
+
+from datetime import UTC, timedelta
+from unittest.mock import AsyncMock, patch
+
+import pytest
+
+from bot.delivery import outbox
+from tests.databases import sqlite_url
+from tests.stories.workspace import open_workspace
+from tests.write_ups.meetings.committees import (
+    ANN,
+    CLUSTER,
+    CLUSTER_FILL,
+    CLUSTER_SEATS,
+    DAN,
+    EVE,
+    FAY,
+    GUS,
+    fill_seats,
+)
+from tests.write_ups.meetings.playing import DELAY, Committee, Story
+from tests.write_ups.models import STARTS, close, read_record
+
+pytestmark = pytest.mark.e2e
+SIX = ("lead", "gp", "pharmacy", "dental", "optometry", "development-manager")
+
+
+@pytest.fixture
+async def write_up(tmp_path):
+    """The dentist has left the room for Rooms, which leaves a bare quorum. No one else declared an interest."""
+    about = {"name": "Sampleton", "terms": CLUSTER, "fill": CLUSTER_FILL, "seats": fill_seats(CLUSTER_SEATS)}
+    about |= {"caller": ANN, "has_signatory": True}
+    story = Story(**about, starts=STARTS, agenda=("Rooms", "Rota"), enter=AsyncMock(), events=())
+    begins = (STARTS - timedelta(weeks=4)).astimezone(UTC)
+    with patch.object(outbox.Delivery, "run", AsyncMock()), patch("bot.app.list_jobs", return_value=[]):
+        async with open_workspace(sqlite_url(tmp_path), story=False, begins=begins) as workspace:
+            cluster = Committee(workspace, story)
+            await cluster.prepare(is_late=True)
+            await cluster.move_to(STARTS + DELAY)
+            screen = cluster.open_screen()
+            screen.uses_agenda = True
+            await screen.start(*SIX, "ahp")
+            await screen.tap_row("Rooms", "Record interest")
+            await screen.submit(member=DAN, kind="Personal", nature="Works there", ruling="Left the room")
+            await screen.add_decision("Rooms", "That the clinic move upstairs.")
+            await screen.submit(interests="none")
+            await screen.submit(how="agreed")
+            yield cluster, screen
+
+
+async def test_swapping_two_names_leaves_no_trace(write_up):
+    cluster, screen = write_up
+    item = await cluster.find_item("Rooms")
+    listed = await cluster.read(lambda tx: tx.matter_items(tx.item(item).matter))
+    assert "Entry changed." in await screen.fill_in("meeting.attendance", present=[*SIX, "nursing"], why="wrong")
+    await close(screen, untouched="Dealt with", confirmed="yes")
+    minutes = (await read_record(cluster)).part_one
+    assert f"Absent: {GUS}" in minutes
+    assert (minutes.count(FAY), minutes.count(GUS)) == (1, 1)
+    assert len(await cluster.read(lambda tx: tx.matter_items(tx.item(item).matter))) == len(listed), (
+        "it was carried forward"
+    )
+
+
+async def test_a_late_arrival_does_not_expose_a_slip_in_an_interest(write_up):
+    cluster, screen = write_up
+    await screen.fill_in("meeting.attendance", present=[*SIX, "ahp", "nursing"])
+    await screen.tap_row("Rooms", "Record interest")
+    await screen.press_row("Rooms")
+    await screen.submit(member=EVE)
+    await close(screen, untouched="Dealt with", confirmed="yes")
+    minutes = (await read_record(cluster)).part_one
+    assert minutes.count(DAN) == 1
+    assert f"No declaration was received from {FAY}." in minutes
+
+
+async def test_only_spending_stops_at_the_warning_about_spending_and_its_result_shows_the_cost(write_up):
+    _, screen = write_up
+    await screen.add_decision("Rota", "That the rota be kept.")
+    assert "Decision recorded." in screen.text
+    await screen.add_decision("Rota", "That a locum be hired.", amount="900")
+    assert "needs 9 in favour" in screen.text
+    await screen.submit()
+    await screen.tap_row("Rota", "Open")
+    assert "£900 · Agreed" in screen.text
