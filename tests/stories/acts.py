@@ -110,7 +110,10 @@ async def _tap(window: Window, step: Step) -> None:
     if step.row:
         row = place.locator("[data-block]").filter(has_text=step.row)
         place = row.or_(row.locator("xpath=following-sibling::*[1][contains(@class, 'block-actions')]"))
-    if step.picks:
+    radio = place.get_by_role("radio", name=step.picks, exact=True)
+    if step.picks and await radio.count():
+        await radio.check()
+    elif step.picks:
         select = place.locator(f'select[data-action-id="{step.taps}"]').first
         label = await select.locator("option", has_text=step.picks).first.inner_text()
         await select.select_option(label=label)

@@ -12,10 +12,12 @@ from bot.services.decisions.reminding import RemindNow, remind_now
 from bot.services.decisions.vote_reminders import reminder_times
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.record.urgency import is_signature_urgent, is_urgent
+from bot.services.reminders.notices import ChooseNotices, Way, WayQuery, choose_notices, way_of
 from bot.services.reminders.reminders import owed_now
 from bot.text import words
 from bot.views.duties.naming import format_due
 from bot.views.emails import write_text
+from storage.facts import Notices
 from tests.services.conflicts.test_conflicts import declare
 from tests.services.inbox import Inbox
 from tests.services.participation.routes import name_deputy
@@ -207,3 +209,12 @@ async def test_an_urgent_vote_does_not_shorten_the_time_for_a_veto(world):
     terms, decision = await world.look(lambda tx: (tx.terms_on(tx.decision(ident)), tx.decision(ident)))
     assert is_signature_urgent(terms, decision)
     assert not is_signature_urgent(terms, replace(decision, veto_until=london(12, 2, 14)))
+
+
+async def test_the_requests_for_an_overnight_vote_wait_for_neither_the_morning_nor_a_digest(world):
+    world.now = london(11, 24, 18, 5)
+    await world.do(choose_notices, ChooseNotices, LAST, notices=Notices.DIGEST)
+    decision = await world.opened(date="2026-11-25", time="14:00")
+    due = await world.store.claim(100, world.now, 60)
+    assert {message.to for message in due if message.kind == "reminder"} == set(PEOPLE.values())
+    assert await world.ask(way_of, WayQuery, LAST, kind="reminder", body=world.body, decision=decision) is Way.SENT
