@@ -62,7 +62,7 @@
     - {with_history: true, fills: {minutes: approved}, by: [U0LEAD]}
 - who: U0LEAD
   place: C0CLUSTER
-  words: "Everyone is present, with no interests to declare. Choose Ratified by consensus, then Record outcome."
+  words: "Everyone is present, with no interests to declare. Choose Ratified without a count, then Record outcome."
   until: {user: U0LEAD, place: C0CLUSTER, says: "Carried and final"}
 - with_history: true
   who: U0LEAD

@@ -89,7 +89,7 @@ async def test_spending_goes_from_vote_to_signature_to_ratification(story):
 
     chair = await start_meeting(story, "cluster", LEAD, CHANNEL)
     await chair.go_to("For ratification")
-    await story.do(chair.submit(ratification="Ratified by consensus"))
+    await story.do(chair.submit(ratification="Ratified without a count"))
     assert "Carried and final · £6,000" in await story.read_result(SECOND)
     await story.do(chair.close_meeting(confirmed="yes"))
     await story.wait(days=1)

@@ -250,7 +250,7 @@ async def test_consensus_is_offered_only_if_it_would_ratify(world, present, is_o
     console = await world.ask(read_console, MeetingQuery, LEAD, meeting=meeting)
     shown = json.dumps(render_console(console, EN))
     assert (console.step.decision, "Take a vote" in shown) == (decision, True)
-    assert ("Ratified by consensus" in shown, "Too few here" in shown) == (is_offered, not is_offered)
+    assert ("Ratified without a count" in shown, "Too few here" in shown) == (is_offered, not is_offered)
 
 
 async def rule_lead_out_of_ratification(world):

@@ -119,7 +119,7 @@ async def _ratify(demo, window):
     prompt = await window.sees(TITLE, "Did the meeting on")
     await window.picture("ratification-asked")
     await window.tap(prompt, "ratification.record")
-    await window.dialog.get_by_label("Ratified by consensus").check()
+    await window.dialog.get_by_label("Ratified without a count").check()
     await window.dialog.get_by_role("checkbox").first.check()
     await window.send()
     await expect(window.field("present").first).to_contain_text("6 were needed for a quorum")

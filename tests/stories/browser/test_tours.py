@@ -156,8 +156,8 @@ async def test_after_the_first_steps_every_tour_can_be_taken_in_reverse_and_agai
     await page.locator("[data-role=confirm]").click()
     for label in ("Act as Carys Llewellyn", "Start the meeting"):
         await act.get_by_text(label).click()
-    await expect(visitor.dialog.locator(".dialog-guide")).to_contain_text("Choose Ratified by consensus")
-    await visitor.dialog.locator("label").get_by_text("Ratified by consensus").click()
+    await expect(visitor.dialog.locator(".dialog-guide")).to_contain_text("Choose Ratified without a count")
+    await visitor.dialog.locator("label").get_by_text("Ratified without a count").click()
     await visitor.send()
     await expect(visitor.dialog.locator(".dialog-guide")).to_contain_text("Try a short tour next. Close this window")
     await visitor.close()

@@ -68,7 +68,7 @@ async def test_a_vote_that_falls_short_is_recorded_as_a_refusal_with_its_votes(w
     await workspace.told("U0NURSING", "present but not voting")
 
 
-@pytest.mark.parametrize(("outcome", "ratified"), [("Ratified by consensus", True), ("Not ratified", False)])
+@pytest.mark.parametrize(("outcome", "ratified"), [("Ratified without a count", True), ("Not ratified", False)])
 async def test_an_outcome_without_a_vote_takes_two_taps_and_records_no_votes(workspace, chair, outcome, ratified):
     await chair.submit(ratification=outcome)
     answer = await read_answer(workspace)
@@ -103,7 +103,7 @@ async def test_the_same_hands_give_a_ratification_and_a_motion_the_same_result(w
 async def test_a_mistaken_answer_is_changed_where_it_was_entered(workspace, chair, is_written_up):
     if is_written_up:
         await workspace.move(seconds=2 * 24 * 3600)
-    await chair.submit(ratification="Ratified by consensus")
+    await chair.submit(ratification="Ratified without a count")
     if is_written_up:
         chair.uses_agenda = True
         await chair.press("console.rows")

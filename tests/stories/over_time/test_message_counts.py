@@ -107,7 +107,7 @@ class Quarter:
             await screen.submit(minutes="approved")
         await screen.go_to("For ratification")
         for _ in range(2):
-            await screen.submit(ratification="Ratified by consensus")
+            await screen.submit(ratification="Ratified without a count")
             await self.steps.settle()
         for title in items:
             await screen.go_to(title)
