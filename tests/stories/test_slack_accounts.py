@@ -9,9 +9,9 @@ import pytest
 from bot.slack_simulator.errors import DeskError
 from bot.slack_simulator.workspace.manifest import read_manifest
 from bot.slack_simulator.workspace.state import Person
-from tests.stories.body_set_up import shown, workspace
+from tests.stories.body_set_up import shown, start_setup, workspace
 from tests.stories.forms import read_store
-from tests.stories.test_setup_pages import DATES, USER, start
+from tests.stories.test_setup_pages import DATES, USER
 
 __all__ = ["workspace"]
 
@@ -34,7 +34,7 @@ async def test_set_up_refuses_partners_of_whom_slack_has_said_nothing_and_takes_
     for partner in ("U0PARTNER1", "U0PARTNER2", "U0PARTNER3"):
         add_silently(workspace, partner, kind="stranger", team="T0PARTNER")
     add_silently(workspace, "U0NEWGUEST", kind="guest")
-    await start(workspace, "cluster")
+    await start_setup(workspace, "cluster")
     await slack.submit(USER, DATES)
     await workspace.slack.submit(USER, {})
     assert shown(workspace, USER)[0] == "setup.people"

@@ -80,6 +80,8 @@ _UNDONE = {
     # Meetings.
     "start_meeting > save_corrections": "test_undoing.py::test_attendance_is_corrected_however_it_was_entered[start]",
     "note_everybody > save_corrections": "test_undoing.py::test_attendance_is_corrected_however_it_was_entered[everybody]",
+    "enter_again > enter_again": "tests/write_ups/test_changed_decisions.py::test_the_minutes_are_the_same_as_without_the_slips",
+    "remove_motion go_back_to_motion > put_or_note": "tests/write_ups/test_changed_decisions.py::test_the_minutes_are_the_same_as_without_the_slips",
     "correct_ticks > correct_ticks": "corrections/test_own_entries.py::test_two_names_are_swapped_without_losing_the_quorum",
     "save_attendance > save_attendance": "corrections/test_own_entries.py::test_a_tick_is_undone_by_giving_apologies",
     "change_recorded_interest > record_interest": "corrections/test_own_entries.py::test_an_interest_that_was_removed_can_be_recorded_again",
@@ -196,7 +198,7 @@ CONFIRMED: dict[str, dict[str, str | Shown | None]] = {
 
 OTHERS = {
     "They only run another act, or are part of one": """
-        put_or_note
+        put_or_note refuse_change
         take_step start_proposal call_drafted_meeting run_for_new_person count_doubts store_minutes store_earlier_minutes
     """,
     "Drafts and requests, which take effect only through another act": """

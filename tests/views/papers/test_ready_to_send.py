@@ -53,7 +53,7 @@ def test_the_summary_names_every_item_but_the_first_layout_is_unchanged():
 def test_a_quorum_that_is_not_a_count_of_the_names_gives_both_figures():
     brief = at.closed()
     stays = tuple(replace(stay, person=brief.holders[stay.seat]) for stay in brief.attendance.stays)
-    brief = replace(brief, attendance=replace(brief.attendance, stays=stays))
+    brief = replace(brief, minuted=replace(brief.minuted, attendance=replace(brief.attendance, stays=stays)))
     names = sum(stay.seat in brief.terms.seat_ids for stay in brief.attendance.stays)
     brief = replace(brief, quorum=brief.quorum._replace(met=True, present=names + 1, needed=6))
     assert f"({names} present, counting as {names + 1} towards the quorum; 6 required)." in said_in(
