@@ -66,18 +66,19 @@ def act_owed(terms: Terms, facts: DecisionFacts) -> str:
 def owing(terms: Terms, facts: DecisionFacts) -> tuple[tuple[str, str], ...]:
     """Return (seat, person) for each voting seat that has not voted, has no proxy and is not recused.
 
-    At a meeting, those present are listed until it ends. A seat is left out if its organisation has already voted.
+    At a meeting, those present are listed until it ends, even if they had given a proxy. A seat is left out if its
+    organisation has already voted.
     """
     if facts.discussing or facts.needs_no_vote or facts.unnamed:
         return ()
-    settled = facts.responded | facts.recused | {proxy.grantor for proxy in _list_usable_proxies(facts)}
-    settled |= spoken_for(terms, facts)
+    settled = facts.responded | facts.recused | spoken_for(terms, facts)
     if facts.room is not None:
         settled |= find_voteless_present(terms, facts)
         there = {} if facts.room.agreed or facts.room.has_dispersed else facts.room.there
         return tuple(
             (s, p) for s, p in there.items() if s in terms.voters and s not in settled and p not in facts.unconfirmed
         )
+    settled |= {proxy.grantor for proxy in _list_usable_proxies(facts)}
     settled |= facts.lapses.voteless.keys() | find_seats_voted_elsewhere(facts)
     alternates = {} if are_deputies_voteless(terms) else facts.alternates
     over = find_seats_over_limit(terms, facts)

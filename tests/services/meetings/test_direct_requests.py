@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+import pytest
+
 from bot.rules.facts.record import Ruling
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.common import crowds
 from bot.services.conflicts.on_items import RuleOnItem, rule_on_item
 from bot.services.console.commands import SetProgress, Stage, set_progress
+from bot.services.meetings.attendance import NoteOthers, note_others
 from tests.services.alternates.test_acting_here import acts
 from tests.services.inbox import Inbox
 from tests.services.meeting_world import LEAD, SEVEN, agree, called, gathered, here, matters, put
@@ -61,6 +64,20 @@ async def test_members_with_an_interest_or_a_proxy_vote_are_not_asked(world):
     await start(world, meeting, 10)
     accepted(await put(world, meeting))
     assert await list_asked(world) == sorted(PEOPLE[seat] for seat in ("lead", *OTHERS) if seat != "pharmacy")
+
+
+@pytest.mark.parametrize("is_late", [False, True])
+async def test_a_member_who_gave_a_proxy_but_is_marked_present_is_asked(world, is_late):
+    meeting, item, _ = await plan(world)
+    accepted(await instruct(world, meeting, {item: "against"}))
+    await start(world, meeting, 10)
+    if is_late:
+        accepted(await put(world, meeting))
+    accepted(await world.do(note_others, NoteOthers, LEAD, meeting=meeting, seats={"dental": "present"}))
+    if not is_late:
+        accepted(await put(world, meeting))
+    assert (await list_asked(world)).count(PEOPLE["dental"]) == 1
+    assert "vote.for" in await Inbox(world, "reminder").actions(PEOPLE["dental"])
 
 
 async def test_a_very_large_committee_uses_the_channel(world, monkeypatch):
