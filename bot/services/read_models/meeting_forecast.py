@@ -38,12 +38,12 @@ def forecast_meeting(
     if meeting.sitting.state is not SittingState.CALLED or dispersed(meeting.terms, meeting.meeting, tx.now()):
         return None
     return MeetingForecast(
-        quorum=_forecast_quorum(tx, meeting, absent) if absent else None,
+        quorum=forecast_quorum(tx, meeting, absent) if absent else None,
         proxy_items=frozenset(_list_proxy_items(tx, meeting, items)),
     )
 
 
-def _forecast_quorum(tx: Transaction, meeting: MeetingFacts, absent: Mapping[str, Absent]) -> Quorum:
+def forecast_quorum(tx: Transaction, meeting: MeetingFacts, absent: Mapping[str, Absent]) -> Quorum:
     away = {meeting.holders[seat] for seat in absent}
     members = {person for person in meeting.holders.values() if person and person not in away}
     there = {seat: person for person in sorted(members) for seat in meeting.seats_of(person)[:1]}

@@ -40,7 +40,7 @@ from bot.services.record.urgency import compute_last_call
 from bot.services.reminders.calendar_invitations import has_outdated_invitations
 from bot.services.reminders.redrawn_digests import told_changes
 from bot.services.reminders.reminders import owed_now, reminders_coming
-from bot.services.reminders.tomorrow import mornings_before
+from bot.services.reminders.tomorrow import list_unwarned_officers, mornings_before
 from bot.services.votes.calling import needs_vote_called
 from storage.facts import Act, DecisionState
 
@@ -102,7 +102,7 @@ class Look:
     guests: bool
     """Add guests to the body's channel, or remove them."""
     meetings: bool
-    """Send the notices due on the last working day before a meeting."""
+    """Send the notices due on the last working day before a meeting, or warn that its quorum was lost since."""
     settled: tuple[str, ...]
     """Ended decisions that no longer wait for anything."""
     next: datetime
@@ -174,7 +174,11 @@ def find_due_work(tx: Transaction, query: LookAt) -> Look | None:
         duties=reminders.due,
         told=bool(digest_changes.lines),
         guests=guests_due(tx, SettleGuests(act=act, body=body.id)),
-        meetings=any((since or now) < at <= now for at, _ in mornings_before(tx, body, now)),
+        meetings=any(
+            (since or now) < at or list_unwarned_officers(tx, meeting)
+            for at, meeting in mornings_before(tx, body, now)
+            if at <= now
+        ),
         settled=tuple(decision.id for decision in tx.unsettled(body.id) if is_settled(tx, decision)),
         next=min(at for at in check_times if at is not None and at > now),
     )

@@ -21,7 +21,7 @@ def describe_forecast(brief: MeetingBrief, words: Words) -> list[str]:
     if brief.forecast is None:
         return []
     lines = (
-        _describe_quorum(brief.forecast.quorum, words),
+        describe_quorum(brief.forecast.quorum, words),
         _describe_proxy_votes(brief, brief.forecast.proxy_items, words),
     )
     return [line for line in lines if line]
@@ -31,7 +31,7 @@ def render_forecast(brief: MeetingBrief, words: Words) -> list[Block]:
     return [rich(paragraph(line)) for line in describe_forecast(brief, words)]
 
 
-def _describe_quorum(quorum: Quorum | None, words: Words) -> str:
+def describe_quorum(quorum: Quorum | None, words: Words) -> str:
     if quorum is None or quorum.met is None:
         return ""
     if quorum.met:

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.views.components.blocks import Message, actions, bullets, button, header, menu, message, paragraph, rich
 from bot.views.components.cover import describe_not_covered
 from bot.views.meetings.declarations import asked_to_declare
-from bot.views.meetings.forecast import describe_forecast, render_forecast
+from bot.views.meetings.forecast import describe_forecast, describe_quorum, render_forecast
 from bot.views.meetings.items import listed_title
 from bot.views.meetings.meeting import coming, heading, render_buttons, render_facts, render_message, state_of, where
 
@@ -28,6 +28,9 @@ def tomorrow(brief: MeetingBrief, _data: Data, words: Words) -> Message | None:
     headline, name, place = words.say("tomorrow-headline"), heading(brief, words), where(brief, words)
     status, replies = coming(brief, words)
     agenda = button("agenda.show", words.say("button-agenda"), brief.meeting.id)
+    if _data.get("is_warning"):
+        quorum = describe_quorum(brief.forecast.quorum, words) if brief.forecast else ""
+        return render_message(brief, words, headline, [quorum], [agenda])
     absences = (absent for seat, absent in brief.around.absent.items() if brief.reader and seat in brief.reader.seats)
     awaited = [absent.awaited for absent in absences if absent.awaited and brief.now < brief.meeting.held_at]
     warnings = [describe_not_covered(request, brief.names, words) for request in awaited]
