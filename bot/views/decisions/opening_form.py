@@ -107,6 +107,8 @@ def _render_intro(brief: OpeningBrief, form_of: str, words: Words, *, is_new: bo
 
 
 def _choose_title(brief: OpeningBrief, form_of: str, values: Values, words: Words) -> str:
+    if form_of == "opening" and HOURS in values:
+        return words.say("new-urgent")
     is_rescinding = form_of == "again" and values.get(RELATION) == RESCINDS
     return words.say("button-rescind" if is_rescinding else choose_urgent_key(f"title-{form_of}", brief.terms))
 

@@ -89,7 +89,7 @@ def conflict_ruled(brief: DecisionBrief, data: Data, words: Words) -> Message:
         parts += [words.say("ruled-no-count"), actions("in-error", *in_error) if in_error else ""]
     elif running(brief) and not brief.is_being_recorded:
         voting = buttons.voting(brief, words, *filter(None, [menu(*in_error)]))
-        parts += [words.say("ruled-take-part-again", moment=until(brief, words)), voting]
+        parts += [_ask_to_vote_again(brief, words), voting]
     return compose_about(brief, words, words.say(f"ruled-{ruling}", **facts), *parts)
 
 
@@ -100,8 +100,15 @@ def _render_withdrawal(brief: DecisionBrief, data: Data, words: Words) -> Messag
     if answer == InError.AGREED and _is_barred_by_another(brief, text_of(data, "conflict")):
         parts.append(words.say("ruled-still-barred"))
     elif answer == InError.AGREED and running(brief) and not brief.is_being_recorded:
-        parts += [words.say("ruled-take-part-again", moment=until(brief, words)), buttons.voting(brief, words)]
+        parts += [_ask_to_vote_again(brief, words), buttons.voting(brief, words)]
     return compose_about(brief, words, lead, *parts)
+
+
+def _ask_to_vote_again(brief: DecisionBrief, words: Words) -> str:
+    """Return "" for a member whose vote still stands."""
+    if brief.reader is not None and brief.reader.my_ballot is not None:
+        return ""
+    return words.say("ruled-take-part-again", moment=until(brief, words))
 
 
 def _is_barred_by_another(brief: DecisionBrief, conflict_id: str) -> bool:

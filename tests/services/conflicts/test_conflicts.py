@@ -23,6 +23,7 @@ from bot.text import words
 from bot.views.decisions.conflicts import many_recused
 from bot.views.messages import render
 from storage.facts import OfferState
+from tests.services.inbox import Inbox
 from tests.services.world import ATTENDING, COLLEAGUE, DEADLINE, PEOPLE, SEATS, SECRETARY, STRANGER, refused
 
 
@@ -34,6 +35,19 @@ async def declare(world, decision, who="pharmacy", kind="financial", nature="My 
 async def rule(world, conflict, ruling=Ruling.WITHDRAW, who="lead"):
     facts = {"conflict": conflict.conflict, "ruling": ruling}
     return await world.do(rule_on_conflict, RuleOnConflict, PEOPLE.get(who, who), **facts)
+
+
+async def test_a_member_is_asked_to_vote_again_only_while_they_have_no_vote(world):
+    decision, inbox = await world.opened(), Inbox(world, "conflict-ruled")
+    await world.vote(decision, "pharmacy")
+    interest = await declare(world, decision)
+    await rule(world, interest, Ruling.TAKE_PART)
+    assert "vote again" not in (await inbox.texts(PEOPLE["pharmacy"]))[-1]
+    await rule(world, interest)
+    await rule(world, interest, Ruling.TAKE_PART)
+    assert "vote again" in (await inbox.texts(PEOPLE["pharmacy"]))[-1]
+    await world.vote(decision, "pharmacy")
+    assert "vote again" not in (await inbox.texts(PEOPLE["pharmacy"]))[-1]
 
 
 async def test_a_declared_conflict_bars_nothing_yet_and_the_lead_is_asked(world):

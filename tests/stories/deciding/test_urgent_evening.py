@@ -50,6 +50,7 @@ async def test_a_vote_at_five_past_six_on_a_friday_reaches_the_signatories_by_te
     friday = (now + timedelta(days=(4 - now.weekday()) % 7)).replace(hour=18, minute=5, second=0)
     await workspace.move(to=friday.isoformat(), settle=True)
     await open_form(workspace)
+    assert slack.view(LEAD)["title"] == "Urgent vote"
     await slack.submit(LEAD, {**PROPOSAL, "hours": "1"})
     vote = await find_decision(workspace, TITLE)
 

@@ -10,6 +10,7 @@ from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.meetings.standing_down import StandDown, stand_down
 from tests.services.duties.owing import named, owed
+from tests.services.inbox import Inbox
 from tests.services.meeting_world import HELD, called
 from tests.services.reminded import day, entered, goes_to, list_digests_only_about, london, told
 from tests.services.upgraded import mark_upgraded
@@ -49,6 +50,14 @@ async def test_a_meeting_with_no_record_is_chased_the_next_working_day_and_then_
     await world.do(stand_down, StandDown, LEAD, meeting=meeting, reason="Snow")
     await goes_to(world, london(1, 6, year=2027))
     assert await entered(world, f"begin:{meeting}") == chased
+
+
+async def test_a_question_in_a_digest_gets_no_full_stop(world):
+    await called(world)
+    await goes_to(world, london(12, 4, 12))
+    text = (await Inbox(world, "digest").messages(LEAD))[-1].text
+    assert "go ahead?" in text
+    assert "?." not in text
 
 
 async def test_the_secretary_can_say_that_it_was_not_held_once_its_day_has_passed(world):
