@@ -33,6 +33,7 @@ SHUT_OUT_ERRORS = FORBIDDEN_ERRORS | {
     *("org_login_required", "ekm_access_denied", "team_access_not_granted"),
 }
 
+BY_DAY = "at once (next morning if at night)"
 DIGEST_REASONS = {RungKind.CHAIR: "digest-why-chair", RungKind.SECRETARIAT: "digest-why-secretariat"}
 HOME_ACTS = frozenset(
     {

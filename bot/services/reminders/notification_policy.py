@@ -26,7 +26,6 @@ class Told:
 
 
 AT_ONCE = "at once"
-BY_DAY = "at once (next morning if at night)"
 
 TABLE: tuple[Told, ...] = (
     Told(
