@@ -5,7 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.services.agenda.items import is_withdrawn
+from bot.services.matters.headings import find_motion_scope
 from bot.services.people.confidence import can_read_shared_paper, decision_told, privy
+from bot.services.people.seats import signs_for
 
 if TYPE_CHECKING:
     from storage.facts import AgendaItem, Decision
@@ -35,3 +37,14 @@ def can_read_upload(tx: Transaction, upload: Upload, person: str) -> bool:
 def list_item_uploads(item: AgendaItem, about: Decision | None) -> list[str]:
     """Return the IDs of an item's papers, then those of the vote that it ratifies, notes or continues."""
     return [*item.uploads.split(), *((about.uploads or "").split() if about else ())]
+
+
+def list_signatory_uploads(tx: Transaction, motion: Decision, person: str) -> list[Upload]:
+    """Return the papers that a motion's signatory may read, from its item, its headings and the parts it covers."""
+    tabled = tx.tabled(motion.id)
+    if tabled is None or not signs_for(tx, motion, tx.terms_on(motion), person):
+        return []
+    scope = find_motion_scope(tx, tabled)
+    idents = (ident for item in (scope.item, *scope.headings, *scope.parts) for ident in item.uploads.split())
+    uploads = filter(None, map(tx.upload, dict.fromkeys(idents)))
+    return [upload for upload in uploads if can_read_upload(tx, upload, person)]

@@ -10,6 +10,7 @@ from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import CastingEnd, Channel
 from bot.rules.forecast.standing import outlook
 from bot.rules.terms.bands import get_class_title
+from bot.services.agenda.upload_readers import list_signatory_uploads
 from bot.services.common.currency import with_own_currency
 from bot.services.common.messages import get_body
 from bot.services.decisions.chairs_action import find_rejection, list_denied_links
@@ -141,7 +142,8 @@ def brief_of(
         reached=reached,
         periods=_describe_periods(tx, facts, outcome, now, in_full=reckon),
     )
-    return decision_shown(tx, _add_correcting(tx, brief), decision, reader or tx.act.person)
+    brief = _add_item_uploads(tx, decision, _add_correcting(tx, brief))
+    return decision_shown(tx, brief, decision, reader or tx.act.person)
 
 
 def _list_seats(
@@ -159,6 +161,14 @@ def _add_correcting(tx: Transaction, brief: DecisionBrief) -> DecisionBrief:
     if brief.reader is None or brief.dispute is None:
         return brief
     return replace(brief, reader=add_correcting(tx, brief.dispute, brief.reader))
+
+
+def _add_item_uploads(tx: Transaction, decision: Decision, brief: DecisionBrief) -> DecisionBrief:
+    """Count the agenda's papers for the signatory of a motion that has been decided."""
+    if brief.reader is None or not brief.reader.is_signatory or brief.outcome is None:
+        return brief
+    uploads = list_signatory_uploads(tx, decision, brief.reader.person.id)
+    return replace(brief, upload_count=brief.upload_count + len(uploads))
 
 
 def _read_reached(tx: Transaction, decision: Decision, outcome: Outcome | None) -> HowReached:

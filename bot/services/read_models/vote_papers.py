@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.services.agenda.upload_readers import can_read_upload
+from bot.services.agenda.upload_readers import can_read_upload, list_signatory_uploads
 from bot.services.common.looking import find_visible_decision, get_viewer_roles
 from bot.services.common.messages import get_body
 from bot.services.decisions.paper_changes import check_may_change_papers, is_party_to
@@ -52,12 +52,16 @@ def read_vote_papers(tx: Transaction, query: VotePapersQuery) -> VotePapers | No
     decision = tx.decision(query.subject)
     if decision is None or not person or not _can_read(tx, decision, person):
         return None
+    from_agenda = (
+        ItemPaper(item=decision.id, upload=upload, is_open=can_read_upload(tx, upload, ""))
+        for upload in list_signatory_uploads(tx, decision, person)
+    )
     return VotePapers(
         subject=decision.id,
         body=get_body(tx, decision),
         title=decision.title,
         zone=decision.zone,
-        papers=_list_readable(tx, decision, person),
+        papers=(*_list_readable(tx, decision, person), *from_agenda),
         can_remove=check_may_change_papers(tx, decision, tx.terms_on(decision), person) is None,
         ref=decision.ref,
         opened_at=decision.opened_at,
