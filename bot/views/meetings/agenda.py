@@ -30,7 +30,7 @@ from bot.views.meetings.agenda_rows import (
     needs_agreement,
     render_numbered,
 )
-from bot.views.meetings.forecast import render_forecast
+from bot.views.meetings.forecast import describe_forecast, render_forecast
 from bot.views.meetings.items import (
     add_number,
     describe_outcome,
@@ -91,7 +91,8 @@ def agenda(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     is_numbered = _data.get("numbered") or brief.has_typed_numbers  # An email has only this text.
     items = [add_number(line, item, brief) if is_numbered else line for item, line in lines]
     opening = own_lines(brief.sitting.opening_words or "", MAX_QUOTED)
-    return message([subject, *name, opening, *papers_lines(brief, words), *items], blocks, rest=words.say("cut-agenda"))
+    text = [subject, *name, *describe_forecast(brief, words), opening, *papers_lines(brief, words), *items]
+    return message(text, blocks, rest=words.say("cut-agenda"))
 
 
 def agenda_line(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:

@@ -36,7 +36,9 @@ def describe_quorum(quorum: Quorum | None, words: Words) -> str:
         return ""
     if quorum.met:
         return words.say("meeting-forecast-quorate")
-    if quorum.needed is not None and quorum.present < quorum.needed:
+    # The figures may then count organisations, and would be read as people.
+    lacks_partner = any(finding.code == "quorum-organisations" and not finding.met for finding in quorum.findings)
+    if not lacks_partner and quorum.needed is not None and quorum.present < quorum.needed:
         return words.say("meeting-forecast-too-few", present=quorum.present, needed=quorum.needed)
     return words.say("meeting-forecast-missing")
 
