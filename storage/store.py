@@ -30,6 +30,7 @@ from storage.queries.feeds import feed_of
 from storage.queries.heartbeat import record_heartbeat
 from storage.queries.people import BODIES
 from storage.queries.redraws import SUMMARY, mark_announced, mark_linked
+from storage.queries.repeated_requests import retire_earlier_requests
 from storage.recent_activity import RecentActivity
 from storage.transaction import Transaction
 
@@ -252,6 +253,8 @@ class Store:
                 mark_linked(link, parcel.team, parcel.decision)
             if is_marked and parcel.kind == SUMMARY and sent_ts and not parcel.sent_ts:
                 mark_announced(link, parcel.team, parcel.data)
+            if is_marked and sent_ts and not parcel.sent_ts:
+                retire_earlier_requests(link, parcel, sent_channel)
             return is_marked
 
         return await self._write(work, repeatable=True)

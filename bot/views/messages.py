@@ -52,6 +52,7 @@ from bot.views.people import (
     offices,
     yearly,
 )
+from bot.views.repeated_requests import is_repeated, render_repeated
 from bot.views.votes import (
     abstaining,
     answers,
@@ -359,6 +360,8 @@ def render(
     note that says so.
     """
     renderer = AT_MEETINGS.get(kind) or RENDER_DAILY.get(kind) or RENDER[kind]
+    if again and is_repeated(kind, brief, data):
+        renderer = render_repeated
     if (terms := getattr(brief, "terms", None)) is not None:
         tongues = tuple(words.in_currency(terms.currency) for words in tongues)
     messages = [renderer(read_in(brief, words), data, words) for words in tongues]

@@ -11,6 +11,8 @@ UNKNOWN = "unknown"
 """The `sent_hash` of a message that is in Slack, when it is not known what it says."""
 WITHHELD = "withheld"
 """The `sent_hash` of a message that was replaced when its subject was made confidential. It is never shown again."""
+REPEATED = "is_repeated"
+"""The key in a request's `data` that says that its reader has since been sent the same request again."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -14,6 +14,7 @@ from bot.services.agenda.agreement import (
     ask_setters,
     find_last_change,
     has_unagreed_changes,
+    list_up_to_date,
     note_edit,
     proposed,
     setters,
@@ -247,6 +248,7 @@ def agree_agenda(tx: Transaction, command: AgreeAgenda) -> AgendaAgreed | Refusa
 
 
 def _finalise_agenda(tx: Transaction, meeting: MeetingFacts, now: datetime) -> None:
+    agreed_by = list_up_to_date(tx, meeting)
     raised = {item.id for item in tx.items(meeting.meeting.id) if is_other_business(item)}
     for item in proposed(tx, meeting):
         tx.update_item(item.id, state=ItemState.ACCEPTED)
@@ -261,7 +263,7 @@ def _finalise_agenda(tx: Transaction, meeting: MeetingFacts, now: datetime) -> N
         if item.notified_at is None and item.state is ItemState.ACCEPTED and item.id not in raised:
             tx.update_item(item.id, notified_at=now)
     meeting = change(tx, meeting, agenda_agreed_at=now)
-    post_agenda(tx, meeting, now)
+    post_agenda(tx, meeting, now, agreed_by=agreed_by)
 
 
 def check_may_agree(tx: Transaction, house: MeetingFacts, person: str) -> Finding | None:

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_set_agenda, sets_agenda
 from bot.services.agenda.items import is_other_business
+from bot.services.agenda.paper_dates import list_links
 from bot.services.people.at_meeting import change, retell_at, tell_at
 from bot.services.people.meeting_facts import MeetingFacts
 from storage.facts import Consent, ItemKind, ItemState
@@ -49,6 +50,21 @@ def setters(house: MeetingFacts) -> tuple[str, ...]:
         allowed = tuple(seat.id for seat in terms.seats if may_set_agenda(terms, by=seat.id, kind=kind).met)
         seats = allowed if allowed and set(chair).isdisjoint(allowed) else chair
     return tuple(dict.fromkeys(person for seat in seats if (person := house.in_post.get(seat)) is not None))
+
+
+def list_up_to_date(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:
+    """Return who has agreed the agenda since it last gained an item, a title or a paper."""
+    items = tx.items(meeting.meeting.id)
+    uploads = {ident for item in items for ident in item.uploads.split()}
+    changes = [get_change_time(item) for item in items]
+    changes += [added_at for item in items for _, added_at in list_links(item) if added_at]
+    if uploads:
+        changes += [upload.added_at for upload in tx.uploads(meeting.body.id) if upload.id in uploads]
+    return tuple(
+        agreement.person
+        for agreement in tx.agreements(meeting.meeting.id)
+        if agreement.about is Consent.AGENDA and all(at <= agreement.at for at in changes)
+    )
 
 
 def asked_about(tx: Transaction, house: MeetingFacts) -> tuple[str, ...]:

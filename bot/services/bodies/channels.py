@@ -259,9 +259,9 @@ def _send_directly(tx: Transaction, decision: Decision) -> None:
 
 def _send_cards_directly(tx: Transaction, decision: Decision) -> None:
     """Send the voting buttons by direct message to everyone who has yet to vote, once for each decision."""
-    for _, person in owing(tx.terms_on(decision), load_facts(tx, decision)):
+    for seat, person in owing(tx.terms_on(decision), load_facts(tx, decision)):
         if person is not None:
-            notify(tx, "card-direct", decision, person, decision.id)
+            notify(tx, "card-direct", decision, person, decision.id, data={"seat": seat})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -226,11 +226,18 @@ def limit_to_own_messages(tx: Transaction, meeting: MeetingFacts, member: str) -
 
 
 def post_agenda(
-    tx: Transaction, house: MeetingFacts, at: datetime, *, is_update: bool = False, with_papers: bool = False
+    tx: Transaction,
+    house: MeetingFacts,
+    at: datetime,
+    *,
+    is_update: bool = False,
+    with_papers: bool = False,
+    agreed_by: tuple[str, ...] = (),
 ) -> bool:
     """Post the agenda in the channel, and send it to each member and deputy with the question about interests.
 
     A very large committee's members get a copy only if an item is confidential. Returns whether members got one.
+    For those in `agreed_by`, the copy replaces their request to agree it.
     """
     about = f"{house.meeting.id}:{at.isoformat()}"
     posts = " ".join(dict.fromkeys((*list_agenda_posts(house.sitting), at.isoformat())))
@@ -239,7 +246,8 @@ def post_agenda(
     announce_at(tx, "agenda", house, about, **data)
     told = list_agenda_recipients(tx, house)
     for person in (*told, *list_meeting_deputies(tx, house)):
-        tell_at(tx, "agenda", house, person, about, **data)
+        own = {"has_agreed": True} if person in agreed_by else {}
+        tell_at(tx, "agenda", house, person, about, **data, **own)
     return bool(told)
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from itertools import dropwhile
 from typing import TYPE_CHECKING
 
 from bot.services.common.agenda_posts import list_agenda_posts
@@ -99,17 +100,25 @@ def repeats_request(tx: Transaction, query: RepeatQuery) -> bool:
 
 
 def is_new_receipt(message: OutboxMessage) -> bool:
-    """Return whether a message is the receipt for a vote that counts, and can't have been posted yet."""
+    """Return whether a message confirms a vote that counts or an agreed agenda, and can't have been posted yet."""
     is_new = not message.sent_ts and message.tried_at is None
+    if message.kind == "agenda":
+        return is_new and "has_agreed" in message.data
     return message.kind == "receipt" and is_new and message.data.get("stands") is not False
 
 
 def find_message_to_replace(tx: Transaction, query: RepeatQuery) -> str:
-    """Return the key of the reader's latest request or receipt for the same vote in Slack, or "" if they have none."""
+    """Return the key of the reader's latest request or receipt for the same act in Slack, or "" if they have none."""
     receipt = query.message
-    for message in tx.messages_to(receipt.to, receipt.body, receipt.decision):
-        is_in_slack = bool(message.sent_ts) and not message.sent_channel.startswith(EMAILED)
-        is_same_seat = message.data.get("seat") in (None, receipt.data.get("seat"))
-        if message.kind in BEFORE_RECEIPT and is_in_slack and is_same_seat:
-            return message.key
-    return ""
+    messages = tx.messages_to(receipt.to, receipt.body, receipt.decision)
+    if receipt.kind == "agenda":  # A request that was queued after it is about a later change.
+        older = dropwhile(lambda message: message.key != receipt.key, messages)
+        whole_agenda = {"meeting": receipt.data["meeting"]}
+        answered = [message for message in older if message.kind == "agenda-asked" and message.data == whole_agenda]
+    else:
+        seats = (None, receipt.data.get("seat"))
+        answered = [
+            message for message in messages if message.kind in BEFORE_RECEIPT and message.data.get("seat") in seats
+        ]
+    in_slack = (message for message in answered if message.sent_ts and not message.sent_channel.startswith(EMAILED))
+    return next((message.key for message in in_slack), "")

@@ -14,6 +14,7 @@ from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import meeting_brief
 from bot.services.reminders.tomorrow import TellOfMeetings, tell_of_meetings
 from bot.text import words
+from bot.views.emails import write_text
 from bot.views.meetings.pages import agenda
 from bot.views.messages import render
 from bot.views.notifications import guard_notification
@@ -24,6 +25,7 @@ from tests.services.inbox import Inbox
 from tests.services.meeting_world import HELD, called, here
 from tests.services.meetings.proxy_world import GP, instruct, plan
 from tests.services.meetings.test_following import carried, prompted, ratifies
+from tests.services.meetings.test_meeting_others import COUNCIL, FINANCE, partners
 from tests.services.meetings.test_ratification_interests import item_of
 from tests.services.meetings.test_ratification_roll import give_proxies
 from tests.services.meetings.test_roll import name_deputy, rule_out
@@ -45,6 +47,26 @@ async def read_forecast(world, meeting, reader=LEAD) -> str:
         for blocks in (*screens, agenda(brief, words())["blocks"])
     }
     return forecast
+
+
+@pytest.mark.parametrize("away", [COUNCIL, FINANCE])
+async def test_a_partnership_has_no_quorum_while_one_partner_is_away(world, away):
+    """Clause 4.2 needs a voting representative of each partner, however many others attend."""
+    meeting, _ = await partners(world)
+    await here(world, meeting, away, PresenceState.APOLOGIES)
+    assert "will not be quorate. Someone who is needed" in await read_forecast(world, meeting, SECRETARY)
+
+
+async def test_an_emailed_agenda_tells_only_officers_and_names_no_confidential_item(world):
+    meeting, *items = await plan(world)
+    secret, public = await world.look(lambda tx: [tx.item(item).title for item in items])
+    await instruct(world, meeting, dict.fromkeys(items, "for"))
+    await world.do(keep_confidential, KeepConfidential, SECRETARY, item=items[0], reason="Staffing")
+    for reader in (LEAD, GP):
+        brief = await world.ask(meeting_brief, MeetingQuery, reader, meeting=meeting, reader=reader)
+        email = write_text("agenda", brief, {}, words())
+        assert [line in email for line in (QUORATE, f"note who agrees: {public}")] == [reader == LEAD] * 2
+        assert secret not in email + render("agenda", brief, {}, (words(),)).text
 
 
 async def test_officers_are_told_whether_apologies_leave_half_the_members(world):
@@ -126,7 +148,7 @@ async def test_the_chair_gets_one_prompt_before_and_one_after_and_each_lists_eve
     assert [row in (await inbox.texts(LEAD))[-1] for row in rows] == [False, True]
     assert await inbox.actions(LEAD) == ["ratification.record"]
     await ratifies(world, second)
-    assert [text.count("Ratified") for text in await inbox.texts(LEAD)] == [2, 2]
+    assert [text.count("Ratified") for text in await inbox.texts(LEAD)] == [0, 2]
     assert await inbox.actions(LEAD) == []
 
 

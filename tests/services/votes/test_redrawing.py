@@ -67,7 +67,8 @@ async def test_reminders_lose_their_buttons_when_the_vote_is_over(either, how):
     world = either
     decision = await reminded(world)
     sent = await delivered(world, "reminder", but={PEOPLE["gp"]})
-    assert len(sent) == 22, "asked at the opening, and again the day before"
+    assert len(sent) == 33, "each first request is also edited once"
+    assert len(set(sent)) == 22, "asked at the opening, and again the day before"
     if how == "closed":
         await world.close(decision)
     else:

@@ -188,7 +188,7 @@ async def play_and_count(folder: Path) -> dict[str, Counter[str]]:
 
 def test_three_months_send_few_messages_and_every_request_arrives(tmp_path):
     counts = run_repeatably(0, play_and_count(tmp_path))
-    for reader, most in ((PROMPT, 12), (LATE, 13), (LEAD, 30), (SECRETARY, 17), (EMAIL, 22)):
+    for reader, most in ((PROMPT, 12), (LATE, 13), (LEAD, 28), (SECRETARY, 17), (EMAIL, 22)):
         assert counts[reader].total() <= most, (reader, counts[reader])
 
     # A member is asked for each vote, and for each meeting to declare, to check their record and to check the minutes.
@@ -197,7 +197,7 @@ def test_three_months_send_few_messages_and_every_request_arrives(tmp_path):
     requests = {
         PROMPT: member,
         LATE: member + Counter(reminder=1),  # The urgent vote's last call finds them yet to vote.
-        LEAD: member + chair,
+        LEAD: member + chair - Counter(agenda=2),  # Each agenda replaces the request to agree it.
         EMAIL: member + Counter({"reminder": 1, "result-notice": 4, "meeting-over": 2}),
         SECRETARY: Counter({"ratification-prompt": 2, "minutes-ready": 2}),
         SIGNATORY: Counter({"signature-request": 3}),
