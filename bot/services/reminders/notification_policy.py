@@ -249,7 +249,7 @@ TABLE: tuple[Told, ...] = (
     Told(
         what="A meeting is coming up",
         who="the secretary, and members who have not sent apologies or are still waiting for cover",
-        when="at 8am on the working day before",
+        when="at 8am on the working day before (the Chair and secretary again, if the quorum is then lost)",
         weight=Weight.ALWAYS,
         kinds=("meeting-tomorrow",),
     ),
