@@ -52,7 +52,7 @@ async def test_the_new_rules_reach_the_approver_the_members_and_the_forms(worksp
     asked = await chair.submit(next="agreed", text="That the charter be reprinted.", amount="300")
     assert "initial_option" not in chair.field("class")["element"]
     assert "by consensus, except for these types: Changing the charter" in asked
-    assert "7 for, 0 against (10 needed)" in await chair.submit(**{"class": "Changing the charter"})
+    assert "7 present; 10 needed in favour" in await chair.submit(**{"class": "Changing the charter"})
 
 
 async def test_a_second_group_is_under_more_options(workspace):
