@@ -8,7 +8,8 @@ from datetime import UTC, date, datetime, timedelta
 import pytest
 
 from bot.rules.days.ladder import RungKind
-from bot.services.duties.duty import line_of, once_owed
+from bot.services.duties.around_meetings import HELD
+from bot.services.duties.duty import TO_RATIFY, line_of, once_owed
 from bot.services.reminders.became import Became, Ended
 from bot.services.reminders.digests import DigestBrief, SettledLine
 from bot.services.reminders.reasons import occasion
@@ -51,6 +52,16 @@ def test_a_members_digest_has_a_row_and_one_button_for_each_task():
     assert tapped(message) == [("task.open", "B0:vote:D0:gp"), ("action.done", "A1")]
     assert [button.get("style") for button in buttons(message.blocks)] == ["primary", None]
     assert "<!date^" in message.blocks[1]["text"]["text"]
+
+
+@pytest.mark.parametrize(("finished", "rows"), [(0, 1), (1, 3), (3, 1)])
+def test_a_meetings_outcome_stands_for_its_ratifications_unless_they_outlast_it(finished, rows):
+    task = replace(ACTION, held_at=datetime(2026, 12, 10, 14, tzinfo=UTC))
+    outcome = replace(task, name=HELD, act="meeting-outcome", words={**task.words, TO_RATIFY: "2"})
+    first, second, third = (replace(task, key=key, name="ratification", act="ratify") for key in "abc")
+    lines = [line(duty) for duty in (outcome, first, second, replace(third, held_at=task.held_at - timedelta(days=7)))]
+    settled = tuple(SettledLine(owed=replace(one.owed, act=""), body=one.body) for one in lines[:finished])
+    assert read(digest(brief(*lines[finished:], settled=settled), SAY).blocks)[0] == f"{rows + 1} things to do"
 
 
 def test_an_officers_weekly_list_chases_what_is_overdue_from_others():

@@ -6,6 +6,7 @@ from dataclasses import replace
 from datetime import UTC, datetime, time, timedelta
 from typing import TYPE_CHECKING
 
+from bot.services.duties.duty import TO_RATIFY
 from bot.services.duties.lists import DutyLine, merge_owners
 from bot.text import Words, own
 from bot.views.components.blocks import Block, Message, header, message, primary
@@ -57,13 +58,27 @@ def _list_rows(brief: DigestBrief) -> tuple[list[DutyLine], Sequence[DutyLine]]:
         DutyLine(owed=line.owed, body=line.body, late=False, mine=brief.person in line.owed.owners)
         for line in brief.settled
     ]
-    lines = [replace(line, late=line.owed.on < brief.day) for line in lines]
+    lines = [replace(line, late=line.owed.on < brief.day) for line in lines if not _is_covered(line, lines)]
     # Open tasks come first, so that an open one represents two votes or a group.
     mine: dict[tuple[str, str], DutyLine] = {}
     for line in lines:
         if line.mine:
             mine.setdefault((line.body.id, line.owed.ref if line.owed.name in VOTES else line.owed.key), line)
     return list(mine.values()), merge_owners(line for line in lines if not line.mine)
+
+
+def _is_covered(line: DutyLine, lines: Sequence[DutyLine]) -> bool:
+    """Return whether this is a ratification that the row for its meeting's outcome stands for.
+
+    A finished task has no `act` or meeting ID. It covers no open task, and someone else's covers none of the reader's.
+    """
+    return line.owed.name == "ratification" and any(
+        (other.body.id, other.owed.held_at) == (line.body.id, line.owed.held_at)
+        for other in lines
+        if TO_RATIFY in other.owed.words
+        if other.owed.act or not line.owed.act
+        if other.mine or not line.mine
+    )
 
 
 def _choose_rows(lines: Sequence[DutyLine], day: date, limit: int) -> list[DutyLine]:
