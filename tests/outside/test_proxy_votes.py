@@ -24,6 +24,7 @@ async def test_a_proxy_vote_is_lodged_and_changed_on_the_page(tmp_path):
         await phone.press("Continue", {"Who will cover": "A proxy"})
         page = await phone.press("Ask proxy", {"Proxy": "Anita Desai", "Physio": "Against"})
         assert "Physio: Against" in page.text
+        assert page.text.count("sent apologies") == 1, page.text
         await phone.press("Change proxy votes")
         await phone.press("Continue")
         await phone.press("Continue")

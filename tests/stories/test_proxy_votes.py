@@ -72,6 +72,24 @@ async def test_a_member_votes_on_two_items_and_accepts_that_one_motion_asks_some
 
 
 @with_story
+async def test_one_message_confirms_apologies_and_proxy_votes_and_can_undo_each(story: Story):
+    await add_items(story)
+    before = len(story.slack.dms(PHARMACIST))
+    form = await story.type(PHARMACIST, "/quorate agenda")
+    await story.do(form.press("away.open"))
+    await story.do(form.choose("cover", "A proxy"))
+    await story.do(form.submit(holder="U0GP", **{find_field(form, "Physio"): "Against"}))
+    (receipt,) = story.slack.dms(PHARMACIST)[before:]
+    for part in ("You’ve sent apologies", "Physio: Against", "proxyvotes.change", "meeting.come"):
+        assert part in str(receipt["blocks"])
+    await story.press(PHARMACIST, "meeting.come")
+    assert "mandate.end" in story.slack.actions(read_last(story, PHARMACIST, "withdrawn your apologies"))
+    receipt = story.slack.dms(PHARMACIST)[before]
+    assert "sent apologies" not in shown(receipt)
+    assert "Physio: Against" in shown(receipt)
+
+
+@with_story
 async def test_what_the_room_agreed_fails_on_a_proxy_against_and_is_offered_to_the_next_meeting(story: Story):
     await add_items(story)
     screen = await reach_item(story, "Physio", days_late=2)

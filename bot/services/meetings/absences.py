@@ -34,6 +34,7 @@ from bot.services.meetings.proxy_votes import ProxyVotesLodged, check_items, fin
 from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.people.away import list_absences
 from bot.services.people.proxy_instructions import load_instructions
+from bot.services.people.proxy_vote_receipts import has_apologies_message
 from bot.services.record.awaited_rulings import forward_all_requests
 from bot.services.votes.proxies import GiveProxy, ProxyGiven, give_proxy
 from bot.services.votes.statements import ShareViews, Stated, share_views
@@ -219,7 +220,8 @@ def _replace_earlier_cover(tx: Transaction, body: Body, command: ReportAbsence, 
 def _will_confirm(tx: Transaction, meeting: MeetingFacts) -> bool:
     """Return whether the person's apologies for this meeting will get a new direct message."""
     is_member_ahead = meeting.sitting.state is SittingState.CALLED and tx.act.person in meeting.holders.values()
-    return is_member_ahead and tx.posted_at(f"absent-asked:{meeting.meeting.id}:{tx.act.person}") is None
+    is_new = is_member_ahead and not sent_apologies(tx, meeting, tx.act.person)
+    return is_new and not has_apologies_message(tx, meeting.meeting.id, tx.act.person)
 
 
 def confirm_request(tx: Transaction, body: Body, result: object) -> bool:

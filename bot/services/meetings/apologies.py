@@ -23,6 +23,7 @@ from bot.services.people.attendance import load_attendance_list
 from bot.services.people.looking_at_meetings import presides_or_will
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import SECRETARIAT
+from bot.services.people.proxy_vote_receipts import will_confirm_apologies
 from storage.facts import Act, MandateKind, OfferState, SittingState
 from storage.facts.around_meetings import ViewShared
 from storage.queries.inbox import service_result
@@ -110,7 +111,8 @@ def ask_absent(tx: Transaction, house: MeetingFacts, seat: str, person: str) -> 
     """Follow up a member's apologies by asking about cover. Warn officers if that leaves no chair, or no quorum."""
     if house.holders.get(seat) != person or house.sitting.state is not SittingState.CALLED:
         return
-    retell_at(tx, "absent-asked", house, person, seat=seat)
+    if not will_confirm_apologies(tx, house.meeting.id, person):
+        retell_at(tx, "absent-asked", house, person, seat=seat)
     chairs = map(house.holders.get, (*house.terms.may_preside[:1], house.stand_in))
     if person in chairs and not chair_is_covered(tx, house):
         tx.log(house.body.id, "slack:meeting:chair-absent", {"meeting": house.meeting.id, "of_seat": seat})

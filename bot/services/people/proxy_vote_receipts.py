@@ -74,6 +74,17 @@ def end_receipt(tx: Transaction, meeting: str, mandate: Mandate, state: str = "e
         _post(tx, facts, mandate.given_by, len(sent) - 1, {**sent[-1].data, "state": state})
 
 
+def has_apologies_message(tx: Transaction, meeting: str, member: str) -> bool:
+    """Return whether a member's apologies have a message of their own. Until they do, the receipt shows them."""
+    return tx.posted_at(f"absent-asked:{meeting}:{member}") is not None
+
+
+def will_confirm_apologies(tx: Transaction, meeting: str, member: str) -> bool:
+    """Return whether this transaction has queued a new receipt that will show the member's apologies."""
+    queued = (key for key in tx.posted_to(member) if key.startswith(f"{RECEIPT}:{meeting}:"))
+    return any(tx.posted_at(key) is None for key in queued) and not has_apologies_message(tx, meeting, member)
+
+
 def _list_sent(tx: Transaction, meeting: str, member: str) -> list[OutboxMessage]:
     sent: list[OutboxMessage] = []
     while message := tx.parcel(f"{RECEIPT}:{meeting}:{len(sent)}:{member}"):

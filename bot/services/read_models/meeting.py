@@ -170,6 +170,8 @@ class MeetingBrief:
     """Loaded only for "Correct minutes" and its messages."""
     own_entries: tuple[OwnEntry, ...] = ()
     """How the reader was recorded by others. It is loaded only for their receipt."""
+    apologies_seat: str = ""
+    """The reader's seat, if the receipt for their proxy votes is also to confirm any apologies."""
     own_proxy_votes: tuple[OwnProxyVote, ...] = ()
     """Loaded only for the reader's receipts."""
     proxy_voted: frozenset[str] = frozenset()

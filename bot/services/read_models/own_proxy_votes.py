@@ -11,6 +11,7 @@ from bot.services.people.confidence import decision_told, item_told
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.people.proxy_instructions import load_instructions
 from bot.services.people.proxy_items import get_voted_title
+from bot.services.people.proxy_vote_receipts import has_apologies_message
 from bot.services.read_models.items import ItemBrief
 from bot.services.read_models.meeting import OwnProxyVote, meeting_brief
 from storage.facts import ItemKind
@@ -35,8 +36,11 @@ def read_lodged_votes(tx: Transaction, query: LodgedVotesQuery) -> MeetingBrief 
     mandate = tx.mandate(query.mandate)
     if brief is None or mandate is None or mandate.given_by != query.reader:
         return brief
+    absent = (seat for seat in brief.around.absent if brief.holders.get(seat) == query.reader)
     return replace(
-        brief, own_proxy_votes=tuple(list_own_votes(tx, brief, load_instructions(tx, mandate, query.meeting)))
+        brief,
+        own_proxy_votes=tuple(list_own_votes(tx, brief, load_instructions(tx, mandate, query.meeting))),
+        apologies_seat="" if has_apologies_message(tx, query.meeting, mandate.given_by) else next(absent, ""),
     )
 
 

@@ -46,7 +46,7 @@ def render_about_meeting(brief: MeetingBrief, words: Words, lead: str, notes: Se
 
 def absent_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
     """Confirm a member's apologies, and show what cover is arranged so far."""
-    seat, own_words = text_of(data, "seat"), body_words(brief.terms)
+    seat = text_of(data, "seat")
     if brief.sitting.state != "called":
         return render_about_meeting(brief, words, words.say("absent-sent"), [_describe_state(brief, words)])
     if seat not in brief.around.absent:
@@ -55,6 +55,12 @@ def absent_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
         notes = [words.say("absent-cover-remains")] if cover else []
         rows = render_cover_rows(cover, brief.terms, brief.names, words)
         return render_about_meeting(brief, words, words.say("absent-comes"), notes, *rows)
+    (lead, *notes), row = render_apologies(brief, seat, words)
+    return render_about_meeting(brief, words, lead, notes, row)
+
+
+def render_apologies(brief: MeetingBrief, seat: str, words: Words) -> tuple[list[str], Block]:
+    """Return the lines that confirm an absent member's apologies and cover, and the buttons that change them."""
     notes = _list_arrangements(brief, seat, words)
     absent = brief.around.absent[seat]
     has_stand_in = seat == brief.terms.chair and brief.stand_in
@@ -62,7 +68,7 @@ def absent_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
         notes.append(_describe_deputy_deadline(brief, words))
     if brief.officers[:1] == (seat,) and not brief.around.chair_covered:
         key = "chair-absent-yours" if brief.terms.stand_in is None else "chair-absent-name-member"
-        notes = [*_list_arrangements(brief, seat, words), words.say(key, **own_words)]
+        notes = [*_list_arrangements(brief, seat, words), words.say(key, **body_words(brief.terms))]
     if seat in find_needed_in_person(brief.terms):
         notes = [*_list_arrangements(brief, seat, words), words.say("in-person-yours")]
     can_be_covered = brief.terms.alternates is not None or brief.terms.proxies is not None
@@ -74,7 +80,7 @@ def absent_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
         button("meeting.share-view", words.say("away-submit-views"), brief.meeting.id),
         button("meeting.come", words.say("button-will-come"), brief.meeting.id),
     )
-    return render_about_meeting(brief, words, _describe_apologies(brief, seat, words), notes, row)
+    return [_describe_apologies(brief, seat, words), *notes], row
 
 
 def _describe_apologies(brief: MeetingBrief, seat: str, words: Words) -> str:

@@ -27,7 +27,7 @@ from bot.views.components.blocks import (
 from bot.views.components.cover import MAX_NAME_LENGTH
 from bot.views.components.form import Field, question
 from bot.views.components.message_data import text_of
-from bot.views.meetings.apologies import render_about_meeting
+from bot.views.meetings.apologies import render_about_meeting, render_apologies
 from bot.views.meetings.items import item_title, listed_title, menu_title
 from bot.views.meetings.meeting import heading
 from bot.views.votes.statement_forms import ask_how_received
@@ -190,8 +190,9 @@ def ask_different_question(item: ItemBrief, brief: MeetingBrief, words: Words) -
 
 def render_receipt(brief: MeetingBrief, data: Data, words: Words) -> Message:
     """Show a member their proxy votes. The notification has no item and no choice."""
+    apologies, apology_rows = _render_own_apologies(brief, data, words)
     if state := text_of(data, "state"):
-        return render_about_meeting(brief, words, words.say(f"proxy-votes-{state}"), [])
+        return render_about_meeting(brief, words, words.say(f"proxy-votes-{state}"), apologies, *apology_rows)
     holder, recorder = _name(brief, text_of(data, "holder")), text_of(data, "by")
     changed_first = sorted(brief.own_proxy_votes, key=lambda vote: not vote.is_changed)
     votes = [_describe_lodged(vote, brief, words) for vote in changed_first]
@@ -213,7 +214,15 @@ def render_receipt(brief: MeetingBrief, data: Data, words: Words) -> Message:
     if separated := next((entry for entry in brief.items if entry.item.id == data.get("separated")), None):
         lead = words.say("sub-item-separated")
         blocks.insert(0, section(words.say("sub-item-separated.vote", title=listed_title(separated, brief, words))))
-    return render_about_meeting(brief, words, lead, notes, *blocks)
+    return render_about_meeting(brief, words, lead, [*apologies, *notes], *blocks, *apology_rows)
+
+
+def _render_own_apologies(brief: MeetingBrief, data: Data, words: Words) -> tuple[list[str], list[Block]]:
+    seat = brief.apologies_seat
+    if not seat or brief.sitting.state != "called" or data.get("state") == "replaced":
+        return [], []
+    lines, row = render_apologies(brief, seat, words)
+    return lines, [row]
 
 
 def _describe_lodged(vote: OwnProxyVote, brief: MeetingBrief, words: Words) -> str:
