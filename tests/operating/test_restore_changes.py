@@ -15,11 +15,13 @@ from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.databases import new_database
 from tests.operating.restoring import Database
 from tests.services.conflicts.test_conflicts import declare, rule
-from tests.services.corrections.correcting import LEAD, confirm, correct, hold_meeting
+from tests.services.corrections.correcting import LEAD, confirm, correct, draft, hold_meeting
+from tests.services.corrections.test_slips import enter_spending, never_put
 from tests.services.meetings.proxy_world import DENTIST, GP, NURSE, instruct, lodge, plan
 from tests.services.personal_text import BUSINESS, SENTENCES, erase_tomos, record_about_tomos
 from tests.services.secrecy.months import accepted
 from tests.services.world import CHANNEL, PEOPLE, SECRETARY, SIGNATORY, TEAM, World
+from tests.services.write_up_world import enter_motion
 from tests.traces import find_traces
 from tests.views.reading import read
 
@@ -126,3 +128,22 @@ async def test_a_lost_proxy_vote_or_ruling_is_reported_to_its_maker_and_its_subj
     assert proxies == {DENTIST, GP, NURSE, PEOPLE["ahp"], SECRETARY}
     assert {person for person, text in notices.items() if "Keep to any ruling" in text} == {LEAD, PEOPLE["pharmacy"]}
     assert not [secret for secret in ("grievance", "against", "withdraw") if secret in str(own).lower()]
+
+
+async def test_a_removed_motion_is_named_only_if_it_comes_back_and_never_by_its_title(tmp_path):
+    database = Database(new_database("sqlite", tmp_path), tmp_path)
+    async with open_world(database) as world:
+        meeting, earlier = await enter_spending(world, title="Settle the grievance")
+        await database.back_up()
+        later = await enter_motion(world, meeting, 1, title="Hear the grievance", is_in_slack=False)
+        refs = [(await world.brief(motion)).ref for motion in (earlier, later)]
+        for motion in (later, earlier):
+            assert (await draft(world, meeting, never_put(motion))).is_saved
+
+    await database.restore()
+
+    notices = read_notices(database, "restore-notice")
+    for text in (*notices.values(), *read_notices(database, "restore-votes").values()):
+        assert "grievance" not in text
+        assert refs[1] not in text
+    assert refs[0] in notices[SIGNATORY]

@@ -30,7 +30,7 @@ if TYPE_CHECKING:
 
     Step = tuple[Callable[[Transaction, Any], object], Any]
 
-_DECISION_COLUMNS = ("id", "body", "ref", "title", "confidential", "state", "closed_at")
+_DECISION_COLUMNS = ("id", "body", "ref", "title", "confidential", "state", "closed_at", "is_removed")
 
 
 def plan_restore(restored: Snapshot, replaced: Snapshot | None, *, is_damaged: bool = False) -> list[Step]:
@@ -170,6 +170,8 @@ def _find_lost_results(
     """
     lost = defaultdict(list)
     for decision in sorted(decisions.values(), key=lambda row: (len(row["ref"]), row["ref"])):
+        if decision["id"] not in backed_up and decision.get("is_removed"):
+            continue
         if decision["id"] not in backed_up:
             state = "result" if decision["state"] is DecisionState.CLOSED else "gone"
         elif backed_up[decision["id"]]["state"] is DecisionState.OPEN and decision["state"] is not DecisionState.OPEN:
@@ -195,7 +197,7 @@ def _find_lost_votes(
         if (key[0], decision, person) in counting
         else "lost"
         for key, (decision, person, _) in _read_votes(team, replaced).items()
-        if key not in before and person
+        if key not in before and person and not decisions[decision].get("is_removed")
     }
     lost: dict[str, dict[str, list[Entry]]] = defaultdict(lambda: defaultdict(list))
     for (decision, person), state in states.items():

@@ -37,8 +37,9 @@ class CorrectMessages:
 
 
 def name_decision(decision: Row) -> dict[str, str]:
-    """Return how a message may name a decision. A confidential one has only its reference."""
-    return {"ref": decision["ref"], "title": decision["title"] if decision.get("confidential") is None else ""}
+    """Return how a message may name a decision. A confidential or removed one has only its reference."""
+    is_public = decision.get("confidential") is None and not decision.get("is_removed")
+    return {"ref": decision["ref"], "title": decision["title"] if is_public else ""}
 
 
 def compare_messages(
