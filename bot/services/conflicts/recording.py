@@ -25,7 +25,7 @@ from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.presiding import Presiding, choose_ruler
 from bot.services.people.ruling_requests import describe_item_request
 from bot.services.record.unnamed_counts import map_count_voters
-from storage.facts import Act, DecisionState, InError, ItemConflict
+from storage.facts import Act, Conflict, DecisionState, InError, ItemConflict
 from storage.queries.inbox import service_result
 from storage.transaction import Transaction
 
@@ -80,7 +80,7 @@ def record_interest(tx: Transaction, command: RecordInterest) -> InterestRecorde
         return new
     earlier, ruling = _find_earlier(subject, command.person), command.ruling
     entry = earlier or new
-    ruler = _choose_ruler(subject, entry, ruling)
+    ruler = choose_recorded_ruler(subject, entry, ruling)
     if ruling is None or ruler is None or not _can_record_ruling(tx, subject, entry, ruling, ruler):
         return _leave_for_ruling(tx, subject, new, has_earlier=earlier is not None)
     if earlier is None:
@@ -101,7 +101,7 @@ def _find_earlier(subject: ItemSubject, person: str) -> ItemConflict | None:
     return next((entry for entry in own if entry.in_error is not InError.AGREED), None)
 
 
-def _choose_ruler(subject: ItemSubject, entry: ItemConflict, ruling: Ruling | None) -> str | None:
+def choose_recorded_ruler(subject: ItemSubject, entry: Conflict | ItemConflict, ruling: Ruling | None) -> str | None:
     """Return in whose name to record the ruling. If no officer could rule, a member who stood back chose to."""
     if subject.terms.conflicts.members_decide:
         return entry.declared_by

@@ -22,7 +22,7 @@ from bot.services.meetings.tabling import is_fully_named
 from bot.services.people.at_meeting import open_at
 from bot.services.people.confidence import is_item_hidden
 from bot.services.people.stays import ARRIVED
-from storage.facts import ItemKind, ItemState
+from storage.facts import DecisionState, ItemKind, ItemState
 from storage.facts.record_corrections import (
     AttendanceChange,
     ChairChange,
@@ -37,6 +37,7 @@ from storage.facts.record_corrections import (
 
 if TYPE_CHECKING:
     from bot.services.people.meeting_facts import MeetingFacts
+    from storage.facts import Decision
     from storage.facts.record_corrections import Change
     from storage.transaction import Transaction
 
@@ -54,7 +55,8 @@ def check_change(tx: Transaction, meeting: MeetingFacts, change: Change) -> _Err
             return _check_chair(tx, meeting, change)
         case InterestChange():
             seat = find_seat(tx, meeting, change.person)
-            return _check_interest(tx, meeting, change) or _check_open_votes(tx, meeting, "member", seat)
+            errors = _check_interest(tx, meeting, change) or _check_open_votes(tx, meeting, "member", seat)
+            return errors or _check_linked_votes(tx, meeting, change, seat)
         case ResultChange():
             return _check_result(tx, meeting, change)
         case SupportChange():
@@ -94,10 +96,29 @@ def _check_attendance(tx: Transaction, meeting: MeetingFacts, change: Attendance
 def _check_open_votes(tx: Transaction, meeting: MeetingFacts, field: str, seat: str) -> _Errors:
     """A recount protects members' own votes only once they have closed. The chair can't be emptied during one."""
     for vote in open_at(tx, meeting.meeting.id):
-        voters = (ballot.cast_by for ballot in tx.ballots(vote.id) if ballot.seat == seat)
-        if seat == meeting.chair_seat or any(has_voted_personally(tx, vote, voter) for voter in voters):
+        if seat == meeting.chair_seat or _has_own_vote(tx, vote, seat, meeting.there.get(seat)):
             return {field: not_met(meeting.terms, "vote-still-open", "meeting", ref=vote.ref)}
     return {}
+
+
+def _check_linked_votes(tx: Transaction, meeting: MeetingFacts, change: InterestChange, seat: str) -> _Errors:
+    """While a meeting is open, a ruling also reaches any vote on the same matter that is being taken outside it."""
+    item = tx.item(change.item)
+    if item is None or meeting.sitting.closed_at is not None or change.ruling is None or not change.ruling.recuses:
+        return {}
+    for vote in tx.matter_decisions(item.matter):
+        if vote.state is DecisionState.OPEN and _has_own_vote(tx, vote, seat, change.person):
+            return {"member": not_met(meeting.terms, "vote-still-open", "meeting", ref=vote.ref)}
+    return {}
+
+
+def _has_own_vote(tx: Transaction, vote: Decision, seat: str, person: str | None) -> bool:
+    """Return whether a vote was cast personally in a seat, or by this person as someone's proxy."""
+    voters = (ballot.cast_by for ballot in tx.ballots(vote.id) if ballot.seat == seat)
+    if any(has_voted_personally(tx, vote, voter) for voter in voters):
+        return True
+    hands = {hand.ballot for hand in tx.recorded_votes(vote.id) if hand.by_show_of_hands}
+    return any(cast.seat == seat or cast.cast_by == person for cast in tx.proxy_votes(vote.id) if cast.id not in hands)
 
 
 def _check_chair(tx: Transaction, meeting: MeetingFacts, change: ChairChange) -> _Errors:

@@ -19,7 +19,8 @@ from bot.services.matters.shared_interests import list_ruled_matters
 from bot.services.meetings.attendance import noted
 from bot.services.meetings.mistaken_hands import NEVER_THERE, has_voted_personally, set_aside_hands
 from bot.services.people.at_meeting import load_meeting, open_at
-from bot.services.people.stays import ARRIVED, NOT_THERE
+from bot.services.people.stays import ARRIVED, NOT_THERE, find_attenders
+from bot.services.record.restored import was_restored_since
 from storage.facts import InError, ItemState, SittingState
 from storage.facts.around_meetings import NothingDeclared
 from storage.facts.record_corrections import AttendanceChange, InterestChange
@@ -49,9 +50,14 @@ def _is_own_interest(tx: Transaction, change: InterestChange) -> bool:
     item = tx.item(change.item)
     if item is None or change.person == tx.act.person or has_interest(tx, item.matter, tx.act.person):
         return False
+    attenders = {person for _, person in find_attenders(tx, item.meeting)}
+    if change.ruling is not None and change.person not in attenders:  # It could not have been declared aloud.
+        return False
     for entry in list_declared(tx, item, change.person):
         source = tx.item_conflict(get_interest_id(entry))
         if source is None or source.meeting != item.meeting or entry.in_error or not is_unsent(tx, source):
+            return False
+        if was_restored_since(tx, item.body, source.declared_at):
             return False
     return True
 

@@ -12,6 +12,7 @@ from bot.services.record.confirmation_requests import WRITE_UP_REQUEST
 from bot.services.record.meeting_entries import list_entries
 from bot.services.record.ratification_roll import cast_free_proxies
 from bot.services.record.ratification_votes import judged_there, needs_secret_vote
+from bot.services.record.restored import was_restored_since
 
 if TYPE_CHECKING:
     from bot.services.corrections.ratifications import Question
@@ -31,7 +32,7 @@ def is_own_answer(tx: Transaction, meeting: MeetingFacts, decision: Decision) ->
     answer = question.answer if question else None
     if question is None or answer is None or not answer.ratified or answer.recorded_by != tx.act.person:
         return False
-    if tx.denials(decision.id) or tx.opened_again(decision.id):
+    if tx.denials(decision.id) or tx.opened_again(decision.id) or was_restored_since(tx, decision.body, question.at):
         return False
     signature = tx.signature(decision.id)
     if signature is not None and signature.at > question.at:

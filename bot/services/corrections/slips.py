@@ -14,10 +14,11 @@ from bot.services.corrections.ratification_slips import is_consensus_barred, is_
 from bot.services.decisions import committed, rescinding
 from bot.services.matters.shared_interests import has_stake
 from bot.services.people.confidence import decision_told
+from bot.services.record.confirmers import needs_witness
 from bot.services.record.outcomes import list_versions
 from bot.services.record.restored import was_open_in_restore
 from bot.services.record.rules_input import load_facts
-from bot.services.record.second_person import list_recorders
+from bot.services.record.second_person import find_motion_doubt, list_recorders
 from storage.facts import DecisionState, SittingState, StepKind
 from storage.facts.record_corrections import (
     AttendanceChange,
@@ -56,6 +57,25 @@ def is_slip(tx: Transaction, meeting: MeetingFacts, changes: Sequence[Change], p
         if decision is None or not _is_open_to_slip(tx, meeting, decision, is_altered=ident in altered):
             return False
     return True
+
+
+def avoids_second_person(tx: Transaction, meeting: MeetingFacts, preview: Preview) -> bool:
+    """Return whether changes that have been applied leave a motion without the confirmation that it needs.
+
+    A motion is held only once. It can't be held again after its entry was withdrawn, or for a witness as well as for
+    an absent member's word on their proxy vote.
+    """
+    for effect in preview.effects:
+        motion = tx.decision(effect.decision)
+        if motion is None or motion.state is not DecisionState.CLOSED or tx.tabled(motion.id) is None:
+            continue
+        facts = load_facts(tx, motion)
+        kinds = {step.kind for step in facts.steps}
+        if {StepKind.ENTRY_REFUSED, StepKind.ENTRY_CONFIRMED} <= kinds:
+            return True
+        if StepKind.TO_CONFIRM in kinds and not needs_witness(facts) and find_motion_doubt(tx, meeting, facts):
+            return True
+    return False
 
 
 def is_batch_unsent(tx: Transaction, meeting: str, entry: str) -> bool:

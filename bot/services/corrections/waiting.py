@@ -13,7 +13,7 @@ from bot.services.corrections.applying import apply_corrections, preview_correct
 from bot.services.corrections.confirmers import list_confirmers
 from bot.services.corrections.own_entries import follow_entries
 from bot.services.corrections.slip_effects import follow_slip
-from bot.services.corrections.slips import is_slip
+from bot.services.corrections.slips import avoids_second_person, is_slip
 from bot.services.minutes.minutes import update_draft
 from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
 from bot.services.record.ratification_log import is_vote_secret
@@ -154,7 +154,8 @@ def put_slip_right(tx: Transaction, meeting: MeetingFacts, drafts: Sequence[Reco
         tx.lock_decision(tabled.decision, exclusive=True)
     with tx.rehearse() as trial:
         preview = _apply_slips(trial, meeting, slips)
-    if preview.missing or not is_slip(tx, meeting, changes, preview):
+        is_unchecked = avoids_second_person(trial, meeting, preview)
+    if is_unchecked or preview.missing or not is_slip(tx, meeting, changes, preview):
         return False
     with tx.without_messages():
         preview = _apply_slips(tx, meeting, slips)

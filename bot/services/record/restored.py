@@ -70,4 +70,9 @@ def notify_officers(tx: Transaction, body: Body, since: datetime, more: Mapping[
 
 def was_open_in_restore(tx: Transaction, decision: Decision) -> bool:
     """Return whether a decision that is still open started before a loss was accepted."""
-    return any(event.at >= decision.opened_at for event in tx.entries_of(decision.body, RESTORED))
+    return was_restored_since(tx, decision.body, decision.opened_at)
+
+
+def was_restored_since(tx: Transaction, body: str, moment: datetime) -> bool:
+    """If so, a message from that moment may have been sent, although the backup has it as held."""
+    return any(event.at >= moment for event in tx.entries_of(body, RESTORED))

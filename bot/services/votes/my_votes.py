@@ -96,8 +96,10 @@ def my_votes(tx: Transaction, query: VotesQuery) -> tuple[MyVote, ...]:
     cast = [
         _describe_ballot(tx, decisions[ballot.decision], ballot, received.get((ballot.decision, ballot.id), ""))
         for ballot in tx.ballots_by(person)
+        if ballot.decision in decisions  # A motion that was removed as a slip is not listed.
     ]
-    carried = [_describe_proxy(tx, decisions[proxy.decision], proxy) for proxy in tx.proxies_by(person)]
+    proxies = (proxy for proxy in tx.proxies_by(person) if proxy.decision in decisions)
+    carried = [_describe_proxy(tx, decisions[proxy.decision], proxy) for proxy in proxies]
     return tuple(sorted((*cast, *carried), key=lambda vote: vote.cast_at, reverse=True))
 
 
