@@ -14,3 +14,4 @@ slip-finish = Dilëwyd y cofnod blaenorol. Gorffennwch hwn i gofnodi’r penderf
 slip-count-next = Os codwyd dwylo, byddwch yn gwirio’r cyfrif nesaf.
 slip-gone = Ni ellir newid y penderfyniad hwn yma mwyach.
 slip-back-refused = Mae’r cynnig hwn eisoes ar y cofnod. Cofnodwch y pleidleisiau, neu tynnwch ef yn ôl gyda /quorate withdraw.
+    .away = Mae’r cynnig hwn eisoes ar y cofnod. Cofnodwch y pleidleisiau, neu tynnwch ef yn ôl o’i fanylion.

@@ -14,3 +14,4 @@ slip-finish = The earlier entry was removed. Finish this one to record the decis
 slip-count-next = For a show of hands, you check the count next.
 slip-gone = This decision can’t be changed here any more.
 slip-back-refused = This motion is already on the record. Record its votes, or withdraw it with /quorate withdraw.
+    .away = This motion is already on the record. Record its votes, or withdraw it from its details.
