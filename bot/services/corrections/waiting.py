@@ -148,10 +148,10 @@ def put_slip_right(tx: Transaction, meeting: MeetingFacts, drafts: Sequence[Reco
     changes = [draft.change for draft in drafts]
     if {get_subject(row.change) for row in list_waiting(tx, held.id)} & set(map(get_subject, changes)):
         return False
-    settled = (replace(draft, settled_by=tx.act.person, settled_at=tx.now()) for draft in drafts)
-    slips = [replace(draft, is_slip=True, reason="", preview=None) for draft in settled]
     for tabled in tx.tabled_at(held.id):  # A rehearsal's locks end with it.
         tx.lock_decision(tabled.decision, exclusive=True)
+    settled = (replace(draft, settled_by=tx.act.person, settled_at=tx.now()) for draft in drafts)
+    slips = [replace(draft, is_slip=True, reason="", preview=None) for draft in settled]
     with tx.rehearse() as trial:
         preview = _apply_slips(trial, meeting, slips)
         is_unchecked = avoids_second_person(trial, meeting, preview)
