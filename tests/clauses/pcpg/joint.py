@@ -34,7 +34,8 @@ async def confidential_matters_stay_among_the_members(room):
     assert "onfidential" in result
     assert "Jones" not in result
     assert "50,000" not in result
-    assert "That Jones Ltd is asked." in await room.told("SENIORNURSE", "Jones Ltd")
+    assert "Jones" not in room.heard("SENIORNURSE")  # Members' copies wait with the meeting's receipts.
+    assert "That Jones Ltd is asked." in await room.explains("SENIORNURSE", "To be confirmed: Jones Ltd")
     await room.types(CHAIR, "/quorate run")
     await room.taps(CHAIR, "console.agenda")
     await room.taps(CHAIR, "agenda.confidential")

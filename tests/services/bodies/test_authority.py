@@ -67,7 +67,7 @@ ALLOWED = {
         "ruling": {PEOPLE["lead"]},
         "nomination": MEMBERS,
         "nomination-answer": {COLLEAGUE},
-        "proxy": MEMBERS - {PEOPLE["nursing"], PEOPLE["medicines"]},
+        "proxy": MEMBERS - {PEOPLE["nursing"]},
         "proxy-vote": {PEOPLE["medicines"]},
         "proxy-answer": {PEOPLE["gp"]},
         "proxy-revocation": {PEOPLE["ahp"]},

@@ -28,7 +28,9 @@ async def test_agreed_records_one_motion_unless_its_step_has_more_to_ask(workspa
     with each_sent_twice(workspace.slack):
         assert "Agreed by consensus" in await screen.submit(next="agreed", text="That we open more beds.")
     await screen.press("console.discuss")
-    assert "Carried" not in await screen.submit(next="agreed", text="That we spend £900 on beds.")
+    asked = await screen.submit(next="agreed", text="That we spend £900 on beds.")
+    assert "Does this involve spending?" in asked
+    assert asked.count("Carried") == 1  # The earlier motion is listed.
     assert screen.field("how")["element"]["initial_option"]["value"] == "agreed"
     await screen.press("meeting.action")
     assert "either a person or All" in await screen.try_submit(words="Count beds", owner=GP, everyone=["yes"])
