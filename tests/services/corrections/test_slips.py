@@ -8,6 +8,7 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Ruling
+from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.common.write_ups import MAX_HOLD
 from bot.services.conflicts.recording import RecordInterest, record_interest
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
@@ -179,3 +180,18 @@ async def test_the_auditor_rejects_a_slip_in_someone_elses_entry(world, tmp_path
         next(entry for entry in log if entry["type"] == "slack:decision:opened")["actor"]["user"] = LEAD
 
     assert "without a second person" in await audit(world, tmp_path, change_opener)
+
+
+async def test_members_copies_of_a_confidential_motion_wait_until_the_meeting_closes(world):
+    await world.adopt(meetings=())
+    meeting = await gathered(world, TEN)
+    item = (await matters(world, meeting))[0]
+    accepted(await world.do(keep_confidential, KeepConfidential, LEAD, item=item.id, reason="It is being tendered."))
+    motion = await enter_motion(world, meeting, is_in_slack=False)
+
+    def find_holds(tx):
+        return {row.is_held for row in tx.lock_messages(decision=motion) if row.kind == "matter-told"}
+
+    assert await world.look(find_holds) == {True}
+    await finish_meeting(world, meeting)
+    assert await world.look(find_holds) == {False}
