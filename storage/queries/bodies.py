@@ -68,6 +68,10 @@ _SELECT_PENDING_HANDOVERS = Prepared(
     HANDOVERS.select().where(_h.body == bindparam("body"), _h.state == HandoverState.ASKED).order_by(_h.asked_at, _h.id)
 )
 
+_SELECT_AGREED_HANDOVERS = Prepared(
+    HANDOVERS.select().where(_h.body == bindparam("body"), _h.state == HandoverState.AGREED)
+)
+
 _SELECT_PEOPLE = Prepared(PEOPLE.select().order_by(PEOPLE.table.c.name, PEOPLE.table.c.id))
 
 
@@ -162,6 +166,9 @@ class BodyQueries(PeopleQueries):
     def handovers(self, body: str) -> tuple[Handover, ...]:
         """Return a body's handovers that await a second person, oldest first."""
         return self._all(HANDOVERS, _SELECT_PENDING_HANDOVERS, body=body)
+
+    def agreed_handovers(self, body: str) -> tuple[Handover, ...]:
+        return self._all(HANDOVERS, _SELECT_AGREED_HANDOVERS, body=body)
 
     def answer_handover(self, handover: str, state: HandoverState, by: str, at: datetime) -> None:
         HANDOVERS.update(self._link, self.team, handover, {"state": state, "answered_by": by, "answered_at": at})

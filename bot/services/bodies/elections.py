@@ -77,9 +77,15 @@ def apply_elections(tx: Transaction, body: Body) -> Reseated:
     secretaries = map_secretary_seats(tx, body.id, terms)
     changes = reseat(tx, body, after, elected)
     for seat, secretary in secretaries.items():
-        if after[seat] not in (None, secretary):
+        if after[seat] not in (None, secretary) and _was_any_agreed(tx, body, elected):
             _pass_secretariat(tx, secretary, map_current_posts(tx, body.id)[seat])
     return replace(changes, elected=(*changes.elected, *renewed))
+
+
+def _was_any_agreed(tx: Transaction, body: Body, elections: list[Appointment]) -> bool:
+    """An election had no second person if the role carried no powers when it was entered."""
+    agreed = {(row.place, row.person, row.agreed) for row in tx.agreed_handovers(body.id)}
+    return any((f"seat:{post.place}", post.person, post.agreed) in agreed for post in elections)
 
 
 def _pass_secretariat(tx: Transaction, outgoing: str, successor: Appointment) -> None:

@@ -193,6 +193,16 @@ async def test_the_old_secretary_records_the_rest_of_the_meeting_that_replaces_t
     assert await read_secretaries(world) == {SECRETARY, DAN}
 
 
+async def test_an_election_that_no_second_person_agreed_moves_no_powers(world):
+    await make_association(world, 7, "secretary")
+    meeting = await start(world, LATER)
+    accepted(await ask(world, DAN, "seat:secretary", decision=await move(world, meeting)))
+    await elect(world, CAT, "office:secretariat")
+    await finish_meeting(world, meeting)
+    await sweep(world)
+    assert ((await read_seats(world))["secretary"], await read_secretaries(world)) == (DAN, {SECRETARY, CAT})
+
+
 async def test_the_title_of_secretary_gives_no_powers_that_its_last_holder_lacked(world):
     await make_association(world, 7, "secretary")
     accepted(await ask(world, DAN, "seat:secretary"))
