@@ -84,8 +84,8 @@ def apply_elections(tx: Transaction, body: Body) -> Reseated:
 
 def _was_any_agreed(tx: Transaction, body: Body, elections: list[Appointment]) -> bool:
     """An election had no second person if the role carried no powers when it was entered."""
-    agreed = {(row.place, row.person, row.agreed) for row in tx.agreed_handovers(body.id)}
-    return any((f"seat:{post.place}", post.person, post.agreed) in agreed for post in elections)
+    agreed = {(row.place, row.person, row.decision) for row in tx.agreed_handovers(body.id)}
+    return any((f"seat:{post.place}", post.person, post.decision) in agreed for post in elections)
 
 
 def _pass_secretariat(tx: Transaction, outgoing: str, successor: Appointment) -> None:
