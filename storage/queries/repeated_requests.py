@@ -32,7 +32,7 @@ _REQUESTS = (
     _Request(("agenda-asked",), "meeting", ("item", "after")),
     _Request(("task-reminder",), "body", ("task",)),
 )
-"""A request to sign, confirm, deputise or give a casting vote has one key, so it is never posted twice."""
+"""A request to confirm, deputise or give a casting vote is never posted twice. One to sign is replaced separately."""
 _BY_KIND = {kind: request for request in _REQUESTS for kind in request.kinds}
 
 _o = TABLE.c

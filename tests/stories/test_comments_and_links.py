@@ -78,7 +78,8 @@ async def test_a_comment_from_a_receipt_goes_in_the_thread_without_the_vote(stor
     assert "against" not in reply.lower()
     assert "1 comment" in shown(find_card(story, CLINIC))
     assert "Is there parking" in (await open_details(story, GP, CLINIC)).text
-    assert "Is there parking" not in read_messages(story, LEAD)
+    assert "Is there parking" in read_messages(story, LEAD)  # The Lead proposed it.
+    assert "Is there parking" not in read_messages(story, GP)
 
     await story.do((await open_form(story, PHARMACIST, CLINIC)).submit(words="And a bus stop?"))
     assert len(list_replies(story, CLINIC)) == 2

@@ -84,4 +84,4 @@ async def test_a_channel_can_be_welsh_alone(workspace):
     await workspace.slack.press_view(LEAD, "channel.language.cy")
     card = await workspace.card_says("Pleidleisiwch erbyn dydd ")
     assert "Vote by " not in card["text"]
-    assert "Rwy’n absennol" in str(card["blocks"])
+    assert "Dirprwy neu brocsi" in str(card["blocks"])

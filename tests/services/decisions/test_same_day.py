@@ -116,11 +116,17 @@ async def test_a_vote_of_two_hours_is_chased_once_halfway(world):
     assert sorted(message["to"] for message in await world.reminders()) == [PEOPLE[seat] for seat in SEATS[8:]]
 
 
-async def test_a_request_that_waits_for_the_morning_does_not_arrive_with_its_reminder(world):
+async def test_an_urgent_request_at_dawn_does_not_arrive_with_its_reminder(world):
     world.now = START + 21.5 * HOUR
-    await world.opened(date="2026-11-25", time="08:30")
-    await goes_to(world, START + 24 * HOUR)
-    assert await world.reminders() == []
+    decision = await world.opened(date="2026-11-25", time="08:30")
+    await goes_to(world, START + 23 * HOUR)
+    messages = await world.look(lambda tx: tx.lock_messages(decision=decision))
+    times = {
+        row.data["slot"]: row.ready_at.replace(microsecond=0)
+        for row in messages
+        if (row.kind, row.to) == ("reminder", GP)
+    }
+    assert times == {"opened": START + 21.5 * HOUR, "last-call": START + 23 * HOUR}
 
 
 async def test_it_closes_five_minutes_after_the_last_vote_and_everything_follows(either, tmp_path):

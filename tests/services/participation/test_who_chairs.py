@@ -66,7 +66,7 @@ async def test_the_deputy_who_will_chair_is_prompted_and_can_record_the_outcome(
     item = await carry(world)
     await name_deputy(world, COLLEAGUE, **cover)
     expected = {LEAD, COLLEAGUE} if chairs else {LEAD}
-    assert [await prompt(world, days) for days in (-3, 0, 1)] == [expected, expected | {SECRETARY}, expected]
+    assert [await prompt(world, days) for days in (-3, 0, 1)] == [expected, {SECRETARY}, expected]
     if chairs:
         assert await world.ask(list_decisions_to_ratify, RatifiableQuery, COLLEAGUE)
     facts = {"present": SEATS, "deputies": (("lead", COLLEAGUE),), "declared": "Asked at the start"}

@@ -56,14 +56,16 @@ async def _remind(demo, window):
     await window.picture("first-result")
     await window.go(MESSAGES)
     requests = window.page.locator("#messages li[data-ts]", has_text=TITLE).filter(has_text="Your vote is needed")
-    await expect(requests).to_have_count(2)  # The request sent when the vote opened, and the reminder.
+    await window.sees("replaced by a later message")
+    await expect(requests).to_have_count(1)
     await window.picture("reminder")
     await window.tap(requests.last, "vote.for")
     await window.sees(TITLE, "You voted For")
     for name in ("Daniel Hargreaves", "Bethan Rowlands"):
         await window.become(name)
         await window.go(MESSAGES)
-        await expect(requests).to_have_count(2)
+        await window.sees("replaced by a later message")
+        await expect(requests).to_have_count(1)
         await window.tap(requests.last, "vote.for")
         await window.sees(TITLE, "You voted For")
     # These get no reminder. Siân’s deputy and Anita’s proxy have voted, which settled their requests.

@@ -28,9 +28,9 @@ async def test_a_rule_is_added_on_the_page_and_then_holds_each_chairs_action(dem
         Step(who=SECRETARY, types="/quorate terms", taps="rules.document", fills=DOCUMENT, shows=("Quorate has read",)),
         Step(who=SECRETARY, types="/quorate terms", taps="rules.change", row="removing a member", keeps=True),
         Step(who=SECRETARY, at=OPEN, taps="rules.redraw", picks="Another share", shows=("The exact share",)),
-        Step(who=SECRETARY, types="/quorate terms", taps="rules.change", row="such as a veto", keeps=True),
+        Step(who=SECRETARY, types="/quorate terms", taps="rules.change", row="such as notice of business", keeps=True),
         Step(who=SECRETARY, at=OPEN, taps="rules.find", shows=("prior consent of the landlord",)),
-        Step(who=SECRETARY, types="/quorate terms", taps="rules.change", row="such as a veto", keeps=True),
+        Step(who=SECRETARY, types="/quorate terms", taps="rules.change", row="such as notice of business", keeps=True),
         Step(who=SECRETARY, at=OPEN, fills=RULE, keeps=True, shows=("· changed",)),
         Step(who=SECRETARY, at=OPEN, fills={"agreed": "Minute 4"}, keeps=True, shows=("Nothing else changes",)),
     )

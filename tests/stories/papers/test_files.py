@@ -26,7 +26,7 @@ async def test_an_agenda_comes_as_a_file_in_two_taps_and_a_register_as_a_workboo
     window = await visit()
     await window.type("/quorate agenda")
     await expect(window.dialog).to_be_visible()
-    await window.dialog.locator('[data-action-id="file.ask"]').click()
+    await window.tap(window.dialog, "file.ask")
     await expect(window.field("form")).to_be_visible()
     await window.picture("file-form")
     await window.send()
