@@ -28,11 +28,12 @@ _REQUESTS = (
     _Request(("reminder", "vote-asked", "nudge", "card-direct"), "decision", ("seat",)),
     _Request(("proxy-ballot", "proxy-reminder"), "decision", ("proxy",)),
     _Request(("conflict-ruling",), "decision", ("conflict",)),
+    _Request(("signature-request",), "decision"),
     _Request(("ratification-notice", "ratification-prompt"), "meeting", ("change",)),
     _Request(("agenda-asked",), "meeting", ("item", "after")),
     _Request(("task-reminder",), "body", ("task",)),
 )
-"""A request to confirm, deputise or give a casting vote is never posted twice. One to sign is replaced separately."""
+"""A request to confirm, deputise or give a casting vote is never posted twice."""
 _BY_KIND = {kind: request for request in _REQUESTS for kind in request.kinds}
 
 _o = TABLE.c

@@ -71,12 +71,15 @@ async def test_a_vote_at_five_past_six_on_a_friday_reaches_the_signatories_by_te
 
     await workspace.move(to=(friday + timedelta(days=1)).replace(hour=8).isoformat(), settle=True)
     await workspace.told(LEAD, "Your urgent vote was carried, but is not signed yet.")
-    assert sum(TITLE in shown(message) for message in slack.dms(SIGNATORY)) == 2
+    await workspace.told(SIGNATORY, "replaced by a later message")
+    (chaser,) = (message for message in slack.dms(SIGNATORY) if TITLE in shown(message))
+    assert "Signature needed urgently" in shown(chaser)
     ann = Phone(workspace)
     await ann.sign_in(f"decision/{vote.id}", ANN)
     await ann.press("Sign")
     await ann.press("Sign")
     await workspace.told(LEAD, "has signed")
+    assert "Signature needed" not in shown(await workspace.told(SIGNATORY, "Ann Lee"))
 
 
 async def test_a_chair_abroad_chooses_a_time_in_the_committees_zone(workspace):
