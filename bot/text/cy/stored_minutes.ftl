@@ -13,3 +13,6 @@ finding-minutes-altered = Mae’r copi o’r cofnodion hyn a gadwyd ar goll neu 
 finding-minutes-now-confidential = Mae’r cofnodion hyn yn disgrifio eitem a wnaed yn gyfrinachol ar ôl eu cymeradwyo
     .next = Gall aelodau sy’n cael darllen yr eitem honno agor y cofnodion yn Slack. Fel arall, gofynnwch i’r ysgrifennydd.
     .next-away = Gall aelodau sy’n cael darllen yr eitem honno agor y cofnodion o dan Cyfarfodydd a chofnodion. Fel arall, gofynnwch i’r ysgrifennydd.
+
+# Frozen with the first layout of the minutes.
+papers-none = Dim papur eto: { $items }

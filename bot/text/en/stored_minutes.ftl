@@ -13,3 +13,6 @@ finding-minutes-altered = The stored copy of these minutes is missing or has bee
 finding-minutes-now-confidential = These minutes describe an item that was made confidential after they were approved
     .next = Members who may read that item can open the minutes in Slack. Otherwise, ask the secretary.
     .next-away = Members who may read that item can open the minutes from Meetings and minutes. Otherwise, ask the secretary.
+
+# Frozen with the first layout of the minutes.
+papers-none = No paper yet: { $items }
