@@ -100,6 +100,7 @@ console-minutes-send = Anfon y drafft at yr aelodau nawr
 console-minutes-deferred = Gohiriwyd
     .gloss = Yn symud i’r cyfarfod nesaf
 console-ratify-consensus = Cadarnhawyd heb gyfrif
+    .gloss = Roedd pawb a oedd yn bresennol o blaid.
 console-ratify-vote = Cynnal pleidlais
 console-ratify-refused = Heb ei gadarnhau
     .gloss = Bydd pawb yn cael neges i stopio.

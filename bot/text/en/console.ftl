@@ -103,6 +103,7 @@ console-minutes-send = Send the draft to the members now
 console-minutes-deferred = Deferred
     .gloss = Moves to the next meeting
 console-ratify-consensus = Ratified without a count
+    .gloss = Everyone present was in favour.
 console-ratify-vote = Take a vote
 console-ratify-refused = Not ratified
     .gloss = Everyone is told to stop.

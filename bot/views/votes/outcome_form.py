@@ -110,6 +110,7 @@ def _render_outcome(pending: PendingRatifications, item: Pending, entered: str, 
     answers = [Answer.CONSENSUS, Answer.VOTES] if item.can_ratify else []
     answers += [Answer.REFUSED] if pending.was_run else [Answer.REFUSED, Answer.NOT_REACHED]
     gloss = {Answer.NOT_REACHED: words.say("outcome-moves-on"), Answer.REFUSED: words.say("outcome-stops")}
+    gloss[Answer.CONSENSUS] = words.say("console-ratify-consensus.gloss")
     gloss[Answer.VOTES] = words.say("outcome-either-way")
     choices = [(answer.value, words.say(f"outcome-answer-{answer}"), gloss.get(answer, "")) for answer in answers]
     hint = "" if item.can_ratify else words.say("outcome-disputed")
