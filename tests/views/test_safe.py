@@ -91,6 +91,6 @@ def test_a_long_title_is_cut_and_its_buttons_stay():
         if name == "card (open)":
             buttons = [node["action_id"] for node in _nodes(message.blocks) if node.get("type") == "button"]
             assert buttons == [
-                "vote.for", "vote.against", "vote.abstain", "conflict.declare", "decision.needed",
+                "vote.for", "vote.against", "vote.abstain", "conflict.declare", "away.open", "decision.needed",
             ]  # fmt: skip
             assert "… Full text in Details" in str(message.blocks)
