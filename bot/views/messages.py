@@ -9,6 +9,7 @@ from bot.views.bodies import by_email, changes, channels, handovers, matters, pu
 from bot.views.bodies.budgets import render_changed_balances
 from bot.views.components.blocks import Message
 from bot.views.components.both import both
+from bot.views.components.repeated_requests import is_repeated, render_repeated
 from bot.views.console.requests import render_close_request, render_unsaved_warning
 from bot.views.corrections import messages as correction_messages
 from bot.views.decisions import comments
@@ -52,7 +53,6 @@ from bot.views.people import (
     offices,
     yearly,
 )
-from bot.views.repeated_requests import is_repeated, render_repeated
 from bot.views.votes import (
     abstaining,
     answers,
