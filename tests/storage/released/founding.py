@@ -134,6 +134,6 @@ async def change_terms(world):
     values = {name: str(value) for name, value in FILL.items()}
     await world.do(fill_blanks, FillBlanks, COLLEAGUE, draft=draft, values=values)
     await world.do(seat_people, SeatPeople, COLLEAGUE, draft=draft, seats={"lead": OTHER}, attendees={})
-    named = {"officers": {"secretariat": (COLLEAGUE,)}, "outside": {"signatory": "Llofnodwr <llofnod@example.org>"}}
+    named = {"officers": {"secretariat": (COLLEAGUE,)}, "outside": {}}  # The planning group names its signatory.
     await world.do(name_officers, NameOfficers, COLLEAGUE, draft=draft, **named)
     await world.do(submit_draft, SubmitDraft, COLLEAGUE, draft=draft)
