@@ -75,15 +75,14 @@ def add_check(
     showing = showing or next(iter(unanswered), "")
     pages = _list_pages(check)
     number = next((at for at, page in enumerate(pages) if any(row.key == showing for row in page)), 0)
-    blocks = [
-        {**section(words.say("agenda-check"), words.say("agenda-check.public")), "block_id": START + check.version}
-    ]
+    blocks = [{**section(words.say("agenda-check")), "block_id": START + check.version}]
     for row in pages[number]:
         blocks.append(_render_row(row, chosen.get(row.key, row.preset), brief, words))
         if error and row.key == showing:
             blocks.append(form.render_error(error))
     blocks += _render_pages(pages, number, LineAnswers(version=check.version, chosen=chosen), words)
-    blocks += [context(words.say("agenda-check.effect")), {**divider(), "block_id": _END}]
+    effects = section(words.say("agenda-check.public"), words.say("agenda-check.effect"))
+    blocks += [effects, {**divider(), "block_id": _END}]
     _, fields = split_check(form.list_filled_blocks(view))
     blocks += [block for block in fields if block.get("block_id") != "last-agenda"]
     has_more = bool(set(unanswered) - {row.key for row in pages[number]})
