@@ -85,7 +85,6 @@ _UNDONE = {
     "correct_ticks > correct_ticks": "corrections/test_own_entries.py::test_two_names_are_swapped_without_losing_the_quorum",
     "save_attendance > save_attendance": "corrections/test_own_entries.py::test_a_tick_is_undone_by_giving_apologies",
     "change_recorded_interest > record_interest": "corrections/test_own_entries.py::test_an_interest_that_was_removed_can_be_recorded_again",
-    "note_others > save_corrections": "test_undoing.py::test_attendance_is_corrected_however_it_was_entered[others]",
     "backdate_arrivals > save_corrections": "corrections/test_late_entries.py::test_a_member_who_was_left_out_was_there_for_the_declarations",
     "note_self > save_corrections": "test_undoing.py::test_attendance_is_corrected_however_it_was_entered[self]",
     "take_seat > save_corrections": "test_undoing.py::test_attendance_is_corrected_however_it_was_entered[appointed]",
