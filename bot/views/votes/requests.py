@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.stages import is_consensus_first
-from bot.services.decisions.extending import MORE_TIME
 from bot.services.decisions.vote_reminders import OPENED
 from bot.text import Words, own
 from bot.views.components.blocks import Message, actions, header, message
@@ -66,7 +65,7 @@ def reminder(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     notes = [words.say("request-as-deputy", seat=sitting(brief, seat, words))] if is_deputy else []
     notes += [words.say("request-place-free")] if data.get("place_free") else []
     notes += _warn_if_not_covered(brief, seat, words) if slot != OPENED else []
-    notes += list_extensions(brief, words) if slot in ("extended", MORE_TIME) else []
+    notes += list_extensions(brief, words)
     return render_request(brief, words, *notes)
 
 
