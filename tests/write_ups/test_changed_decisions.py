@@ -105,7 +105,6 @@ async def open_wording(screen):
     await screen.slack.press_view(screen.user, "correct.entry", block_id=row["block_id"])
 
 
-@pytest.mark.long
 async def test_new_wording_is_questioned_as_at_first_and_an_announced_one_needs_a_reason(tmp_path):
     async with open_write_up(tmp_path, AGENDA) as (council, screen):
         await start(screen)
