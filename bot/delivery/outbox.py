@@ -28,7 +28,6 @@ from bot.delivery.uploading import SEEN_SECONDS, NotDrawnError, SeenLaterError, 
 from bot.services.bodies.audience import Audience
 from bot.services.common.files import FILE
 from bot.services.minutes.copies import LETTER
-from bot.services.read_models.decision import DecisionBrief
 from bot.services.reminders.calendar_invitations import EMAILED
 from bot.services.reminders.digests import CarryOver, DigestBrief, carry_over, digest_query
 from bot.services.reminders.emails import TO_OLD_ADDRESS
@@ -46,10 +45,9 @@ from bot.tenant import TEAM
 from bot.text import tongues
 from bot.views.bodies.erasing import render_cleared
 from bot.views.components.blocks import Message
-from bot.views.components.card_link import add_card_link
 from bot.views.decisions.withheld import render_withheld
 from bot.views.messages import render
-from bot.views.notifications import guard_notification
+from bot.views.notifications import finish_message
 from storage.facts import Act, OutboxMessage
 from storage.facts.acts import WITHHELD, Redraw
 from storage.proof.erasing import AFTER_ERASURE
@@ -308,8 +306,6 @@ class Delivery:
         about, language = await load_message_data(self.store, parcel, language=audience.language)
         if about is None and parcel.redraw == Redraw.OTHERS and has_subject(parcel):
             return None  # Its reader can no longer see its subject.
-        if isinstance(about, DecisionBrief) and about.also_to_ratify:
-            link = ""  # No one card is the subject of a list.
         if isinstance(about, DigestBrief) and about.overtaken and not parcel.sent_ts:
             about = await self._carry_over_digest(parcel, about)
         languages = tuple(words.at(self.clock.now()).for_zones(audience.zones) for words in tongues(language))
@@ -319,7 +315,7 @@ class Delivery:
         data = {name: value for name, value in parcel.data.items() if name != AFTER_ERASURE}
         message = render(parcel.kind, about, data, languages, again=bool(parcel.sent_ts))
         if message is not None:
-            message = guard_notification(parcel.kind, about, add_card_link(message, link, languages), languages)
+            message = finish_message(parcel.kind, about, message, link, languages)
         elif parcel.sent_ts and AFTER_ERASURE in parcel.data:
             message = render_cleared(languages)
         if message is None:

@@ -26,6 +26,7 @@ from bot.views.components.blocks import (
     top_text,
     weight,
 )
+from bot.views.components.card_link import add_card_link
 from bot.views.meetings.confidences import redact_for_notification
 
 if TYPE_CHECKING:
@@ -53,6 +54,14 @@ _ROWS_PER_GROUP = (1, 2, 5, 25)
 _OPENING_LENGTH = 40
 """How much of a title or wording to look for, because views shorten them."""
 _MARKUP = re.compile(r"(\*|<[^<>]+>)")
+
+
+def finish_message(kind: str, about: object, message: Message, card_url: str, languages: Sequence[Words]) -> Message:
+    """Link a message to its card, unless it lists several decisions, and guard its notification."""
+    is_list = isinstance(about, DecisionBrief) and bool(about.also_to_ratify)
+    if not is_list:
+        message = add_card_link(message, card_url, languages)
+    return guard_notification(kind, about, message, languages)
 
 
 def guard_notification(kind: str, about: object, message: Message, languages: Sequence[Words]) -> Message:

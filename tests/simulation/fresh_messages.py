@@ -16,10 +16,9 @@ from bot.delivery.sending import Sender
 from bot.services.people.seated import SeatedQuery
 from bot.text import tongues
 from bot.views.components.blocks import Message
-from bot.views.components.card_link import add_card_link
 from bot.views.decisions.withheld import render_withheld
 from bot.views.messages import render
-from bot.views.notifications import guard_notification
+from bot.views.notifications import finish_message
 from storage.facts import Act, OutboxMessage
 from storage.facts.acts import WITHHELD
 from storage.queries.redraws import HISTORY
@@ -88,7 +87,7 @@ class FreshMessages:
         if withheld or (message := render(parcel.kind, about, parcel.data, languages, again=True)) is None:
             return withheld
         link = await self._steps.workspace.demo.bot.delivery.card_links.find_link(parcel)
-        return guard_notification(parcel.kind, about, add_card_link(message, link, languages), languages)
+        return finish_message(parcel.kind, about, message, link, languages)
 
 
 def _describe_change(sent: Message, fresh: Message) -> str:
