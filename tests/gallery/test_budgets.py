@@ -54,8 +54,6 @@ SHOW_OF_HANDS_FIELDS = 5
 """An exception, by design: Most voted, the other side, Abstained, Did not vote, and the notes."""
 RATIFICATION_VOTE_FIELDS = 6
 """The same exception for a show of hands on a ratification, which is below the Outcome field."""
-SPENDING_REASON = ", because it is spending)"
-"""An exception, by design: a vote's card has these words and a button for cover, on top of its budget."""
 NEVER_HIGHLIGHTED = (
     "vote.for",
     "vote.against",
@@ -127,9 +125,7 @@ def find_excess(screen: Screen) -> list[str]:
         has_vote = screen.kind in VOTES or any(element["action_id"] == "vote.for" for element in rows)
         limits |= {"words": 35, "buttons": 5} if has_vote else {"words": 40, "buttons": 3}
         if has_vote and any(element["action_id"] == "away.open" and element["type"] == "button" for element in rows):
-            limits["buttons"] += 1
-        if has_vote and SPENDING_REASON in " ".join(read(screen.blocks)):
-            limits["words"] += len(WORD.findall(SPENDING_REASON))
+            limits["buttons"] += 1  # An exception, by design: the button for a deputy or proxy.
     elif screen.submit and screen.kind == "meeting.run":
         has_vote = any(element["action_id"] == "vote.for" for element in rows)
         if more == len(screen.blocks) or screen.blocks[more]["type"] != "header":  # Nothing has been revealed.

@@ -42,7 +42,7 @@ async def open_decision(window, now):
     await window.send()
     await window.sees("Vote started.")
     await window.picture("opened")
-    await window.sees(REF, "in favour to carry")
+    await window.sees(REF, "in favour (")
     await window.picture("card")
 
 

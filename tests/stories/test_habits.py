@@ -61,7 +61,7 @@ async def test_a_vote_is_cast_and_changed_with_the_keyboard_alone(demo, visit):
 async def test_a_screen_reader_hears_the_question_before_the_choices_and_which_decision_each_is_of(demo, visit):
     window = await visit("U0DENTAL")
     heard = await window.card(REF).aria_snapshot()
-    order = ["Wound-care clinic", "Vote by", "have voted", "in favour to carry", '"For"', '"Against"', '"Abstain"']
+    order = ["Wound-care clinic", "Vote by", "have voted", "in favour", '"For"', '"Against"', '"Abstain"']
     places = [heard.index(words) for words in order]
     assert places == sorted(places)
     choice = window.card(REF).get_by_role("button", name="For", exact=True)

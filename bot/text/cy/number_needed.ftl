@@ -1,7 +1,7 @@
 ### Why a vote needs the number that it does.
 
 needed-why = { $needs } ({ $share })
-    .spending = { $needs } ({ $share }, am ei fod yn wariant)
+    .spending = { $needs } ({ $share } ar gyfer gwariant)
 needed-result = Mae angen { $share } ar gyfer hyn.
     .spending = Mae angen { $share } ar gyfer gwariant.
     .band = Mae angen { $share } ar gyfer hyn, oherwydd { $why }.

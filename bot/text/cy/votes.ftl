@@ -39,16 +39,16 @@ card-answered-all = { $all ->
     [2] Mae’r ddau wedi ymateb
    *[other] Mae pob un o’r { $all } wedi ymateb
  }
-must-number = Angen { $needed } o blaid i’w dderbyn
+must-number = Angen { $needed } o blaid
 must-all = { $base ->
     [2] { $unit ->
-        [organisation] Angen y ddau bartner o blaid i’w dderbyn
-       *[other] Angen y ddau o blaid i’w dderbyn
+        [organisation] Angen y ddau bartner o blaid
+       *[other] Angen y ddau o blaid
      }
-   *[other] Angen pob un o’r { $base } o blaid i’w dderbyn
+   *[other] Angen pob un o’r { $base } o blaid
  }
-must-weight = Angen { $needed } o { $base } o bleidleisiau wedi’u pwysoli o blaid i’w dderbyn
-must-share = Angen o blaid i’w dderbyn: { $share }
+must-weight = Angen { $needed } o { $base } o bleidleisiau wedi’u pwysoli o blaid
+must-share = Angen o blaid: { $share }
 it-takes = Angen i’w dderbyn: { $share }
 card-can-change = Mae modd newid pleidlais nes i’r bleidlais gau
 card-result-at-close = Daw’r canlyniad pan fydd y bleidlais yn cau

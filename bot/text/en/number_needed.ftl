@@ -1,7 +1,7 @@
 ### Why a vote needs the number that it does.
 
 needed-why = { $needs } ({ $share })
-    .spending = { $needs } ({ $share }, because it is spending)
+    .spending = { $needs } ({ $share } for spending)
 needed-result = This needs { $share }.
     .spending = Spending needs { $share }.
     .band = This needs { $share }, because { $why }.

@@ -45,16 +45,16 @@ card-answered-all = { $all ->
     [2] Both have responded
    *[other] All { $all } have responded
  }
-must-number = Needs { $needed } in favour to carry
+must-number = Needs { $needed } in favour
 must-all = { $base ->
     [2] { $unit ->
-        [organisation] Needs both partners in favour to carry
-       *[other] Needs both in favour to carry
+        [organisation] Needs both partners in favour
+       *[other] Needs both in favour
      }
-   *[other] Needs all { $base } in favour to carry
+   *[other] Needs all { $base } in favour
  }
-must-weight = Needs { $needed } of { $base } weighted votes in favour to carry
-must-share = Needs { $share } in favour to carry
+must-weight = Needs { $needed } of { $base } weighted votes in favour
+must-share = Needs { $share } in favour
 it-takes = Needs { $share } to carry
 card-can-change = Votes can be changed until the close
 card-result-at-close = The result follows when voting closes

@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
 
 def describe_need(brief: DecisionBrief, words: Words) -> str:
-    """Write the card's line: "Needs 9 in favour to carry (75%, because it is spending)"."""
+    """Write the card's line: "Needs 9 in favour (75% for spending)"."""
     needs, outlook = must(brief, words), brief.outlook
     count = None if outlook is None else _find_deciding_share(brief, outlook)
     if outlook is None or count is None or count.share == 1 or explain_band(brief, words):

@@ -54,7 +54,7 @@ def _was_not_voted_on(brief: DecisionBrief) -> bool:
 
 
 def must(brief: DecisionBrief, words: Words) -> str:
-    """Say what the proposal needs, for the card: "Needs 9 in favour to carry". A band gives its reason."""
+    """Say what the proposal needs, for the card: "Needs 9 in favour". A band gives its reason."""
     needs, why, outlook = _describe_needs(brief, words), explain_band(brief, words), brief.outlook
     if not needs or not why or brief.needs_no_vote:
         return needs

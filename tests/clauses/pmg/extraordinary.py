@@ -86,7 +86,7 @@ async def both_partners_authorise_within_their_authority(room):
     await (await room.runs(CHAIR)).go_to("Schedule 3")
     await _put_motion(room, "Schedule 3 as revised", amount="80,000")
     card = await room.said("That we agree to this: Schedule 3")
-    assert "Needs both partners in favour to carry" in card
+    assert "Needs both partners in favour" in card
     assert "£80,000" in card
     await room.taps(COUNCIL, "vote.for", on="That we agree to this: Schedule 3")
     await room.taps(DEPUTY, "vote.for", on="That we agree to this: Schedule 3")

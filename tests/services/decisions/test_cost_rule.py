@@ -180,6 +180,6 @@ async def test_the_card_gives_the_cost_as_the_reason_only_if_it_changes_the_numb
     same = {"all": [{"count": "for", "more_than": "1/2", "of": "eligible"}, small["vote"]["rule"]]}
     large["vote_by_channel"] = {"remote": {"clause": "3.2.4", "rule": same}}
     await with_bands(world, terms)
-    assert await read_card(world, await world.opened(**SMALL, amount="6,000")) == "Needs 7 in favour to carry"
+    assert await read_card(world, await world.opened(**SMALL, amount="6,000")) == "Needs 7 in favour"
     motion = (await put(world, await gathered(world), amount="6,000", **SMALL)).decision
     assert await read_card(world, motion) == "9 of 12 must vote For, because it is over £5,000"

@@ -67,7 +67,7 @@ async def test_the_card_gives_both_majorities_and_the_verifier_checks_the_cost(w
     await start(world, write_terms())
     decision = await world.opened(**LEASE, amount="500")
     brief = await world.brief(decision)
-    assert must(brief, words()) == "Needs 9 in favour to carry"
+    assert must(brief, words()) == "Needs 9 in favour"
     assert all(share in describe_majority(brief, words()) for share in ("two thirds", "three quarters"))
     await world.close(decision)
 

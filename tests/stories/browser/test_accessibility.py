@@ -170,4 +170,4 @@ async def test_the_link_in_a_request_opens_the_card_and_its_thread(demo, visit):
     window = await visit("U0DENTAL")
     await window.page.get_by_role("link", name="Quorate – Messages").click()
     await window.page.get_by_role("link", name="View the card and its thread").first.click()
-    await expect(window.page.locator("#thread")).to_contain_text("in favour to carry")
+    await expect(window.page.locator("#thread")).to_contain_text("in favour (")

@@ -68,7 +68,7 @@ async def opens_a_second(window, last):
     await window.fill(title="Saturday clinics", text="That we hold clinics on Saturdays.", date=last, time="17:00")
     await window.send()
     await window.sees("Vote started.")
-    await window.sees("Saturday clinics", "in favour to carry")
+    await window.sees("Saturday clinics", "in favour (")
 
 
 async def test_a_proxy_vote_is_lodged_for_a_member_who_then_changes_it(demo, visit):

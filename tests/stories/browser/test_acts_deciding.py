@@ -59,19 +59,19 @@ def around_the_open_one(day: str) -> tuple[Step, ...]:
         Step(who=DENTIST, types="/quorate views", fills={"words": "The parking."}, sees=("Views sent.",)),
         Step(
             who=DENTIST,
-            on=(REF, "in favour to carry"),
+            on=(REF, "in favour ("),
             taps="decision.needed",
             shows=("Vote details",),
             keeps=True,
         ),
         Step(who=DENTIST, at=OPEN, taps="view.share", fills={"words": "And the bus."}, sees=("Views sent.",)),
         Step(who=LEAD, at=MESSAGES, sees=("The parking.",)),
-        Step(who=LEAD, on=(REF, "in favour to carry"), taps="decision.needed", keeps=True, shows=("Vote details",)),
+        Step(who=LEAD, on=(REF, "in favour ("), taps="decision.needed", keeps=True, shows=("Vote details",)),
         Step(who=LEAD, at=OPEN, taps="vote.remind", shows=("Reminder sent to", DENTIST)),
         Step(who=DENTIST, at=MESSAGES, sees=("Your vote is needed", "Vote by")),
-        Step(who=GP, on=(REF, "in favour to carry"), taps="decision.needed", keeps=True, shows=("You voted For",)),
+        Step(who=GP, on=(REF, "in favour ("), taps="decision.needed", keeps=True, shows=("You voted For",)),
         Step(who=GP, at=OPEN, taps="comment.add", fills={"words": "Is there parking?"}, sees=("Comment posted.",)),
-        Step(who=GP, on=(REF, "in favour to carry"), taps="vote.for", sees=("Only visible to you", "You voted For")),
+        Step(who=GP, on=(REF, "in favour ("), taps="vote.for", sees=("Only visible to you", "You voted For")),
         Step(
             who=GP, on=("Only visible to you", "You voted For"), taps="vote.change", sees=("You voted For", "Abstain")
         ),
@@ -87,7 +87,7 @@ def around_the_open_one(day: str) -> tuple[Step, ...]:
         ),
         Step(who=DENTIST, types="/quorate votes", sees=("Your votes", "you said it is incorrect")),
         Step(who=LEAD, types=f"/quorate extend {REF}", shows=("Change this vote",)),
-        Step(who=LEAD, on=(REF, "in favour to carry"), taps="decision.needed", keeps=True, shows=("Vote details",)),
+        Step(who=LEAD, on=(REF, "in favour ("), taps="decision.needed", keeps=True, shows=("Vote details",)),
         Step(who=LEAD, at=OPEN, taps="decision.change", fills={"time": "18:00"}, sees=("Voting now closes",)),
         Step(who=LEAD, types="/quorate withdraw", fills={"reason": "Not yet."}, sees=("Proposal withdrawn",)),
         Step(who=GP, sees=("has withdrawn", "Not yet.")),
@@ -100,7 +100,7 @@ def around_the_open_one(day: str) -> tuple[Step, ...]:
             who=GP,
             on=("Choose a proposal.",),
             taps="decision.chosen",
-            sees=("Only visible to you", "in favour to carry"),
+            sees=("Only visible to you", "in favour ("),
         ),
         Step(
             who=LEAD,
@@ -110,7 +110,7 @@ def around_the_open_one(day: str) -> tuple[Step, ...]:
         ),
         Step(
             who=LEAD,
-            on=(f"cluster-{YEAR}-2", "in favour to carry"),
+            on=(f"cluster-{YEAR}-2", "in favour ("),
             taps="decision.needed",
             keeps=True,
             shows=("Vote details",),
@@ -123,7 +123,7 @@ def around_the_open_one(day: str) -> tuple[Step, ...]:
             sees=("Proposal withdrawn",),
         ),
         Step(who=LEAD, types="/quorate open", fills=CLINIC | {"date": day}, sees=("Vote started",)),
-        Step(who=LEAD, on=(f"cluster-{YEAR}-4", "in favour to carry"), taps="decision.needed", keeps=True),
+        Step(who=LEAD, on=(f"cluster-{YEAR}-4", "in favour ("), taps="decision.needed", keeps=True),
         Step(who=LEAD, at=OPEN, taps="decision.change", keeps=True, shows=("Votes are kept.",)),
         Step(
             who=LEAD,
@@ -134,7 +134,7 @@ def around_the_open_one(day: str) -> tuple[Step, ...]:
         ),
         Step(who=GP, sees=(f"Withdrawn, and corrected as cluster-{YEAR}-5",)),
         Step(who=GP, types="/quorate money", shows=("three quarters of the members, and a signatory",)),
-        Step(who=DENTIST, on=(f"cluster-{YEAR}-5", "in favour to carry"), taps="decision.needed", keeps=True),
+        Step(who=DENTIST, on=(f"cluster-{YEAR}-5", "in favour ("), taps="decision.needed", keeps=True),
         Step(who=DENTIST, at=OPEN, taps="money.say", fills={"reason": "It pays rent."}, sees=("Recorded",)),
         Step(who=GP, sees=("involves spending", "It pays rent.")),
         Step(who=DENTIST, on=(f"cluster-{YEAR}-5", "have voted"), taps="decision.needed", keeps=True),
@@ -272,7 +272,7 @@ def among_partners(day: str) -> tuple[Step, ...]:
     chair, partner = "Linda Marsh", "Frances Oakley"
     where = {"at": "pmg"}
     here = {"present": (chair, "Imran Sheikh", "Frances Oakley")}
-    card = ("That we pool it", "in favour to carry")  # its year is that of the meeting
+    card = ("That we pool it", "partners in favour")  # its year is that of the meeting
     return (
         Step(who=chair, **where, types="/quorate run", keeps=True, shows=("Who is present?",)),
         Step(who=chair, at=OPEN, fills=here, keeps=True, shows=("Any interests to declare?",)),

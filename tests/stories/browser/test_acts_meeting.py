@@ -118,7 +118,7 @@ def at_it(after: str) -> tuple[Step, ...]:
     declares = {"member": GP, "kind": "Personal", "nature": "His sister is a nurse.", "ruling": "Took part"}
     abstains = {"seat": "Medicines", "reason": "Your shop sells the vaccine."}
     voters = (LEAD, GP, "Anita Desai", "Margaret Osei", "Tomos Vaughan", "Siân Maddocks")
-    votes = tuple(Step(who=name, on=("Saturday clinics", "in favour to carry"), taps="vote.for") for name in voters)
+    votes = tuple(Step(who=name, on=("Saturday clinics", "in favour ("), taps="vote.for") for name in voters)
     return (
         Step(who=LEAD, types="/quorate run", keeps=True, shows=("Who is present?",)),
         Step(who=LEAD, at=OPEN, taps="console.others", keeps=True, shows=("Absent member",)),

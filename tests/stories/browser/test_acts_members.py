@@ -19,7 +19,7 @@ LEAD, PHARMACIST, OPTICIAN, STAND_IN, CARRIER, SECRETARY = (
     "Bethan Rowlands",
     "Mair Hopkin",
 )
-CARD = (f"cluster-{YEAR}-1", "in favour to carry")
+CARD = (f"cluster-{YEAR}-1", "in favour (")
 GENERAL = "C0GENERAL"
 OWN = Path(__file__).parents[2] / "rules" / "example" / "allotments.yaml"
 NO_VOTE = {"open_votes": "No, it’s about something else"}

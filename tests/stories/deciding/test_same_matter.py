@@ -63,7 +63,7 @@ async def test_a_motion_under_another_item_is_asked_about(room):
     assert QUESTION in await room.console("LEAD").put_in_full(**REVISED)
     await answer(room, "LEAD", "Yes")
     card = await room.said("Bevan Motors")
-    assert "0 of 6 have voted. Needs 6 in favour to carry (more than half of the members who can vote)." in card
+    assert "0 of 6 have voted. Needs 6 in favour (more than half of the members who can vote)." in card
     assert "Huw Bevan has declared an interest and can’t vote." in card
 
 

@@ -20,7 +20,7 @@ from tests.views.vote_briefs import NAMES, in_state
 
 SAY = words().at(b.OPENED)
 VOTE_BY = "Vote by Tue 1 Dec, 5pm · £12,500"
-TURNOUT, NEEDS = "5 of 12 have voted  ●●●●●○○○○○○○", "Needs 9 in favour to carry (75%, because it is spending)"
+TURNOUT, NEEDS = "5 of 12 have voted  ●●●●●○○○○○○○", "Needs 9 in favour (75% for spending)"
 CHOICES, OTHERS = ["For", "Against", "Abstain"], ["Declare an interest", "Deputy or proxy", "Details"]
 
 
@@ -67,7 +67,7 @@ def test_its_buttons_are_in_two_rows_and_none_is_highlighted():
         (
             "at a meeting",
             "Vote now · Open to members present · £12,500",
-            ["1 of 7 has voted  ●○○○○○○", "Needs all 7 in favour to carry"],
+            ["1 of 7 has voted  ●○○○○○○", "Needs all 7 in favour"],
         ),
         (
             "consensus",

@@ -25,7 +25,7 @@ def change_rule(kind, **changes):
 @pytest.mark.parametrize(
     ("terms", "kind", "needed", "base", "reason"),
     [
-        (TERMS, "financial", 9, 12, " (75%, because it is spending)"),
+        (TERMS, "financial", 9, 12, " (75% for spending)"),
         (TERMS, "ordinary", 7, 12, " (more than half of the members)"),
         (TERMS, "ordinary", 6, 11, " (more than half of the members who can vote)"),
         (change_rule(ORDINARY), "financial", 9, 12, " (three quarters of the members)"),
@@ -35,7 +35,7 @@ def change_rule(kind, **changes):
 )
 def test_the_card_gives_only_a_reason_that_accounts_for_the_number(terms, kind, needed, base, reason):
     brief = b.opened(terms=terms, decision_class=kind, outlook=b.outlook(needed=needed, base=base))
-    assert describe_need(brief, SAY) == f"Needs {needed} in favour to carry{reason}"
+    assert describe_need(brief, SAY) == f"Needs {needed} in favour{reason}"
 
 
 @pytest.mark.parametrize(

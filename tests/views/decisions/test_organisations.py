@@ -39,7 +39,7 @@ def test_the_card_counts_organisations():
 
 def test_both_partners_must_vote_for_it():
     partners = {**planning_group(), "outlook": b.outlook(needed=2, base=2)}
-    assert "Needs both partners in favour to carry" in " ".join(read(card(b.opened(**partners), SAY).blocks))
+    assert "Needs both partners in favour" in " ".join(read(card(b.opened(**partners), SAY).blocks))
 
 
 def test_whoever_has_no_vote_is_never_said_not_to_have_answered():
