@@ -30,7 +30,7 @@ from storage.queries.feeds import feed_of
 from storage.queries.heartbeat import record_heartbeat
 from storage.queries.people import BODIES
 from storage.queries.redraws import SUMMARY, mark_announced, mark_linked
-from storage.queries.repeated_requests import retire_earlier_requests
+from storage.queries.repeated_requests import retire_earlier_requests, retire_request
 from storage.recent_activity import RecentActivity
 from storage.transaction import Transaction
 
@@ -244,6 +244,7 @@ class Store:
         self, parcel: OutboxMessage, sent_channel: str, sent_ts: str, rest_until: datetime | None = None
     ) -> bool:
         """Mark a message as sent, and hold back the recipient's other messages until `rest_until`."""
+        locked: set[str] = set()
 
         def work(link: DbConnection) -> bool:
             if sent_ts and parcel.kind in outbox.TIMED_KINDS:
@@ -254,10 +255,13 @@ class Store:
             if is_marked and parcel.kind == SUMMARY and sent_ts and not parcel.sent_ts:
                 mark_announced(link, parcel.team, parcel.data)
             if is_marked and sent_ts and not parcel.sent_ts:
-                retire_earlier_requests(link, parcel, sent_channel)
+                locked.update(retire_earlier_requests(link, parcel, sent_channel))
             return is_marked
 
-        return await self._write(work, repeatable=True)
+        is_sent = await self._write(work, repeatable=True)
+        for key in locked:
+            await self._write(partial(retire_request, team=parcel.team, key=key, can_wait=True), repeatable=True)
+        return is_sent
 
     async def postpone(
         self,

@@ -77,6 +77,7 @@ from bot.views.votes import (
 )
 from bot.views.votes.chairs_actions import render_withdrawn
 from bot.views.votes.change_form import render_vote_changed
+from storage.facts.acts import omit_repeated
 
 if TYPE_CHECKING:
     from bot.services.people.seated import Seated
@@ -360,7 +361,9 @@ def render(
     note that says so.
     """
     renderer = AT_MEETINGS.get(kind) or RENDER_DAILY.get(kind) or RENDER[kind]
-    if again and is_repeated(kind, brief, data):
+    if not again:
+        data = omit_repeated(data)
+    if is_repeated(kind, brief, data):
         renderer = render_repeated
     if (terms := getattr(brief, "terms", None)) is not None:
         tongues = tuple(words.in_currency(terms.currency) for words in tongues)

@@ -15,6 +15,10 @@ REPEATED = "is_repeated"
 """The key in a request's `data` that says that its reader has since been sent the same request again."""
 
 
+def omit_repeated(data: Mapping[str, object]) -> dict[str, object]:
+    return {name: value for name, value in data.items() if name != REPEATED}
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Act:
     """The origin of a command: the tenant (`team`), the user and the request. Every command carries one.

@@ -2,27 +2,37 @@
 
 from __future__ import annotations
 
+import asyncio
+import threading
 from datetime import timedelta
 
 import pytest
 
 from bot.delivery import outbox
 from bot.rules.facts.record import Choice
+from bot.services.common.messages import notify, send_confidential_copies
+from bot.services.conflicts.on_items import DeclareOnItem, declare_on_item
+from bot.services.conflicts.withdrawing import AnswerWithdrawal, WithdrawInterest, answer_withdrawal, withdraw_interest
 from bot.services.decisions.reminding import RemindNow, remind_now
+from bot.services.decisions.signature import Sign, sign
 from bot.services.decisions.vote_reminders import Remind, remind, reminder_times, repeat_requests
+from bot.services.people.at_meeting import load_meeting, tell_at
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
+from storage.facts.acts import REPEATED
+from storage.queries import repeated_requests
 from tests.outside.post_room import open_post_room
 from tests.services.agenda.test_editing import send
 from tests.services.agenda.test_papers import adds
 from tests.services.agenda.test_uploads import upload
+from tests.services.decisions.money_said import HIDDEN, says
 from tests.services.decisions.test_vote_papers import declare
 from tests.services.meeting_world import DEVELOPMENT_MANAGER, LEAD, agree, called, matters
 from tests.services.meetings.proxy_world import GP, write
 from tests.services.meetings.test_following import carried, prompted
 from tests.services.reminded import london
 from tests.services.secrecy.months import accepted
-from tests.services.world import MEETING, PEOPLE, SECRETARY
+from tests.services.world import MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY
 
 REPLACED = "This request has been replaced by a later message."
 
@@ -146,3 +156,112 @@ async def test_an_agenda_replaces_the_request_to_agree_it_unless_it_has_changed(
     for person, count in ((GP, 1), (DEVELOPMENT_MANAGER, 0), (LEAD, bool(paper))):
         assert notified.count(person) == count
         assert list_with(room, person, "meeting.nothing-to-declare")[-1]
+
+
+async def test_a_confidential_copy_keeps_its_text_and_gives_way_until_its_reader_votes(room):
+    world = room.world
+    decision = await world.opened(confidential="Staffing", text="That we hire a locum.")
+    await queue_reminder(room, decision)
+    await room.deliver()
+    await write(world, lambda tx: send_confidential_copies(tx, tx.decision(decision)))
+    await room.deliver()
+    assert list_with(room, GP, "vote.for") == [False, True]
+    assert list_with(room, GP, "hire a locum") == list_with(room, GP, "conflict.declare") == [True, True]
+    await world.vote(decision, GP, Choice.FOR)
+    await room.deliver()
+    assert list_with(room, GP, "vote.for")[0]
+
+
+async def test_a_signature_that_was_requested_twice_is_confirmed_once(room):
+    world = room.world
+    decision = await world.opened()
+    await world.votes(decision, SEATS[:9])
+    await world.close(decision)
+    await room.deliver()
+    await write(world, lambda tx: notify(tx, "signature-request", tx.decision(decision), SIGNATORY, "again"))
+    await room.deliver()
+    accepted(await world.do(sign, Sign, SIGNATORY, decision=decision, signed=True))
+    await room.deliver()
+    assert list_with(room, SIGNATORY, "You signed") == [False, True]
+
+
+async def test_a_notice_that_the_rule_has_changed_gives_way_to_a_reminder(room):
+    decision = await room.world.opened(**HIDDEN)
+    await says(room.world, decision)
+    await queue_reminder(room, decision)
+    await room.deliver()
+    assert list_with(room, GP, "vote.for") == [False, False, True]
+    assert list_with(room, GP, "charges rent")[1]
+
+
+async def test_each_interest_in_an_item_has_one_request_to_rule(room):
+    world = room.world
+    interest = {"item": (await matters(world, await called(world)))[0].id, "kind": "financial", "nature": "My practice"}
+    accepted(await world.do(declare_on_item, DeclareOnItem, PEOPLE["dental"], **interest))
+    conflict = accepted(await world.do(declare_on_item, DeclareOnItem, GP, **interest)).conflict
+    await room.deliver()
+    accepted(await world.do(withdraw_interest, WithdrawInterest, GP, conflict=conflict))
+    await room.deliver()
+    accepted(await world.do(answer_withdrawal, AnswerWithdrawal, LEAD, conflict=conflict, agree=False))
+    await room.deliver()
+    assert list_with(room, LEAD, "Can vote")[-3:] == [True, False, True]
+
+
+async def post_about(room, meeting, kind, person, **data):
+    await write(room.world, lambda tx: tell_at(tx, kind, load_meeting(tx, meeting), person, tx.new_id(), **data))
+    await room.deliver(minutes=1)
+
+
+async def test_only_the_latest_agenda_or_reminder_asks_about_attendance_and_interests(room):
+    meeting = await called(room.world)
+    await room.deliver()
+    for earlier, kind in enumerate(("agenda", "meeting-tomorrow", "agenda"), start=1):
+        await post_about(room, meeting, kind, GP)
+        for action in ("meeting.come", "away.open", "meeting.nothing-to-declare"):
+            assert list_with(room, GP, action) == [False] * earlier + [True]
+    assert all(list_with(room, GP, (await matters(room.world, meeting))[0].title))
+    assert list_with(room, GP, "item.conflict") == [True, True, False, True]
+    await post_about(room, meeting, "meeting-tomorrow", GP, is_warning=True)
+    assert list_with(room, GP, "meeting.come")[-2:] == [True, False]
+
+
+async def test_a_standing_attendee_gets_the_agenda_without_its_confidential_items(room):
+    world = room.world
+    meeting = await called(world)
+    secret, public, *_ = await matters(world, meeting)
+    await write(world, lambda tx: tx.update_item(secret.id, confidential="Staffing"))
+    for person in (LEAD, DEVELOPMENT_MANAGER):
+        await agree(world, meeting, person)
+    await room.deliver()
+    attendee, *_ = (await world.look(lambda tx: tx.attendees(world.body))).values()
+    assert list_with(room, attendee, public.title) == [True]
+    assert list_with(room, attendee, secret.title) == list_with(room, attendee, "nothing-to-declare") == [False]
+
+
+@pytest.mark.postgres
+async def test_a_request_that_another_transaction_has_locked_is_still_replaced(tmp_path, monkeypatch):
+    monkeypatch.setattr(outbox, "CHANNEL_PACE_SECONDS", 0)
+    is_locked, was_skipped = threading.Event(), threading.Event()
+
+    def hold(tx):
+        tx._link.row(repeated_requests._LOCK, by_team=tx.team, by_key=first.key)
+        is_locked.set()
+        assert was_skipped.wait(30)
+
+    def retire_then_release(*arguments):
+        locked = repeated_requests.retire_earlier_requests(*arguments)
+        was_skipped.set()
+        return locked
+
+    async with open_post_room(tmp_path, "postgres") as room:
+        world = room.world
+        decision = await world.opened()
+        await queue_reminder(room, decision)
+        first = (await world.look(lambda tx: tx.messages_to(GP, world.body, decision)))[-1]
+        (second,) = [message for message in await world.store.claim(50, world.now, 30, 0) if message.to == GP]
+        monkeypatch.setattr("storage.store.retire_earlier_requests", retire_then_release)
+        holding = asyncio.create_task(write(world, hold))
+        assert await asyncio.to_thread(is_locked.wait, 30)
+        await world.store.mark_sent(second, first.sent_channel, "2.0")
+        await holding
+        assert REPEATED in (await world.look(lambda tx: tx.parcel(first.key))).data

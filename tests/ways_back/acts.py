@@ -197,7 +197,7 @@ CONFIRMED: dict[str, dict[str, str | Shown | None]] = {
 
 OTHERS = {
     "They only run another act, or are part of one": """
-        put_or_note refuse_change
+        put_or_note refuse_stale
         take_step start_proposal call_drafted_meeting run_for_new_person count_doubts store_minutes store_earlier_minutes
     """,
     "Drafts and requests, which take effect only through another act": """

@@ -63,6 +63,11 @@ class Interaction:
         return next((_as_text(element) for element in fields.values()), "")
 
     @property
+    def is_on_direct_message(self) -> bool:
+        """Whether the button is on a lasting message in the person's own conversation with Quorate in Slack."""
+        return self.channel.startswith("D") and not (self.is_ephemeral or self.act.browser)
+
+    @property
     def act_on_page(self) -> Act:
         """The act, marked so that no message is sent when the open modal will show the result or refusal."""
         return replace(self.act, on_page=self.view.get("type") == "modal")

@@ -221,7 +221,8 @@ async def note_me(desk: HandlerContext, tap: Interaction) -> Answer:
     """Record the user's own attendance from a button (present, apologies, coming or left), and confirm privately."""
     state = _STATE_BY_ACTION[tap.name]
     result = await desk.run(note_self, NoteSelf(act=tap.act, meeting=tap.value, state=state))
-    if not isinstance(result, Refusal):
+    is_shown = state is PresenceState.EXPECTED and tap.is_on_direct_message  # That message is updated with the reply.
+    if not (is_shown or isinstance(result, Refusal)):
         await desk.send_ephemeral(tap, (await desk.words(tap)).say(f"noted-{state.value}"))
     return None
 

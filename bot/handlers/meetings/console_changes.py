@@ -13,13 +13,13 @@ from bot.handlers.core.motion_services import choose_service
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Channel
 from bot.services.common.fields import FieldErrors
+from bot.services.common.refusals import refuse_stale
 from bot.services.console.entered_motions import list_entered, move_form
 from bot.services.console.entering_again import (
     EnterAgain,
     RemoveMotion,
     enter_again,
     go_back_to_motion,
-    refuse_change,
     remove_motion,
 )
 from bot.services.decisions.decision_types import fit_type_to_cost
@@ -73,7 +73,7 @@ async def save(desk: HandlerContext, tap: Interaction) -> Answer:
         words = words.in_currency(brief.terms.currency)
         result = await desk.run(enter_again, _read_command(tap, entries[0], brief))
     else:  # It may have been announced while the form was open.
-        result = await desk.run(refuse_change, RemoveMotion(act=tap.act, decision=tap.value))
+        result = await desk.run(refuse_stale, RemoveMotion(act=tap.act, decision=tap.value))
     if isinstance(result, Refusal) and result.finding.code == "step-changed":
         return {"response_action": "update", "view": await _render(desk, tap)}
     if isinstance(result, FieldErrors) and (questions := _list_questions(tap, result, words)):

@@ -16,7 +16,7 @@ from bot.rules.facts.findings import Refusal, Result
 from bot.rules.facts.record import Channel, Choice, Ruling
 from bot.services.bodies.new_people import check_new_person
 from bot.services.common.fields import FieldErrors, clean_text
-from bot.services.common.refusals import refuse_unknown
+from bot.services.common.refusals import refuse_stale
 from bot.services.conflicts.on_decisions import ConflictRuled, RuleOnConflict, rule_on_conflict
 from bot.services.conflicts.on_items import ItemConflictRuled, RuleOnItem, rule_on_item
 from bot.services.conflicts.withdrawing import AnswerWithdrawal, InterestWithdrawal, answer_withdrawal
@@ -144,7 +144,7 @@ async def submit_step(desk: HandlerContext, tap: Interaction, *, has_saved_notes
         return _update(
             await render_current(desk, tap, done=words.say("console-notes-saved") if has_saved_notes else "")
         )
-    plan: Plan = Call(_refuse_stale, _build_query(tap))
+    plan: Plan = Call(refuse_stale, _build_query(tap))
     if console.step.key == shown and is_readers_step(console) and console.step.stage in _PLANNERS:
         if tap.entered("interests") == "yes":
             return {"response_action": "push", "view": mark_origin(tap, render_declarer(console.meeting, words))}
@@ -205,11 +205,6 @@ async def _put_at_once(desk: HandlerContext, tap: Interaction, item: str) -> Ans
 
 def _build_query(tap: Interaction) -> MeetingQuery:
     return MeetingQuery(act=tap.act, meeting=tap.value, reader=tap.act.person)
-
-
-def _refuse_stale(_tx: Transaction, _command: Command) -> Refusal:
-    """Refuse as a service, so that a submission that Slack delivers twice gets its first result instead."""
-    return refuse_unknown("step-changed")
 
 
 def _update(view: Block) -> Answer:

@@ -160,14 +160,21 @@ def refresh_notification(
     notify(tx, kind, decision, person, about, data=data, anew=True)
 
 
+def refresh_requests(tx: Transaction, kind: str, decision: Decision, people: Collection[str]) -> None:
+    """Send or update each person's first request of a kind. It keeps its data, so a replaced one stays replaced."""
+    stored = {message.key: message.data for message in tx.status_messages(decision.id, kind)}
+    for person in people:
+        refresh_notification(tx, kind, decision, person, decision.id, data=stored.get(f"{kind}:{decision.id}:{person}"))
+
+
 def send_confidential_copies(tx: Transaction, decision: Decision, *, but: Collection[str] = ()) -> None:
     """Send or refresh each member's full copy of a confidential decision, because the channel's card omits its text.
 
     `but` lists the people who get a different message instead.
     """
     if decision.confidential is not None:
-        for person in (member for member in list_members(tx, decision.body) if member not in but):
-            notify(tx, "matter-told", decision, person, decision.id, anew=True)
+        readers = [member for member in list_members(tx, decision.body) if member not in but]
+        refresh_requests(tx, "matter-told", decision, readers)
 
 
 def notify_about_body(

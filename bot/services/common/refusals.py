@@ -49,6 +49,11 @@ def refuse_unknown(code: str, **facts: Fact) -> Refusal:
     return Refusal(finding=Finding(code=code, met=False, facts=facts, reading="register"))
 
 
+def refuse_stale(_tx: Transaction, _command: object) -> Refusal:
+    """Refuse an outdated form as a service, so that a submission that Slack delivers twice gets its first result."""
+    return refuse_unknown("step-changed")
+
+
 def refuse(tx: Transaction, act: str, finding: Finding, decision: Decision) -> Refusal:
     """Log that `act` on a decision was refused, queue a private explanation and return the refusal."""
     return refuse_in(tx, act, finding, body=decision.body, decision=decision)

@@ -92,11 +92,6 @@ def go_back_to_motion(tx: Transaction, command: RemoveMotion) -> MotionRemoved |
     return removed
 
 
-def refuse_change(_tx: Transaction, _command: RemoveMotion) -> Refusal:
-    """Refuse as a service, so that a submission that Slack delivers twice gets its first result instead."""
-    return refuse_unknown("step-changed")
-
-
 def enter_again(tx: Transaction, command: EnterAgain) -> DecisionPut | ProgressSet | Refusal | FieldErrors:
     """After a refusal or an error, the earlier entry stands."""
     tabled = tx.tabled(command.decision)

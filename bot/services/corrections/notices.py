@@ -182,7 +182,6 @@ def _follow_effect(tx: Transaction, effect: Effect, *, was_held: bool) -> None:
     is_news = effect.changes_result or effect.earlier_text is not None
     for person in signatories(tx, tx.terms_on(decision), facts) if is_news and Waiting.SIGNATURE in waits else ():
         if tx.posted_at(f"{SIGNATURE_REQUEST}:{decision.id}:{person}") is not None:  # It is far back in their messages.
-            tx.amend_messages(decision.id, SIGNATURE_REQUEST, person, {"is_repeated": True})
             notify(tx, SIGNATURE_REQUEST, decision, person, f"{decision.id}:{decision.correction}")
 
 

@@ -16,7 +16,7 @@ from bot.services.common.messages import (
     get_body,
     is_decided_alone,
     notify,
-    refresh_notification,
+    refresh_requests,
     refresh_result,
 )
 from bot.services.common.permissions import check_permission, not_met
@@ -246,8 +246,5 @@ def _announce_signature(tx: Transaction, facts: DecisionFacts, data: Mapping[str
 def redraw_signing(tx: Transaction, facts: DecisionFacts) -> None:
     """Refresh every message that requests the decision's signature or says that one is awaited."""
     decision = facts.decision
-    repeated = {message.to for message in tx.status_messages(decision.id, REQUEST) if message.data.get("is_repeated")}
-    for signatory in signatories(tx, tx.terms_on(decision), facts):
-        if signatory not in repeated:  # Their newer request follows the decision, and the first must stay replaced.
-            refresh_notification(tx, REQUEST, decision, signatory, decision.id)
+    refresh_requests(tx, REQUEST, decision, signatories(tx, tx.terms_on(decision), facts))
     refresh_result(tx, decision)

@@ -234,7 +234,7 @@ def post_agenda(
     with_papers: bool = False,
     agreed_by: tuple[str, ...] = (),
 ) -> bool:
-    """Post the agenda in the channel, and send it to each member and deputy with the question about interests.
+    """Post the agenda in the channel, and send it to each member, deputy and standing attendee.
 
     A very large committee's members get a copy only if an item is confidential. Returns whether members got one.
     For those in `agreed_by`, the copy replaces their request to agree it.
@@ -245,7 +245,7 @@ def post_agenda(
     data = {"update": True} if is_update else {"with_papers": True} if with_papers else {}
     announce_at(tx, "agenda", house, about, **data)
     told = list_agenda_recipients(tx, house)
-    for person in (*told, *list_meeting_deputies(tx, house)):
+    for person in dict.fromkeys((*told, *list_meeting_deputies(tx, house), *list_direct_attendees(tx, house))):
         own = {"has_agreed": True} if person in agreed_by else {}
         tell_at(tx, "agenda", house, person, about, **data, **own)
     return bool(told)
@@ -255,6 +255,11 @@ def list_agenda_recipients(tx: Transaction, meeting: MeetingFacts) -> tuple[str,
     """Return the members who get their own copy of the agenda."""
     has_confidential = any(item.confidential is not None for item in tx.items(meeting.meeting.id))
     return members(meeting) if has_confidential else told_alone(members(meeting))
+
+
+def list_direct_attendees(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:
+    """Return the standing attendees who get their own copy of the agenda."""
+    return told_alone(tuple(filter(None, tx.attendees(meeting.body.id).values())))
 
 
 def name_papers_offer(meeting: MeetingFacts) -> str:

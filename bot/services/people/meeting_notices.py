@@ -8,6 +8,7 @@ from bot.services.common.crowds import told_alone
 from bot.services.common.outside_copies import list_outside
 from bot.services.people.at_meeting import (
     list_agenda_recipients,
+    list_direct_attendees,
     list_meeting_deputies,
     load_meeting,
     members,
@@ -68,14 +69,17 @@ def send_notices_to_appointee(tx: Transaction, body: str, person: str) -> None:
     """Send someone who has just been appointed what others in their role were sent about each called meeting."""
     for meeting in _list_called(tx, body):
         is_member, is_emailed = person in members(meeting), person in list_outside(tx, body)
-        if not (is_member or is_emailed or person in tx.officers(body, SECRETARIAT)):
-            continue
-        if moved := tx.movings(meeting.meeting.id):
-            tell_at(tx, "meeting-moved", meeting, person, moved[-1].id, moving=moved[-1].id)
-        else:
-            tell_at(tx, "meeting-notice", meeting, person)
-        if is_emailed or person in list_agenda_recipients(tx, meeting):
+        if is_member or is_emailed or person in tx.officers(body, SECRETARIAT):
+            _send_notice(tx, meeting, person)
+        if is_emailed or person in (*list_agenda_recipients(tx, meeting), *list_direct_attendees(tx, meeting)):
             _send_agenda(tx, meeting, person)
+
+
+def _send_notice(tx: Transaction, meeting: MeetingFacts, person: str) -> None:
+    if moved := tx.movings(meeting.meeting.id):
+        tell_at(tx, "meeting-moved", meeting, person, moved[-1].id, moving=moved[-1].id)
+    else:
+        tell_at(tx, "meeting-notice", meeting, person)
 
 
 def _list_called(tx: Transaction, body: str) -> Iterator[MeetingFacts]:

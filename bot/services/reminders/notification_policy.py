@@ -227,7 +227,7 @@ TABLE: tuple[Told, ...] = (
     ),
     Told(
         what="An agenda is sent or updated",
-        who="each member and deputy, people who take part by email, and the channel",
+        who="each member, deputy and standing attendee, people who take part by email, and the channel",
         when=AT_ONCE,
         weight=Weight.ASKS,
         kinds=("agenda", "declare-asked"),

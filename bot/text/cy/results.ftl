@@ -485,7 +485,6 @@ signature-answered = Mae { $who } wedi { $answer ->
  } ({ $date }).
 signature-still-open = Gallwch lofnodi o hyd.
 signature-not-now = Nid oes dim i chi ei lofnodi nawr.
-signature-asked-again = Cafodd y cofnod ei gywiro, felly mae cais mwy newydd yn disodli hwn.
 signed-disputed = Stopiwch: mae anghydfod am y canlyniad
 signed-replaced = Stopiwch: mae’r penderfyniad wedi’i ddisodli
 spending-can-start = Gall y gwario ddechrau.

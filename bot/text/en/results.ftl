@@ -513,7 +513,6 @@ signature-answered = { $who } { $answer ->
  } on { $date }.
 signature-still-open = You can still sign.
 signature-not-now = There is nothing for you to sign now.
-signature-asked-again = The record was corrected, so a newer request replaces this one.
 signed-disputed = Stop: result disputed
 signed-replaced = Stop: decision replaced
 spending-can-start = Spending can start.

@@ -1,4 +1,4 @@
-"""The note that is left in place of a request once it has been sent again."""
+"""What is left of a request once it has been sent again."""
 
 from __future__ import annotations
 
@@ -12,11 +12,21 @@ if TYPE_CHECKING:
     from bot.text import Words
     from bot.views.components.message_data import Data
 
+_KEPT = frozenset({"matter-told", "rule-changed", "meeting-notice", "meeting-moved", "agenda", "meeting-tomorrow"})
+"""These kinds also inform, so their views leave out only what the later message asks."""
+
 
 def is_repeated(kind: str, brief: object, data: Data) -> bool:
     """Once a proxy vote is cast, its first request comes back, because that is where the vote is changed."""
     is_cast = kind == "proxy-ballot" and isinstance(brief, DecisionBrief) and data.get("proxy") in brief.chosen
-    return REPEATED in data and not is_cast
+    return REPEATED in data and kind not in _KEPT and not is_cast
+
+
+def remove_repeated_vote(shown: Message, brief: DecisionBrief, data: Data) -> Message:
+    """Leave out the buttons that vote or respond, for as long as a later request is waiting for the same answer."""
+    if REPEATED not in data or brief.reader is None or not brief.reader.owes:
+        return shown
+    return Message(shown.text, [block for block in shown.blocks if block.get("block_id") not in ("vote", "consensus")])
 
 
 def render_repeated(_brief: object, _data: Data, words: Words) -> Message:

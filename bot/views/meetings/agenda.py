@@ -55,6 +55,7 @@ from bot.views.meetings.papers import count_uploads, describe_added, describe_ch
 from bot.views.meetings.proxy_votes import warn_of_votes
 from bot.views.meetings.recalled import recalled
 from bot.views.meetings.who_is_there import who
+from storage.facts.acts import REPEATED
 
 if TYPE_CHECKING:
     from bot.services.read_models.items import ItemBrief
@@ -76,8 +77,9 @@ def agenda(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     name = [kind_of(brief, words)] if brief.sitting.name else []
     lead = render_message(brief, words, headline, [*name, *papers_lines(brief, words)])
     lines = [(item, agenda_line(item, brief, words)) for _, item in brief.agenda]
-    status, buttons = list_preparations(brief, words)
-    if brief.reader is not None and brief.around.mine and brief.sitting.state in ("called", "sitting"):
+    status, buttons = list_preparations(brief, words, is_repeated=REPEATED in _data)
+    is_asked = brief.reader is not None and brief.around.mine and REPEATED not in _data
+    if is_asked and brief.sitting.state in ("called", "sitting"):
         status = f"{status} {words.say('agenda-ask-interests')}".strip()
         buttons.sort(key=lambda choice: choice["action_id"] not in _DECLARING)
     buttons[2:2] = offer_uploads(brief, words)

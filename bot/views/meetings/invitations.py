@@ -123,7 +123,7 @@ def invited_to_all(brief: MeetingBrief, data: Data, words: Words) -> Message:
     headline, inviter = words.say("headline-invited"), words.say("invited-by", who=_name_sender(data, words))
     if brief.sitting.state in ("closed", "stood-down"):
         return render_message(brief, words, headline, [inviter, state_of(brief, words)])
-    lines = [inviter, *where(brief, words), words.say("invited-no-vote")]
+    lines = [inviter, *where(brief, words), words.say("invited-no-vote"), coming(brief, words)[0]]
     return render_message(brief, words, headline, lines, _list_guest_buttons(brief, words))
 
 

@@ -32,6 +32,7 @@ from bot.views.meetings.agenda_rows import render_numbered
 from bot.views.meetings.consent import describe_consent
 from bot.views.meetings.items import item_line, listed_title
 from bot.views.meetings.who_is_there import presence, quorum_line, who
+from storage.facts.acts import REPEATED
 
 if TYPE_CHECKING:
     from bot.services.read_models.items import PutBrief
@@ -147,23 +148,27 @@ def notice(brief: MeetingBrief, _data: Data, words: Words) -> Message:
         text += [label, *matters]
     caller = brief.sitting.called_by if brief.reader is None else ""
     footer = words.say("notice-by", who=who(brief, caller)) if caller in brief.names else ""
-    return message(text, [*blocks, *before(brief, words)], rest=words.say("cut-agenda"), footer=footer)
+    blocks += before(brief, words, is_repeated=REPEATED in _data)
+    return message(text, blocks, rest=words.say("cut-agenda"), footer=footer)
 
 
-def before(brief: MeetingBrief, words: Words) -> list[Block]:
+def before(brief: MeetingBrief, words: Words, *, is_repeated: bool = False) -> list[Block]:
     """Render the reader's reply and the buttons below a notice or agenda, or say that the meeting is over."""
-    status, buttons = list_preparations(brief, words)
+    status, buttons = list_preparations(brief, words, is_repeated=is_repeated)
     return [*([rich(paragraph(status))] if status else []), *([render_buttons("meeting", buttons)] if buttons else [])]
 
 
-def list_preparations(brief: MeetingBrief, words: Words) -> tuple[str, list[Block]]:
-    """Return a status line and what the reader can do before the meeting, most important first."""
+def list_preparations(brief: MeetingBrief, words: Words, *, is_repeated: bool = False) -> tuple[str, list[Block]]:
+    """Return a status line and what the reader can do before the meeting, most important first.
+
+    `is_repeated` means that a later message asks about attendance and interests. An interest can still be declared.
+    """
     meeting, state = brief.meeting.id, brief.sitting.state
     if state in ("closed", "stood-down"):
         minutes = [button("minutes.show", words.say("title-minutes"), meeting)] if state == "closed" else []
         return words.say(f"meeting-state-{state}"), minutes
-    status, replies = coming(brief, words)
-    declarations = declaring(brief, words) if _is_for_members(brief) else []
+    status, replies = ("", []) if is_repeated else coming(brief, words)
+    declarations = declaring(brief, words, is_repeated=is_repeated) if _is_for_members(brief) else []
     agenda = [button("agenda.show", words.say("button-agenda"), meeting)]
     if brief.reader is None or brief.reader.adds:
         agenda.insert(0 if _is_inviting_items(brief) else 1, button("agenda.add", words.say("submit-item"), meeting))
@@ -210,11 +215,11 @@ def away_button(brief: MeetingBrief, words: Words) -> Block:
     return button("meeting.apologies", words.say("button-apologies"), brief.meeting.id)
 
 
-def declaring(brief: MeetingBrief, words: Words) -> list[Block]:
+def declaring(brief: MeetingBrief, words: Words, *, is_repeated: bool = False) -> list[Block]:
     """Return "Declare an interest", and "Nothing to declare" until the reader (in a channel, everyone) replies."""
     declare = button("item.conflict", words.say("button-declare-interest"), brief.meeting.id)
     is_awaited = brief.around.silent if brief.reader is None else brief.around.mine
-    return [declare, nothing_to_declare(brief, words)] if is_awaited else [declare]
+    return [declare, nothing_to_declare(brief, words)] if is_awaited and not is_repeated else [declare]
 
 
 def nothing_to_declare(brief: MeetingBrief, words: Words) -> Block:

@@ -23,6 +23,7 @@ from bot.views.components.message_data import text_of
 from bot.views.meetings.consent import ask_consent, describe_consent
 from bot.views.meetings.meeting import list_preparations, render_message, state_of, where
 from bot.views.meetings.who_is_there import who
+from storage.facts.acts import REPEATED
 
 if TYPE_CHECKING:
     from bot.services.meetings.moving import MovingBrief
@@ -103,7 +104,7 @@ def moved(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
     elif brief.meeting.held_at != move.held:
         lines.append(words.say("meeting-moved-again"))
     else:
-        reply, buttons = list_preparations(brief, words)
+        reply, buttons = list_preparations(brief, words, is_repeated=REPEATED in data)
         lines += [*where(brief, words), *describe_consent(brief, words), words.say("meeting-moved-kept"), reply]
     reason = own_lines(move.reason, REASON)
     return render_message(brief, words, words.say("headline-moved"), lines, buttons, quoted=reason)

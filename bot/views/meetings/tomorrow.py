@@ -11,6 +11,7 @@ from bot.views.meetings.declarations import asked_to_declare
 from bot.views.meetings.forecast import describe_forecast, describe_quorum, render_forecast
 from bot.views.meetings.items import listed_title
 from bot.views.meetings.meeting import coming, heading, render_buttons, render_facts, render_message, state_of, where
+from storage.facts.acts import REPEATED
 
 if TYPE_CHECKING:
     from bot.services.read_models.meeting import MeetingBrief
@@ -26,7 +27,7 @@ def tomorrow(brief: MeetingBrief, _data: Data, words: Words) -> Message | None:
     if brief.sitting.state in ("closed", "stood-down"):
         return None
     headline, name, place = words.say("tomorrow-headline"), heading(brief, words), where(brief, words)
-    status, replies = coming(brief, words)
+    status, replies = ("", []) if REPEATED in _data else coming(brief, words)
     agenda = button("agenda.show", words.say("button-agenda"), brief.meeting.id)
     if _data.get("is_warning"):
         quorum = describe_quorum(brief.forecast.quorum, words) if brief.forecast else ""
@@ -43,7 +44,7 @@ def tomorrow(brief: MeetingBrief, _data: Data, words: Words) -> Message | None:
             if entry.item.state in AHEAD and entry.item.kind not in ALWAYS_THERE
         ][:MAX_ITEMS]
         blocks += [rich(paragraph(words.say("tomorrow-agenda"), bold=True), bullets(items))] if items else []
-        blocks += asked_to_declare(brief, words)
+        blocks += [] if REPEATED in _data else asked_to_declare(brief, words)
         text += items
     is_asking = blocks[-1]["type"] == "actions"
     buttons = actions("meeting", agenda, menu(*replies)) if is_asking else render_buttons("meeting", [*replies, agenda])

@@ -37,8 +37,6 @@ MAX_REASON = 500
 
 def signature_request(brief: DecisionBrief, _data: Data, words: Words) -> Message | None:
     """Ask a signatory to sign. Once that is answered or no longer needed, say so instead."""
-    if _data.get("is_repeated"):
-        return compose_about(brief, words, words.say("signature-asked-again"))
     signature, facts = brief.signature, [get_cost(brief, words)]
     if brief.status.state is State.WITHDRAWN and (signature is None or brief.outcome is None):
         return compose_about(brief, words, words.say("signature-not-now"), *_list_standing(brief, words), facts=facts)

@@ -9,6 +9,7 @@ from bot.text import own, own_lines, strong
 from bot.text.urgent import choose_urgent_key
 from bot.views.components.blocks import Message, header, message, paragraph, quote, rich, section, spaced
 from bot.views.components.message_data import text_of
+from bot.views.components.repeated_requests import remove_repeated_vote
 from bot.views.decisions import buttons
 from bot.views.decisions.card import card, history
 from bot.views.decisions.details import to_read
@@ -45,7 +46,8 @@ def render_private_copy(brief: DecisionBrief, _data: Mapping[str, object], words
         return None
     if not running(brief):
         return announced(brief, words)
-    return render_request(brief, words, heading=words.say("card-confidential-title") if brief.confidential else "")
+    request = render_request(brief, words, heading=words.say("card-confidential-title") if brief.confidential else "")
+    return remove_repeated_vote(request, brief, _data)
 
 
 def _is_chairs_action(brief: DecisionBrief) -> bool:

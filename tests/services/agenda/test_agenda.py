@@ -6,7 +6,7 @@ from bot.services.agenda.agenda import LeaveOut, leave_out
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from storage.facts import ItemKind, ItemState, SittingState
 from tests.services.meeting_world import LEAD, SEVEN, add, agree, called, gathered, here, look, matters
-from tests.services.world import DEADLINE, MEETING, PEOPLE, refused
+from tests.services.world import ATTENDING, DEADLINE, MEETING, PEOPLE, refused
 
 
 async def test_the_agenda_is_set_by_those_whom_the_terms_name_and_then_sent(world):
@@ -16,7 +16,9 @@ async def test_the_agenda_is_set_by_those_whom_the_terms_name_and_then_sent(worl
     assert [p["to"] for p in await world.parcels("agenda-asked")] == [PEOPLE["development-manager"]]
     assert await world.parcels("agenda") == []
     assert (await agree(world, meeting, "development-manager")).missing == ()
-    assert sorted(p["to"] for p in await world.parcels("agenda")) == sorted(["C0CLUSTER", *PEOPLE.values()])
+    assert sorted(p["to"] for p in await world.parcels("agenda")) == sorted(
+        ["C0CLUSTER", *PEOPLE.values(), *ATTENDING.values()]
+    )
     refused(await agree(world, meeting, "lead"), "agenda-already-set")
 
 

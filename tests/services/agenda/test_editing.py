@@ -159,7 +159,7 @@ async def test_the_secretary_sends_the_agenda_to_those_who_must_agree_it(world):
     refused(await send(world, meeting), "agenda-unchanged")
     await edit(world, (await agenda(world, meeting))[FLU], minutes="10")
     assert (await send(world, meeting)).sent is Sent.UPDATE
-    assert len(await world.parcels("agenda")) == 2 * 13  # The channel and twelve members.
+    assert len(await world.parcels("agenda")) == 2 * 18  # The channel, twelve members and five attendees.
 
 
 async def test_a_rename_cancels_an_agreement_that_was_given_before_it(world):

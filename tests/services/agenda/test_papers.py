@@ -14,7 +14,7 @@ from bot.services.read_models.meeting import meeting_of_item
 from bot.services.record.frozen import text_digest
 from tests.services.duties.owing import named, owed
 from tests.services.meeting_world import HELD, LEAD, add, agree, called, gathered, look, matters, put
-from tests.services.world import PEOPLE, SECRETARY, refused
+from tests.services.world import ATTENDING, PEOPLE, SECRETARY, refused
 from tests.views.meetings.consoles import motion_step
 
 PLACES = {"title": "Rota", "link": "https://files.example/rota"}
@@ -59,7 +59,7 @@ async def test_papers_are_out_when_the_secretariat_says_so_and_late_after_their_
     assert not [one for one in named(await owed(world), "papers") if one.meeting == meeting]
     papers = (await look(world, meeting, LEAD)).around.papers
     assert (papers.late, papers.clause, papers.sends) == (late, "5.5", False)
-    assert len(await world.parcels("agenda")) == 1 + len(PEOPLE), (
+    assert len(await world.parcels("agenda")) == 1 + len(PEOPLE) + len(ATTENDING), (
         "with no papers to add, the agenda is not posted again"
     )
     refused(await sends(world, meeting), "papers-sent-already")

@@ -30,7 +30,8 @@ async def test_a_meeting_is_moved_and_members_answer_before_it(workspace):
     assert "Venue: The library" in (await workspace.told(GP, "Venue changed: "))["text"]
     dm = workspace.slack.dm_channel(GP)
     await workspace.slack.press(GP, dm, moved["ts"], "meeting.come")
-    assert "marked as attending" in workspace.slack.messages(dm, GP)[-1]["text"]
+    await workspace.told(GP, "You’re attending.")
+    assert not any(message["ephemeral"] for message in workspace.slack.messages(dm, GP))
     told = await workspace.said("Meeting rescheduled: ")
     await workspace.slack.press(GP, CHANNEL, told["ts"], "meeting.nothing-to-declare")
     assert "you have nothing to declare" in workspace.slack.messages(CHANNEL, GP)[-1]["text"]
