@@ -6,6 +6,7 @@ import re
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
+from bot.services.read_models.decision import DecisionBrief
 from bot.services.read_models.meeting import MeetingBrief
 from bot.text import own
 
@@ -71,6 +72,7 @@ def shorten(
     """Make each language's subject a short lead and an ending that they can share. `titles` are a vote's."""
     parts = [_split(subject, about, title, words) for (words, subject), title in zip(subjects, titles, strict=True)]
     is_withheld = parts[0][0] in map(subjects[0][0].say, ("email-asks", "email-waits", "email-saved"))
+    is_withheld |= isinstance(about, DecisionBrief) and about.confidential is not None
     if kind in TOPICS and not is_withheld and len(" / ".join(lead for lead, _ in parts)) > MAX_LEAD_LENGTH:
         leads = (words.say(f"email-topic-{TOPICS[kind]}") for words, _ in subjects)
         parts = [

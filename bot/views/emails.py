@@ -33,6 +33,7 @@ from bot.views.decisions.translation import read_in
 from bot.views.decisions.vote_blocks import format_title, summarise, summarise_proposal
 from bot.views.duties.naming import WITHOUT_DAY
 from bot.views.email_subjects import shorten
+from bot.views.email_urgency import describe_urgency
 from bot.views.meetings.confidences import redact_for_email
 from bot.views.messages import render
 from storage.facts import DecisionState
@@ -181,7 +182,7 @@ def write_text(kind: str, about: Subject, data: Data, words: Words) -> str | Non
         if kind == "receipt" and isinstance(about, DecisionBrief) and data.get("capacity") == "alternate":
             text += "\n" + as_text(words.say("email-as-deputy", member=sitting(about, str(data["seat"]), words)))
     else:
-        text = _say_something_waits(kind, about, words)
+        text = _say_something_waits(kind, about, data, words)
     if kind in RECEIPTS and data.get("replaced"):
         text = text.replace(words.say(f"{kind}-notified"), words.say(f"email-{kind}-changed"), 1)
     is_reminder = kind in {"reminder", "proxy-reminder"} and data.get("slot", OPENED) not in FIRST_REQUESTS
@@ -250,7 +251,7 @@ def _separate_quotation(text: str, quotation: str) -> str:
     return re.sub(pattern, r"\n\1\n", text, count=1).rstrip() if quotation else text
 
 
-def _say_something_waits(kind: str, about: Subject, words: Words) -> str:
+def _say_something_waits(kind: str, about: Subject, data: Data, words: Words) -> str:
     is_open = isinstance(about, DecisionBrief) and about.state is DecisionState.OPEN
     is_request = WEIGHT.get(kind) is Weight.ASKS or kind in {"not-ratified", "quorum-warning"}
     is_request |= kind == "matter-told" and is_open
@@ -264,6 +265,8 @@ def _say_something_waits(kind: str, about: Subject, words: Words) -> str:
     matter = about.ref if about.confidential is not None else escape(own(read_in(about, words).title, 200))
     if kind in RECEIPTS:
         lead = words.say(f"{kind}-notified")
+    elif urgency := describe_urgency(kind, about, data, words):
+        lead = urgency
     elif about.confidential is not None and is_open and kind in VOTE_REQUESTS:
         return f"{words.say('card-confidential-title')}: {matter} · {as_text(by_when(about, words))}"
     elif about.confidential is not None and about.outcome is not None and kind in {"result-notice", "matter-told"}:

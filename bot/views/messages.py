@@ -268,7 +268,7 @@ RENDER: Mapping[str, Render] = {
     "return-answered": mandates.return_answered,
     "proxy-at-risk": _require_decision(absent_holders.render_vote_warning),
     "proxy-period-at-risk": absent_holders.render_period_warning,
-    "proxy-ballot": _require_decision(mandates.proxy_ballot),
+    "proxy-ballot": _require_decision(mandates.render_proxy_request),
     "proxy-reminder": _require_decision(mandates.proxy_reminder),
     "proxy-receipt": _require_decision(mandates.proxy_receipt),
     "private-answer": _with_holder_names(answers.private_answer),
@@ -338,6 +338,7 @@ RENDER_EXPIRED = dict.fromkeys(
     ("reminder", "nudge", "card-direct", "proxy-reminder", "matter-told"), _require_decision(requests.spent)
 ) | {
     "comment": _require_decision(comments.render_hidden),
+    "proxy-ballot": _require_decision(mandates.proxy_ballot),
     "meeting-tomorrow": _require_meeting(tomorrow.render_expired),
     "write-up-summary": _require_meeting(write_ups.render_summary_replaced),
     "write-up-request": _require_meeting(write_up_requests.render_answered),

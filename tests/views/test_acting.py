@@ -11,7 +11,7 @@ from bot.services.alternates.overview import MandateLine
 from bot.slack_simulator.blocks.surfaces import check_message, check_view
 from bot.text import words
 from bot.views.duties.buttons import duty_buttons
-from bot.views.messages import RENDER
+from bot.views.messages import RENDER, RENDER_EXPIRED
 from bot.views.people import overview as acting
 from storage.facts import OfferState
 from tests.views import acting_briefs as a
@@ -122,7 +122,7 @@ def test_what_was_chosen_is_said_to_the_holder_and_after_the_close_nothing_is_as
     )
     assert "Against" not in RENDER["proxy-ballot"](chosen, {"proxy": "P2"}, SAY).text
     over = b.closed(proxies=chosen.proxies, free_proxies=chosen.free_proxies)
-    assert buttons(RENDER["proxy-ballot"](over, {"proxy": "P2"}, SAY).blocks) == []
+    assert buttons(RENDER_EXPIRED["proxy-ballot"](over, {"proxy": "P2"}, SAY).blocks) == []
     ended = free(proxies=(b.proxy(id="P2", state=OfferState.ENDED),))
     assert buttons(RENDER["proxy-ballot"](ended, {"proxy": "P2"}, SAY).blocks) == []
 

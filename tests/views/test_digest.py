@@ -173,3 +173,7 @@ def test_a_task_that_many_others_have_is_one_row():
     assert read(digest(brief(*seats), SAY).blocks)[:3] == [
         "Overdue from others", "@U0, @U1, @U2, @U3, @U4 and 15 more: Name a deputy", "Due 1 Dec",
     ]  # fmt: skip
+
+
+def test_an_action_that_is_a_sentence_gets_no_second_full_stop():
+    assert "Write to the hub. Due" in digest(brief(line(replace(ACTION, title="Write to the hub."))), SAY).text

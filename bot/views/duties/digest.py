@@ -118,5 +118,5 @@ def _render_line(brief: DigestBrief, line: DutyLine, words: Words, *, several: b
 
 def _summarise(brief: DigestBrief, line: DutyLine, words: Words) -> str:
     facts = (*describe_task(line, words, brief.names, plain=True), _find_status(brief, line, words))
-    sentences = (fact if fact.endswith("?") else f"{fact}." for fact in facts if fact)
+    sentences = (fact if fact.endswith((".", "?", "!")) else f"{fact}." for fact in facts if fact)
     return " ".join(sentences).replace(" · ", ", ")

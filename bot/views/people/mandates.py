@@ -202,6 +202,13 @@ def return_answered(_brief: DecisionBrief | None, data: Data, words: Words) -> M
     return _render_lines(words.say(key, **facts), words.say(f"{key}.note", **facts))
 
 
+def render_proxy_request(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
+    """Render a request to cast a proxy, unless voting ended without it. That is not worth a new message."""
+    if not running(brief) and data.get("proxy") not in brief.chosen:
+        return None
+    return proxy_ballot(brief, data, words)
+
+
 def proxy_ballot(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     """Ask the holder of a free proxy to cast it. Their choice is never in the notification or the first block."""
     proxy = _find_proxy(brief, data)

@@ -17,6 +17,7 @@ from bot.text import words
 from bot.views.messages import render
 from storage.facts import PresenceState
 from tests.services.alternates.naming import answer, lodge
+from tests.services.inbox import Inbox
 from tests.services.meeting_world import LEAD, close, gathered, here, put
 from tests.services.world import PEOPLE, SEATS, refused
 
@@ -96,3 +97,14 @@ async def test_the_holders_message_is_updated_when_they_arrive(world):
     await here(world, meeting, HOLDER, PresenceState.PRESENT)
     (after,) = await world.parcels("proxy-ballot")
     assert after["version"] > before["version"]
+
+
+@pytest.mark.parametrize("was_asked", [False, True])
+async def test_after_the_close_a_request_is_retired_but_never_sent_for_the_first_time(world, was_asked):
+    meeting, decision = await put_one_vote_short(world)
+    await here(world, meeting, HOLDER)
+    inbox = Inbox(world, "proxy-ballot")
+    if was_asked:
+        assert "proxyvote.for" in await inbox.actions(PEOPLE[HOLDER])
+    await close(world, decision)
+    assert ["Voting has closed." in text for text in await inbox.texts(PEOPLE[HOLDER])] == [True] * was_asked

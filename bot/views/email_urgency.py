@@ -1,0 +1,33 @@
+"""Says how soon an email about a confidential decision needs attention, without saying what it asks."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.findings import Waiting
+from bot.views.components.message_data import text_of
+from bot.views.decisions.next_steps import compute_signature_due
+
+if TYPE_CHECKING:
+    from bot.services.read_models.decision import DecisionBrief
+    from bot.text import Words
+    from bot.views.components.message_data import Data
+
+WARNINGS = frozenset({"not-ratified", "signed-disputed", "result-corrected"})
+"""The kinds that can tell someone to stop spending."""
+
+
+def describe_urgency(kind: str, brief: DecisionBrief, data: Data, words: Words) -> str:
+    """Return the lead for a warning to stop or a request to sign, or "" for any other message."""
+    if kind in WARNINGS and not brief.status.allows_action:
+        return words.say("email-asks.urgent")
+    if kind != "signature-request" or brief.outcome is None or Waiting.SIGNATURE not in brief.outcome.waiting_for:
+        return ""
+    if brief.periods.veto_until is not None:
+        return words.say("email-asks.by", when=words.deadline(brief.periods.veto_until, brief.zone))
+    if brief.terms.channels[brief.channel].alone or brief.was_urgent:
+        return words.say("email-asks.urgent")
+    asked_at = text_of(data, "asked_at")
+    due = compute_signature_due(brief, datetime.fromisoformat(asked_at) if asked_at else None)
+    return words.say("email-asks.by", when=words.due(due, brief.zone))
