@@ -208,7 +208,8 @@ def test_a_reminder_that_is_no_longer_owed_is_not_sent():
     assert RENDER["reminder"](b.closed(), {"seat": "dental"}, SAY) is None
 
 
-NOT_VOTE_REQUESTS = {"comment", "matter-told", "quorum-warning", "ratification-notice"}
+NOT_VOTE_REQUESTS = {"comment", "matter-told", "proxy-ballot", "quorum-warning", "ratification-notice"}
+"""These have their own words once they expire, and their own tests."""
 
 
 @pytest.mark.parametrize("kind", sorted(RENDER_EXPIRED.keys() - AT_MEETINGS.keys() - NOT_VOTE_REQUESTS))
