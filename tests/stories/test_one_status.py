@@ -90,8 +90,9 @@ async def test_spending_goes_from_vote_to_signature_to_ratification(story):
     chair = await start_meeting(story, "cluster", LEAD, CHANNEL)
     await chair.go_to("For ratification")
     await story.do(chair.submit(ratification="Ratified without a count"))
-    assert "Carried and final · £6,000" in await story.read_result(SECOND)
+    assert "not yet final · £6,000\nSpending can start, subject to ratification." in await story.read_result(SECOND)
     await story.do(chair.close_meeting(confirmed="yes"))
+    assert "Carried and final · £6,000" in await story.read_result(SECOND)
     await story.wait(days=1)
     assert await download_log_row(story.workspace, SECOND) == ("Final", "final", [])
     assert story.steps.agreement.surfaces >= {

@@ -33,7 +33,8 @@ async def test_someone_who_was_ticked_by_mistake_was_never_there(tmp_path, route
         assert not any(word in minutes.lower() for word in ("left", "disputed", "corrected"))
 
 
-async def test_a_departure_is_moved_to_the_right_item_and_lasts(tmp_path):
+@pytest.mark.parametrize(("last", "present"), [("", [7, 6, 6]), ("Parks", [7, 7, 6])])
+async def test_a_departure_is_moved_to_the_right_item_and_lasts(tmp_path, last, present):
     async with open_write_up(tmp_path, AGENDA) as (council, screen):
         await start(screen)
         await screen.add_decision("Roads", "That the verge be cut.")
@@ -41,9 +42,15 @@ async def test_a_departure_is_moved_to_the_right_item_and_lasts(tmp_path):
         await screen.press("meeting.attendance")
         await screen.choose("mistake", CAT)
         await screen.submit(state="then left", missed=["Parks"])
+        if last:
+            before = screen.taps
+            await screen.press("meeting.attendance")
+            await screen.choose("mistake", CAT)
+            await screen.submit(left_after=last)
+            assert screen.taps - before <= MAX_TAPS
         await screen.add_decision("Lighting", "That the lamp be mended.")
         motions = await council.read(lambda tx: [tx.decision(row.decision) for row in tx.tabled_at(council.meeting)])
-        assert [motion.outcome.present for motion in sorted(motions, key=lambda motion: motion.ref)] == [7, 6, 6]
+        assert [motion.outcome.present for motion in sorted(motions, key=lambda motion: motion.ref)] == present
 
 
 @pytest.mark.parametrize(("answer", "declarers"), [({"member": BEN}, [BEN]), ({"ruling": "No interest"}, [])])

@@ -26,7 +26,7 @@ from storage.facts.record_corrections import (
 )
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from collections.abc import Callable, Sequence
 
     from bot.handlers.core.interactions import Interaction
     from bot.services.corrections.shown import Options
@@ -81,9 +81,20 @@ def _read_attendance(tap: Interaction, options: Options) -> Change | None:
     missed = _read_list(tap, "missed")
     is_open = any(row.has_left is not None for row in options.attendance)
     has_left = state is PresenceState.LEFT if is_open else None
+    if (last := tap.entered("left_after")) in options.order:
+        missed = _move_departure(options.order, missed, last)
+        has_left = True
     return AttendanceChange(
         seat=attender.seat, person=attender.person, state=attender.arrives_as, missed=missed, has_left=has_left
     )
+
+
+def _move_departure(order: Sequence[str], missed: Sequence[str], last: str) -> tuple[str, ...]:
+    """Return the items missed by someone who left after `last`. An absence from which they came back is kept."""
+    leaves_at = order.index(last)
+    last_attended = max((place for place, item in enumerate(order) if item not in missed), default=0)
+    earlier = order[: min(leaves_at, last_attended)]
+    return (*(item for item in earlier if item in missed), *order[leaves_at + 1 :])
 
 
 def _read_interest(tap: Interaction, _options: Options) -> Change | None:

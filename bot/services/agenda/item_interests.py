@@ -58,8 +58,8 @@ def apply_to_item(tx: Transaction, item: AgendaItem, *, announce: bool = True) -
             tx.add_item_conflict(entry)
             data = {"conflict": entry.id, "item": item.id, "of_seat": seat, "interest": interest.id}
             tx.log(item.body, "slack:item-conflict:brought", data)
-            if announce and item.kind is ItemKind.MATTER and find_heading_entry(tx, item, entry) is None:
-                announce_earlier_ruling(tx, item, entry)
+            if announce and not _comes_from_open_meeting(tx, item):
+                _announce(tx, item, entry)
         elif (
             entry
             and (entry.ruling is None or is_item_pending(tx, item))
@@ -73,6 +73,28 @@ def apply_to_item(tx: Transaction, item: AgendaItem, *, announce: bool = True) -
             tx.log(item.body, "slack:item-conflict:ruled", data)
             if entry.in_error is not interest.in_error:
                 tx.mark_in_error(entry, interest.in_error)
+
+
+def _comes_from_open_meeting(tx: Transaction, item: AgendaItem) -> bool:
+    """Until that meeting is closed, the deferral or the ruling may turn out to be a slip."""
+    current = tx.sitting_now(item.body)
+    return current != item.meeting and any(other.meeting == current for other in tx.matter_items(item.matter))
+
+
+def announce_carried_rulings(tx: Transaction, meeting: str) -> None:
+    """When a meeting closes, tell people of the rulings that went with its business to another agenda."""
+    declared = {entry.item for entry in tx.item_conflicts(meeting)}
+    matters = dict.fromkeys(item.matter for item in tx.items(meeting) if item.id in declared)
+    carried = (item for matter in matters for item in tx.matter_items(matter) if item.meeting != meeting)
+    for item in carried:
+        if is_item_pending(tx, item):
+            for entry in tx.item_conflicts(item.meeting, item.id):
+                _announce(tx, item, entry)
+
+
+def _announce(tx: Transaction, item: AgendaItem, entry: ItemConflict) -> None:
+    if item.kind is ItemKind.MATTER and find_heading_entry(tx, item, entry) is None:
+        announce_earlier_ruling(tx, item, entry)
 
 
 def _needs_entry(tx: Transaction, item: AgendaItem, interest: MatterInterest) -> bool:

@@ -65,7 +65,7 @@ _PUBLIC_FIELDS = {
         corrected_as withheld outstanding needs_no_vote casting_by casting_until signature_asked_at ratified_at
         withdrawal corrects is_casting_on_hold casting_held_by has_casting_passed
         referred_to proposed_by waiting_answer rescinds rule_answers rule_confirmers refusal_count
-        comment_count is_unannounced compromise endings was_urgent
+        comment_count is_unannounced is_ratification_unannounced compromise endings was_urgent
     """,
     "DecisionLine": """
         decision terms outcome dispute withheld meeting agreed again signature ratification dated_at ratified_at
@@ -85,7 +85,7 @@ _PUBLIC_FIELDS = {
     "Answered": "answer meeting vote finding people",
     "Conditions": """
         is_chairs_action is_delegated is_declined needs_approval awaits_chair has_waiting_refusal has_casting_lapsed
-        loses_ties is_unannounced compromise
+        loses_ties is_unannounced is_ratification_unannounced compromise
     """,
     "ConflictBrief": """
         id seat declared_by kind declared_at ruling ruled_by ruled_at asked asked_as of_member raised_by in_error rulers

@@ -212,4 +212,6 @@ def release_batches(tx: Transaction, meeting: str) -> None:
             for message in tx.status_messages(tabled.decision, kind)
         ]
         tx.changed(decision=tabled.decision)
+    for answer in tx.answered_by(meeting):
+        tx.changed(decision=answer.decision)
     tx.release_messages(keys)

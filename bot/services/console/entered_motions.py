@@ -14,6 +14,7 @@ from bot.services.people.at_meeting import load_meeting, open_at, unfit_at
 from bot.services.people.confidence import decision_told, is_item_hidden
 from bot.services.read_models.corrected_items import list_applied, map_corrected_support
 from bot.services.record.chosen_budget import NO_BUDGET
+from bot.services.record.named_votes import was_agreed_without_count
 from bot.services.record.outcomes import find_rescinded, list_motions
 from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState
@@ -57,7 +58,7 @@ def _describe(
     tx: Transaction, meeting: MeetingFacts, item: AgendaItem, motion: Decision, tabled: Tabled
 ) -> EnteredMotion:
     facts = load_facts(tx, motion)
-    is_uncounted = tabled.counted is False and motion.correction is None
+    is_uncounted = was_agreed_without_count(tx, motion) if motion.correction else tabled.counted is False
     can_remove = is_slip(tx, meeting, [ResultChange(decision=motion.id, how=HowDecided.NOT_PUT)], Preview())
     return EnteredMotion(
         meeting=item.meeting,

@@ -144,9 +144,12 @@ def _clean(change: Change) -> Change:
 
 
 def store_draft(
-    tx: Transaction, meeting: MeetingFacts, change: Change, errors: dict[str, Finding]
+    tx: Transaction, meeting: MeetingFacts, change: Change, errors: dict[str, Finding], together: Sequence[Change] = ()
 ) -> Drafted | Refusal | FieldErrors:
-    """Store a checked change. One that only restores what the record says takes back the draft that it undoes."""
+    """Store a checked change. One that only restores what the record says takes back the draft that it undoes.
+
+    `together` has the other changes from the same form, which are already stored.
+    """
     held, drafts = meeting.meeting, list_drafts(tx, meeting.meeting.id, tx.act.person)
     replaced = [draft for draft in drafts if get_subject(draft.change) == get_subject(change)]
     if errors and not (replaced and {error.code for error in errors.values()} == {UNCHANGED}):
@@ -154,6 +157,8 @@ def store_draft(
     if not replaced and len(drafts) + len(list_waiting(tx, held.id)) >= MAX_CHANGES + isinstance(change, VotesChange):
         return refuse_at(tx, "minutes-noting", not_met(meeting.terms, "corrections-too-many", "minutes"), meeting)
     draft = build_draft(tx, held, change)
+    if together:  # One form's drafts are recognised by having the same time.
+        draft = replace(draft, at=drafts[-1].at)
     if not errors:
         tx.add_record_correction(draft)
     if not errors and (problem := _check_numbers(tx, held, [*drafts, draft])) is not None:
@@ -161,9 +166,22 @@ def store_draft(
         return FieldErrors(errors={"for": problem})
     for earlier in replaced:
         tx.delete_draft_correction(earlier.id)
-    if not errors and put_slip_right(tx, meeting, list_drafts(tx, held.id, tx.act.person)):
+    if not errors and _save_as_slip(tx, meeting, (*together, change)):
+        refresh_drafts(tx, held)
         return Drafted(meeting=held.id, is_saved=True)
     return _report(tx, held.id, refresh_drafts(tx, held))
+
+
+def _save_as_slip(tx: Transaction, meeting: MeetingFacts, changes: Sequence[Change]) -> bool:
+    """Try the new changes by themselves first, because the actor may have abandoned their earlier drafts."""
+    drafts = list_drafts(tx, meeting.meeting.id, tx.act.person)
+    latest = [draft for draft in drafts if get_subject(draft.change) in map(get_subject, changes)]
+    if isinstance(changes[-1], VotesChange):  # They complete the form that was submitted before them.
+        times = (draft.at for draft in drafts if not isinstance(draft.change, VotesChange))
+        since = max(times, default=drafts[0].at)
+        latest = [draft for draft in drafts if draft.at >= since]
+    can_stand_alone = latest != drafts and _check_numbers(tx, meeting.meeting, latest) is None
+    return (can_stand_alone and put_slip_right(tx, meeting, latest)) or put_slip_right(tx, meeting, drafts)
 
 
 def store_drafts(tx: Transaction, meeting: MeetingFacts, changes: Sequence[Change]) -> Drafted | Refusal | FieldErrors:
@@ -172,11 +190,12 @@ def store_drafts(tx: Transaction, meeting: MeetingFacts, changes: Sequence[Chang
     earlier = {get_subject(draft.change): draft for draft in list_drafts(tx, held.id, tx.act.person)}
     if len({*earlier, *map(get_subject, changes)}) + len(list_waiting(tx, held.id)) > MAX_CHANGES:
         return refuse_at(tx, "minutes-noting", not_met(meeting.terms, "corrections-too-many", "minutes"), meeting)
+    now = tx.now()
     for change in changes[:-1]:
         if replaced := earlier.get(get_subject(change)):
             tx.delete_draft_correction(replaced.id)
-        tx.add_record_correction(build_draft(tx, held, change))
-    return store_draft(tx, meeting, changes[-1], {})
+        tx.add_record_correction(replace(build_draft(tx, held, change), at=now))
+    return store_draft(tx, meeting, changes[-1], {}, changes[:-1])
 
 
 def build_draft(tx: Transaction, meeting: Meeting, change: Change) -> RecordCorrection:

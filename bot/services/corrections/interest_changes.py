@@ -10,7 +10,7 @@ from bot.rules.terms.interests import NOT_DESCRIBED
 from bot.services.common.fields import FieldErrors, clean_text
 from bot.services.common.refusals import refuse_unknown
 from bot.services.corrections.checks import check_change
-from bot.services.corrections.drafts import Drafted, build_draft, load_for_correction, store_draft
+from bot.services.corrections.drafts import Drafted, load_for_correction, store_draft, store_drafts
 from bot.services.corrections.interests import list_declared
 from bot.services.people.confidence import is_item_hidden
 from storage.facts.record_corrections import InterestChange
@@ -55,5 +55,5 @@ def change_recorded_interest(tx: Transaction, command: ChangeRecordedInterest) -
             return FieldErrors(errors=errors)
         if any(other.interest != entry.id for other in list_declared(tx, item, new.person)):
             return FieldErrors(errors={"member": Finding(code="interest-recorded-already", met=False, reading="entry")})
-        tx.add_record_correction(build_draft(tx, meeting.meeting, old))
+        return store_drafts(tx, meeting, (old, new))
     return store_draft(tx, meeting, new, check_change(tx, meeting, new))

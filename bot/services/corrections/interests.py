@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.record import Ruling
 from bot.rules.terms.interests import UNSTATED
 from bot.services.conflicts.recording import choose_recorded_ruler
-from bot.services.conflicts.subjects import load_item
+from bot.services.conflicts.subjects import ItemSubject
 from bot.services.corrections.timeline import find_chair, list_history
 from bot.services.matters.entries import copy_fields
 from bot.services.matters.headings import (
@@ -21,6 +21,7 @@ from bot.services.matters.shared_interests import (
     list_ruled_matters,
 )
 from bot.services.record.outcomes import list_motions
+from bot.services.record.ratification_roll import load_as_held
 from storage.facts import Conflict, ItemConflict
 from storage.facts.interests import InError, MatterRuling
 
@@ -67,17 +68,21 @@ def correct_interest(
         entries = [] if change.ruling is None else [_add_to_item(tx, meeting, item, change, at)]
     if entries and change.ruling:
         _add_copies(tx, meeting, item, entries, at)
-        if chair == change.person and meeting.sitting.closed_at is None:
-            ruler = _find_other_ruler(tx, item, entries[0], change.ruling) or ruler
+        if chair == change.person:
+            subject = ItemSubject(tx, item, load_as_held(tx, meeting.meeting, reached))
+            ruler = _find_other_ruler(subject, entries[0], change.ruling) or ruler
     _rule(tx, meeting, item, entries, change.ruling, by=ruler, at=at)
     data = {"item": item.id, "correction": correction.id, "person": change.person, "ruling": change.ruling}
     tx.log(item.body, "slack:item-conflict:corrected", {**data, "nature": change.nature and tx.text(change.nature)})
 
 
-def _find_other_ruler(tx: Transaction, item: AgendaItem, entry: Conflict | ItemConflict, ruling: Ruling) -> str | None:
-    """Return who rules on the chair's own interest, as when one is first recorded."""
-    subject = load_item(tx, item.id)
-    return choose_recorded_ruler(subject, entry, ruling) if subject else None
+def _find_other_ruler(subject: ItemSubject, entry: Conflict | ItemConflict, ruling: Ruling) -> str | None:
+    """Return who rules on the chair's own interest, as when one is first recorded.
+
+    After the close, no ruling is put in the name of someone who is not on record as being there for it.
+    """
+    ruler = choose_recorded_ruler(subject, entry, ruling)
+    return ruler if subject.meeting.sitting.closed_at is None or ruler in subject.meeting.there.values() else None
 
 
 def _add_copies(

@@ -11,14 +11,14 @@ from bot.services.common.write_ups import RECEIPT, SUMMARY
 from bot.services.corrections.business import list_own_votes
 from bot.services.corrections.own_entries import is_own_entry
 from bot.services.corrections.ratification_slips import is_consensus_barred, is_own_answer
+from bot.services.corrections.slip_limits import has_joined_matters, may_change_matter
 from bot.services.decisions import committed, rescinding
 from bot.services.matters.shared_interests import has_stake
 from bot.services.people.confidence import decision_told
-from bot.services.record.confirmers import needs_witness
 from bot.services.record.outcomes import list_versions
 from bot.services.record.restored import was_open_in_restore
 from bot.services.record.rules_input import load_facts
-from bot.services.record.second_person import find_motion_doubt, list_recorders
+from bot.services.record.second_person import list_recorders
 from storage.facts import DecisionState, SittingState, StepKind
 from storage.facts.record_corrections import (
     AttendanceChange,
@@ -59,25 +59,6 @@ def is_slip(tx: Transaction, meeting: MeetingFacts, changes: Sequence[Change], p
     return True
 
 
-def avoids_second_person(tx: Transaction, meeting: MeetingFacts, preview: Preview) -> bool:
-    """Return whether changes that have been applied leave a motion without the confirmation that it needs.
-
-    A motion is held only once. It can't be held again after its entry was withdrawn, or for a witness as well as for
-    an absent member's word on their proxy vote.
-    """
-    for effect in preview.effects:
-        motion = tx.decision(effect.decision)
-        if motion is None or motion.state is not DecisionState.CLOSED or tx.tabled(motion.id) is None:
-            continue
-        facts = load_facts(tx, motion)
-        kinds = {step.kind for step in facts.steps}
-        if {StepKind.ENTRY_REFUSED, StepKind.ENTRY_CONFIRMED} <= kinds:
-            return True
-        if StepKind.TO_CONFIRM in kinds and not needs_witness(facts) and find_motion_doubt(tx, meeting, facts):
-            return True
-    return False
-
-
 def is_batch_unsent(tx: Transaction, meeting: str, entry: str) -> bool:
     """Return whether an entry is in a batch whose summary and receipts are all still held."""
     batched = (message for message in tx.lock_messages(meeting=meeting) if message.kind in (SUMMARY, RECEIPT))
@@ -93,11 +74,13 @@ def _is_own_change(tx: Transaction, meeting: MeetingFacts, change: Change) -> bo
         return not _is_needed_on_record(tx, meeting, change.decision)
     if isinstance(change, ResultChange) and change.how is HowDecided.AGREED:
         return not is_consensus_barred(tx, meeting, change.decision)
+    if isinstance(change, WordingChange):
+        return not may_change_matter(tx, change)
     return isinstance(change, (*_ABOUT_ONE_DECISION, VotesChange))
 
 
 def _is_needed_on_record(tx: Transaction, meeting: MeetingFacts, ident: str) -> bool:
-    """A motion can't vanish if an interest was declared on it, or it alone keeps its item's notes confidential."""
+    """A motion can't vanish if it has its own interest or link, or alone keeps its item's notes confidential."""
     motion = tx.decision(ident)
     tabled = tx.tabled(ident)
     item = tx.item(tabled.item) if tabled else None
@@ -105,7 +88,7 @@ def _is_needed_on_record(tx: Transaction, meeting: MeetingFacts, ident: str) -> 
         return False
     if item.note and item.confidential is None and motion.confidential is not None:
         return True
-    return any(conflict.interest is None for conflict in tx.conflicts(ident))
+    return has_joined_matters(tx, motion) or any(conflict.interest is None for conflict in tx.conflicts(ident))
 
 
 def _is_open_to_slip(tx: Transaction, meeting: MeetingFacts, decision: Decision, *, is_altered: bool) -> bool:

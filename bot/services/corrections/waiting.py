@@ -13,7 +13,8 @@ from bot.services.corrections.applying import apply_corrections, preview_correct
 from bot.services.corrections.confirmers import list_confirmers
 from bot.services.corrections.own_entries import follow_entries
 from bot.services.corrections.slip_effects import follow_slip
-from bot.services.corrections.slips import avoids_second_person, is_slip
+from bot.services.corrections.slip_limits import leaves_wrong_hold
+from bot.services.corrections.slips import is_slip
 from bot.services.minutes.minutes import update_draft
 from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
 from bot.services.record.ratification_log import is_vote_secret
@@ -154,8 +155,8 @@ def put_slip_right(tx: Transaction, meeting: MeetingFacts, drafts: Sequence[Reco
     slips = [replace(draft, is_slip=True, reason="", preview=None) for draft in settled]
     with tx.rehearse() as trial:
         preview = _apply_slips(trial, meeting, slips)
-        is_unchecked = avoids_second_person(trial, meeting, preview)
-    if is_unchecked or preview.missing or not is_slip(tx, meeting, changes, preview):
+        has_wrong_hold = leaves_wrong_hold(trial, meeting, preview)
+    if has_wrong_hold or preview.missing or not is_slip(tx, meeting, changes, preview):
         return False
     with tx.without_messages():
         preview = _apply_slips(tx, meeting, slips)

@@ -14,6 +14,7 @@ from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.agenda.deferred_parts import pass_on_deferral
 from bot.services.agenda.drafts import save_meeting_drafts
 from bot.services.agenda.from_below import answer_below
+from bot.services.agenda.item_interests import announce_carried_rulings
 from bot.services.agenda.items import AFTER_A_VOTE, find_imposed_state, note_outcome
 from bot.services.agenda.leftovers import next_agenda
 from bot.services.agenda.notes import NOTE_LIMIT, is_joined, merge_notes
@@ -304,6 +305,7 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
     tell_unused(tx, meeting.meeting)
     release_batches(tx, meeting.meeting.id)
     release_receipts(tx, meeting.meeting.id)
+    announce_carried_rulings(tx, meeting.meeting.id)
     review_ties(tx, meeting.meeting.id)
     tx.checkpoint(meeting.body.id)
     _defer_unfinished(tx, meeting, now)

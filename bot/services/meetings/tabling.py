@@ -370,9 +370,11 @@ def _link_and_put(
     matter = join_linked(tx, links, item.matter)
     if item.proposed_by:  # It takes the place of any item that was carried over, with the proxy votes on that.
         update_agendas(tx, item.body)
-    record_links(tx, meeting.body, replace(links, doubts=()), item, command.act.person)
     answers = {matter: SAME, **command.same_matter}
-    return put_decision(tx, replace(command, same_matter=answers, replaces=command.replaces or links.replaces))
+    result = put_decision(tx, replace(command, same_matter=answers, replaces=command.replaces or links.replaces))
+    motion = result.decision if isinstance(result, DecisionPut) else ""
+    record_links(tx, meeting.body, replace(links, doubts=()), item, command.act.person, motion=motion)
+    return result
 
 
 def _build_open_decision(

@@ -307,6 +307,7 @@ class DecisionBrief:
     """The vote in which a meeting refused to ratify it, if the votes were counted."""
     waiting_answer: MeetingEntry | None = None
     """A meeting's answer on ratification that is still to be confirmed."""
+    is_ratification_unannounced: bool = False
     is_unannounced: bool = False
     compromise: str = ""
     can_withdraw_entry: bool = False
@@ -345,6 +346,7 @@ class DecisionBrief:
             has_casting_lapsed=self.casting_by == "",
             loses_ties=loses_ties(terms),
             is_unannounced=self.is_unannounced,
+            is_ratification_unannounced=self.is_ratification_unannounced,
             compromise=self.compromise,
         )
 

@@ -55,7 +55,7 @@ from bot.services.record.rules_input import build_record, load_facts
 from bot.services.record.signatories import naming_of
 from bot.services.record.spending import find_spending_status, list_commitments
 from bot.services.record.spending_reports import with_cost
-from bot.services.record.status_facts import is_unannounced, read_status
+from bot.services.record.status_facts import is_ratification_unannounced, is_unannounced, read_status
 from bot.services.record.ties import (
     find_casting_end,
     find_casting_voter,
@@ -338,7 +338,11 @@ def _find_later_meetings(tx: Transaction, facts: DecisionFacts, outcome: Outcome
     decision = facts.decision
     if facts.ratification is not None:
         count = count_refusal(tx, decision, facts.ratification)
-        return {"ratified_at": date_ratification(tx, facts.ratification), "refusal_count": count}
+        return {
+            "ratified_at": date_ratification(tx, facts.ratification),
+            "refusal_count": count,
+            "is_ratification_unannounced": is_ratification_unannounced(tx, decision),
+        }
     if outcome is None or outcome.result not in (Result.REFERRED, Result.DEFERRED):
         return {}
     listed = {item.meeting for item in tx.matter_items(decision.matter) if item.state is not ItemState.NOT_TAKEN}

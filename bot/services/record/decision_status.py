@@ -130,6 +130,8 @@ class Conditions:
     """The terms have no way to break a tie."""
     is_unannounced: bool = False
     """It is spending, and its meeting's receipts have not been sent, so no one has had the chance to object."""
+    is_ratification_unannounced: bool = False
+    """A meeting's ratification has not been sent to anyone, so its recorder may still remove it."""
     compromise: str = ""
     """The reference of the motion that its meeting put in its place, so that it needs no dispute procedure."""
 
@@ -214,6 +216,8 @@ def _list_steps(outcome: Outcome, conditions: Conditions) -> tuple[Step, ...]:
         steps.add(APPROVAL)
     if conditions.has_casting_lapsed:
         steps.discard(Waiting.CASTING_VOTE)
+    if outcome.result is Result.CARRIED and conditions.is_ratification_unannounced:
+        steps.add(Waiting.RATIFICATION)
     is_held = conditions.is_unannounced and not outcome.lacks_cost
     if outcome.result is Result.CARRIED and is_held and steps <= {Waiting.RATIFICATION}:
         steps.add(RECEIPTS)

@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result, Waiting
-from bot.services.common.write_ups import MAX_HOLD, find_held_batch
+from bot.services.common.write_ups import MAX_HOLD, find_held_batch, list_held_batches
 from bot.services.record.approvals import approvals_missing
 from bot.services.record.decision_status import NO_CONDITIONS, Conditions, derive_status
 from bot.services.record.disputes import dispute_on
@@ -83,6 +83,7 @@ def read_conditions(tx: Transaction, decision: Decision, outcome: Outcome | None
         has_casting_lapsed=casting_end is not None,
         loses_ties=loses_ties(terms),
         is_unannounced=is_unannounced(tx, decision),
+        is_ratification_unannounced=is_ratification_unannounced(tx, decision),
         compromise=find_compromise(tx, decision, outcome),
     )
 
@@ -91,6 +92,14 @@ def is_unannounced(tx: Transaction, decision: Decision) -> bool:
     """Return whether a motion is spending that waits for its meeting's receipts."""
     is_recent = decision.processed_at is not None and tx.now() < decision.processed_at + MAX_HOLD
     return is_recent and is_spending(tx, decision) and find_held_batch(tx, decision) is not None
+
+
+def is_ratification_unannounced(tx: Transaction, decision: Decision) -> bool:
+    """Return whether a decision was ratified by a meeting that is still holding its summary and receipts."""
+    answer = tx.ratification(decision.id) if decision.outcome and decision.outcome.waiting_for else None
+    if answer is None or not answer.ratified or tx.now() >= answer.at + MAX_HOLD:
+        return False
+    return any(decision.id in batch.entries for batch in list_held_batches(tx, decision.body, answer.meeting))
 
 
 def wants_confirmation(terms: Terms, outcome: Outcome | None) -> bool:

@@ -56,10 +56,13 @@ def acting_lines(tx: Transaction, asked: Asked) -> tuple[ActingLine, ...]:
     mandates = tx.mandates_ever(asked.body.id)
     tx.together("meetings", {mandate.meeting for mandate in mandates if mandate.meeting})
     lines = [_build_mandate_line(tx, asked, mandate) for mandate in mandates]
-    lines += [_build_proxy_line(tx, asked, proxy) for proxy in proxies if proxy.mandate is None]
+    for proxy in proxies:
+        decision = tx.decision(proxy.decision) if proxy.mandate is None else None
+        if decision is not None and not decision.is_removed:
+            lines.append(_build_proxy_line(tx, asked, proxy, decision))
     for nomination in named:
         decision = tx.decision(nomination.decision) if nomination.decision and nomination.mandate is None else None
-        if decision is not None:
+        if decision is not None and not decision.is_removed:
             lines.append(_build_nomination_line(tx, nomination, decision))
     shown = [row for row in lines if _is_in_period(row, asked)]
     return tuple(sorted(shown, key=lambda row: (row.given_at, row.entered_at or row.given_at, row.seat), reverse=True))
@@ -105,11 +108,9 @@ def _date_mandate(tx: Transaction, asked: Asked, mandate: Mandate) -> datetime:
     return min([mandate.given_at, *(ends(day, ZoneInfo(asked.terms.time_zone)) - INSTANT for day in days)])
 
 
-def _build_proxy_line(tx: Transaction, asked: Asked, proxy: LodgedProxy) -> ActingLine:
+def _build_proxy_line(tx: Transaction, asked: Asked, proxy: LodgedProxy, decision: Decision) -> ActingLine:
     """Build a proxy's line. Its giver sees the instruction, as do members after the close if votes are shown."""
-    decision = tx.decision(proxy.decision)
-    closed = decision is not None and decision.state is DecisionState.CLOSED
-    open_to_all = closed and decision is not None and tx.terms_on(decision).ballots.shown != "never"
+    open_to_all = decision.state is DecisionState.CLOSED and tx.terms_on(decision).ballots.shown != "never"
     return ActingLine(
         seat=proxy.grantor,
         member=proxy.lodged_by,
@@ -117,7 +118,7 @@ def _build_proxy_line(tx: Transaction, asked: Asked, proxy: LodgedProxy) -> Acti
         person=proxy.holder_person,
         given_at=proxy.lodged_at,
         state=proxy.state,
-        ref=decision.ref if decision is not None else "",
+        ref=decision.ref,
         told=asked.within and (open_to_all or (bool(asked.reader) and asked.reader == proxy.lodged_by)),
         choice=proxy.instruction,
     )

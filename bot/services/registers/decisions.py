@@ -87,9 +87,12 @@ class DecisionLine:
     @property
     def waits(self) -> frozenset[Waiting]:
         """The outstanding steps that the rules engine asks for. `status` has them all."""
-        if self.outcome is None or not self.outcome.waiting_for or self.again:
+        if self.outcome is None or self.again:
             return frozenset()
-        return self.outcome.waiting_for.intersection(self.status.steps)
+        waits = self.outcome.waiting_for
+        if self.conditions.is_ratification_unannounced:
+            waits |= {Waiting.RATIFICATION}
+        return waits.intersection(self.status.steps) if waits else waits
 
     @property
     def about_money(self) -> bool:

@@ -15,3 +15,10 @@ slip-count-next = Os codwyd dwylo, byddwch yn gwirio’r cyfrif nesaf.
 slip-gone = Ni ellir newid y penderfyniad hwn yma mwyach.
 slip-back-refused = Mae’r cynnig hwn eisoes ar y cofnod. Cofnodwch y pleidleisiau, neu tynnwch ef yn ôl gyda /quorate withdraw.
     .away = Mae’r cynnig hwn eisoes ar y cofnod. Cofnodwch y pleidleisiau, neu tynnwch ef yn ôl o’i fanylion.
+slip-enter-again = I’w symud i eitem arall, dilëwch ef a’i gofnodi yno. Caiff ei gyfrif wedyn gyda’r presenoldeb, y cadeirydd a’r buddiannau presennol, felly gwiriwch y rheini’n gyntaf.
+step-announce-ratification = Cyhoeddir ateb y cyfarfod ar gadarnhau pan ddaw i ben, neu o fewn dwy awr
+correct-left-after = Gadawodd ar ôl
+provisional-until-announced = Gall y { $money ->
+    [yes] gwario
+   *[no] gwaith
+ } ddechrau, yn amodol ar gadarnhad.

@@ -15,3 +15,10 @@ slip-count-next = For a show of hands, you check the count next.
 slip-gone = This decision can’t be changed here any more.
 slip-back-refused = This motion is already on the record. Record its votes, or withdraw it with /quorate withdraw.
     .away = This motion is already on the record. Record its votes, or withdraw it from its details.
+slip-enter-again = To move it to another item, remove it and enter it there. It is then counted with the current attendance, chair and interests, so check those first.
+step-announce-ratification = The meeting’s answer on ratification is announced when it closes, or within two hours
+correct-left-after = Left after
+provisional-until-announced = { $money ->
+    [yes] Spending
+   *[no] Work
+ } can start, subject to ratification.

@@ -105,4 +105,5 @@ def _offer_removal(entry: EnteredMotion, words: Words) -> list[Block]:
     if not entry.is_slip:
         return [context(words.say("slip-is-correction"))]
     remove = button("console.remove-decision", words.say("slip-remove"), entry.decision.id)
-    return [actions("remove", remove), context(words.say("slip-unsent"))]
+    moving = [] if entry.can_enter_again else [context(words.say("slip-enter-again"))]
+    return [actions("remove", remove), *moving, context(words.say("slip-unsent"))]

@@ -130,6 +130,9 @@ class ChangeForm:
         if len(self.options.items) > 1 or (self.options.items and self.brief.sitting.state == "sitting"):
             field = self._field("missed", "correct-missed", optional=True)
             fields.append(form.several(field, self._list_items(self.options.order), entered=attender.missed))
+        if self.options.order and self.brief.sitting.state == "sitting":
+            field = self._field("left_after", "correct-left-after", optional=True)
+            fields.append(form.chosen(field, self._list_items(self.options.order)))
         return fields
 
     def _list_chairs(self) -> list[tuple[str, str]]:

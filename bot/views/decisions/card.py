@@ -208,7 +208,7 @@ def history(brief: DecisionBrief, words: Words) -> list[str]:
         lines.append(words.say(key, who=by_names(brief, [brief.signature.person], words), date=when))
     if brief.periods.unopposed:
         lines.append(words.say("card-unopposed"))
-    if brief.ratification is not None:
+    if brief.ratification is not None and not brief.is_ratification_unannounced:
         key = "card-ratified" if brief.ratification.ratified else "card-not-ratified"
         when = words.say(key, date=words.date(brief.ratified_at or brief.ratification.at, brief.zone))
         lines.append(f"{when} {ratified_how(brief.ratification, brief.terms, words)}".strip())

@@ -77,6 +77,8 @@ class NextSteps:
         """Say what may be done about a carried decision that waits at most for ratification."""
         if list_left_to_people(self.brief.terms):
             return self.words.say("left-before-acting", money=money)
+        if self.brief.is_ratification_unannounced:
+            return self.words.say("provisional-until-announced", money=money)
         if not self.outcome.waiting_for:
             return ""
         day = self._get_ratification_day()
@@ -93,6 +95,8 @@ class NextSteps:
             return ""
         if not status.allows_action:
             return words.say("rescission-in-doubt", ref=earlier.ref)
+        if self.brief.is_ratification_unannounced:
+            return words.say("rescission-provisional", ref=earlier.ref)
         if not self.outcome.waiting_for:
             return words.say("rescission-final", ref=earlier.ref)
         day = self._get_ratification_day()
@@ -132,7 +136,9 @@ class NextSteps:
         if Waiting.SIGNATURE in waits and brief.unsigned is None:
             steps.append(self._describe_signature())
         steps.append(self.describe_approvals())
-        if RECEIPTS in self.status.steps:
+        if brief.is_ratification_unannounced:
+            steps.append(self.words.say("step-announce-ratification"))
+        elif RECEIPTS in self.status.steps:
             steps.append(self.words.say("step-receipts"))
         if Waiting.RATIFICATION in waits:
             steps += self._list_ratification_steps()

@@ -65,7 +65,7 @@ def _list_approvals(brief: DecisionBrief, words: Words) -> list[tuple[datetime, 
         events.append((signature.at, words.say(key, who=who, date=words.past(signature.at, brief.zone))))
     if brief.periods.unopposed:
         events.append((brief.closed_at or brief.opened_at, words.say("event-unopposed")))
-    if (answer := brief.ratification) is not None:
+    if (answer := brief.ratification) is not None and not brief.is_ratification_unannounced:
         day = words.past(brief.ratified_at or answer.at, brief.zone)
         events.append((answer.at, words.say("event-ratified" if answer.ratified else "event-not-ratified", date=day)))
     return events

@@ -158,6 +158,8 @@ def _make_row(entry: LogLine, total: int, log: FinancialLog, words: Words) -> tu
     line, decision, query = entry.line, entry.line.decision, log.asked
     signed = line.signature if line.signature is not None and line.signature.signed else None
     ratified = line.ratification if line.ratification is not None and line.ratification.ratified else None
+    if line.conditions.is_ratification_unannounced:
+        ratified = None
     status_text = _describe_status(entry, words)
     if not decision.amount_pence and not entry.refused:
         status_text = words.say("log-unnamed", status=status_text)

@@ -180,6 +180,8 @@ def _render_prompt(brief: DecisionBrief, words: Words, lead: str, intro: str, *r
 
 def _describe_answer(brief: DecisionBrief, meeting: str, words: Words) -> str:
     """Say why this meeting is no longer asked, or return "" if it still is."""
+    if brief.is_ratification_unannounced:
+        return words.say("full-stop", sentence=words.say("step-announce-ratification"))
     if (answer := brief.ratification) is not None:
         day = words.past(brief.ratified_at or answer.at, brief.zone)
         event = words.say("event-ratified" if answer.ratified else "event-not-ratified", date=day)

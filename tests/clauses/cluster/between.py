@@ -79,7 +79,7 @@ async def remote_decisions_are_ratified(room):
     console = await room.runs("LEAD")
     assert "For ratification: Flu posters" in console.title
     assert "Recorded as ratified" in await console.submit(ratification="consensus")
-    assert "Carried and final: Flu posters" in await room.said("Ratified on 17 Dec")
+    assert "not yet final: Flu posters" in await room.said("answer on ratification")
 
 
 @clause("3.2.8")
@@ -89,3 +89,4 @@ async def urgent_decisions_are_noted_at_the_next_meeting(room):
     await room.types("LEAD", "/quorate run")
     await room.taps("LEAD", "meeting.close")
     await room.sends("LEAD", confirmed="yes")
+    assert "Carried and final: Flu posters" in await room.said("Ratified on 17 Dec")

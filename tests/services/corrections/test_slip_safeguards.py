@@ -64,7 +64,7 @@ async def test_an_absent_member_cannot_be_the_only_check_on_spending(world):
     accepted(await lodge(world, meeting, {item: "for"}))
     motion = await enter_motion(world, meeting, against=OTHERS[:2], is_in_slack=False)
     assert await get_result(world, motion) == WAITING
-    assert (await draft(world, meeting, voted(motion, **dict.fromkeys(OTHERS[:2], "for")))).is_saved
+    assert not (await draft(world, meeting, voted(motion, **dict.fromkeys(OTHERS[:2], "for")))).is_saved
     wording = {"decision": motion, "title": "", "text": "That we buy a van.", **SPENDING}
     drafted = accepted(await world.do(draft_wording, DraftWording, SECRETARY, **wording))
     assert not drafted.is_saved

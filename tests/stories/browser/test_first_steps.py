@@ -37,7 +37,7 @@ async def test_the_first_steps_lead_to_a_decision_that_is_carried_signed_and_rat
     await page.locator("dialog").get_by_text("Ratified without a count", exact=True).click()
     await page.locator("dialog [data-role=submit]").click()
     await expect(guide).to_contain_text("The decision is carried, signed and ratified")
-    await expect(page.locator("#messages")).to_contain_text("Carried and final")
+    await expect(page.locator("#messages")).to_contain_text("answer on ratification is announced")
 
 
 async def test_the_first_steps_can_be_put_away_and_brought_back(page):
