@@ -20,6 +20,7 @@ from storage.facts import Act, DecisionState
 from storage.proof.matching import Phrase
 
 if TYPE_CHECKING:
+    from storage.facts import Decision
     from storage.facts.uploads import Upload
     from storage.transaction import Transaction
 
@@ -28,12 +29,13 @@ PAPER_ERASED = "record:paper-erased"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ErasePaper:
-    """The act has no person when a restore repeats the erasure."""
+    """The act has no person when a restore repeats the erasure. `first_by` is then who made it."""
 
     act: Act
     body: str
     paper: str = ""
     reason: str = ""
+    first_by: str = ""
 
 
 def list_erasable(tx: Transaction, query: ErasePaper) -> tuple[Upload, ...] | Refusal:
@@ -65,9 +67,8 @@ def erase_paper(tx: Transaction, command: ErasePaper) -> WordsErased | FieldErro
             note_paper_change(tx, meeting, tx.item(item.id) or item, withdrawn=1)
         detach_upload(tx, tx.item(item.id) or item, upload)
     vote = tx.lock_decision(upload.decision, exclusive=True) if upload.decision else None
-    if person and vote is not None and vote.state is DecisionState.OPEN and upload.id in (vote.uploads or "").split():
-        record_changed_papers(tx, vote, [upload.id], is_removal=True)
-        tell_of_change(tx, vote, is_removal=True)
+    if vote is not None:
+        _note_removal(tx, vote, upload, person or command.first_by)
     detach_from_votes(tx, upload)
     for tree in tx.agendas_issued_since(upload):
         if (stored := tx.text_of(tree)) is not None and title.is_in(said_in(unpacked(stored))):
@@ -78,3 +79,11 @@ def erase_paper(tx: Transaction, command: ErasePaper) -> WordsErased | FieldErro
     named_in = vote.id if vote is not None and vote.has_changed_papers else None  # Its request to sign is updated.
     tx.log(body.id, f"{'slack' if person else 'terminal'}:{PAPER_ERASED}", data, decision=named_in)
     return WordsErased(body=body.id, places=1)
+
+
+def _note_removal(tx: Transaction, vote: Decision, upload: Upload, by: str) -> None:
+    if not by or vote.state is not DecisionState.OPEN or upload.id not in (vote.uploads or "").split():
+        return
+    record_changed_papers(tx, vote, [upload.id], is_removal=True, by=by)
+    if tx.act.person:  # After a restore, members have already been told.
+        tell_of_change(tx, vote, is_removal=True)

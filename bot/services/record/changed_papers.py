@@ -27,15 +27,18 @@ class ChangedPaper:
     """How many members had already voted."""
 
 
-def record_changed_papers(tx: Transaction, decision: Decision, uploads: Sequence[str], *, is_removal: bool) -> None:
-    """Record a change to an open vote's papers, if anyone but the actor has voted."""
+def record_changed_papers(
+    tx: Transaction, decision: Decision, uploads: Sequence[str], *, is_removal: bool, by: str = ""
+) -> None:
+    """Record a change to an open vote's papers, if anyone else has voted. `by` defaults to the actor."""
     if not uploads:
         return
+    by = by or tx.act.person
     voters = _map_voters(tx, decision)
-    if set(voters.values()) <= {tx.act.person}:
+    if set(voters.values()) <= {by}:
         return
     tx.update_decision(decision.id, has_changed_papers=True)
-    data = {"ref": decision.ref, "uploads": list(uploads), "by": tx.act.person, "removed": is_removal}
+    data = {"ref": decision.ref, "uploads": list(uploads), "by": by, "removed": is_removal}
     tx.log(decision.body, PAPERS_CHANGED, {**data, "voted": len(voters)}, decision=decision.id)
 
 

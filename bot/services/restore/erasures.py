@@ -61,9 +61,11 @@ def find_paper_erasures(
 ) -> Iterator[ErasePaper]:
     """Yield a command for each uploaded paper that one of the lost `events` erased."""
     for body, lost in events.items():
-        for data in (event["data"] for event in lost if event["type"].endswith(PAPER_ERASED)):
+        for event in (event for event in lost if event["type"].endswith(PAPER_ERASED)):
+            data = event["data"]
             rows = replaced.rows("texts", "words", team=act.team, commitment=data["reason"])
-            yield ErasePaper(act=act, body=body, paper=data["upload"], reason=rows[0]["words"] if rows else "…")
+            reason = rows[0]["words"] if rows else "…"
+            yield ErasePaper(act=act, body=body, paper=data["upload"], reason=reason, first_by=event["actor"]["user"])
 
 
 def _find_in_body(

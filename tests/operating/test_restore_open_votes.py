@@ -1,0 +1,43 @@
+"""A restore keeps an open vote's safeguards, or tells people that they were lost."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.services.bodies.paper_erasure import ErasePaper, erase_paper
+from bot.services.record.changed_papers import list_changed_papers
+from tests.databases import new_database
+from tests.operating.restoring import Database
+from tests.operating.test_restore_changes import open_world, read_notices
+from tests.services.conflicts.test_received_interests import NATURE, record
+from tests.services.decisions.test_vote_papers import DENTIST, GP, LEAD, QUOTE, list_papers
+from tests.services.secrecy.months import accepted
+from tests.services.world import SECRETARY, World
+
+pytestmark = pytest.mark.e2e
+
+
+async def test_an_erased_paper_is_still_a_change_and_a_lost_interest_is_reported(tmp_path):
+    database = Database(new_database("sqlite", tmp_path), tmp_path)
+    async with open_world(database) as world:
+        world.body = (await world.adopt()).body
+        decision = await world.opened(files=(QUOTE,), confidential="Staffing")
+        await world.votes(decision, (GP, DENTIST))
+        accepted(await record(world, decision, DENTIST))
+        await database.back_up()
+        accepted(await record(world, decision, GP))
+        paper = (await list_papers(world, decision))["Quote"]
+        accepted(await world.do(erase_paper, ErasePaper, LEAD, body=world.body, paper=paper, reason="Personal data"))
+
+    await database.restore()
+
+    assert [(row["declared_by"], row["recorded_by"]) for row in database.rows("conflicts")] == [(DENTIST, SECRETARY)]
+    notices = read_notices(database, "restore-votes")
+    assert "interest" in notices[GP].lower()
+    assert NATURE not in str(notices)
+    restored = await World.start(database.url)
+    try:
+        changes = await restored.look(lambda tx: list_changed_papers(tx, tx.decision(decision)))
+    finally:
+        await restored.store.stop()
+    assert [(change.by, change.voted, change.title) for change in changes] == [(LEAD, 2, "")]
