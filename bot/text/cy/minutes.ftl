@@ -168,6 +168,7 @@ minute-other-business = { $count ->
    *[other] Codwyd eitemau { $numbers } o dan unrhyw fater arall.
 }
 minute-took-the-chair = Roedd { $who } yn y gadair ar gyfer yr eitem hon.
+minute-took-over = Roedd { $who } yn y gadair ar gyfer yr eitem hon a gweddill y cyfarfod.
 minute-shared-the-chair = Roedd { $who } yn y gadair yn eu tro ar gyfer yr eitem hon.
 minute-attended-for-item = Yn bresennol ar gyfer yr eitem hon: { $names }.
 minute-views = Anfonodd { $who } y sylwadau hyn ar yr eitem hon:

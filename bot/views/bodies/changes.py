@@ -193,7 +193,8 @@ def appointed(_brief: DecisionBrief | None, data: Data, words: Words) -> Message
     if meeting := text_of(data, "meeting"):
         lines.append(words.say("told-appointed-meeting", moment=words.deadline(datetime.fromisoformat(meeting), zone)))
     entries = [Entry(title, lines), *votes]
-    agreed = words.say("told-appointed-agreed", by=_mention(data, "by"), agreed=own(text_of(data, "agreed"), 300))
+    agreed = words.say("told-appointed-agreed", agreed=own(text_of(data, "agreed"), 300))
+    agreed = _add_whom_to_tell(agreed, data, words)
     blocks = [*render_entries(entries), section(agreed)]
     if "votes" in data:
         tasks = button("home.duties", words.say("button-joined-votes"), text_of(data, "body_id")) if votes else None
@@ -242,9 +243,16 @@ def appointment_over(_brief: DecisionBrief | None, data: Data, words: Words) -> 
     title = words.say("told-left", day=_format_day(data, "since", words))
     lines = [
         words.say("colon", label=_get_body_name(data), said=_get_role(data, words)),
-        words.say("told-left.next", by=_mention(data, "by")),
+        _add_whom_to_tell(words.say("told-left.next"), data, words),
     ]
     return message([title, *lines], [section(strong(title), *lines)])
+
+
+def _add_whom_to_tell(line: str, data: Data, words: Words) -> str:
+    """Say who entered a change to someone's appointment, unless they did so themselves."""
+    if data.get("by") == data.get("person"):
+        return line
+    return f"{line} {words.say('told-if-incorrect', by=_mention(data, 'by'))}"
 
 
 def seat_follows(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:

@@ -28,9 +28,10 @@ from bot.views.papers.head import (
 from bot.views.papers.in_short import in_short
 from bot.views.papers.minute_actions import build_action_table, list_action_lines
 from bot.views.papers.minute_attendance import list_attendance
+from bot.views.papers.minute_chairs import describe_item_chair
 from bot.views.papers.minute_interests import describe_interests, list_declarations, recall_interests
 from bot.views.papers.minute_money import build_spending_table, date_balances, note_later_amounts
-from bot.views.papers.minute_names import find_meeting_chair, find_occupant, name_person
+from bot.views.papers.minute_names import name_person
 from bot.views.papers.minute_notes import lay_out_notes
 from bot.views.papers.minute_order import sort_as_taken
 from bot.views.papers.minute_results import list_results
@@ -97,7 +98,7 @@ def list_record(brief: MeetingBrief, words: Words) -> list[Part]:
         if item.confidential is not None:
             business.append(_refer_to_part_two(item, brief, words))
         elif _is_on_record(item):
-            business += _open_item(number, item, brief, words)
+            business += _open_item(number, item, brief, words, is_extract=True)
             # The notes on an approval say how the minutes were amended, so they are part of its result.
             business += lay_out_notes(item.item.note, words) if item.minutes_of is not None else []
             business += list_results(item, brief, words, in_full=False)
@@ -215,7 +216,9 @@ def _format_reason(reason: str) -> str:
     return own(reason, REASON).removesuffix(".")
 
 
-def _open_item(number: int, item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
+def _open_item(
+    number: int, item: ItemBrief, brief: MeetingBrief, words: Words, *, is_extract: bool = False
+) -> list[Part]:
     """Return an item's heading, its interests and who took part in it."""
     parts: list[Part] = [_make_heading(numbered_title(item, brief, words), words)]
     # Interests in Part I are set out under the declarations, if the agenda has that item. Part II has its own.
@@ -225,7 +228,11 @@ def _open_item(number: int, item: ItemBrief, brief: MeetingBrief, words: Words) 
         parts += list_declarations(brief.part_one, brief, words)
     else:
         parts += describe_interests(number, item, brief, words) if declared_at is None else []
-        sentences = [*recall_interests(item, declared_at, brief, words), *_describe_people(item, brief, words)]
+        sentences = [
+            *recall_interests(item, declared_at, brief, words),
+            *describe_item_chair(item, brief, words, _is_on_record if is_extract else None),
+            *_describe_people(item, brief, words),
+        ]
         parts += _make_paragraphs([" ".join(sentences)] if sentences else [], words)
     return parts
 
@@ -255,12 +262,8 @@ def _refer_to_other_business(brief: MeetingBrief, words: Words) -> list[str]:
 
 
 def _describe_people(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[str]:
-    """Say who took the chair for this item, who presented it, and who attended for it."""
+    """Say who presented this item, and who attended for it."""
     sentences = []
-    chairs = brief.minuted.item_chairs.get(item.item.id) or (find_occupant(item.chair, brief, item.item.settled_at),)
-    if set(chairs) - {"", find_meeting_chair(brief)}:
-        key = "minute-took-the-chair" if len(chairs) == 1 else "minute-shared-the-chair"
-        sentences.append(words.say(key, who=words.listing([name_person(who, brief, words) for who in chairs])))
     came = {stay.person for stay in brief.attendance.stays}
     if item.item.presenter in came and (item.item.state is ItemState.DONE or item.put):
         sentences.append(words.say("minute-presented", who=name_person(item.item.presenter, brief, words)))

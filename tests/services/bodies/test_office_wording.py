@@ -1,0 +1,37 @@
+"""What the minutes and messages say when an officer changes."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.services.bodies.appointments import EndAppointment, end_appointment
+from bot.text import words
+from bot.views.bodies.changes import appointment_over
+from tests.services.bodies.boards import CAT, ask, make_board, start, sweep
+from tests.services.bodies.test_elections import move, read_minutes
+from tests.services.secrecy.months import accepted
+from tests.services.world import PEOPLE, SECRETARY
+from tests.services.write_up_world import finish_meeting
+
+
+async def test_the_minutes_say_once_that_a_new_chair_took_over(world):
+    await make_board(world, "council")
+    meeting = await start(world, matters="Roof\nHall\nPark\nElection\nBench\nPond")
+    for number in range(6):
+        await sweep(world)
+        motion = await move(world, meeting, number)
+        if number == 3:
+            await ask(world, CAT, decision=motion)
+    await finish_meeting(world, meeting)
+    drafted = await read_minutes(world, meeting)
+    assert "took the chair for this item" not in drafted
+    before, _ = drafted.split("chaired this item and the rest of the meeting")
+    assert before.rfind("Bench") > before.rfind("Pond")
+
+
+@pytest.mark.parametrize("by", [SECRETARY, PEOPLE["lead"]])
+async def test_someone_who_resigns_is_not_told_to_tell_themselves(world, by):
+    leaving = {"place": "office:secretariat", "person": SECRETARY, "agreed": "By letter"}
+    accepted(await world.do(end_appointment, EndAppointment, by, body=world.body, **leaving))
+    (told,) = await world.parcels("appointment-over")
+    assert ("If this is incorrect" in appointment_over(None, told["data"], words()).text) is (by != SECRETARY)
