@@ -68,6 +68,8 @@ def narrowed(name: str, who: Any, sets: Sets, terms: Any, *, stand_in: bool = Fa
     if terms.by_organisation and names_in(name)[0] not in HEADS:
         return members & with_casting(frozenset(who.get("organisations", ())), sets, terms)
     fits = fitting(who, terms)
+    if stand_in and who.get("office"):  # An officer with two roles may count in the other.
+        fits = fits.union(*(sets.get(f"counts_in:{seat}", ()) for seat in fits))
     if who.get("in_person"):
         fits &= sets["in_person"]
     elif stand_in and who.get("office") == "chair":

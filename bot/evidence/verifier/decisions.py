@@ -369,7 +369,7 @@ def at_meeting(terms: Terms, record: Any, kind: str, vote: Any) -> Any:
         **record,
         **dict.fromkeys(("lacks_authority", "unsure", "seconds", "vouched", "unruled"), ()),
         **dict.fromkeys(("opened_at", "closes_at", "casting", "signed", "ratified", "decided_by")),
-        **{name: vote.get(name, ()) for name in ("vacant", "doubled", "proxies")},
+        **{name: vote.get(name, ()) for name in ("vacant", "doubled", "proxies", "officer_seats")},
         "recused": [*vote["recused"], *(seat for seat, alternate in details.items() if alternate["cleared"])],
         "decision_class": kind,
         "opened_as": "",

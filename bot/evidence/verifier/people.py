@@ -177,6 +177,7 @@ class Count:
             "eligible": self.base,
             "entitled": self.terms.units,
             "standing_in": self.stands_in(),
+            **{f"counts_in:{office}": frozenset({seat}) for office, seat in self.record.get("officer_seats", ())},
         }
 
     def stands_in(self) -> frozenset[str]:

@@ -17,7 +17,7 @@ from bot.rules.decision.rights import (
     find_able_to_vote,
 )
 from bot.rules.facts.record import Capacity, Channel, Choice, Record
-from bot.rules.facts.sets import IN_PERSON, STANDING_IN, Sets
+from bot.rules.facts.sets import COUNTS_IN, IN_PERSON, STANDING_IN, Sets
 from bot.rules.terms.parts import Terms
 
 
@@ -46,6 +46,8 @@ class Roll:
     """Seats that count as present only through an alternate or a proxy."""
     votes_present: frozenset[str] = frozenset()
     """The votes that those taking part can cast, in person or by proxy, whether or not they do."""
+    officer_seats: tuple[tuple[str, str], ...] = ()
+    """As in `Record`."""
 
 
 def build_roll(terms: Terms, record: Record, closes_at: datetime | None = None) -> Roll:
@@ -82,6 +84,7 @@ def build_roll(terms: Terms, record: Record, closes_at: datetime | None = None) 
         standing_in=_find_stand_in(facts, present) if record.stands_in else frozenset(),
         represented=represented,
         votes_present=_get_organisations(terms, able) if by_organisation else able,
+        officer_seats=record.officer_seats,
     )
 
 
@@ -123,6 +126,8 @@ def build_sets(terms: Terms, roll: Roll) -> Sets:
         "entitled": terms.unit_ids,
         STANDING_IN: roll.standing_in,
     }
+    for office, seat in roll.officer_seats:
+        known[COUNTS_IN + office] = frozenset({seat})
     return _LazySets(roll, known)
 
 

@@ -43,6 +43,7 @@ def _list_restricted_groups(terms: Terms, record: Record) -> Iterator[frozenset[
     classes = [terms.decision_class(name) for name in (record.decision_class, record.opened_as) if name]
     yield from (decision_class.voters for decision_class in classes if decision_class.voters is not None)
     yield terms.casting_among or frozenset()
+    yield from map(frozenset, record.officer_seats)  # Rules about an office count these seats too.
 
 
 def make_seat_key(terms: Terms, record: Record) -> Callable[[str], Hashable]:

@@ -11,7 +11,7 @@ from functools import lru_cache
 from math import gcd, isqrt
 from typing import NamedTuple
 
-from bot.rules.facts.sets import IN_PERSON, STANDING_IN, SUM, Sets, is_of_heads, set_of
+from bot.rules.facts.sets import COUNTS_IN, IN_PERSON, STANDING_IN, SUM, Sets, is_of_heads, set_of
 
 JUST_OVER_HALF = Fraction(5000, 9999)
 """A majority of all members. Of any committee it needs what `more_than: 1/2` does, but no casting vote can meet it."""
@@ -151,7 +151,11 @@ class Count:
         return members if self.among is None else members & self._add_stand_in(self.among, sets)
 
     def _add_stand_in(self, among: frozenset[str], sets: Sets) -> frozenset[str]:
-        return among | self.standing_in(sets) if self.offices else among
+        return self.add_officers(among, sets) | self.standing_in(sets) if self.offices else among
+
+    def add_officers(self, among: frozenset[str], sets: Sets) -> frozenset[str]:
+        """If this comparison counts an office, add the seat in which its holder counts."""
+        return among.union(*(sets.get(COUNTS_IN + seat, ()) for seat in among)) if self.offices else among
 
     def standing_in(self, sets: Sets) -> frozenset[str]:
         """Return the seat that stands in for the chair if this comparison counts the chair, or else an empty set."""

@@ -236,6 +236,8 @@ class Record:
     """It is spending whose cost was not stated. It can be carried, but authorises nothing, so nothing is signed."""
     chair_away: bool = False
     """The Chair was away, or the office was vacant, when the Vice Chair took chair's action."""
+    officer_seats: tuple[tuple[str, str], ...] = ()
+    """Each doubled seat whose office a rule counts, with the seat in which its holder counts instead."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -280,6 +282,8 @@ class MeetingVote:
     """The meeting had already been quorate, so a lower quorum to continue may apply."""
     lapsed: tuple[tuple[str, str], ...] = ()
     """Each (seat, clause) among the vacant seats whose holder had missed too many meetings or votes."""
+    officer_seats: tuple[tuple[str, str], ...] = ()
+    """As in `Record`."""
 
     @property
     def barred(self) -> tuple[str, ...]:

@@ -27,5 +27,8 @@ def is_of_heads(name: str) -> bool:
 STANDING_IN = "standing_in"
 """The name of the set that holds the chair's stand-in. Rules cannot count it by this name."""
 
+COUNTS_IN = "counts_in:"
+"""Followed by an officer's seat, it names the set with the other seat in which they count, if they have two."""
+
 IN_PERSON = "in_person"
 """The name of the set of seats whose own holder is present. Rules count it with the filter `in_person`."""

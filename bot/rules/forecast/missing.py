@@ -52,7 +52,7 @@ def _list_shortfalls(condition: Condition, sets: Sets, able: frozenset[str]) -> 
         away = able - sets[IN_PERSON if condition.in_person else "present"]
         yield from (
             replace(shortfall, in_person=condition.in_person)
-            for shortfall in _describe_shortfalls(condition.weigh(sets), away)
+            for shortfall in _describe_shortfalls(condition.weigh(sets), away, sets)
         )
     elif not isinstance(condition, NotOf):
         for part in condition.parts:
@@ -64,7 +64,7 @@ def _list_shortfalls(condition: Condition, sets: Sets, able: frozenset[str]) -> 
             )
 
 
-def _describe_shortfalls(comparison: Weighed, away: frozenset[str]) -> Iterator[Missing]:
+def _describe_shortfalls(comparison: Weighed, away: frozenset[str], sets: Sets) -> Iterator[Missing]:
     count = comparison.of
     if not count.is_floor or count.what != "present":
         return
@@ -80,7 +80,7 @@ def _describe_shortfalls(comparison: Weighed, away: frozenset[str]) -> Iterator[
             )
         return
     what, names = _named(count)
-    whose = away if count.among is None else away & count.among
+    whose = away if count.among is None else away & count.add_officers(count.among, sets)
     lacking = (comparison.limit or 0) - comparison.counted
     yield Missing(what=what, names=names, lacking=lacking, whose=_sort_seats(whose), clause=count.clause)
 

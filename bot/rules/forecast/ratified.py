@@ -100,6 +100,7 @@ def _build_record(decision_class: str, vote: MeetingVote) -> Record:
         channel=Channel.MEETING,
         vacant=frozenset(vote.vacant),
         doubled=frozenset(vote.doubled),
+        officer_seats=vote.officer_seats,
         lapsed=dict(vote.lapsed),
         had_quorum=vote.had_quorum,
         present=frozenset(vote.present).difference(vote.acting),

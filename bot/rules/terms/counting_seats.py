@@ -52,6 +52,11 @@ def map_second_seats(terms: Terms, holders: Holders, edition: int = EDITION, *, 
     return {second: first for first, *others in ranked for second in others}
 
 
+def list_officer_seats(terms: Terms, seconds: Mapping[str, str]) -> tuple[tuple[str, str], ...]:
+    """Return the entries of `map_second_seats` whose office the count looks for, such as a Chair's without a vote."""
+    return tuple((seat, seconds[seat]) for seat in sorted(seconds) if _is_office_counted(terms, terms.seat(seat)))
+
+
 def map_rival_seats(terms: Terms, holders: Holders) -> dict[str, tuple[str, ...]]:
     """Return, by person, the seats to choose between because they cast different organisations' votes."""
     rivals = {}

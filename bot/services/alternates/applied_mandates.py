@@ -72,7 +72,7 @@ def carry_over(tx: Transaction, decision: Decision, meeting: str | None = None, 
 
 def renew_proxy(tx: Transaction, motion: Decision, mandate: Mandate) -> None:
     """Apply a proxy to a motion again, after its instruction on that item has changed."""
-    (mandate,) = _carry_proxies(tx, motion, [mandate])
+    (mandate,) = _carry_cover(tx, motion, [mandate])
     end_proxies(tx, motion, mandate.seat, "replaced")
     holders = {elector.seat: elector.person for elector in tx.electorate(motion.id)}
     earlier = frozenset(proxy.id for proxy in tx.proxies(motion.id) if proxy.mandate == mandate.id)
@@ -80,14 +80,18 @@ def renew_proxy(tx: Transaction, motion: Decision, mandate: Mandate) -> None:
 
 
 def _reseat(tx: Transaction, decision: Decision, mandates: Iterable[Mandate]) -> list[Mandate]:
-    return reseat_cover(tx, mandates, {elector.seat: elector.person for elector in tx.electorate(decision.id)})
+    holders = {elector.seat: elector.person for elector in tx.electorate(decision.id)}
+    return _carry_cover(tx, decision, reseat_cover(tx, mandates, holders))
 
 
-def _carry_proxies(tx: Transaction, decision: Decision, mandates: list[Mandate]) -> list[Mandate]:
-    if all(mandate.kind is not MandateKind.PROXY for mandate in mandates):
+def _carry_cover(tx: Transaction, decision: Decision, mandates: list[Mandate]) -> list[Mandate]:
+    """Move cover to the seat in which its member counts. At a meeting, a deputy's seat follows the attendance."""
+    if not mandates:
         return mandates
     holders = {elector.seat: elector.person for elector in tx.electorate(decision.id)}
     seconds = map_carried_seats(tx.terms_on(decision), decision, holders)
+    if seconds and decision.channel is not Channel.MEETING:
+        mandates = [replace(mandate, seat=seconds.get(mandate.seat, mandate.seat)) for mandate in mandates]
     return [carry_proxy(mandate, seconds) for mandate in mandates]
 
 
@@ -149,7 +153,7 @@ def _join_vote(tx: Transaction, decision_id: str, mandates: list[Mandate]) -> No
     if decision is None or decision.state is not DecisionState.OPEN or (decision.closes_at or now) <= now:
         return
     holders = get_seat_holders(tx, decision, tx.electorate(decision_id))
-    mandates = _carry_proxies(tx, decision, reseat_cover(tx, mandates, holders))
+    mandates = _carry_cover(tx, decision, reseat_cover(tx, mandates, holders))
     carried = _apply_mandates(
         tx, decision, holders, [mandate for mandate in mandates if _is_needed(tx, decision, mandate)], now
     )
@@ -261,7 +265,7 @@ def _apply_mandates(
     ruled = recusals_on(tx, decision.id)
     pending = [
         mandate
-        for mandate in _carry_proxies(tx, decision, reseat_cover(tx, mandates, holders))
+        for mandate in _carry_cover(tx, decision, reseat_cover(tx, mandates, holders))
         if mandate.state is OfferState.ACCEPTED
         and mandate.id not in applied_ids
         and holders.get(mandate.seat) == mandate.given_by

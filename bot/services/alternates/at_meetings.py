@@ -162,8 +162,9 @@ def _check_seat_free(tx: Transaction, meeting: MeetingFacts, seat: str, person: 
     ):
         return not_met(meeting.terms, "alternate-is-there", "alternates", seat=seat, person=sent)
     open_votes, member = open_at(tx, meeting.meeting.id), meeting.holders[seat]
-    makes_room = _is_replaced_by_ruling(tx, meeting, seat, open_votes)
-    if meeting.there.get(seat) == member and not makes_room:
+    own_seats = meeting.seats_of(member or "")
+    makes_room = any(_is_replaced_by_ruling(tx, meeting, own, open_votes) for own in own_seats)
+    if member in map(meeting.there.get, own_seats) and not makes_room:
         return not_met(meeting.terms, "member-is-there", "alternates", seat=seat)
     may_have_been = {person, None, *([member] if makes_room else [])}
     last = load_attendance_list(tx, meeting.meeting.id, meeting.holders).get_entry(seat)

@@ -91,6 +91,8 @@ class DecisionFacts:
     """Each seat's current holder or, once the decision has closed, its holder when the decision opened."""
     doubled: frozenset[str] = frozenset()
     """Seats that do not count, because their holder also has another seat and counts there."""
+    officer_seats: tuple[tuple[str, str], ...] = ()
+    """Those of them whose office a rule counts, each with that other seat."""
     acted_in_second_seat: frozenset[str] = frozenset()
     """Doubled seats in which an alternate acts. They count only if the member really sent that person."""
     vouched: frozenset[str] = frozenset()

@@ -12,6 +12,7 @@ from bot.rules.decision.quorum import resolve_rules
 from bot.rules.decision.rights import find_voteless
 from bot.rules.forecast.early import still_to_come
 from bot.services.record.rules_input import build_record
+from bot.services.record.second_votes import find_second_votes
 from bot.services.record.voteless import find_seats_over_limit, find_voteless_present
 from storage.facts import OfferState
 
@@ -73,7 +74,7 @@ def owing(terms: Terms, facts: DecisionFacts) -> tuple[tuple[str, str], ...]:
         return ()
     settled = facts.responded | facts.recused | spoken_for(terms, facts)
     if facts.room is not None:
-        settled |= find_voteless_present(terms, facts)
+        settled |= find_voteless_present(terms, facts) | find_second_votes(facts)
         there = {} if facts.room.agreed or facts.room.has_dispersed else facts.room.there
         return tuple(
             (s, p) for s, p in there.items() if s in terms.voters and s not in settled and p not in facts.unconfirmed

@@ -173,6 +173,7 @@ def _convert_roll(tx: Transaction, roll: MeetingRoll, decision_class: str) -> Me
         acting=in_order(acting - surplus) + in_order(surplus),  # The count takes them in this order.
         vacant=in_order(record.vacant),
         doubled=in_order(record.doubled),
+        officer_seats=record.officer_seats,
         recused=in_order(build_roll(meeting.terms, record).recused),
         unruled=in_order(record.unruled),
         presiding=record.presiding or "",

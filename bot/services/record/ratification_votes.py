@@ -37,7 +37,7 @@ EVERYBODY = "everybody"
 THERE = frozenset({PresenceState.PRESENT, PresenceState.ACTING})
 _LATER_FIELDS = (
     "unruled", "terms", "stands_in", "proxies", "alternates", "voted", "not_voting", "needs_majority", "had_quorum",
-    "lapsed",
+    "lapsed", "officer_seats",
 )  # fmt: skip
 
 
@@ -155,6 +155,7 @@ def on_record(vote: MeetingVote | None) -> dict[str, object] | None:
         return None
     data = {name: list(value) if isinstance(value, tuple) else value for name, value in asdict(vote).items()}
     data["lapsed"] = dict(vote.lapsed)
+    data["officer_seats"] = [list(pair) for pair in vote.officer_seats]
     for late in _LATER_FIELDS:
         if not data[late]:
             del data[late]  # Earlier releases logged answers without this field.

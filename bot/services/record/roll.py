@@ -13,6 +13,7 @@ from bot.rules.conduct.acting import get_deputy_limit
 from bot.rules.conduct.meetings import may_take_chair
 from bot.rules.decision.franchise import build_roll
 from bot.rules.facts.record import Channel
+from bot.rules.terms.counting_seats import list_officer_seats
 from bot.services.common.cover import lasts, list_accepted_cover
 from bot.services.matters.headings import find_scope
 from bot.services.matters.shared_interests import (
@@ -169,6 +170,7 @@ def assemble_roll(
         electorate=electorate,
         holders=holders,
         doubled=doubled_seats(meeting.terms, electorate, motion),
+        officer_seats=list_officer_seats(meeting.terms, seconds),
         lapses=meeting.lapses,
         room=room,
         put_there=meeting.put_there,

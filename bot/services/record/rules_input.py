@@ -22,12 +22,14 @@ from bot.rules.facts.record import (
     Ruling,
     Weighed,
 )
+from bot.rules.terms.counting_seats import list_officer_seats
 from bot.services.people.addresses import is_unconfirmed_on
 from bot.services.people.at_meeting import put_there
 from bot.services.people.missed import lapsed_on
 from bot.services.people.on_decision import doubled_seats, find_urgent_seat, get_seat_holders
 from bot.services.people.recusals import recusals
 from bot.services.people.room import room_of
+from bot.services.people.second_seats import map_carried_seats
 from bot.services.people.unconfirmed_alternates import latest, map_nominees
 from bot.services.record.called_votes import can_call_vote, can_skip_vote, is_vote_called
 from bot.services.record.consensus_sought import seeks_consensus
@@ -40,6 +42,7 @@ from bot.services.record.facts import (
     is_casting_vote_disowned,
 )
 from bot.services.record.presence_denials import fallen
+from bot.services.record.second_votes import find_second_votes
 from storage.canonical import canonical
 from storage.facts import DecisionState, OfferState, Said, StepKind
 from storage.facts.around_meetings import Denies
@@ -78,6 +81,7 @@ def _load_facts(tx: Transaction, decision: Decision) -> DecisionFacts:
         electorate=electorate,
         holders=get_seat_holders(tx, decision, electorate),
         doubled=doubled_seats(terms, electorate, decision),
+        officer_seats=list_officer_seats(terms, map_carried_seats(terms, decision, seated)),
         lapses=lapsed_on(tx, decision, terms),
         alone=(alone := find_urgent_seat(terms, decision, electorate)),
         chair_away=terms.is_reserve_for_chair(alone),
@@ -207,6 +211,7 @@ def _convert_facts(facts: DecisionFacts, *, at_close: bool) -> Record:
         decided_by=facts.alone,
         vacant=frozenset(seat for seat, person in seats.items() if person is None) | doubled,
         doubled=doubled,
+        officer_seats=facts.officer_seats,
         seconds=facts.acted_in_second_seat - doubled,
         present=frozenset() if room is None else room.present(seats) - _find_deputising(room, decision),
         vouched=facts.vouched,
@@ -272,12 +277,11 @@ def _find_acting(
     facts: DecisionFacts, ballots: tuple[Ballot, ...], *, at_close: bool
 ) -> tuple[tuple[Alternate, ...], frozenset[str]]:
     """Return the alternates who act, and the second seats that have no vote because no alternate acts in them."""
+    acting = facts.acting - find_second_votes(facts)
     # An alternate acts only if the seat's holder has not voted.
-    alternate_seats = facts.acting - {ballot.seat for ballot in ballots if ballot.capacity is Capacity.SELF}
+    alternate_seats = acting - {ballot.seat for ballot in ballots if ballot.capacity is Capacity.SELF}
     alternates = build_alternates(facts, alternate_seats, until=facts.decision.closed_at if at_close else None)
-    doubled = (facts.doubled - facts.acting) | (
-        facts.acted_in_second_seat - {alternate.seat for alternate in alternates}
-    )
+    doubled = (facts.doubled - acting) | (facts.acted_in_second_seat - {alternate.seat for alternate in alternates})
     return alternates, doubled
 
 
@@ -293,7 +297,7 @@ def build_positions(said: tuple[Statement, ...]) -> dict[str, Choice]:
 def serialize_record(record: Record) -> str:
     """Serialise a record canonically for the audit log, so that anyone who has it can recount the decision."""
     values = asdict(record)
-    for name in ("stand_in_unconfirmed", "lacks_cost", "chair_away"):
+    for name in ("stand_in_unconfirmed", "lacks_cost", "chair_away", "officer_seats"):
         if not values[name]:
             del values[name]  # Records from before these facts existed keep their hashes.
     return canonical(values).decode()

@@ -7,9 +7,11 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import get_deputy_limit
 from bot.rules.decision.rights import find_voteless, split_alternates
-from bot.rules.facts.record import Capacity
+from bot.rules.facts.record import Capacity, Channel
 from bot.services.common.permissions import not_met
+from bot.services.people.on_decision import doubled_seats
 from bot.services.record.rules_input import build_alternates, build_record, load_facts
+from bot.services.record.second_votes import find_second_votes
 from storage.facts import OfferState
 
 if TYPE_CHECKING:
@@ -63,6 +65,16 @@ def _find_seats_without_place(terms: Terms, facts: DecisionFacts) -> frozenset[s
 
 def explain_deputy_limit(terms: Terms) -> Finding:
     return not_met(terms, "too-many-deputies", "alternates", number=get_deputy_limit(terms) or 0)
+
+
+def check_second_vote(tx: Transaction, decision: Decision, terms: Terms, right: Right) -> Finding | None:
+    """Return a `Finding` if this is a deputy at a meeting whose member already counts in another seat."""
+    if right.capacity is Capacity.SELF or decision.channel is not Channel.MEETING:
+        return None
+    if right.seat not in doubled_seats(terms, tx.electorate(decision.id), decision):
+        return None
+    is_second = right.seat in find_second_votes(load_facts(tx, decision))
+    return not_met(terms, "doubled", "membership", seats=(right.seat,)) if is_second else None
 
 
 def check_deputy_limit(tx: Transaction, decision: Decision, terms: Terms, right: Right) -> Finding | None:

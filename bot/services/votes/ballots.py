@@ -26,7 +26,7 @@ from bot.services.people.room import check_voter_present
 from bot.services.record.consensus_sought import at_consensus
 from bot.services.record.displaced_votes import apply_deputy_limit, ask_freed_deputies
 from bot.services.record.periods import still_discussed
-from bot.services.record.voteless import check_deputy_limit
+from bot.services.record.voteless import check_deputy_limit, check_second_vote
 from bot.services.votes.calling import call_vote_if_opposed
 from storage.facts import Act, CastBallotFact
 from storage.queries.inbox import service_result
@@ -176,7 +176,9 @@ def _check_eligibility(
     acting = right.capacity is Capacity.ALTERNATE
     recused = recusals_on(tx, decision.id).barred({right.seat: person}, acting=acting)
     finding = may_cast(terms, by=right.seat, channel=decision.channel, recused=recused, acting=acting, voted=voted)
-    return check_deputy_limit(tx, decision, terms, right) if finding.met else finding
+    if not finding.met:
+        return finding
+    return check_second_vote(tx, decision, terms, right) or check_deputy_limit(tx, decision, terms, right)
 
 
 def _explain_conflicting_ballot(terms: Terms, right: Right, other: CastBallotFact) -> Finding:

@@ -44,6 +44,7 @@ def test_every_field_of_a_record_is_taken_or_excused(monkeypatch):
         alternates=(Alternate(seat=second),),
         vacant=(third, fourth),
         doubled=(third,),
+        officer_seats=((third, second),),
         lapsed=((fourth, "6"),),
         recused=(third,),
         unruled=(chair,),

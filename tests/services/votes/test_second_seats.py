@@ -1,26 +1,125 @@
-"""A member who holds two seats counts once, unless somebody whom they sent acts in the second."""
+"""A member who holds two seats has one vote, even with a deputy for the second, and keeps its office."""
 
 from __future__ import annotations
 
+from copy import deepcopy
+
 import pytest
 
+from bot.rules.facts.record import EDITION, FOURTH_EDITION, Choice
+from bot.services.bodies.appointments import Appoint, appoint
+from bot.services.meetings.attendance import NoteOthers, note_others
+from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.read_models.explanation import VerifyQuery, verify
+from tests.services.alternates.naming import answer, lodge, name
 from tests.services.alternates.test_acting_here import acts
 from tests.services.alternates.test_alternate_confirmations import answers
 from tests.services.deciding import adopt
-from tests.services.meeting_world import LEAD, SEVEN, close, gathered, put
-from tests.services.world import FILL, PEOPLE, SECRETARY, terms_data
+from tests.services.meeting_world import LEAD, SEVEN, called, close, gathered, look, put
+from tests.services.meetings.proxy_world import start
+from tests.services.secrecy.months import accepted
+from tests.services.world import COLLEAGUE, FILL, PEOPLE, SECRETARY, Query, terms_data
+from tests.services.write_up_world import audit, enter_motion
+
+BOTH, OTHERS = SEVEN[0], SEVEN[1:6]
+MEMBER = PEOPLE[BOTH]
+
+
+async def meet_with_deputy(world, *, has_proxy=False):
+    """Six members are present. So is a deputy for the second role of a member who is not."""
+    await adopt(world, terms_data(), fill=FILL, seats={**PEOPLE, "medicines": MEMBER})
+    if has_proxy:
+        await answer(world, await lodge(world, to="lead", by=BOTH, instruction=Choice.FOR), "lead")
+    meeting = await gathered(world, OTHERS)
+    accepted(await acts(world, meeting, "medicines", by=SECRETARY))
+    return meeting
+
+
+async def adopt_voteless_chair(world, **more):
+    terms = deepcopy(terms_data())
+    next(seat for seat in terms["seats"] if seat["id"] == "lead")["votes"] = False
+    await adopt(world, terms, fill=FILL, seats=PEOPLE | {"medicines": LEAD}, **more)
 
 
 @pytest.mark.parametrize(("sent", "result", "base"), [(True, "lost", 12), (False, "carried", 11)])
 async def test_whoever_was_not_sent_to_a_second_seat_does_not_enlarge_the_base(world, sent, result, base):
-    await adopt(world, terms_data(), fill=FILL, seats={**PEOPLE, "medicines": LEAD})
-    meeting = await gathered(world, SEVEN[:5])
-    await acts(world, meeting, "medicines", by=SECRETARY)
-    decision = (await put(world, meeting)).decision
-    await world.votes(decision, ("lead", *SEVEN[:5]))
+    decision = (await put(world, await meet_with_deputy(world))).decision
+    await world.votes(decision, ("lead", *OTHERS))
     assert (await close(world, decision)).result == "undetermined"
-    await answers(world, "lead", sent=sent)
+    await answers(world, BOTH, sent=sent)
     outcome = (await world.brief(decision)).outcome
     assert (outcome.result, outcome.base) == (result, base)
     assert (await world.ask(verify, VerifyQuery, "")).problems == ()
+
+
+async def test_no_one_deputises_for_a_member_who_is_present_in_another_role(world):
+    await adopt(world, terms_data(), fill=FILL, seats={**PEOPLE, "medicines": LEAD})
+    meeting = await gathered(world, OTHERS)
+    assert (await acts(world, meeting, "medicines", by=SECRETARY)).finding.code == "member-is-there"
+
+
+@pytest.mark.parametrize(("edition", "count"), [(EDITION, 7), (FOURTH_EDITION, 8)])
+async def test_a_member_who_joins_their_deputy_has_one_vote_in_new_motions(world, tmp_path, edition, count):
+    meeting = await meet_with_deputy(world)
+    await answers(world, BOTH, sent=True)
+    accepted(await world.do(note_others, NoteOthers, SECRETARY, meeting=meeting, seats={BOTH: "present"}))
+    decision = (await put(world, meeting)).decision
+    await world.do(lambda tx, _: tx.update_decision(decision, edition=edition), Query, "U00")
+    await world.votes(decision, ("lead", BOTH, *OTHERS))
+    cast = await world.vote(decision, COLLEAGUE)
+    assert hasattr(cast, "finding") is (edition == EDITION)
+    await close(world, decision)
+    outcome = (await world.brief(decision)).outcome
+    assert (outcome.present, outcome.votes_for) == (count, count)
+    assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize("has_proxy", [False, True])
+async def test_an_absent_member_has_one_vote_in_a_show_of_hands(world, tmp_path, has_proxy):
+    meeting = await meet_with_deputy(world, has_proxy=has_proxy)
+    await answers(world, BOTH, sent=True)
+    motion = await enter_motion(world, meeting, against=OTHERS[:1])
+    assert (await world.brief(motion, SECRETARY)).outcome.votes_for == 6
+    assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize(("member_votes", "count"), [(False, (7, 0)), (True, (6, 1))])
+async def test_a_deputy_for_either_role_casts_the_one_vote_between_meetings(world, tmp_path, member_votes, count):
+    await answer(world, await name(world, by="medicines", scope="period", last="2026-12-31"))
+    role = {"place": f"seat:{BOTH}", "person": PEOPLE["medicines"], "agreed": "At the last meeting"}
+    assert (await world.do(appoint, Appoint, SECRETARY, body=world.body, **role)).now
+    decision = await world.opened(decision_class="ordinary", amount="")
+    await world.votes(decision, ("lead", *OTHERS, COLLEAGUE))
+    if member_votes:
+        await world.votes(decision, ["medicines"], Choice.AGAINST)
+    closed = await world.close(decision)
+    assert (closed.votes_for, closed.votes_against) == count
+    assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize(
+    ("edition", "chair", "result"),
+    [(EDITION, ["lead"], "carried"), (EDITION, [], "inquorate"), (FOURTH_EDITION, ["lead"], "inquorate")],
+)
+async def test_a_chair_whose_vote_is_in_another_role_makes_the_quorum(world, tmp_path, edition, chair, result):
+    await adopt_voteless_chair(world)
+    decision = await world.opened(decision_class="ordinary", amount="")
+    await world.do(lambda tx, _: tx.update_decision(decision, edition=edition), Query, "U00")
+    await world.votes(decision, (*SEVEN, *chair))
+    awaited = [shortfall.whose for shortfall in (await world.brief(decision)).outlook.missing]
+    assert (awaited == [("medicines",)]) is (not chair)
+    assert (await world.close(decision)).result == result
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_that_chairs_meeting_can_ratify(world, tmp_path):
+    await adopt_voteless_chair(world, meetings=())
+    meeting = await called(world, kind="ordinary")
+    decision = await world.opened(decision_class="ordinary", amount="")
+    await world.votes(decision, (*SEVEN, "lead"))
+    await world.close(decision)
+    await start(world, meeting, 9)
+    assert (await look(world, meeting)).quorum.met
+    accepted(await world.do(ratify, Ratify, LEAD, decision=decision, ratified=True, declared="Asked at the start"))
+    assert (await world.brief(decision)).ratification.ratified
+    assert await audit(world, tmp_path) == ""

@@ -1,0 +1,26 @@
+"""Stop a deputy at a meeting from giving a member with two roles a second vote."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.record import FOURTH_EDITION
+
+if TYPE_CHECKING:
+    from bot.services.record.facts import DecisionFacts
+
+
+def find_second_votes(facts: DecisionFacts) -> frozenset[str]:
+    """Return the second seats whose deputy does not count, because their member's one vote is taken or barred."""
+    if not facts.doubled or facts.room is None or facts.decision.edition <= FOURTH_EDITION:
+        return frozenset()
+    members = {elector.seat: elector.person for elector in facts.electorate}
+    proxied = (proxy.grantor for proxy in facts.proxies_in_force if proxy.instruction is not None)
+    own = {*facts.room.there, *facts.answered, *facts.recused, *proxied} - facts.ruled.for_alternates
+    taken = {members.get(seat) for seat in (own | facts.acting) - facts.doubled}
+    surplus = set()
+    for seat in sorted(facts.doubled & facts.acting):
+        if members[seat] in taken:
+            surplus.add(seat)
+        taken.add(members[seat])
+    return frozenset(surplus)
