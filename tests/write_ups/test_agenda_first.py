@@ -163,7 +163,7 @@ async def test_a_count_must_be_finished_before_the_agenda_returns(tmp_path):
         await screen.record_count(**{"for": 3, "against": 4})
         assert screen.submit_label == "Done"
         await screen.submit()
-        assert screen.read_row("Roads")[1:] == ["Not carried: That the road be closed."]
+        assert screen.read_row("Roads")[1:] == ["Not carried: That the road be closed. · 3 for, 4 against"]
 
 
 async def test_a_member_cannot_use_the_rows(tmp_path):

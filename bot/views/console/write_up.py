@@ -6,6 +6,7 @@ from dataclasses import replace
 from datetime import date
 from typing import TYPE_CHECKING, Any
 
+from bot.rules.facts.findings import Result, Waiting
 from bot.services.agenda.missing_items import map_main_items
 from bot.services.agenda.summons import Summoned
 from bot.services.console.earlier_minutes import can_date_minutes
@@ -220,7 +221,18 @@ def _shorten(lines: list[str], words: Words) -> list[str]:
 def _describe_motion(motion: PutBrief, words: Words) -> str:
     decision = motion.decision
     line = words.say("colon", label=name_status(motion.status, words), said=own(decision.text, MAX_WORDING))
-    return f"{line} · {words.money(decision.amount_pence)}" if decision.amount_pence else line
+    cost = words.money(decision.amount_pence) if decision.amount_pence else ""
+    return " · ".join(filter(None, (line, cost, _describe_count(motion, words))))
+
+
+def _describe_count(motion: PutBrief, words: Words) -> str:
+    outcome = motion.outcome
+    if outcome is None or motion.agreed or motion.reached.was_agreed or outcome.result is Result.INQUORATE:
+        return ""
+    if outcome.result is Result.UNDETERMINED and Waiting.CONFIRMATION not in outcome.waiting_for:
+        return ""
+    counts = {"for": outcome.votes_for, "against": outcome.votes_against, "abstain": outcome.abstentions}
+    return words.say("figures-votes", **counts) if any(counts.values()) else ""
 
 
 def _describe_state(entry: ItemBrief, brief: MeetingBrief, words: Words) -> str:
