@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import can_deputies_vote
 from bot.rules.facts.record import Channel, Ruling
+from bot.rules.terms.interests import NOT_DESCRIBED
 from bot.rules.terms.offices import is_named_after_office, map_offices
 from bot.services.agenda.standing import is_welcome
 from bot.services.agenda.summons import Summoned
@@ -223,9 +224,11 @@ def render_ruling(console: Console, _entered: Entered, words: Words) -> Middle:
         answers = {InError.AGREED: "in-error-agree", InError.REFUSED: "in-error-refuse"}
         choices = [(answer.value, words.say(key), "") for answer, key in answers.items()]
         request, hint = [section(words.say("in-error-asked", name=name))], words.say("console-final")
+    declared = words.say("item-ruling-asked", who=name, kind=conflict.kind)
+    nature = [] if conflict.nature == NOT_DESCRIBED else [render_quote(conflict.nature)]
     blocks = [
-        section(strong(words.say("item-ruling-asked", who=name, kind=conflict.kind))),
-        render_quote(conflict.nature),
+        section(strong(declared if nature else declared.removesuffix(":"))),
+        *nature,
         *request,
         form.picked(Field(name="ruling", label=words.say(label), hint=hint), choices),
     ]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from datetime import datetime
 
-from bot.rules.terms.interests import KINDS, UNSTATED
+from bot.rules.terms.interests import KINDS, NOT_DESCRIBED, UNSTATED
 from bot.services.read_models.ruling_request import ItemRequest
 from bot.text import HOME_ZONE, Words, own, own_lines, person, strong
 from bot.views.components.blocks import Message, actions, button, message, quote, rich, section
@@ -95,7 +95,8 @@ def _render_receipt(data: Data, words: Words) -> Message:
     """Tell a member what was recorded in their name. They may have to withdraw, so it has nothing confidential."""
     lead, ruling = _describe_recording(data, "interest-recorded", words), text_of(data, "ruling")
     title, footer = own(text_of(data, "title"), TITLE), _name_meeting(data, words)
-    nature = [] if data.get("confidential") else [rich(quote(own_lines(text_of(data, "nature"), NATURE)))]
+    is_left_out = data.get("confidential") or text_of(data, "nature") == NOT_DESCRIBED
+    nature = [] if is_left_out else [rich(quote(own_lines(text_of(data, "nature"), NATURE)))]
     happened = words.say("interest-recorded.happened", ruling=ruling or "none")
     in_error = actions("in-error", render_ask_button(text_of(data, "conflict"), words))
     return message(

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import can_deputies_vote
 from bot.rules.facts.findings import Waiting
+from bot.rules.terms.interests import NOT_DESCRIBED
 from bot.text import body_words, own_lines
 from bot.views.components.blocks import Block, Message, actions, button, menu, select_menu
 from bot.views.components.message_data import text_of
@@ -86,8 +87,11 @@ def render_request(request: Request, words: Words) -> Message:
     else:
         lead = words.say("ruling-passed-on", who=request.rulers) if request.rulers else words.say("ruling-by-no-one")
     declared = words.say("item-ruling-asked", who=request.member, kind=request.kind)
-    nature = Quote(own_lines(request.nature, NATURE))
-    blocks = compose(lead, request.title, nature, *parts, facts=[declared], footer=request.footer).blocks
+    if request.nature == NOT_DESCRIBED:
+        declared = declared.removesuffix(":")
+    else:
+        parts.insert(0, Quote(own_lines(request.nature, NATURE)))
+    blocks = compose(lead, request.title, *parts, facts=[declared], footer=request.footer).blocks
     if request.is_confidential:
         return Message(compose(lead, request.public_title).text, blocks)
     if isinstance(lead, Heading) and request.deadline:
