@@ -8,7 +8,12 @@ from typing import TYPE_CHECKING
 from bot.handlers.core.answers import read_matter_answers
 from bot.handlers.core.console_answers import redraw_console
 from bot.handlers.core.context import get_meeting_below, get_position_below
-from bot.handlers.core.meeting_answers import read_meeting_brief, refresh_parent_modal, respond_to_meeting_form
+from bot.handlers.core.meeting_answers import (
+    open_meeting_modal,
+    read_meeting_brief,
+    refresh_parent_modal,
+    respond_to_meeting_form,
+)
 from bot.handlers.core.motion_services import choose_service
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Channel
@@ -28,6 +33,7 @@ from bot.services.people.meeting_facts import ItemQuery
 from bot.services.record.matter_links import FIELD_PREFIX
 from bot.views.components import pages
 from bot.views.console.change_decision import render_change_decision, write_cost
+from bot.views.console.earlier_decisions import render_earlier_decisions
 from bot.views.console.motions import suggest_class
 from bot.views.console.position import Mode, Position
 from bot.views.decisions.money import MONEY, commits
@@ -61,7 +67,11 @@ async def _render(desk: HandlerContext, tap: Interaction, questions: Sequence[Bl
 
 
 async def open_form(desk: HandlerContext, tap: Interaction) -> Answer:
-    await desk.open_modal(tap, await _render(desk, tap))
+    """The button names a motion, an item or the whole meeting."""
+    if tap.value == tap.view.get("private_metadata"):
+        await open_meeting_modal(desk, tap, render_earlier_decisions, "item")
+    else:
+        await desk.open_modal(tap, await _render(desk, tap))
     return None
 
 

@@ -273,5 +273,9 @@ def _was_recorded_later(tx: Transaction, conflict: ItemConflict, meeting: Meetin
     """Return whether an interest was entered for the member after the meeting's day. Only the log says by whom."""
     if date_at_meeting(meeting, conflict.declared_at) >= conflict.declared_at:
         return False
+    for event in tx.entries_of(conflict.body, "slack:item-conflict:corrected"):
+        change = json.loads(event.bytes)["data"]
+        if change.get("nature") and (change["item"], change["person"]) == (conflict.item, conflict.declared_by):
+            return True
     events = (json.loads(event.bytes)["data"] for event in tx.entries_of(conflict.body, "slack:item-conflict:declared"))
     return any(data["conflict"] == get_interest_id(conflict) and data.get("aloud") for data in events)

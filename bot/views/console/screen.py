@@ -25,6 +25,7 @@ from bot.views.components.boxes import is_box, render_boxes
 from bot.views.components.form import Field
 from bot.views.console import business, motions, summons
 from bot.views.console.change_ratification import offer_ratification_change
+from bot.views.console.earlier_decisions import offer_earlier_decisions
 from bot.views.console.parts import MAX_NAME, Entered, Middle, get_item, get_motion, render_details
 from bot.views.console.position import Mode, Position
 from bot.views.meetings import left_rules, pages
@@ -283,9 +284,10 @@ def _render_controls(console: Console, middle: Middle, entered: Entered, words: 
     can_defer = can_defer and item is not None and not item.item.standing
     is_alone = entered.position.mode is Mode.ITEM
     back = button("console.rows", words.say("write-up-back"), console.step.item or meeting)
+    earlier = offer_earlier_decisions(brief, words) if is_free and not is_alone else None
     options = [
         button("console.declare", words.say("button-declare-interest"), meeting) if item is not None else None,
-        _offer_change(console, words),
+        _offer_change(console, words) or earlier,
         *middle.menu,
         *offer_ratification_change(brief.items if is_free and not is_alone else (), brief, words),
         summons.offer_correction(item, words, summons.get_message_prefix(brief))

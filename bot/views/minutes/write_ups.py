@@ -17,6 +17,7 @@ from bot.views.decisions.status import name_status
 from bot.views.meetings.meeting import render_message
 from bot.views.meetings.proxy_votes import render_unused
 from bot.views.minutes.drafted import render_summary
+from bot.views.papers.minute_order import sort_as_taken
 from bot.views.votes.presence_denied import OF_PROXY
 
 if TYPE_CHECKING:
@@ -101,6 +102,7 @@ def _name(brief: MeetingBrief, ident: str) -> str:
 
 
 def _list_rows(brief: MeetingBrief) -> list[_Row]:
+    """List the reader's entries in the order of the minutes, whenever each was typed or changed."""
     motions = {put.decision.id: put for item in brief.items for put in item.put}
     listed = {item.about.id: item.about for item in brief.items if item.about is not None}
     rows = []
@@ -110,7 +112,10 @@ def _list_rows(brief: MeetingBrief) -> list[_Row]:
             rows.append(_Row(put.decision, None if put.is_open else put.status, entries, put.reached.was_agreed))
         elif entries[0].ratified is not None:
             rows.append(_Row(listed.get(ident, entries[0].ratified), None, entries))
-    return rows
+    items = [item for _, item in sort_as_taken(brief.agenda, brief)]
+    places = {item.about.id: place for place, item in enumerate(items) if item.about is not None}
+    places |= {put.decision.id: place for place, item in enumerate(items) for put in item.put}
+    return sorted(rows, key=lambda row: places.get(row.decision.id, len(items)))
 
 
 def _render_approvals(brief: MeetingBrief, words: Words) -> list[Block]:

@@ -15,6 +15,7 @@ from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.votes.show_of_hands import Hand, HandsEntered, ShowOfHands, Voter
 from bot.views.console import forms
 from bot.views.console.change_decision import render_change_decision
+from bot.views.console.earlier_decisions import render_earlier_decisions
 from bot.views.console.interest_form import render_change, render_declarer, render_when
 from bot.views.console.missing_item_form import render_minutes_date, render_missing_item, render_sub_item
 from bot.views.console.parts import Entered
@@ -119,6 +120,7 @@ def change_views(meeting):
     )
     yield "changing a slip", render_change_decision([slip], meeting, SAY)
     yield "which decision to change", render_change_decision([slip, slip], meeting, SAY)
+    yield "earlier decisions", render_earlier_decisions(meeting, SAY)
     yield (
         "changing what was sent",
         render_change_decision([replace(slip, is_slip=False, can_enter_again=False)], meeting, SAY),
