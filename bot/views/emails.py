@@ -149,7 +149,7 @@ def list_told_already(kind: str, about: Subject) -> list[str]:
 
 def _summarise_result(brief: DecisionBrief, outcome: Outcome, undone: Collection[Waiting] = ()) -> str:
     """Sent emails are stored with a hash of this, so it must stay the same for a result whose status is unchanged."""
-    if brief.is_ratification_unannounced:  # It is not news yet, so neither is its removal.
+    if brief.status.conditions.is_ratification_unannounced:  # It is not news yet, so neither is its removal.
         undone = {*undone, Waiting.RATIFICATION}
     waits, status = sorted({*outcome.waiting_for, *undone}), brief.status
     signed = None if Waiting.SIGNATURE in undone else brief.signature and brief.signature.signed
