@@ -37,6 +37,12 @@ async def rule(world, conflict, ruling=Ruling.WITHDRAW, who="lead"):
     return await world.do(rule_on_conflict, RuleOnConflict, PEOPLE.get(who, who), **facts)
 
 
+async def test_a_cleared_member_who_never_voted_is_asked_to_vote(world):
+    await rule(world, await declare(world, await world.opened()), Ruling.TAKE_PART)
+    (told,) = await Inbox(world, "conflict-ruled").messages(PEOPLE["pharmacy"])
+    assert "Vote by Tue 1 Dec, 5pm." in told.text
+
+
 async def test_a_member_is_asked_to_vote_again_only_while_they_have_no_vote(world):
     decision, inbox = await world.opened(), Inbox(world, "conflict-ruled")
     await world.vote(decision, "pharmacy")
