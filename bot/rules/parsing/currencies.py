@@ -11,7 +11,7 @@ from decimal import Decimal
 from functools import cache
 
 from babel.core import Locale, UnknownLocaleError, get_global
-from babel.numbers import format_currency, get_currency_name, get_currency_precision, get_currency_symbol
+from babel.numbers import format_currency, get_currency_name, get_currency_symbol
 
 STERLING = "GBP"
 """The currency of terms that name none."""
@@ -22,7 +22,14 @@ COMMON_CODE = r"(?:gbp|eur|usd|aud|cad|nzd|chf|jpy|cny|inr|zar|sek|nok|dkk|pln|s
 """The codes that are taken for money in any committee's text. Many others are also words, such as ALL and TOP."""
 _COUNTRY = r"(?:(?:us|u\.s\.|american|australian|canadian|new zealand|nz|singapore|hong kong|british) )"
 COMMON_WORD = rf"(?:{_COUNTRY}?(?:dollars?|pounds?)|euros?|ewros?|doleri|{POUNDS})"
-_DECIMALS = 2
+_CURRENCIES = """
+    AED AMD AOA ARS AUD AWG AZN BAM BBD BDT BGN BMD BND BOB BRL BSD BTN BWP BYN BZD CAD CDF CHF CNY
+    COP CRC CUP CVE CZK DKK DOP DZD EGP ERN ETB EUR FJD FKP GBP GEL GHS GIP GMD GTQ GYD HKD HNL HTG
+    HUF IDR ILS INR JMD KES KGS KHR KYD KZT LKR LRD LSL MAD MDL MKD MNT MOP MRU MUR MVR MWK MXN MYR
+    MZN NAD NGN NIO NOK NPR NZD PAB PEN PGK PHP PKR PLN QAR RON RSD RUB SAR SBD SCR SDG SEK SGD SHP
+    SLE SRD SSP STN SZL THB TJS TMT TOP TRY TTD TWD TZS UAH USD UYU UZS VES WST XCD XCG ZAR ZMW ZWG
+"""
+"""Those that Babel 2.18 or 2.19 has in use, with two decimal places. Never remove one: adopted terms may name it."""
 _LOCALE = "en_GB"
 _PRINTABLE = re.compile("[A-Z$£€¥]*[$£€¥]")
 """Matches the signs that the fonts of Word and PDF files have. Any other currency is shown by its code."""
@@ -47,10 +54,8 @@ class Marks:
 
 @cache
 def list_currencies() -> frozenset[str]:
-    """Return the codes of the currencies that are in use and have two decimal places."""
-    rows = (row for rows in get_global("territory_currencies").values() for row in rows)
-    current = {code for code, _, ended, is_tender in rows if ended is None and is_tender}
-    return frozenset(code for code in current if get_currency_precision(code) == _DECIMALS)
+    """Return the codes that a committee can use. They are not read from Babel, whose list changes between releases."""
+    return frozenset(_CURRENCIES.split())
 
 
 def find_country_currency(country: str) -> str | None:
@@ -89,7 +94,7 @@ def format_sum(pence: int, currency: str, locale: Locale | str = _LOCALE) -> str
     is_whole = pence % PENCE == 0
     sign = "¤¤ " if get_sign(currency) == currency else "¤"
     pattern = f"{sign}#,##0" if is_whole else f"{sign}#,##0.00"
-    return format_currency(Decimal(pence) / PENCE, currency, pattern, locale=locale, currency_digits=not is_whole)
+    return format_currency(Decimal(pence) / PENCE, currency, pattern, locale=locale, currency_digits=False)
 
 
 @cache

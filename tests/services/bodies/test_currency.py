@@ -20,6 +20,7 @@ from bot.imports.files import read_workbook
 from bot.papers.kept import said_in
 from bot.rules.editing.edit import Written, edit_rule
 from bot.rules.editing.questions import UnfitAnswerError
+from bot.rules.parsing.currencies import find_currency, format_sum
 from bot.rules.terms.reading import TermsError, read_terms
 from bot.services.bodies.parent_naming import NameParent, name_parent
 from bot.services.bodies.publishing import SetPublic, set_public
@@ -301,3 +302,11 @@ def test_a_cost_includes_vat_in_pounds_and_tax_in_any_other_currency(key):
     assert "Include any VAT you can’t reclaim." in words().say(key)
     assert "Include any tax you can’t reclaim." in words().in_currency("USD").say(key)
     assert "unrhyw dreth na allwch" in words("cy").in_currency("USD").say(key)
+
+
+@pytest.mark.parametrize("code", ["HUF", "IDR", "COP", "BGN"])
+def test_terms_and_amounts_survive_a_change_in_the_library_s_list_of_currencies(code):
+    """Version 0.4.0 offered these. Babel 2.19 gives the first three no decimals, and has the lev as withdrawn."""
+    assert read_terms({**terms_data(), "currency": code}, FILL).currency == code
+    assert find_currency(code) == code
+    assert format_sum(1050, code).split() == [code, "10.50"]
