@@ -135,7 +135,7 @@ class Visit:
             return None
         set_origin(page.view, ())
         for count, step in enumerate(steps, 1):
-            offer = next((offer for name, *offer in list_steps(page.view) if name == step), None)
+            offer = next((offer[1:] for offer in list_steps(page.view) if offer[0] == step), None)
             if offer is None:
                 return None
             press = self._start_press(page, is_read_only=True)

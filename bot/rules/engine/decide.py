@@ -211,7 +211,7 @@ def _enumerate_scenarios(terms: Terms, record: Record, question: _Question) -> I
 
     def subject_key(subject: _Subject) -> Hashable:
         seat = _get_seat(subject)
-        return type(subject), seat if subjects_per_seat[seat] > 1 else seat_key(seat)
+        return type(subject).__name__, seat if subjects_per_seat[seat] > 1 else seat_key(seat)
 
     for noes in enumerate_distinct_subsets(subjects, subject_key):
         answered = question.apply_answers(record, noes)

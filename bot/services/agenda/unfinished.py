@@ -229,7 +229,8 @@ def has_time_to_confirm(tx: Transaction, decision: Decision, target: ScheduledMe
     """
     since, sitting = decision.closed_at or decision.opened_at, target.sitting
     posts = map(datetime.fromisoformat, (sitting.agenda_posts or "").split()) if sitting else ()
-    is_sent = any(at is not None and at >= since for at in (sitting and sitting.agenda_agreed_at, *posts))
+    agreed_at = sitting.agenda_agreed_at if sitting else None
+    is_sent = any(at is not None and at >= since for at in (agreed_at, *posts))
     is_due = tx.now() >= since + timedelta(days=tx.terms_on(decision).ladder.within)
     return not (is_due or is_sent or target.state is SittingState.SITTING)
 

@@ -287,9 +287,10 @@ def _choose_matter(tx: Transaction, decision: Decision, named: str, earlier: Dec
     """
     if earlier is not None and decision.channel is Channel.MEETING and _are_heading_and_part(tx, named, earlier.matter):
         return named
-    occasions = (*tx.matter_decisions(named), *tx.matter_items(named)) if named else ()
-    continued = (*occasions[:1], *([earlier] if earlier else ()))
-    matters = [occasion.matter for occasion in continued if occasion.body == decision.body]
+    occasions = (tx.matter_decisions(named) or tx.matter_items(named)) if named else ()
+    matters = [occasion.matter for occasion in occasions[:1] if occasion.body == decision.body]
+    if earlier is not None and earlier.body == decision.body:
+        matters.append(earlier.matter)
     if len(set(matters)) > 1:
         join_matters(tx, matters[1], matters[0])
     return matters[0] if matters else decision.id

@@ -165,7 +165,7 @@ async def check_results(documents, *texts):
     for motion in played.motions:
         ref = await documents.ref(motion)
         ((line, details),) = {
-            (text[index], text[index + 1] if motion.by_proxy else "")
+            (line, text[index + 1] if motion.by_proxy else "")
             for text in texts
             for index, line in enumerate(text)
             if line.endswith(f": {motion.text} ({ref})")
