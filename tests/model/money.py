@@ -4,8 +4,8 @@ A proposal and its replacements are one commitment. It counts the larger of the 
 spent. The books are told of each event as it happens, and remember the most that anyone has been allowed to spend
 since the Chair last gave a figure. That sum counts too, until the Chair gives another.
 
-The terms of reference and docs/reference/money.md state the rules. Where no rule settled a case, the books release no
-money, and the choice is marked "Not settled".
+The terms of reference and docs/reference/budgets.md state the rules. Where no rule settled a case, the books release
+no money, and the choice is marked "Not settled".
 """
 
 from __future__ import annotations
