@@ -193,6 +193,8 @@ def read_yaml(text: str, name: str) -> Document:
     except yaml.MarkedYAMLError as error:
         mark = error.problem_mark or error.context_mark
         line = mark.line + 1 if mark is not None else 0
+        if error.problem == "exceeded maximum nesting depth":  # The parser reads ahead, and has a limit of its own.
+            raise ReadingError(name, [(line, Problem((), f"is nested more than {DEEPEST} deep"))]) from None
         if tab := tabbed(text, line):
             raise ReadingError(name, [(tab, Problem((), TAB))]) from None
         raise ReadingError(name, [(line, Problem((), f"is not YAML: {error.problem or error.context}"))]) from None
