@@ -127,6 +127,7 @@ async def test_the_meetings_message_in_the_channel_follows_a_ratification(world)
     meeting = (await world.look(lambda tx: tx.meetings(world.body)))[0].id
     await sits(world, meeting, LEAD, FIVE, MEETING)
     await ratifies(world, earlier)
+    await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True)
     assert await read_status() == "ratified, awaiting signature"
     await signs(world, earlier)
     assert await read_status() == "ratified"
