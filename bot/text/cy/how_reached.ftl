@@ -23,6 +23,8 @@ reached-set-aside-interest = { $count ->
    *[other] Rhoddwyd pleidleisiau { $who } o’r neilltu oherwydd buddiant.
  }
 reached-set-aside-other = Pleidleisiau a roddwyd o’r neilltu o dan y rheolau: { $count }.
+reached-by-organisation = Cyfrifwyd y pleidleisiau fesul sefydliad.
+reached-organisation-split = Ni chyfrifwyd rhai, am fod aelodau o’r un sefydliad wedi pleidleisio’n wahanol.
 reached-barred = Nid oedd { $who } yn cael pleidleisio oherwydd buddiant.
 reached-allowed = { $count ->
     [one] Datganodd { $who } fuddiant, ac ni chafodd ei wahardd.

@@ -27,6 +27,8 @@ reached-set-aside-other = { $count ->
     [one] 1 vote was
    *[other] { $count } votes were
  } set aside under the rules.
+reached-by-organisation = Votes were counted by organisation.
+reached-organisation-split = Some were not counted, because members of the same organisation voted differently.
 reached-barred = { $who } could not vote because of an interest.
 reached-allowed = { $who } declared an interest and { $count ->
     [one] was

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.papers import Para, Run
+from bot.rules.decision.rights import ORGANISATION_SPLIT
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Channel, Choice
 from bot.rules.forecast.ratified import count_present, count_proxy_votes, count_votes
@@ -208,6 +209,7 @@ def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[P
         *_explain_outcome(put, outcome, brief, words),
         *_describe_proxies(put.proxies, brief, words, voted=is_counted),
     ]
+    details += _explain_organisation_votes(outcome, put.terms or brief.terms, words) if is_counted else []
     details += _describe_how_reached(put.reached, decision, brief, words)
     parts: list[Part] = [_quote_decision(label, "", decision, words), *_make_paragraph(details, words)]
     if dispute is not put.dispute:
@@ -228,6 +230,14 @@ def _describe_method(put: PutBrief, outcome: Outcome, terms: Terms, words: Words
     has_consensus = as_for(terms, put.decision.decision_class).consensus is not None
     is_counted = is_divided or has_consensus or outcome.result is Result.LOST
     return words.say("minute-show-of-hands" if is_counted else "minute-recorded-agreed")
+
+
+def _explain_organisation_votes(outcome: Outcome, terms: Terms, words: Words) -> list[str]:
+    """Say why a divided vote's figures can differ from the number of people. It reveals no one's choice."""
+    if ORGANISATION_SPLIT in outcome.refused.values():
+        return [words.say("reached-by-organisation"), words.say("reached-organisation-split")]
+    is_divided = bool(outcome.votes_against or outcome.abstentions)
+    return [words.say("reached-by-organisation")] if is_divided and terms.ballots.unit == "organisation" else []
 
 
 def _describe_refused_tie(put: PutBrief, brief: MeetingBrief, words: Words) -> str:
