@@ -232,8 +232,16 @@ def forecast_succession(
 
 
 def find_next_place(terms: Terms, holders: Holders, elections: Sequence[Election], seat: str) -> str | None:
-    """Return a seat of the same role as `seat` that is free both before and after the coming elections."""
+    """Return a vacant seat of the same role as `seat` that the coming elections do not need."""
     group, (after, _) = find_role_group(terms, seat), seat_elected(terms, holders, elections)
-    return next(
-        (free for free in (seat, *(group.seats if group else ())) if not holders[free] and not after[free]), None
-    )
+    seats = (seat, *(group.seats if group else ()))
+    vacant = [free for free in seats if not holders[free]]
+    if unused := [free for free in vacant if not after[free]]:
+        return unused[0]
+    for free in vacant:
+        # An outgoing officer can do without this seat if a later election frees another in the same role.
+        instead, _ = seat_elected(terms, holders, elections, promised=(free,))
+        is_rest_same = all(instead[other] == after[other] for other in after if other not in seats)
+        if is_rest_same and not instead[free] and set(instead.values()) == set(after.values()):
+            return free
+    return None
