@@ -8,7 +8,9 @@ import pytest
 
 from bot.rules.facts.record import Channel
 from bot.services.bodies.members import Held
+from bot.services.common.redaction import redact
 from bot.services.record.disputes import Dispute
+from bot.services.record.how_reached import HowReached
 from bot.services.record.signatories import Naming
 from bot.text import words
 from bot.views.decisions.card import card
@@ -213,3 +215,9 @@ def test_the_log_says_once_that_a_decision_was_replaced():
     text = register([row], SAY).text
     assert "Replaced by cluster-2026-4. Do not act on this." in text
     assert text.lower().count("replaced") == 1
+
+
+def test_a_confidential_motion_that_was_only_agreed_is_not_called_a_vote():
+    put = dataclasses.replace(meetings.put(running=False), reached=HowReached(was_agreed=True, barred=("gp",)))
+    assert "(agreed without a count)" in put_line(redact(put), SAY)
+    assert redact(put).reached.barred == ()
