@@ -64,4 +64,6 @@ def follow_guide(url):
     (field,) = [block["element"] for block in meeting["blocks"] if block["block_id"] == "ratification"]
     values = {"ratification": {field["action_id"]: "consensus"}}
     assert not call(url, "submit", {"as": chair, "view_id": meeting["id"], "values": values})["errors"]
-    return [message["text"] for message in read_messages(reach(8))]
+    reach(8)
+    call(url, "guide", {})
+    return [message["text"] for message in read_messages(reach(9))]

@@ -64,11 +64,20 @@
   place: C0CLUSTER
   words: "Everyone is present, with no interests to declare. Choose Ratified without a count, then Record outcome."
   until: {user: U0LEAD, place: C0CLUSTER, says: "answer on ratification|Carried and final"}
+- who: U0LEAD
+  place: C0CLUSTER
+  words: "The decision becomes final when the meeting closes. Until then, a slip can be put right."
+  button: Close the meeting
+  until: {user: U0LEAD, place: C0CLUSTER, says: "Carried and final: Wound-care clinic"}
+  deeds:
+    - {command: /quorate run, by: [U0LEAD], place: C0CLUSTER}
+    - {tap: meeting.close, by: [U0LEAD]}
+    - {fills: {confirmed: "yes"}, by: [U0LEAD]}
 - with_history: true
   who: U0LEAD
   place: C0CLUSTER
-  words: "The decision is carried, signed and ratified. It is final once the meeting closes. Try a short tour next."
+  words: "The decision is carried, signed and ratified. Try a short tour next."
 - with_history: false
   who: U0LEAD
   place: C0CLUSTER
-  words: "The decision is carried, signed and ratified. It is final once the meeting closes. To explore as someone else, use Acting as at the top."
+  words: "The decision is carried, signed and ratified. To explore as someone else, use Acting as at the top."

@@ -36,8 +36,11 @@ async def test_the_first_steps_lead_to_a_decision_that_is_carried_signed_and_rat
     await expect(page.locator("dialog .dialog-guide")).to_contain_text("Choose Ratified without a count")
     await page.locator("dialog").get_by_text("Ratified without a count", exact=True).click()
     await page.locator("dialog [data-role=submit]").click()
+    await expect(page.locator("dialog .dialog-guide")).to_contain_text("final when the meeting closes")
+    await page.keyboard.press("Escape")
+    await act.get_by_text("Close the meeting").click()
     await expect(guide).to_contain_text("The decision is carried, signed and ratified")
-    await expect(page.locator("#messages")).to_contain_text("answer on ratification is announced")
+    await expect(page.locator("#messages")).to_contain_text("Carried and final")
 
 
 async def test_the_first_steps_can_be_put_away_and_brought_back(page):
@@ -47,4 +50,4 @@ async def test_the_first_steps_can_be_put_away_and_brought_back(page):
     await expect(page.locator("html[data-ready]")).to_be_attached()
     await expect(page.locator("#guide")).to_be_hidden()
     await page.get_by_role("button", name="Show guide").click()
-    await expect(page.locator("#guide")).to_contain_text("Step 1 of 7")
+    await expect(page.locator("#guide")).to_contain_text("Step 1 of 8")

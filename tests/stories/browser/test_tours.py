@@ -159,6 +159,9 @@ async def test_after_the_first_steps_every_tour_can_be_taken_in_reverse_and_agai
     await expect(visitor.dialog.locator(".dialog-guide")).to_contain_text("Choose Ratified without a count")
     await visitor.dialog.locator("label").get_by_text("Ratified without a count").click()
     await visitor.send()
+    await expect(visitor.dialog.locator(".dialog-guide")).to_contain_text("can be put right. Close this window")
+    await visitor.close()
+    await act.get_by_text("Close the meeting").click()
     await expect(visitor.dialog.locator(".dialog-guide")).to_contain_text("Try a short tour next. Close this window")
     await visitor.close()
     *others, write_up = TOURS
