@@ -416,7 +416,9 @@ def test_the_checklist_has_the_questions_that_only_real_clients_can_answer():
         "notification",
         "iPhone and on Android",
         "opens the card",
-        "Upload",
+        "PDF is still attached",
+        "Leave the cost blank",
+        "preview",
         "single-channel guest",
     ):
         assert words in without_mail

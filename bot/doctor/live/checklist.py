@@ -1,4 +1,4 @@
-"""About fifteen minutes of checks that need a person, a phone or a mailbox, so that no command can run them."""
+"""About half an hour of checks that need a person, a phone or a mailbox, so that no command can run them."""
 
 from __future__ import annotations
 
@@ -8,15 +8,40 @@ from bot.settings import Settings
 _ALWAYS = (
     "Paste the output of `quorate manifest` into “App Manifest” in the app's settings. Slack accepts it.",
     (
-        "On a phone, type `/quorate new` and start a vote. Upload a PDF under “Papers”, and give a “Reason for "
-        "confidentiality” under “More options”. The second person can open the PDF."
+        "Make a private channel with Quorate, you and two helpers: a secretary and a signatory. Type the commands "
+        "below there."
     ),
-    "The second person's notifications, on a computer and on a phone, do not show the vote's title or wording.",
-    "In their request to vote, “View the card and its thread” opens the card, on the computer and on the phone.",
-    "Have them vote from the phone. Slack shows no error, and no notification shows how they voted.",
     (
-        "Type `/quorate meetings` and choose “Call a meeting”. Enter one for half an hour ago, with one agenda item "
-        "and notice given last month. Choose “Record meeting”."
+        "The secretary types `/quorate setup` and chooses the cluster model. In “Your rules”, they change “Members” "
+        "by deleting all but the first two “Roles with a vote”. They skip the optional questions."
+    ),
+    (
+        "They name you as Cluster Lead, themselves in the other voting role and as secretary, and the other helper "
+        "as signatory. They choose “Send for approval”, and you choose “Approve”."
+    ),
+    (
+        "On a phone, type `/quorate new` and start a vote on: That we spend £100 on paint. Leave the cost blank, and "
+        "attach a PDF. Then choose “More options” and give a “Reason for confidentiality”. The PDF is still attached."
+    ),
+    (
+        "Choose “Start vote”. The form asks about the £100, with no error from Slack, and still has the PDF. Enter "
+        "100 as the cost, and choose “Start vote” again. The secretary can open the PDF."
+    ),
+    "The secretary's notifications, on a computer and on a phone, do not show the vote's title or wording.",
+    "In their request to vote, “View the card and its thread” opens the card, on the computer and on the phone.",
+    (
+        "Choose “Declare an interest” on the card, and describe one. The secretary is asked to rule, and their "
+        "notification on the computer does not show what you wrote. They choose “Can vote”."
+    ),
+    (
+        "Both of you vote “For”, the secretary from a phone. Slack shows no error, and no notification shows how "
+        "anyone voted. Five minutes later, the card says “Carried, not yet final”."
+    ),
+    "The signatory is asked to sign, and can open the PDF. They choose “Sign”, and your result says who signed.",
+    (
+        "Wait two minutes. Type `/quorate meetings` and choose “Call a meeting”. Enter one for a minute ago, which "
+        "must be after the vote closed, with one agenda item and notice given two weeks ago. For the "
+        "ratification, choose “Not in my list: keep it”. Choose “Save meeting”, then “Record meeting”."
     ),
     (
         "On the phone, type `/quorate run` and choose “Everyone is here”, then “Start meeting” without touching "
@@ -28,6 +53,16 @@ _ALWAYS = (
     ),
     "Add to the notes, close the window with ×, and open it again. The new words are there.",
     "Repeat the last two checks on an iPhone and on Android, or on whichever you have. Note any words that are lost.",
+    "Use “Go to another item” to reach the ratification. Choose “Ratified without a count”, then “Record outcome”.",
+    (
+        "Choose “Close meeting”, and confirm the financial log. The secretary is asked to confirm the ratification. "
+        "Once they have, the card says “Carried and final”."
+    ),
+    (
+        "Start a vote that is not confidential, on: That the door be turquoise. Note whether Slack adds a preview of "
+        "the card to the secretary's request. Erase the word turquoise with `/quorate erase`. No message or preview "
+        "keeps it."
+    ),
     "If a member is a single-channel guest, have them vote, and open Home and the PDF. Note what they can't do.",
 )
 _SOCKET_MODE = ("Type `/quorate help all`, and open a long page. Both appear in full.",)

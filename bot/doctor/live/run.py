@@ -45,7 +45,7 @@ def run_self_test(channel: str, *, team: str = "", out: TextIO, err: TextIO) -> 
         return COULD_NOT
     print(*_describe_setup(settings), "", sep="\n", file=out)
     print_remarks(remarks, out)
-    print("\nCheck these by hand, with a test committee and a second person:", file=out)
+    print("\nCheck these by hand, in order, with two helpers:", file=out)
     for check in list_manual_checks(settings):
         print(f"[ ] {check}", file=out)
     return COULD_NOT if interrupted else int(has_trouble(remarks))

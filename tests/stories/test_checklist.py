@@ -1,0 +1,189 @@
+"""Three people follow the self-test's checklist from an empty workspace, by the labels that it quotes."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from zoneinfo import ZoneInfo
+
+from bot.delivery import outbox
+from bot.doctor.live.checklist import list_manual_checks
+from bot.handlers.decisions import vote_papers
+from bot.settings import Settings
+from tests.databases import sqlite_url
+from tests.stories.body_set_up import GENERAL, send_for_activation, start_setup
+from tests.stories.console import Console
+from tests.stories.workspace import is_card, open_workspace, shown
+from tests.stories.your_rules import open_rule
+from tests.waiting import TIMEOUT_SECONDS, LoopLimit
+from tests.writers.uploaded import make_pdf
+
+LEAD, SECRETARY, SIGNATORY = "U0LEAD", "U0SECRETARY", "U0SIGNATORY"
+CHECKLIST = " ".join(list_manual_checks(Settings(smtp_url=None)))
+
+
+def quoted(words):
+    assert words in CHECKLIST
+    return words
+
+
+def find_control(surface, label):
+    """Return the action ID, menu value and block ID of the button or menu option with this label, or None."""
+    for block in surface.get("blocks") or ():
+        for element in (*block.get("elements", ()), block.get("accessory", {})):
+            if element.get("type") == "button" and element["text"]["text"] == label:
+                return element["action_id"], None, block["block_id"]
+            for option in element.get("options", ()):
+                if option["text"]["text"] == label:
+                    return element["action_id"], option["value"], block["block_id"]
+    return None
+
+
+class Person(Console):
+    uses_agenda = True
+    accepts_agenda_check = False
+
+    def __init__(self, workspace, user):
+        super().__init__(workspace.slack, user, GENERAL)
+        self.workspace = workspace
+
+    async def type(self, command):
+        while self.view:
+            await self.slack.close(self.user)
+        await self.slack.command(self.user, GENERAL, quoted(command))
+
+    async def tap(self, label):
+        control = find_control(self.view, quoted(label))
+        assert control, self.text
+        action, value, block = control
+        await self.slack.press_view(self.user, action, value, block_id=block)
+
+    async def tap_message(self, label, channel=""):
+        """Tap a control on the newest message that has it, by default among the direct messages."""
+        await self.workspace.move(seconds=1, settle=True)
+        channel = channel or self.slack.dm_channel(self.user)
+        messages = self.slack.messages(channel, self.user)
+        matches = [message for message in messages if find_control(message, label)]
+        assert matches, "\n".join(map(shown, messages))
+        action, value, _ = find_control(matches[-1], label)
+        await self.slack.press(self.user, channel, matches[-1]["ts"], value.partition("|")[0] if value else action)
+
+    async def send(self, label, **values):
+        assert self.submit_label == quoted(label), self.text
+        return await self.submit(**values)
+
+    async def read_card(self):
+        await self.workspace.move(seconds=1, settle=True)
+        return shown(next(filter(is_card, self.slack.messages(GENERAL, self.user))))
+
+    async def open_papers(self):
+        await self.tap_message("Papers (1)")
+        await self.workspace.until(lambda: "Quote" in self.text, "the paper")
+        await self.slack.close(self.user)
+
+
+async def set_up(workspace, lead, secretary):
+    await start_setup(workspace, "cluster")
+    await secretary.submit()
+    await open_rule(workspace, "members")
+    roles = secretary.field("members.voters")["element"]["initial_value"].splitlines()
+    await secretary.submit(**{"members.voters": "\n".join(roles[:2])})
+    people = {
+        "seats.lead": LEAD,
+        "seats.gp": SECRETARY,
+        "officers.secretariat": [SECRETARY],
+        "officers.signatory": [SIGNATORY],
+    }
+    limit = LoopLimit()
+    while secretary.view["callback_id"] != "setup.review":
+        limit.count_turn()
+        await secretary.submit(**{name: who for name, who in people.items() if secretary.field(name)})
+    await send_for_activation(workspace, SECRETARY)
+    await lead.tap_message(quoted("Approve"))
+
+
+async def start_vote(lead):
+    await lead.type("/quorate new")
+    await lead.press_row("Vote between meetings")
+    await lead.choose("text", quoted("That we spend £100 on paint."))
+    await lead.choose("file", [lead.slack.hand_in("Quote.pdf", make_pdf("Paint"))])
+    await lead.tap("More options")
+    await lead.send("Start vote", title="Paint", confidential="A test")
+    assert "£100" in lead.text
+    assert not await lead.send("Start vote", amount="100")
+
+
+async def decide(workspace, lead, secretary, signatory):
+    await secretary.open_papers()
+    await workspace.told(SECRETARY, quoted("View the card and its thread"))
+    await lead.tap_message(quoted("Declare an interest"), GENERAL)
+    await lead.submit(kind="personal", nature="My cousin sells paint.")
+    await secretary.tap_message(quoted("Can vote"))
+    for voter in (lead, secretary):
+        await voter.tap_message(quoted("For"))
+    await workspace.move(seconds=5 * 60, settle=True)
+    assert quoted("Carried, not yet final") in await lead.read_card()
+    await signatory.open_papers()
+    await signatory.tap_message(quoted("Sign"))
+    await workspace.told(LEAD, "Signed by")
+
+
+async def start_meeting(workspace, lead):
+    await workspace.advance(timedelta(minutes=2))
+    at = workspace.demo.clock.now().astimezone(ZoneInfo("Europe/London")) - timedelta(minutes=1)
+    await lead.type("/quorate meetings")
+    await lead.tap_message(quoted("Call a meeting"), GENERAL)
+    notice = {"notice_time": "09:00", "notice_date": f"{at - timedelta(weeks=2):%Y-%m-%d}"}
+    await lead.submit(date=f"{at:%Y-%m-%d}", time=f"{at:%H:%M}", matters="Doors", **notice)
+    ratification = next(block["block_id"] for block in lead.view["blocks"] if block["type"] == "input")
+    await lead.send("Save meeting", **{ratification: quoted("Not in my list: keep it")})
+    await lead.tap("Record meeting")
+    await lead.type("/quorate run")
+    await lead.tap("Everyone is here")
+    assert "2 present" in await lead.send("Start meeting")
+
+
+async def run_meeting(lead, secretary):
+    await lead.slack.close(LEAD)
+    action, _, block = find_control(await lead.slack.home(LEAD), quoted("Run meeting"))
+    await lead.slack.press_view(LEAD, action, block_id=block, home=True)
+    await lead.open_business()
+    assert lead.title.endswith("Doors")
+    await lead.choose("text", "That the door be mended.")
+    await lead.choose("notes", "It sticks.")
+    assert lead.view["close"] == quoted("Hide")
+    await lead.type("/quorate run")
+    assert "door be mended" in str(lead.field("text"))
+    assert "It sticks." in str(lead.field("notes"))
+    await lead.tap("Go to another item")
+    await lead.submit(go_to="For ratification")
+    await lead.send("Record outcome", ratification=quoted("Ratified without a count"))
+    await lead.tap("Close meeting")
+    await lead.send("Close meeting", confirmed="yes")
+    await secretary.workspace.answer(SECRETARY, "Confirm this result", "entry.confirm")
+    assert quoted("Carried and final") in await lead.read_card()
+
+
+async def erase_a_word(workspace, lead):
+    await lead.type("/quorate new")
+    await lead.press_row("Vote between meetings")
+    await lead.send("Start vote", title="Door", text=quoted("That the door be turquoise."))
+    await workspace.move(seconds=1, settle=True)
+    assert "turquoise" in str(lead.slack.dms(SECRETARY))
+    await lead.type("/quorate erase")
+    await lead.submit(words="turquoise", reason="A test")
+    await lead.submit()
+    await workspace.move(seconds=1, settle=True)
+    assert "turquoise" not in f"{lead.slack.dms(SECRETARY)} {lead.slack.messages(GENERAL, SECRETARY)}"
+
+
+async def test_the_checklist_leads_from_an_empty_workspace_to_a_ratified_decision(tmp_path, monkeypatch):
+    monkeypatch.setattr(outbox, "CHANNEL_PACE_SECONDS", 0.0)
+    monkeypatch.setattr(vote_papers, "WAIT_SECONDS", TIMEOUT_SECONDS)
+    async with open_workspace(sqlite_url(tmp_path), story=False) as workspace:
+        lead, secretary, signatory = (Person(workspace, user) for user in (LEAD, SECRETARY, SIGNATORY))
+        await set_up(workspace, lead, secretary)
+        await start_vote(lead)
+        await decide(workspace, lead, secretary, signatory)
+        await start_meeting(workspace, lead)
+        await run_meeting(lead, secretary)
+        await erase_a_word(workspace, lead)
