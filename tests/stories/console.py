@@ -134,11 +134,6 @@ class Console:
         await self.press(action)
         return await self.submit(**values)
 
-    async def confirm_departures(self) -> str:
-        """Answer that everyone who was just removed had left, if that is asked."""
-        asked = [block["block_id"] for block in self.view["blocks"] if block["block_id"].startswith("departure.")]
-        return await self.submit(**dict.fromkeys(asked, "left")) if asked else self.text
-
     async def start(self, *present: str) -> str:
         """Open the screen and start the meeting with these seats or names ticked, or with everyone."""
         await self.open()

@@ -84,6 +84,7 @@ async def test_nothing_stale_is_left_when_a_request_is_cancelled_declined_or_end
     await away.workspace.told(ASKED[cover], "Siân Maddocks’s request has ended.")
     await away.workspace.move(seconds=1, settle=True)
     assert [sum("has ended." in shown(message) for message in away.slack.dms(user)) for user in both] == [1, 1]
+    assert "Request cancelled" not in str(away.slack.messages(away.slack.dm_channel(MEMBER), MEMBER))
 
     await ask(away, kind, cover)
     await answer(away, ASKED[cover], "decline")

@@ -128,6 +128,16 @@ async def test_a_member_is_told_of_recorded_apologies_and_can_undo_them(story):
         assert not find_messages(story, GP, "has recorded your apologies")
 
 
+@with_story
+async def test_a_non_members_own_apologies_are_confirmed_once(story):
+    await draft_meeting(story, 9)
+    await story.press(LEAD, "meeting.call-draft")
+    await story.do(story.workspace.answer(SECRETARY, "The annexe", "meeting.apologies"))
+    await story.do(Console(story.slack, SECRETARY, CHANNEL).submit(people=[SECRETARY]))
+    assert len(find_messages(story, SECRETARY, "You’ve sent apologies")) == 1
+    assert "Apologies sent" not in str(story.slack.messages(story.slack.dm_channel(SECRETARY), SECRETARY))
+
+
 async def write_up_without_the_lead(story: Story) -> None:
     """Nine attend, the GP chairs, and all nine vote to spend £6,000."""
     form = await story.type(SECRETARY, "/quorate agenda")

@@ -95,3 +95,21 @@ async def test_a_pasted_line_approves_minutes_that_quorate_does_not_have(tmp_pat
         record = await read_record(council)
         assert "approve the minutes of the meeting on 6 January 2027" in record.find(title)
         assert "5 January" not in f"{record.part_one} {record.agendas}"
+
+
+@pytest.mark.parametrize("is_approved_again", [False, True])
+async def test_a_mistaken_approval_of_minutes_is_withdrawn_from_its_row(tmp_path, is_approved_again):
+    title = "Minutes of the last meeting"
+    async with open_write_up(tmp_path, (title, "Roads")) as (council, screen):
+        await start(screen)
+        await screen.tap_row(title, "Record approval")
+        await screen.submit(day="2027-01-06")
+        await screen.submit(minutes="approved")
+        await screen.tap_row(title, "Withdraw entry")
+        assert screen.read_row(title)[1:] == []
+        if is_approved_again:
+            await screen.tap_row(title, "Record outcome")
+            await screen.submit(minutes="approved")
+        await close(screen, untouched="Dealt with")
+        record = await read_record(council)
+        assert ("approve the minutes" in record.find(title)) is is_approved_again

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from bot.handlers.core.answers import make_modal_handler, read_refusal_context, render_decision_modal, respond_to_form
-from bot.handlers.core.context import Answer, Handler, HandlerContext
+from bot.handlers.core.console_answers import render_current
+from bot.handlers.core.context import RUN_MEETING, Answer, Handler, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import make_decision_command, make_message_handler
 from bot.handlers.core.stored_minutes import confirm_and_store
@@ -49,8 +50,10 @@ async def confirm(desk: HandlerContext, tap: Interaction) -> Answer:
 async def answer_entry(desk: HandlerContext, tap: Interaction) -> Answer:
     """Confirm the results that a request showed, or refuse or withdraw one."""
     command = AnswerEntries(act=tap.act, decisions=tuple(tap.value.split()), is_correct=tap.name == "entry.confirm")
-    await desk.run(confirm_and_store, command)
-    if tap.view and tap.view.get("callback_id") == "page.explanation":  # Only messages follow a decision by themselves.
+    result = await desk.run(confirm_and_store, command)
+    if tap.view.get("callback_id") == RUN_MEETING:
+        await desk.update_modal(tap, await render_current(desk, tap, result))
+    elif tap.view.get("callback_id") == "page.explanation":  # Only messages follow a decision by themselves.
         shown = await render_decision_modal(desk, tap, str(tap.view["private_metadata"]), explanation)
         await desk.update_modal(tap, shown)
     return None

@@ -61,11 +61,9 @@ async def note_attendance(desk: HandlerContext, tap: Interaction) -> Answer:
     (was_present, present), (was_away, away) = (_read_ticked(tap, name) for name in (HERE, APOLOGIES))
     _, from_start = _read_ticked(tap, FROM_START)
     present |= from_start
-    if both := (present - was_present) & (away - was_away):
-        names = [option["text"]["text"] for option in _find_element(tap, HERE)["options"] if option["value"] in both]
-        words = await desk.words(tap)
-        error = words.say("attendance-both", names=words.listing(names))
-        return {"response_action": "errors", "errors": {APOLOGIES: error}}
+    gone = was_present - present - away
+    if errors := _check_changes(tap, (present - was_present) & (away - was_away), gone, await desk.words(tap)):
+        return {"response_action": "errors", "errors": errors}
     if tap.entered(views.WHY) == views.WAS_WRONG:
         states = dict.fromkeys((was_present - present) | (was_away - away), PresenceState.EXPECTED)
         states |= dict.fromkeys(away - was_away, PresenceState.APOLOGIES)
@@ -77,8 +75,9 @@ async def note_attendance(desk: HandlerContext, tap: Interaction) -> Answer:
     seats |= dict.fromkeys(present - was_present - arriving, "present")
     _, never_there = _read_ticked(tap, NEVER_THERE)
     seats |= {seat.removeprefix(DEPUTY): "expected" for seat in never_there - away}
-    result = await desk.run(save_attendance, NoteOthers(act=tap.act, meeting=tap.value, seats=seats))
-    doubts = result.doubts if isinstance(result, Noted) else ()
+    departed = tuple(seat.removeprefix(DEPUTY) for seat in sorted(gone) if tap.entered(views.WHY) == views.HAS_MOVED)
+    result = await desk.run(save_attendance, NoteOthers(act=tap.act, meeting=tap.value, seats=seats, departed=departed))
+    doubts = result.doubts if isinstance(result, Noted) and not departed else ()
     for value in sorted(arriving):
         if not isinstance(result, Noted):
             break
@@ -99,6 +98,16 @@ async def note_attendance(desk: HandlerContext, tap: Interaction) -> Answer:
         await refresh_parent_modal(desk, tap, words.say(done))
         return {"response_action": "update", "view": views.ask_departures(tap.value, unclear, words)}
     return await respond_to_meeting_form(desk, tap, result, done)
+
+
+def _check_changes(tap: Interaction, both: set[str], gone: set[str], words: Words) -> dict[str, str]:
+    """Return the form's errors. `both` were added to both lists, and `gone` were present and are now on neither."""
+    if both:
+        names = [option["text"]["text"] for option in _find_element(tap, HERE)["options"] if option["value"] in both]
+        return {APOLOGIES: words.say("attendance-both", names=words.listing(names))}
+    if gone and _find_element(tap, views.WHY) and not tap.entered(views.WHY):
+        return {views.WHY: words.say("attendance-why-needed")}
+    return {}
 
 
 async def _correct_lists(desk: HandlerContext, tap: Interaction, states: Mapping[str, PresenceState]) -> Answer:

@@ -22,7 +22,7 @@ from bot.handlers.meetings.agenda_check import ask_about_lines, read_line_answer
 from bot.handlers.meetings.edit_agenda import read_added_items
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
-from bot.services.meetings.attendance import NoteSelf, note_self
+from bot.services.meetings.attendance import Noted, NoteSelf, note_self
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.calling import CallingQuery, CallMeeting, MeetingCalled, call_meeting, calling
 from bot.services.meetings.consent import AnswerShortNotice, answer_short_notice
@@ -221,10 +221,16 @@ async def note_me(desk: HandlerContext, tap: Interaction) -> Answer:
     """Record the user's own attendance from a button (present, apologies, coming or left), and confirm privately."""
     state = _STATE_BY_ACTION[tap.name]
     result = await desk.run(note_self, NoteSelf(act=tap.act, meeting=tap.value, state=state))
-    is_shown = state is PresenceState.EXPECTED and tap.is_on_direct_message  # That message is updated with the reply.
+    is_shown = state in AHEAD and await _will_show_reply(desk, tap)
     if not (is_shown or isinstance(result, Refusal)):
         await desk.send_ephemeral(tap, (await desk.words(tap)).say(f"noted-{state.value}"))
     return None
+
+
+async def _will_show_reply(desk: HandlerContext, tap: Interaction) -> bool:
+    """Until a meeting starts, the direct message that has the button is updated with its reader's reply."""
+    brief = await read_meeting_brief(desk, tap) if tap.is_on_direct_message else None
+    return brief is not None and brief.sitting.state == "called"
 
 
 async def on_apologies(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -232,15 +238,20 @@ async def on_apologies(desk: HandlerContext, tap: Interaction) -> Answer:
     members = await desk.read(list_possible_absentees, MeetingQuery(act=tap.act, meeting=tap.value))
     if not members:
         return await note_me(desk, tap)
-    await desk.open_modal(tap, render_apologies_form(tap.value, tap.act.person, members, await desk.words(tap)))
+    about = f"{tap.value} shown" if await _will_show_reply(desk, tap) else tap.value
+    await desk.open_modal(tap, render_apologies_form(about, tap.act.person, members, await desk.words(tap)))
     return None
 
 
 async def save_apologies(desk: HandlerContext, tap: Interaction) -> Answer:
     people = tuple(filter(None, tap.entered("people").split(",")))
-    result = await desk.run(record_apologies, RecordApologies(act=tap.act, meeting=tap.value, people=people))
-    done = "noted-apologies" if people == (tap.act.person,) else "apologies-recorded-done"
-    return await respond_to_meeting_form(desk, tap, result, done)
+    meeting, _, shown = tap.value.partition(" ")
+    result = await desk.run(record_apologies, RecordApologies(act=tap.act, meeting=meeting, people=people))
+    is_own = people == (tap.act.person,)
+    if is_own and shown and isinstance(result, Noted):
+        return {"response_action": "clear"}
+    done = "noted-apologies" if is_own else "apologies-recorded-done"
+    return await respond_to_meeting_form(desk, replace(tap, value=meeting), result, done)
 
 
 async def type_me(desk: HandlerContext, tap: Interaction) -> Answer:

@@ -215,7 +215,7 @@ async def cancel_request(desk: HandlerContext, tap: Interaction) -> Answer:
         result = await desk.run(revoke_proxy, RevokeProxy(act=tap.act, proxy=request_id))
     else:
         result = await desk.run(end_mandate, EndMandate(act=tap.act, mandate=request_id))
-    if not isinstance(result, Refusal):
+    if not (isinstance(result, Refusal) or tap.is_on_direct_message):  # That message is updated to say so.
         await desk.send_ephemeral(tap, (await desk.words(tap)).say("away-cancelled"))
     await refresh_list(desk, tap)
     return None

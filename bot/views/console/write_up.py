@@ -30,6 +30,7 @@ from bot.views.console.change_ratification import offer_ratification_change
 from bot.views.console.position import Mode, Position
 from bot.views.console.screen import LONG_MENU, NOTICE, frame_screen, number_item
 from bot.views.console.summons import get_message_prefix
+from bot.views.decisions.entries import render_refusal
 from bot.views.decisions.status import name_status
 from bot.views.meetings import left_rules
 from bot.views.meetings.items import declared_on, describe_outcome
@@ -153,7 +154,7 @@ def _list_controls(entry: ItemBrief, console: Console, title: str, words: Words)
         choices.insert(0, ("console.minutes", "write-up-approval"))
     if can_undo_deferral(item, has_result=any(motion.outcome for motion in entry.put)):
         choices.insert(0, ("console.undefer", "write-up-undefer"))
-    controls = offer_ratification_change([entry], brief, words)
+    controls = [*_offer_withdrawal(entry, brief, words), *offer_ratification_change([entry], brief, words)]
     controls += [row_button(action, key, item.id, title, words) for action, key in choices]
     arising = button("action.arising", words.say("title-earlier-actions"), item.meeting)
     if console.has_arising and item.standing == StandingItem.MATTERS_ARISING:
@@ -161,6 +162,14 @@ def _list_controls(entry: ItemBrief, console: Console, title: str, words: Words)
     elif console.has_arising and item.kind is ItemKind.MINUTES:
         controls.append(arising)
     return controls
+
+
+def _offer_withdrawal(entry: ItemBrief, brief: MeetingBrief, words: Words) -> list[Block]:
+    """Let the reader withdraw an approval of minutes that they recorded, until it is confirmed."""
+    approval = entry.unconfirmed_entry if entry.item.kind is ItemKind.MINUTES else None
+    if approval is None or brief.reader is None or approval.recorded_by != brief.reader.person:
+        return []
+    return [render_refusal(approval.id, "withdraw", words, "minutes-withdraw-sure")]
 
 
 def _list_choices(entry: ItemBrief, brief: MeetingBrief) -> list[tuple[str, str]]:
@@ -245,7 +254,7 @@ def _describe_state(entry: ItemBrief, brief: MeetingBrief, words: Words) -> str:
         return words.say("write-up-deferred-until", day=words.plain_day(date.fromisoformat(item.deferred_until)))
     if item.state is ItemState.DONE and entry.answer is None:
         if item.kind is ItemKind.MINUTES and (entry.minutes_approved or entry.unconfirmed_entry):
-            return words.say("write-up-approval-waits" if entry.unconfirmed_entry else "console-minutes-approved")
+            return words.say("write-up-approval-waits" if entry.unconfirmed_entry else "minutes-approval-final")
         return "" if entry.put else words.say("write-up-state-done")
     state = describe_outcome(entry, brief, words)
     return state[:1].upper() + state[1:]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Choice
 from bot.services.people.stays import ARRIVED
 from bot.text.marks import own, own_lines, person, strong
@@ -11,7 +12,7 @@ from bot.text.naming import body_words, holder_of
 from bot.views.meetings.items import add_number, item_title
 from bot.views.meetings.motions import describe_support
 from bot.views.papers.minute_order import list_moments
-from storage.facts import PresenceState
+from storage.facts import ItemKind, PresenceState
 from storage.facts.record_corrections import (
     AttendanceChange,
     ChairChange,
@@ -163,10 +164,15 @@ def _describe_interest(brief: MeetingBrief, change: InterestChange, words: Words
     return [strong(name_item(brief, change.item, words)), said]
 
 
+def _is_to_ratify(brief: MeetingBrief, decision: str) -> bool:
+    return any(entry.item.kind is ItemKind.RATIFICATION and entry.item.decision == decision for entry in brief.items)
+
+
 def _describe_result(brief: MeetingBrief, change: ResultChange | VotesChange, words: Words) -> list[str]:
     if isinstance(change, ResultChange) and (change.how is not HowDecided.COUNTED or change.numbers):
         counts = dict(zip(("for", "against", "abstain"), change.numbers or (0, 0, 0), strict=True))
-        said = words.say("figures-votes", **counts) if change.numbers else words.say(f"correct-was-{change.how}")
+        key = f"correct-answer-{change.how}" if _is_to_ratify(brief, change.decision) else f"correct-was-{change.how}"
+        said = words.say("figures-votes", **counts) if change.numbers else words.say(key)
         return [strong(name_decision(brief, change.decision, words)), said]
     decisions, lines = list(dict.fromkeys(vote.decision for vote in change.votes)), []
     for decision in decisions[:MAX_LISTED]:
@@ -202,7 +208,9 @@ def _describe_effect(brief: MeetingBrief, effect: Effect, words: Words) -> list[
     title = strong(name_decision(brief, effect.decision, words))
     if effect.is_secret:
         return [title, words.say("correct-secret")]
-    was, now = (_describe_standing(standing, words) for standing in (effect.before, effect.after))
+    is_to_ratify = _is_to_ratify(brief, effect.decision)
+    was = _describe_standing(effect.before, words, is_to_ratify=is_to_ratify)
+    now = _describe_standing(effect.after, words, is_to_ratify=is_to_ratify)
     earlier = (
         [words.say("correct-wording-was", text=own(effect.earlier_text, MAX_WORDS))] if effect.earlier_text else []
     )
@@ -214,13 +222,18 @@ def _describe_effect(brief: MeetingBrief, effect: Effect, words: Words) -> list[
     return [title, words.say("correct-before", result=was), words.say("correct-after", result=now), *why, *earlier]
 
 
-def _describe_standing(standing: Standing, words: Words) -> str:
+def _describe_standing(standing: Standing, words: Words, *, is_to_ratify: bool) -> str:
     outcome = standing.outcome
     if outcome is None:
         return words.say("correct-standing-none")
     counts = {"for": outcome.votes_for, "against": outcome.votes_against, "abstain": outcome.abstentions}
     figures = "" if standing.is_agreed or not any(counts.values()) else words.say("figures-votes", **counts)
-    result = words.say("correct-standing-disputed") if standing.is_disputed else words.result(outcome)
+    result = words.result(outcome)
+    if standing.is_disputed:
+        result = words.say("correct-standing-disputed")
+    elif is_to_ratify and outcome.result is Result.CARRIED and Waiting.RATIFICATION not in outcome.waiting_for:
+        ratified = words.say("write-up-ratified")
+        result = f"{ratified} · {result}" if outcome.waiting_for else ratified
     cost = words.money(standing.pence) if standing.pence else words.say("cost-not-stated") if outcome.lacks_cost else ""
     return " · ".join(filter(None, (result, figures, cost)))
 

@@ -34,7 +34,7 @@ ARRIVING = "arriving."
 DEPARTURE = "departure."
 """The prefix of a field that asks whether someone left or was never there."""
 MAX_DEPARTURES = 90
-WHY, WAS_WRONG = "why", "wrong"
+WHY, HAS_MOVED, WAS_WRONG = "why", "moved", "wrong"
 
 
 def invite(brief: MeetingBrief, words: Words) -> list[Block]:
@@ -84,11 +84,11 @@ def _offer_correction(call: NamedMeeting, everyone: list[tuple[str, str]], words
     choices = {f"{brief.meeting.id} attendance {keys[value]}": name for value, name in everyone}
     field = form.question("mistake", "attendance-mistake", words, optional=True, action="meeting.mistake")
     reasons = [
-        ("moved", words.say("attendance-moved"), words.say("attendance-moved.hint")),
+        (HAS_MOVED, words.say("attendance-moved"), words.say("attendance-moved.hint")),
         (WAS_WRONG, words.say("attendance-wrong"), words.say("attendance-wrong.hint")),
     ]
     return [
-        form.picked(Field(name=WHY, label=words.say("attendance-why")), reasons, entered="moved"),
+        form.picked(form.question(WHY, "attendance-why", words, optional=True), reasons),
         form.chosen(field, choices.items(), at_once=True),
     ]
 

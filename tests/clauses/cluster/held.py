@@ -17,7 +17,7 @@ async def there(room, *people):
     """Record these people as present, and return what the Lead then sees."""
     await room.types("LEAD", "/quorate run")
     await room.taps("LEAD", "meeting.attendance")
-    return await room.sends("LEAD", present=seats(people))
+    return await room.sends("LEAD", present=seats(people), why="moved")
 
 
 async def put(room, title, *, kind="ordinary", consensus="vote", **more):

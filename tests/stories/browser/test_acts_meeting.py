@@ -104,7 +104,7 @@ def before_it(day: str) -> tuple[Step, ...]:
             on=NOTICE,
             taps="meeting.apologies",
             fills={"people": ["My own"]},
-            sees=("Apologies sent",),
+            sees=("You’ve sent apologies",),
         ),
         Step(who=OPTICIAN, on=NOTICE, taps="away.open", fills={"cover": "No one"}, sees=("pologies",)),
     )

@@ -81,7 +81,7 @@ STANDING_IN = (
         at=MESSAGES,
         on=("Request sent to", "Cancel request"),
         taps="away.cancel",
-        sees=("Request cancelled",),
+        sees=("has ended.",),
     ),
     Step(who=OPTICIAN, types="/quorate away on leave", sends=True, sees=("Request sent to",)),
     Step(who=STAND_IN, at=MESSAGES, on=("Can you deputise",), taps="mandate.decline", sees=("You declined",)),

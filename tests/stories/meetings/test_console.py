@@ -367,8 +367,7 @@ async def test_a_cost_in_the_motion_is_asked_about_on_the_same_screen(workspace,
 
 
 async def test_without_a_quorum_an_item_moves_to_the_next_meeting(workspace, chair):
-    await chair.fill_in("meeting.attendance", present=["lead", "gp"])
-    shown = await chair.confirm_departures()
+    shown = await chair.fill_in("meeting.attendance", present=["lead", "gp"], why="arrived or left")
     assert "Not quorate: 2 present, 6 needed." in shown
     assert "You can discuss items but not decide them" in shown
     await chair.submit()
@@ -508,13 +507,23 @@ def test_one_persons_changes_are_applied_to_the_stored_notes(shown, typed, store
     assert merge_notes(shown, typed, stored) == merged
 
 
-@pytest.mark.parametrize(("answer", "attended"), [("Was there, then left", True), ("by mistake", False)])
-async def test_removing_someone_before_any_business_asks_whether_they_left(workspace, chair, answer, attended):
+@pytest.mark.parametrize("is_old_form", [False, True])
+@pytest.mark.parametrize("attended", [True, False])
+async def test_removing_someone_asks_once_whether_they_left(workspace, chair, attended, is_old_form):
     await workspace.move(to=f"{day(workspace, 10)}T14:06:00+00:00")
     await chair.press("meeting.attendance")
     ticked = [option["value"] for option in chair.field("present")["element"]["initial_options"]]
-    assert "Did they leave" in await chair.submit(present=[seat for seat in ticked if seat != "medicines"])
-    assert "Attendance saved" in await chair.submit(**{"departure.medicines": answer})
+    ticked.remove("medicines")
+    if is_old_form:
+        blocks = workspace.slack.stage.modals.top(chair.user).given["blocks"]
+        blocks[:] = [block for block in blocks if block["block_id"] != "why"]
+        assert "Did they leave" in await chair.submit(present=ticked)
+        answer = "then left" if attended else "by mistake"
+        assert "Attendance saved" in await chair.submit(**{"departure.medicines": answer})
+    else:
+        assert "Choose whether they left" in await chair.try_submit(present=ticked)
+        shown = await chair.submit(why="arrived or left" if attended else "was wrong")
+        assert ("Attendance saved" if attended else "Entry changed") in shown
     stays = (await read_store(workspace, lambda tx: load_attendance(tx, workspace.meeting))).stays
     assert [stay.until is not None for stay in stays if stay.seat == "medicines"] == [True] * attended
 

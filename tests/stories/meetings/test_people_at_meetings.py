@@ -33,7 +33,9 @@ async def test_only_what_was_changed_in_the_list_of_who_is_here_is_noted(workspa
         LEAD, {"present": ["lead", *THERE[1:], "third-sector"], "apologies": ["third-sector"]}
     )
     assert "Present or Apologies for Eluned Prosser, Third Sector" in outcome.errors["apologies"]
-    outcome = await workspace.slack.submit(LEAD, {"present": ["lead", *THERE[1:]], "apologies": ["third-sector"]})
+    outcome = await workspace.slack.submit(
+        LEAD, {"present": ["lead", *THERE[1:]], "apologies": ["third-sector"], "why": "moved"}
+    )
     assert outcome.errors == {}
     said = words(workspace.slack.view(LEAD))
     assert "7 present" in said  # the Lead, five who stayed, and the one who came while the form was open
@@ -45,6 +47,7 @@ async def test_someone_marked_present_by_mistake_is_not_recorded_as_leaving(work
     await workspace.slack.press_view(LEAD, "meeting.attendance")
     blocks = workspace.slack.stage.modals.top(LEAD).given["blocks"]
     apologies = next(block for block in blocks if block["block_id"] == "apologies")
+    blocks[:] = [block for block in blocks if block["block_id"] != "why"]
     blocks.append({**apologies, "block_id": "never_there"})  # A form from before the upgrade has this list.
     await workspace.slack.submit(LEAD, {"present": ["lead", *THERE[1:]], "never_there": list(THERE[:2])})
     assert "5 present" in words(workspace.slack.view(LEAD))

@@ -117,3 +117,15 @@ async def test_a_mistaken_answer_is_changed_where_it_was_entered(workspace, chai
     minutes = await chair.close_meeting(confirmed="yes")
     assert "RESOLVED (11 for, 1 against): to ratify" in minutes
     assert "corrected" not in minutes.lower()
+
+
+@pytest.mark.parametrize(
+    ("how", "result"), [("Ratified without a count", "Ratified"), ("Not reached", "Carried, subject")]
+)
+async def test_the_preview_of_a_changed_answer_says_whether_it_is_ratified(workspace, chair, how, result):
+    await chair.submit(ratification="Not ratified")
+    await workspace.move(seconds=1, settle=True)
+    await chair.press("correct.entry")
+    preview = await chair.submit(how=how)
+    assert f"If corrected: {result}" in preview
+    assert how in preview

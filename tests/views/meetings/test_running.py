@@ -34,7 +34,7 @@ def test_who_is_here_is_one_list_by_name_in_the_order_of_the_terms_with_those_no
     assert {one["value"] for one in here["element"]["initial_options"]} == {*THERE, "acting.medicines"}
     assert [one["value"] for one in away["element"]["initial_options"]] == ["third-sector"]
     assert "medicines" not in {one["value"] for one in away["element"]["options"]}  # that would send the deputy away
-    assert why["element"]["initial_option"]["text"]["text"] == "Someone arrived or left"
+    assert "initial_option" not in why["element"]
     assert [row["text"] for row in earlier["element"]["options"]] == [row["text"] for row in here["element"]["options"]]
     assert "initial_option" not in earlier["element"]
 

@@ -97,8 +97,7 @@ class Secretary(Console):
         before = self.taps
         await self.choose("present", [option["value"] for option in listed if name not in option["text"]["text"]])
         self.taps = before + 1
-        await self.submit()
-        await self.confirm_departures()
+        await self.submit(why="arrived or left")
 
     async def defer(self, title: str, **until: str) -> None:
         self.expect(title)
