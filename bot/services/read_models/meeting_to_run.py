@@ -31,7 +31,7 @@ class MeetingsToRun:
     meant: tuple[MeetingBrief, ...]
     """The meeting to open or, if there are several, those to choose from."""
     others: tuple[MeetingBrief, ...] = ()
-    """The other past meetings that the user could write up, latest first."""
+    """The other past meetings that the user could write up: those in progress, and then the latest first."""
 
 
 def find_meetings_to_run(tx: Transaction, query: MeetingsQuery) -> MeetingsToRun:
@@ -41,6 +41,8 @@ def find_meetings_to_run(tx: Transaction, query: MeetingsQuery) -> MeetingsToRun
     today = [meeting for meeting in unfinished if _is_current(tx, meeting)]
     running = [meeting for meeting in today if meeting.id == tx.sitting_now(meeting.body)]
     past = [meeting for meeting in reversed(unfinished) if meeting not in today]
+    # A meeting in progress comes first, because no other can start until it is closed.
+    past.sort(key=lambda meeting: meeting.id != tx.sitting_now(meeting.body))
     to_write_up = _load_briefs(tx, query, (meeting for meeting in past if _can_run(tx, meeting, query.act.person)))
     if current := _load_briefs(tx, query, running or today):
         return MeetingsToRun(meant=current, others=to_write_up)

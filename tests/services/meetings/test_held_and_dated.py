@@ -69,9 +69,10 @@ async def test_run_opens_todays_meeting_or_else_the_latest_that_is_not_written_u
     assert [brief.meeting.held_at for brief in meetings.others] == others
 
 
-async def test_an_unfinished_write_up_is_opened_with_its_date_until_it_is_closed(world):
+@pytest.mark.parametrize("now", [HELD + 2 * DAY, MEETING + 2 * DAY])
+async def test_an_unfinished_write_up_is_opened_with_its_date_until_it_is_closed(world, now):
     meeting = await gathered(world)
-    world.now = HELD + 2 * DAY
+    world.now = now
     (opened,) = (await world.ask(find_meetings_to_run, MeetingsQuery, SECRETARY)).meant
     console = await world.ask(read_console, MeetingQuery, SECRETARY, meeting=opened.meeting.id)
     assert "3 Dec" in str(render_console(console, words("en"))["blocks"][0])
