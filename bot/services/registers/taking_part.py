@@ -141,12 +141,20 @@ def _count_votes(
     barred = {(row.decision, row.seat) for row in tx.conflicts_of(asked.body.id) if row.ruling and row.ruling.recuses}
     proxied = {(row.decision, row.grantor) for row in tx.proxies_of(asked.body.id) if row.state is OfferState.ACCEPTED}
     answered = tx.answered_in(asked.body.id) | proxied
-    eligible = [
+    electors = [
         (decision, seat, who)
         for decision, seat, who in tx.electors_in(asked.body.id)
-        if who and decision in terms and seat in terms[decision].voters and (decision, seat) not in barred
+        if who and decision in terms and seat in terms[decision].voters
     ]
+    # Someone with two roles is one voter, whichever role holds their vote or their interest.
+    ruled_out = {(decision, who) for decision, seat, who in electors if (decision, seat) in barred}
+    voters = {(decision, who) for decision, seat, who in electors if (decision, seat) in answered}
+    eligible = {
+        (decision, last_seats.get(who, seat), who)
+        for decision, seat, who in electors
+        if (decision, who) not in ruled_out
+    }
     return (
-        Counter((last_seats.get(who, seat), who) for _, seat, who in eligible),
-        Counter((last_seats.get(who, seat), who) for decision, seat, who in eligible if (decision, seat) in answered),
+        Counter((seat, who) for _, seat, who in eligible),
+        Counter((seat, who) for decision, seat, who in eligible if (decision, who) in voters),
     )

@@ -4,6 +4,8 @@ import pytest
 
 from bot.services.agenda.appointment_motions import find_elected_office
 from bot.services.bodies.members import MembersQuery, members
+from bot.services.registers.asked import Asked
+from bot.services.registers.registers import Register, registers
 from bot.terms.reading import read_terms_data
 from bot.text import words
 from bot.views.bodies.handovers import asked, receipt
@@ -13,7 +15,7 @@ from tests.services.bodies.boards import ANN, BOB, agree, ask, elect, get_errors
 from tests.services.bodies.test_elections import day
 from tests.services.deciding import adopt
 from tests.services.past_meeting_world import read_minutes
-from tests.services.world import COLLEAGUE, FILL, OTHER, PEOPLE, SECRETARY, SIGNATORY
+from tests.services.world import COLLEAGUE, FILL, OTHER, PEOPLE, SEATS, SECRETARY, SIGNATORY
 from tests.services.write_up_world import audit, finish_meeting
 
 EACH_OFFICE = pytest.mark.parametrize(("office", "holder"), [("secretariat", SECRETARY), ("signatory", SIGNATORY)])
@@ -90,3 +92,18 @@ async def test_someone_with_two_roles_is_one_member_without_a_deputy(world):
     await elect(world, BOB, "seat:lead", outgoing="leaves")
     briefs = await world.ask(members, MembersQuery, SECRETARY, body=world.body)
     assert "11 members have no deputy" in str(render_members(briefs, words()).blocks)
+
+
+async def test_someone_with_two_roles_missed_no_vote_in_the_attendance_register(world):
+    def read_votes(tx):
+        body = tx.body(world.body)
+        lines = registers(tx, Asked(body=body, terms=tx.terms(body.terms), now=world.now), [Register.ATTENDANCE]).attendance
+        return {(line.asked, line.voted) for line in lines if line.person == ANN}
+
+    await adopt(world, read_terms_data("cluster"), seats={**PEOPLE, "gp": ANN}, fill=FILL)
+    decision = await world.opened()
+    await world.votes(decision, SEATS[:1])
+    await world.close(decision)
+    assert await world.look(read_votes) == {(1, 1)}
+    await elect(world, PEOPLE["nursing"], "seat:lead", outgoing="unanswered")
+    assert await world.look(read_votes) == {(1, 1)}
