@@ -112,6 +112,8 @@ def read_parent(tx: Transaction, given: Mapping[str, str], body: str = "") -> Ma
     """Validate the parent form, and return its values: `parent` (a body's ID), or else `name` and `email`."""
     chosen, name = given["parent"], clean_text(given["name"])
     email = email_typed(given["email"]) or clean_text(given["email"])
+    if not chosen and (name or email):  # These fields are labelled as the outside committee's.
+        chosen = OUTSIDE
     if chosen != OUTSIDE:
         if chosen in {option.id for option in possible_parents(tx, body)}:
             return {"parent": chosen, "name": "", "email": ""}

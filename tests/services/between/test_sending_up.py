@@ -170,6 +170,13 @@ async def test_a_body_outside_gets_it_by_hand(either):
     assert await either.parcels("report-came") == []
 
 
+async def test_typing_the_outside_committees_name_is_enough(world):
+    answer = await world.do(name_parent, NameParent, SECRETARY, body=world.body, parent="", name="Regional Board")
+    assert answer.name == "Regional Board"
+    answer = await world.do(name_parent, NameParent, SECRETARY, body=world.body, parent="", email="a@example.org")
+    assert set(answer.errors) == {"above_name"}
+
+
 async def test_it_is_refused_without_a_body_above_to_others_and_without_words(world):
     refused(await send(world), "no-parent")
     await above(world)
