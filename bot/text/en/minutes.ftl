@@ -17,6 +17,11 @@ minute-taken-in-part-two = One item was taken in Part II ({ $reason })
 minute-listed-for-part-two = One item was listed for Part II ({ $reason })
 minute-item-withheld = This item is left out of your copy.
 minute-no-actions = No actions were agreed in Part I, and none from Part I remain open.
+    .agreed = No actions were agreed.
+minute-set-aside-earlier = When this was first decided, { $count ->
+    [one] 1 vote was
+   *[other] { $count } votes were
+ } set aside.
 minute-no-spending = There were no spending decisions in Part I.
 minute-summary-none = No decisions were made in Part I.
 minute-summary-part-two = Part II:

@@ -82,7 +82,9 @@ def list_results(item: ItemBrief, brief: MeetingBrief, words: Words, *, in_full:
         sentences = [_add_amount(item.about, words), *_describe_rule_answers(item, item.terms, brief, words)]
         parts += _make_paragraph(sentences, words)
     elif item.about is not None:
-        lead_up = _describe_how_reached(item.reached, item.about, brief, words)
+        lead_up = [describe_no_vote(item.reached, item.about.plan_line, words)]
+        if item.reached.set_aside:  # Give no names, because the seats may have changed hands since that vote.
+            lead_up.append(words.say("minute-set-aside-earlier", count=len(item.reached.set_aside)))
         parts += _make_paragraph([*_explain_urgency(item.about, brief, words), *lead_up], words)
         parts += _describe_earlier_decision(item, item.about, brief, words)
     if item.answered is not None and _is_held_up(item, brief):

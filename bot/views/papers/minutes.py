@@ -295,8 +295,9 @@ def _list_decisions(items: list[tuple[int, ItemBrief]], brief: MeetingBrief, wor
 
 
 def _list_actions(brief: MeetingBrief, words: Words) -> list[Part]:
+    """Return Part I's actions. Never say that none at all is open, because an earlier confidential one may be."""
     return build_action_table(brief, words) or [
-        _make_sentence("minute-no-actions" if brief.part_two else "paper-actions-none", words)
+        _make_sentence("minute-no-actions" if brief.part_two else "minute-no-actions.agreed", words)
     ]
 
 

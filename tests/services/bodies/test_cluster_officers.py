@@ -97,7 +97,9 @@ async def test_someone_with_two_roles_is_one_member_without_a_deputy(world):
 async def test_someone_with_two_roles_missed_no_vote_in_the_attendance_register(world):
     def read_votes(tx):
         body = tx.body(world.body)
-        lines = registers(tx, Asked(body=body, terms=tx.terms(body.terms), now=world.now), [Register.ATTENDANCE]).attendance
+        lines = registers(
+            tx, Asked(body=body, terms=tx.terms(body.terms), now=world.now), [Register.ATTENDANCE]
+        ).attendance
         return {(line.asked, line.voted) for line in lines if line.person == ANN}
 
     await adopt(world, read_terms_data("cluster"), seats={**PEOPLE, "gp": ANN}, fill=FILL)

@@ -6,6 +6,7 @@ import pytest
 
 from bot.papers.kept import said_in
 from bot.rules.facts.record import Choice, Ruling
+from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
 from bot.services.conflicts.recording import RecordInterest, record_interest
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.registers.asked import Asked
@@ -106,6 +107,20 @@ async def test_votes_that_the_chair_set_aside_are_reported_everywhere(world, bar
     for table in await read_logs(world):
         assert f"Votes that were set aside are not in the figures: {barred} in cluster-2026-1." in table.said
         assert dict(table.codes)["set_aside_codes"] == (("interest",) * barred,)
+
+
+async def test_the_ratifying_meeting_is_not_minuted_as_setting_a_vote_aside(world):
+    meeting, decision = await called(world), await world.opened()
+    await world.votes(decision, SEATS[:10])
+    interest = {"decision": decision, "kind": "financial", "nature": NATURE}
+    declared = await world.do(declare_conflict, DeclareConflict, PEOPLE["dental"], **interest)
+    accepted(await world.do(rule_on_conflict, RuleOnConflict, LEAD, conflict=declared.conflict, ruling=Ruling.WITHDRAW))
+    await world.close(decision)
+    world.now = HELD
+    accepted(await world.do(begin, Begin, LEAD, meeting=meeting))
+    text = said_in(minutes(await look(world, meeting), SAY))
+    assert "When this was first decided, 1 vote was set aside." in text
+    assert "The vote of" not in text
 
 
 async def test_a_plain_vote_gives_only_its_count(world):

@@ -146,7 +146,7 @@ def test_a_meeting_that_was_cancelled_has_one_paragraph_and_why():
 def test_where_nothing_was_on_the_agenda_each_section_says_so():
     told = list(lines(minutes.minutes(dataclasses.replace(at.closed(), items=(), actions=()), EN)))
     for nothing in (
-        "There were no items on the agenda.", "No actions were agreed, and none remain open.",
+        "There were no items on the agenda.", "No actions were agreed.",
         "There were no spending decisions.", "To be confirmed.",
     ):  # fmt: skip
         assert nothing in told
