@@ -151,11 +151,14 @@ def _describe_item(brief: MeetingBrief, change: ItemChange | OrderChange, words:
 
 def _describe_attendance(brief: MeetingBrief, change: AttendanceChange, words: Words) -> str:
     who = name_person(brief, change.person)
-    if change.state not in ARRIVED:
-        return words.say(f"correct-was-{change.state}", who=who)
-    if change.state is PresenceState.ACTING:
+    # A deputy who has a seat of their own may still have been there in that role.
+    has_own_seat = change.person in brief.holders.values()
+    is_second_role = has_own_seat and brief.holders.get(change.seat) not in (None, change.person)
+    if change.state is PresenceState.ACTING or (is_second_role and change.state not in ARRIVED):
         member = holder_of(brief.terms, change.seat, words)
         who = words.say("correct-deputy-for", who=who, member=member, **body_words(brief.terms))
+    if change.state not in ARRIVED:
+        return words.say(f"correct-was-{change.state}", who=who)
     return words.say("correct-was-present", who=who, **_list_numbers(brief, change.missed, words))
 
 

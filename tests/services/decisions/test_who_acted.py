@@ -133,6 +133,15 @@ async def list_chairs(world, meeting):
     return {option["value"]: option["text"]["text"] for option in options}
 
 
+async def test_removing_a_deputy_who_is_also_a_member_names_the_role(world):
+    brief = await read_brief(world, await start_write_up(world))
+    gp, dentist = await name(world, PEOPLE["gp"]), await name(world, PEOPLE["dental"])
+    as_member = never_there("gp", PresenceState.EXPECTED)
+    as_deputy = replace(as_member, seat="dental")
+    assert describe_change(brief, as_member, ENGLISH) == [f"{gp} was never there."]
+    assert describe_change(brief, as_deputy, ENGLISH) == [f"{gp} (deputy for {dentist}) was never there."]
+
+
 async def test_a_correction_offers_the_people_who_were_there_as_chair(world):
     meeting, deputy = await seat_deputy(world, "dental")
     await finish_meeting(world, meeting)
