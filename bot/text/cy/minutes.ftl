@@ -102,6 +102,16 @@ minute-interest = Datganodd { $who } { $kind ->
     [none] { $number }.
    *[given] { $number } ({ $nature }).
 }
+minute-interest-earlier = Yn flaenorol, datganodd { $who } { $kind ->
+    [financial] fuddiant ariannol
+    [professional] fuddiant proffesiynol
+    [personal] fuddiant personol
+    [indirect] fuddiant anuniongyrchol
+   *[other] fuddiant
+} yn eitem { $details ->
+    [none] { $number }.
+   *[given] { $number } ({ $nature }).
+}
 minute-details-not-recorded = dim manylion wedi’u cofnodi
 minute-details-withheld = manylion wedi’u cadw’n ôl
 minute-asked-to-abstain = Gofynnodd { $by } am ymataliad ar eitem { $number } ({ $nature }). Aelod: { $who }.

@@ -110,6 +110,16 @@ minute-interest = { CAP($who) } declared { $kind ->
     [none] { $number }.
    *[given] { $number } ({ $nature }).
 }
+minute-interest-earlier = { CAP($who) } had previously declared { $kind ->
+    [financial] a financial interest
+    [professional] a professional interest
+    [personal] a personal interest
+    [indirect] an indirect interest
+   *[other] an interest
+} in item { $details ->
+    [none] { $number }.
+   *[given] { $number } ({ $nature }).
+}
 minute-details-not-recorded = no details recorded
 minute-details-withheld = details withheld
 minute-asked-to-abstain = { CAP($by) } asked { $who } to abstain on item { $number } ({ $nature }).

@@ -198,8 +198,16 @@ def _describe(number: int, entries: Sequence[Entry], item: ItemBrief, brief: Mee
     else:
         details = "none" if first.nature == NOT_DESCRIBED else "given"
         number_cited = brief.label(number).cited
-        opening = words.say("minute-interest", kind=first.kind, number=number_cited, details=details, **facts)
+        key = "minute-interest-earlier" if _was_declared_elsewhere(first, brief) else "minute-interest"
+        opening = words.say(key, kind=first.kind, number=number_cited, details=details, **facts)
     return " ".join([opening, *(_describe_ruling(entry, item, brief, words) for entry in entries)])
+
+
+def _was_declared_elsewhere(entry: Entry, brief: MeetingBrief) -> bool:
+    """Return whether an interest was carried over with its matter, for someone who was not at this meeting."""
+    if any(stay.person == entry.declared_by for stay in brief.attendance.stays):
+        return False
+    return all(other.id != get_interest_id(entry) for item in brief.items for other in item.interests)
 
 
 def _describe_ruling(entry: Entry, item: ItemBrief, brief: MeetingBrief, words: Words) -> str:
