@@ -52,11 +52,12 @@ _row = _decisions.c
 _in_bodies = (_row.team == bindparam("team"), among(_row.body), _row.is_removed.is_(None))
 _is_tabled = and_(_tabled.c.team == _row.team, _tabled.c.decision == _row.id)
 _titles = func.coalesce(_row.title_history, _row.title)
-_held_at = (
+_meeting_time = (
     select(_meetings.c.held_at)
-    .where(_is_tabled, _meetings.c.team == _tabled.c.team, _meetings.c.id == _tabled.c.meeting)
+    .where(_meetings.c.team == _tabled.c.team, _meetings.c.id == _tabled.c.meeting)
     .scalar_subquery()
 )
+_held_at = select(_meeting_time).where(_is_tabled).scalar_subquery()  # Without statistics, a join is planned badly.
 _dated_at = type_coerce(
     func.coalesce(case((_row.channel == "meeting", _held_at)), _row.closed_at, _row.opened_at), Instant()
 )

@@ -25,14 +25,21 @@ from storage.queries.row_mapper import RowMapper
 _MIN_CUT_LENGTH = 140
 _table, _electors, _counters = map(t.table_of, (t.Decisions, t.Electors, t.Counters))
 _tabled, _item = t.table_of(t.TabledDecisions).alias().c, t.table_of(t.AgendaItems).alias().c
-_ITEM_TITLES = (
+_titles_of_item = (
     select(_item.title + literal_column("'\n'", Text) + func.coalesce(_item.former_titles, literal_column("''", Text)))
-    .where(_tabled.team == _table.c.team, _tabled.decision == _table.c.id)
     .where(_item.team == _tabled.team, _item.id == _tabled.item)
+    .scalar_subquery()
+)
+_ITEM_TITLES = (
+    select(_titles_of_item)
+    .where(_tabled.team == _table.c.team, _tabled.decision == _table.c.id)
     .correlate(_table)
     .label("item_titles")
 )
-"""Every title that a motion's agenda item has had, one per line. It is null for any other decision."""
+"""Every title that a motion's agenda item has had, one per line. It is null for any other decision.
+
+It is not a join, because PostgreSQL would read every item for each decision until it had statistics on the tables.
+"""
 
 
 IS_ON_RECORD = _table.c.is_removed.is_(None)
