@@ -26,6 +26,7 @@ SETTINGS = {
     "lock_timeout": "2s",
     "idle_in_transaction_session_timeout": "15s",
     "default_transaction_isolation": "read committed",
+    "jit": "off",  # Compiling a search takes longer than running it, and is repeated every time.
 }
 """Applied with SET after connecting, because a pooler may silently ignore startup parameters."""
 APPLICATION_NAME = "quorate"

@@ -105,12 +105,12 @@ async def test_a_pooler_that_ignores_start_parameters_changes_no_setting(url):
     async with DatabaseProxy(url, forgets_options=True) as line:
         store = await _voting(line.url)
         seen = []
-        for name in ("synchronous_commit", "lock_timeout", "idle_in_transaction_session_timeout"):
+        for name in ("synchronous_commit", "lock_timeout", "idle_in_transaction_session_timeout", "jit"):
             show = f"SHOW {name}"
             await store.run(
                 lambda tx, do: seen.append(tx._link.driver.execute(do.what).fetchone()[0]), Do(act=act(), what=show)
             )
-        assert seen == ["on", "2s", "15s"]
+        assert seen == ["on", "2s", "15s", "off"]
         await store.stop()
 
 
