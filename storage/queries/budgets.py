@@ -135,7 +135,7 @@ class BudgetQueries(TransactionScope):
 
     def fundings(self, budget: str) -> tuple[Funding, ...]:
         """Return the funding of every decision that names this budget."""
-        return self._all(FUNDINGS, _SELECT_FUNDINGS, budget=budget)
+        return self._remember(FUNDINGS, self._all(FUNDINGS, _SELECT_FUNDINGS, budget=budget))
 
 
 def _apply_corrections(rows: tuple[Budget, ...]) -> tuple[Budget, ...]:

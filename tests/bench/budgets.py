@@ -12,12 +12,12 @@ from bot.app import tune_python
 from bot.rules.facts.record import Choice
 from bot.services.decisions.budgets import BudgetsQuery, budgets_shown
 from bot.text import words
-from bot.views.bodies.budgets import budgets
+from bot.views.bodies.budgets import MAX_USED, budgets
 from storage import tables as t
 from tests.services.bodies.test_budgets import enters
 from tests.services.decisions.test_spending import answer, begin_meeting, finish, ratifies, signs, start
 from tests.services.world import SEATS, SECRETARY, World
-from tests.services.years import _lifted, double_years
+from tests.services.years import _lifted, double_years, update_statistics
 
 DOUBLINGS = 6
 """Eight decisions become 512."""
@@ -40,7 +40,9 @@ async def _time_page(world: World) -> float:
     times = []
     for _ in range(12):
         began = perf_counter()
-        briefs = await world.ask(budgets_shown, BudgetsQuery, SECRETARY, body=world.body, only_recent=True)
+        briefs = await world.ask(
+            budgets_shown, BudgetsQuery, SECRETARY, body=world.body, only_recent=True, max_statuses=MAX_USED
+        )
         assert "Wound clinic" in budgets(briefs, words()).text
         times.append((perf_counter() - began) * 1000)
     return median(times[2:])
@@ -48,12 +50,11 @@ async def _time_page(world: World) -> float:
 
 async def _spread_over_years(world: World) -> None:
     """Add the nine earlier years' budgets, and give each a tenth of the copied decisions."""
+    update_statistics(world)
     periods = ({"begins": f"{year}-04-01", "ends": f"{year + 1}-03-31"} for year in range(2017, 2026))
     earlier = [(await enters(world, **period)).budget for period in periods]
     fundings = t.table_of(t.Fundings)
     with world.store._engine.database.begin() as connection:
-        if connection.dialect.name == "postgresql":
-            connection.exec_driver_sql("ANALYZE")
         restoring = list(_lifted(connection))
         decisions = connection.scalars(select(fundings.c.decision)).all()
         copies = sorted({decision.partition("+")[2] for decision in decisions})

@@ -35,7 +35,7 @@ from tests.databases import postgres_url, sqlite_url
 from tests.services.duties.test_years import busy
 from tests.services.meeting_world import HELD, attended, called, close, put
 from tests.services.world import PEOPLE, SEATS, SECRETARY, START, World
-from tests.services.years import double_bodies, double_years
+from tests.services.years import double_bodies, double_years, update_statistics
 
 YEARS = {"a year": 4, "ten years": 7}
 """How many times a body's history is doubled, giving 16 meetings and 64 decisions, or 128 and 512."""
@@ -111,6 +111,7 @@ async def _build_history(world: World, doubled: int) -> None:
     world.now += timedelta(days=1)
     await sweep(world.store)  # marks these decisions as settled
     double_years(world, doubled)
+    update_statistics(world)
     _backdate_meetings(world)
     world.now = START
     await busy(world)
@@ -123,8 +124,7 @@ async def _build_history(world: World, doubled: int) -> None:
         seats = t.table_of(t.Seats)
         ours = seats.c.body == world.body
         connection.execute(seats.update().where(ours, seats.c.person == PEOPLE["ahp"]).values(person=MEMBER))
-        if connection.dialect.name == "postgresql":
-            connection.exec_driver_sql("ANALYZE")  # autovacuum would have done this by now
+    update_statistics(world)
 
 
 def _backdate_meetings(world: World) -> None:

@@ -42,6 +42,19 @@ def double_years(world: World, times: int) -> None:
     _double(world, times, bodies=False)
 
 
+def update_statistics(world: World) -> None:
+    """Analyse the tables on PostgreSQL, as autovacuum would have done over the years."""
+    with world.store._engine.database.begin() as connection:
+        if connection.dialect.name == "postgresql":
+            _lift_timeout(connection)
+            connection.exec_driver_sql("ANALYZE")
+
+
+def _lift_timeout(connection: Connection) -> None:
+    connection.connection.driver_connection.patient = True
+    connection.detach()
+
+
 def _copy_rows(connection: Connection, suffix: str, *, bodies: bool) -> None:
     for table in METADATA.sorted_tables:
         happened = table.name in {"decisions", "meetings"} or {"decision", "meeting"} & set(table.c.keys())
@@ -68,8 +81,7 @@ def _double(world: World, times: int, *, bodies: bool) -> None:
 def _lifted(connection: Connection) -> Iterator[str]:
     """Disable the database's triggers, and yield the SQL statements needed to restore them."""
     if connection.dialect.name == "postgresql":
-        connection.connection.driver_connection.patient = True  # One copy can take longer than the usual timeout.
-        connection.detach()
+        _lift_timeout(connection)  # One copy can take longer than the usual timeout.
         connection.execute(text("SET LOCAL session_replication_role = replica"))
         return
     for name, statement in connection.execute(text("SELECT name, sql FROM sqlite_master WHERE type = 'trigger'")).all():

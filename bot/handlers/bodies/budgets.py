@@ -22,7 +22,8 @@ from bot.views.components.check_step import Check
 
 async def show(desk: HandlerContext, tap: Interaction) -> Answer:
     """Show the budgets privately, from `/quorate budgets` or the button below the register of decisions."""
-    briefs = await desk.read(budgets_shown, BudgetsQuery(act=tap.act, channel=tap.channel, only_recent=True))
+    query = BudgetsQuery(act=tap.act, channel=tap.channel, only_recent=True, max_statuses=views.MAX_USED)
+    briefs = await desk.read(budgets_shown, query)
     message = views.budgets(briefs, await desk.words(tap))
     if tap.name != "budgets":
         await desk.send_ephemeral(tap, message.text, message.blocks)
@@ -32,7 +33,7 @@ async def show(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
     """Open the form that adds a budget, or increases or reduces an existing one."""
-    (brief,) = await desk.read(budgets_shown, BudgetsQuery(act=tap.act, body=tap.value)) or (None,)
+    (brief,) = await desk.read(budgets_shown, BudgetsQuery(act=tap.act, body=tap.value, max_statuses=0)) or (None,)
     words = await desk.words(tap)
     render = views.changing if tap.name == "budget.change" else views.entering
     await desk.open_modal(tap, pages.not_found(words) if brief is None else render(brief, words))

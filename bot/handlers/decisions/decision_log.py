@@ -28,7 +28,9 @@ async def decisions(desk: HandlerContext, tap: Interaction) -> Answer:
     if log.body is not None:
         log = replace(log, search=replace(search, body=log.body.id))
         if not search.is_filtered:
-            query = BudgetsQuery(act=tap.act, channel=tap.channel, body=log.search.body, only_recent=True)
+            query = BudgetsQuery(
+                act=tap.act, channel=tap.channel, body=log.search.body, only_recent=True, max_statuses=0
+            )
             budgets = [budget for brief in await desk.read(budgets_shown, query) for budget in brief.budgets]
     message = log_search.render_message(log, budgets, await desk.words(tap))
     return build_ephemeral(message.text, message.blocks)

@@ -21,7 +21,7 @@ from bot.services.read_models.asking import OfferQuery, offered
 from bot.services.read_models.attendance import AttendanceQuery, attendance
 from bot.services.read_models.decision_log import Search
 from bot.views.bodies import matters as matter_views
-from bot.views.bodies.budgets import budgets
+from bot.views.bodies.budgets import MAX_USED, budgets
 from bot.views.bodies.written_terms import written_terms
 from bot.views.components import home_pages, pages
 from bot.views.duties import committees
@@ -97,7 +97,8 @@ async def _render_rules(desk: HandlerContext, tap: Interaction, body: Body) -> B
 
 
 async def _render_budgets(desk: HandlerContext, tap: Interaction, body: Body) -> Block:
-    briefs = await desk.read(budgets_shown, BudgetsQuery(act=tap.act, body=body.id, only_recent=True))
+    query = BudgetsQuery(act=tap.act, body=body.id, only_recent=True, max_statuses=MAX_USED)
+    briefs = await desk.read(budgets_shown, query)
     words = await desk.words(tap)
     return home_pages.page("budgets", budgets(briefs, words).blocks, words)
 

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.parsing.currencies import STERLING
+from bot.services.common.batch_reads import read_decisions
 from bot.services.common.currency import get_currency
 from bot.services.common.fields import TITLE_LIMIT, FieldErrors, check_words, clean_text, parse_amount, read_day
 from bot.services.common.looking import can_see_in_body
@@ -24,10 +25,11 @@ from storage.facts import Act, Budget
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
+    from collections.abc import Sequence
     from datetime import date
 
     from bot.rules.terms.parts import Terms
-    from storage.facts import Body
+    from storage.facts import Body, Decision
     from storage.transaction import Transaction
 
 SOURCE_LIMIT = 150
@@ -73,6 +75,8 @@ class BudgetsQuery:
     body: str = ""
     only_recent: bool = False
     """Leave out the budgets that ended over a year ago."""
+    max_statuses: int | None = None
+    """Read the status of only this many of each budget's latest decisions. The sums still count them all."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -95,32 +99,46 @@ def budgets_shown(tx: Transaction, query: BudgetsQuery) -> tuple[BudgetsBrief, .
     named = body_asked(tx, query.body, query.channel)
     person = query.act.person
     bodies = (named,) if named else bodies_of(tx, person)
+    tx.together("bodies", [body.id for body in bodies])
     return tuple(
-        _brief(tx, body, person, only_recent=query.only_recent)
-        for body in bodies
-        if can_see_in_body(tx, Shown.BUDGETS, body.id, person, query.channel)
+        _brief(tx, body, query) for body in bodies if can_see_in_body(tx, Shown.BUDGETS, body.id, person, query.channel)
     )
 
 
-def _brief(tx: Transaction, body: Body, person: str, *, only_recent: bool) -> BudgetsBrief:
+def _brief(tx: Transaction, body: Body, query: BudgetsQuery) -> BudgetsBrief:
+    person = query.act.person
     terms = tx.terms(body.terms)
     may_enter = check_role("budget", roles_in(tx, body.id, terms, person), terms) is None
-    budgets = budgets_now(tx, body, person, tx.now() - RECENT) if only_recent else budgets_of(tx, body, reader=person)
+    if query.only_recent:
+        budgets = budgets_now(tx, body, person, tx.now() - RECENT)
+    else:
+        budgets = budgets_of(tx, body, reader=person)
     return BudgetsBrief(
         has_older=len(budgets) < sum(entry.adds_to is None for entry in tx.budgets(body.id)),
         body=body,
         terms=terms,
-        budgets=tuple(_add_statuses(tx, budget) for budget in budgets),
+        budgets=_add_statuses(tx, budgets, query.max_statuses),
         may_enter=may_enter,
         unbudgeted=sum_unbudgeted(tx, budgets, reader=person),
         moves=describe_body_moves(tx, body.id, person) if budgets else (),
     )
 
 
-def _add_statuses(tx: Transaction, budget: BudgetBrief) -> BudgetBrief:
-    """A status is read from the stored decision, because the one in the brief has the amount that counts."""
-    in_force = (tx.decision(ident) for ident, state in budget.states.items() if state.is_in_force)
-    statuses = {decision.id: read_status(tx, decision) for decision in in_force if decision}
+def _add_statuses(tx: Transaction, budgets: Sequence[BudgetBrief], limit: int | None) -> tuple[BudgetBrief, ...]:
+    in_force = {brief.budget.id: _list_latest_in_force(tx, brief, limit) for brief in budgets}
+    read_decisions(tx, [decision for decisions in in_force.values() for decision in decisions])
+    return tuple(_read_statuses(tx, brief, in_force[brief.budget.id]) for brief in budgets)
+
+
+def _list_latest_in_force(tx: Transaction, budget: BudgetBrief, limit: int | None) -> list[Decision]:
+    """Return the stored decisions, because those in the brief have the amount that counts in place of their cost."""
+    latest = budget.used[::-1][:limit]
+    stored = (tx.decision(used.id) for used in latest if budget.states[used.id].is_in_force)
+    return [decision for decision in stored if decision]
+
+
+def _read_statuses(tx: Transaction, budget: BudgetBrief, in_force: Sequence[Decision]) -> BudgetBrief:
+    statuses = {decision.id: read_status(tx, decision) for decision in in_force}
     in_doubt = frozenset(ident for ident, status in statuses.items() if status.is_in_doubt)
     return replace(budget, statuses=statuses, in_doubt=in_doubt)
 
