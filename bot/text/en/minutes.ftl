@@ -188,7 +188,7 @@ minute-other-business = { $count ->
    *[other] Items { $numbers } were raised as other business.
 }
 minute-took-the-chair = { CAP($who) } took the chair for this item.
-minute-took-over = { CAP($who) } chaired this item and the rest of the meeting.
+minute-took-over = { CAP($who) } took the chair for the rest of the meeting.
 minute-shared-the-chair = { CAP($who) } each took the chair for part of this item.
 minute-attended-for-item = { CAP($names) } attended for this item.
 minute-views = { CAP($who) } sent these views on this item:

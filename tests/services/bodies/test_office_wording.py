@@ -25,7 +25,7 @@ async def test_the_minutes_say_once_that_a_new_chair_took_over(world):
     await finish_meeting(world, meeting)
     drafted = await read_minutes(world, meeting)
     assert "took the chair for this item" not in drafted
-    before, _ = drafted.split("chaired this item and the rest of the meeting")
+    before, _ = drafted.split("took the chair for the rest of the meeting")
     assert before.rfind("Bench") > before.rfind("Pond")
 
 

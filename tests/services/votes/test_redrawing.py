@@ -205,7 +205,7 @@ async def test_the_question_what_there_is_to_declare_is_over_with_the_meeting(wo
     world.now = HELD - timedelta(days=1)
     for one in ("lead", "development-manager"):
         await agree(world, meeting, one)
-    assert len(await delivered(world, "agenda")) == 13
+    assert len(await delivered(world, "agenda")) == 1 + 12 + 5  # The channel, the members and the standing attendees.
     world.now = HELD
     await world.do(begin, Begin, LEAD, meeting=meeting)
     await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True)
