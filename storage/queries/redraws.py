@@ -72,8 +72,10 @@ def _prepare_related() -> Prepared:
 
 
 _SELECT_RELATED = _prepare_related()
-_follows = text(f"kind NOT IN ({', '.join(map(repr, sorted(HISTORY)))})")
-_is_receipt = _o.kind == literal_column("'receipt'")
+_follows = text(" AND ".join(f"kind != {kind!r}" for kind in sorted(HISTORY)))
+"""This avoids NOT IN, for which SQLite builds a temporary table on every ballot."""
+_RECEIPT: Any = literal_column("'receipt'")
+_is_receipt = _o.kind == _RECEIPT
 _to_party = among(_o.to, "by_people")
 _OWN: Any = literal_column(str(Redraw.OWN.value))
 
@@ -110,17 +112,20 @@ _MARK_OWN = {
 }
 
 
-def _prepare_mark_changed_vote() -> Prepared:
+def _prepare_mark_changed_vote(is_recipient: Any) -> Prepared:
     """Leave out earlier receipts by the index alone, so that a ballot costs the same however many came before it."""
     numbers = select(_o.number).where(_o.team == _team).correlate(None)
+    theirs = numbers.where(_o.decision == bindparam("by_subject"), is_recipient, _follows)
     marked = union_all(
-        numbers.where(_o.decision == bindparam("by_subject"), _to_party, ~_is_receipt, _follows),
+        theirs.where(_o.kind < _RECEIPT),
+        theirs.where(_o.kind > _RECEIPT),
         numbers.where(_o.key == bindparam("by_receipt")),
     )
     return Prepared(update(TABLE).where(_o.number.in_(marked), IS_SENT_OR_WAITING).values(build_redraw_values(_OWN)))
 
 
-_MARK_CHANGED_VOTE = _prepare_mark_changed_vote()
+_MARK_CHANGED_VOTE = _prepare_mark_changed_vote(_to_party)
+_MARK_CHANGED_OWN_VOTE = _prepare_mark_changed_vote(_o.to == bindparam("by_voter"))
 
 
 def _prepare_mark_after_sending(*conditions: Any) -> Prepared:
@@ -190,9 +195,18 @@ def mark_own(link: DbConnection, team: str, changes: Changes, last_receipt: str 
     for name, subjects in (("decision", changes.decisions), ("meeting", changes.meetings)):
         for subject in sorted(subjects):
             if last_receipt and name == "decision":
-                _mark(link, _MARK_CHANGED_VOTE, team, changes, by_subject=subject, by_receipt=last_receipt)
+                _mark_changed_vote(link, team, changes, subject, last_receipt)
             else:
                 _mark(link, _MARK_OWN[name], team, changes, by_subject=subject)
+
+
+def _mark_changed_vote(link: DbConnection, team: str, changes: Changes, decision: str, receipt: str) -> None:
+    """Usually the vote concerns only the voter, and a statement without a list of people is quicker."""
+    if len(changes.people) == 1:
+        (voter,) = changes.people
+        _mark(link, _MARK_CHANGED_OWN_VOTE, team, changes, by_subject=decision, by_receipt=receipt, by_voter=voter)
+    else:
+        _mark(link, _MARK_CHANGED_VOTE, team, changes, by_subject=decision, by_receipt=receipt)
 
 
 def mark_linked(link: DbConnection, team: str, decision: str) -> None:

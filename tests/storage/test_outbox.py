@@ -241,10 +241,11 @@ async def test_a_persons_messages_about_a_subject_are_found_by_its_index(posting
     [
         (redraws._MARK_ALL, ("ix_outbox_decision", "ix_outbox_meeting", "(team=? AND key=?)", "(rowid=?)")),
         (redraws._MARK_CHANGED_VOTE, ("COVERING INDEX ix_outbox_decision", "(team=? AND key=?)", "(rowid=?)")),
+        (redraws._MARK_CHANGED_OWN_VOTE, ("to=? AND kind<?", "to=? AND kind>?", "(team=? AND key=?)")),
         (redraws._SELECT_RELATED, ("(team=? AND matter=?)", "(team=? AND meeting=?)")),
         (claiming._REDRAWS, ("ix_outbox_redraws",)),
     ],
-    ids=["marking", "a changed vote", "related subjects", "claiming"],
+    ids=["marking", "a changed vote", "one's own changed vote", "related subjects", "claiming"],
 )
 def test_sqlite_finds_the_messages_to_redraw_by_their_indexes(tmp_path, statement, steps):
     url = sqlite_url(tmp_path)
@@ -252,6 +253,27 @@ def test_sqlite_finds_the_messages_to_redraw_by_their_indexes(tmp_path, statemen
     plan = str(execute(url, f"EXPLAIN QUERY PLAN {text}"))
     assert all(step in plan for step in steps), plan
     assert not re.search(r"SCAN (?!json_each)|\(team=\?\)", plan), plan
+
+
+@pytest.mark.parametrize("people", [["U1"], ["U1", "U2"]], ids=["a member", "a deputy and their member"])
+async def test_a_changed_vote_marks_all_its_peoples_messages_but_history_and_older_receipts(posting, url, people):
+    decision = "D000000001"
+
+    def send(tx, _):
+        for person in ("U1", "U2", "U3"):
+            for kind in ("nudge", "receipt", "refusal", "vote-asked"):
+                tx.post(kind, body="B000000001", to=person, key=f"{kind}:{person}", decision=decision)
+        tx.post("receipt", body="B000000001", to="U1", key="last", decision=decision)
+
+    def change_vote(tx, _):
+        tx.log("B000000001", "slack:ballot:cast", {}, decision)
+        tx.limit_redraws(*people, last_receipt="last")
+
+    await posting.run(send, Do(act=act()))
+    await drain(posting)
+    await posting.run(change_vote, Do(act=act("U1")))
+    requests = {f"{kind}:{person}" for kind in ("nudge", "vote-asked") for person in people}
+    assert {key for (key,) in execute(url, "SELECT key FROM outbox WHERE state = 'pending'")} == {"last", *requests}
 
 
 async def test_a_new_message_goes_before_any_number_of_redraws(posting):
