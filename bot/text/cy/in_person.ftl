@@ -4,6 +4,8 @@ in-person-office = { $met ->
     [yes] Mae angen { $seats } yn bersonol ar gyfer cworwm, ac mae wedi cymryd rhan
    *[other] Mae angen { $seats } yn bersonol ar gyfer cworwm, ac nid yw wedi cymryd rhan
  }
+office-left = Mae angen { $seats } (neu { MEDDAL($alternate) }) yn bresennol ar gyfer cworwm{ $cited }.
+office-left-in-person = Mae angen { $seats } yn bresennol yn bersonol ar gyfer cworwm{ $cited }.
 in-person-only = { $sentence }. Nid yw dirprwyon na phrocsïau’n cyfrif ar gyfer hyn
 problem-in-person = dim ond yn `who` ar gyfer `count: present` y mae’n cael ei ganiatáu
 in-person = { $who } yn bersonol

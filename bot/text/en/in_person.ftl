@@ -4,6 +4,8 @@ in-person-office = { $met ->
     [yes] The quorum needs { $seats } in person, who has taken part
    *[other] The quorum needs { $seats } in person, who has not taken part
  }
+office-left = The quorum needs { $seats } or their { $alternate } to be present{ $cited }.
+office-left-in-person = The quorum needs { $seats } to be present in person{ $cited }.
 in-person-only = { $sentence }. Deputies and proxies do not count for this
 problem-in-person = is allowed only in the `who` of `count: present`
 in-person = { $who } in person

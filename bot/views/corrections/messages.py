@@ -111,7 +111,8 @@ def render_result(brief: DecisionBrief, data: Data, words: Words) -> Message:
         lines = [words.say("correct-was-not-put")]
     else:
         now = words.say("full-stop", sentence=name_status(brief.status, words))
-        ratified = words.say("corrected-ratified") if brief.ratification and outcome.result == "carried" else ""
+        is_announced = brief.ratification is not None and not brief.is_ratification_unannounced
+        ratified = words.say("corrected-ratified") if is_announced and outcome.result == "carried" else ""
         lines = [strong(now), ratified, *NextSteps(brief, outcome, words).list_lines(for_signatory=True)]
     if stage == "relied" and not is_held:
         lines.insert(0, words.say("corrected-relied-followed"))

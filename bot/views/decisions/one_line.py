@@ -13,7 +13,7 @@ if TYPE_CHECKING:
     from bot.services.read_models.items import PutBrief
 
 TITLE = 150
-_STOPPED_LATER = SUPERSEDED | {State.VETOED, State.DECLINED}
+_STOPPED_LATER = SUPERSEDED | {State.VETOED, State.DECLINED, State.WITHDRAWN}
 """These don't say how the meeting decided, because "Vetoed (by a vote)" would say that the meeting did it."""
 
 

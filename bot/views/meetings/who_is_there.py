@@ -5,10 +5,11 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.services.people.meeting_hours import was_observed
-from bot.text import Words, body_words, own, person, title_of
+from bot.text import Words, body_words, holder_of, own, person, title_of
 
 if TYPE_CHECKING:
     from bot.rules.decision.quorum import Quorum
+    from bot.rules.facts.findings import Finding
     from bot.services.read_models.meeting import MeetingBrief
     from storage.facts import Presence
 
@@ -103,8 +104,20 @@ def add_unmet_conditions(line: str, brief: MeetingBrief, quorum: Quorum, words: 
     """Follow a sentence about the quorum with each condition that is unmet, other than the head count."""
     for finding in quorum.findings:
         if finding.met is False and finding.code not in ("inquorate", "quorum-heads"):
-            line = words.say("pair", first=line, second=words.finding(finding, brief.terms))
+            line = words.say("pair", first=line, second=_describe_unmet(finding, brief, words))
     return line
+
+
+def _describe_unmet(finding: Finding, brief: MeetingBrief, words: Words) -> str:
+    """Describe an unmet condition, without saying that an officer who left early took no part."""
+    seats = finding.facts.get("seats")
+    if finding.code != "quorum-office" or not isinstance(seats, tuple) or words.cites_every_clause:
+        return words.finding(finding, brief.terms)
+    if not any(entry.state == "left" and entry.seat in seats for entry in brief.presences):
+        return words.finding(finding, brief.terms)
+    officers = words.listing((holder_of(brief.terms, seat, words) for seat in seats), of_choices=True)
+    key = "office-left-in-person" if finding.facts.get("in_person") else "office-left"
+    return words.say(key, seats=officers, cited=words.cited(finding.clause), **body_words(brief.terms))
 
 
 def counts_partners(quorum: Quorum) -> bool:

@@ -42,6 +42,15 @@ async def test_a_decision_keeps_its_own_quorum_though_some_have_left_since(world
     assert said.count("left at 2") == 3, "when each of them left"
 
 
+async def test_a_lead_who_left_early_is_not_said_to_have_taken_no_part(world):
+    meeting = await gathered(world)
+    await here(world, meeting, "lead", PresenceState.LEFT)
+    await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True, taken=True)
+    said = shown(minutes(await look(world, meeting, LEAD), SAY))
+    assert "or their deputy to be present (clause 3.1.1)." in said
+    assert "has not taken part" not in said
+
+
 async def test_what_the_casting_vote_carried_is_carried_in_the_minutes(world):
     meeting = await planning_group(world)
     decision = await tied(world, meeting)

@@ -13,6 +13,7 @@ from bot.services.record.disputes import Dispute
 from bot.services.record.how_reached import HowReached
 from bot.services.record.signatories import Naming
 from bot.text import words
+from bot.views.corrections.messages import render_result
 from bot.views.decisions.card import card
 from bot.views.decisions.one_line import put_line
 from bot.views.decisions.register import register
@@ -221,3 +222,14 @@ def test_a_confidential_motion_that_was_only_agreed_is_not_called_a_vote():
     put = dataclasses.replace(meetings.put(running=False), reached=HowReached(was_agreed=True, barred=("gp",)))
     assert "(agreed without a count)" in put_line(redact(put), SAY)
     assert redact(put).reached.barred == ()
+
+
+def test_a_withdrawn_motion_is_not_said_to_be_withdrawn_by_a_vote():
+    put = dataclasses.replace(meetings.put(), decision=meetings.decision("Clinic", state=DecisionState.WITHDRAWN))
+    assert put_line(put, SAY).endswith(": Withdrawn.")
+
+
+@pytest.mark.parametrize("is_announced", [True, False])
+def test_a_correction_reports_a_ratification_only_once_it_is_announced(is_announced):
+    brief = dataclasses.replace(b.closed(ratification=b.ratification()), is_ratification_unannounced=not is_announced)
+    assert ("The meeting ratified it." in render_result(brief, {"stage": "held"}, SAY).text) is is_announced
