@@ -77,6 +77,12 @@ def test_an_officers_weekly_list_chases_what_is_overdue_from_others():
     assert not {"⚠️", "·"} & set(message.text.split())
 
 
+def test_someone_elses_task_is_not_overdue_once_its_deadline_has_moved():
+    moved = line(due_on(DAY + timedelta(weeks=3)), yours=False)
+    assert "Overdue from others" not in read(digest(brief(line(ACTION), moved), SAY).blocks)
+    assert digest(brief(moved), SAY) is None
+
+
 def test_a_week_across_two_months_names_both():
     message = digest(brief(line(ACTION), day=date(2026, 11, 30), is_weekly=True), SAY)
     assert read(message.blocks)[0] == "Your week: 30 Nov to 4 Dec"

@@ -47,7 +47,7 @@ async def write_up(tmp_path):
             await screen.submit(member=DAN, kind="Personal", nature="Works there", ruling="Left the room")
             await screen.add_decision("Rooms", "That the clinic move upstairs.")
             await screen.submit(interests="none")
-            await screen.submit(how="agreed")
+            await screen.submit()
             yield cluster, screen
 
 

@@ -67,6 +67,11 @@ async def render_current(
     request = tap.act.request[:8]
     entered = replace(entered, nonce=entered.nonce or request, request=request, boxes=read_boxes(tap.view))
     position = resolve_position(console, position or find_position(tap))
+    stage = console.step.stage if console.step.item == position.item else None
+    if position.how and stage is Stage.MOTION:
+        preset = preset or {"how": position.how}
+    if stage not in (Stage.DECLARATIONS, Stage.RULING, Stage.CHAIR):
+        position = replace(position, how="")
     entered = replace(entered, position=position, values=preset or entered.values)
     is_agenda = position.mode is Mode.AGENDA and console.step.stage is not Stage.START
     return (render_write_up if is_agenda else render_console)(console, words, entered, done)

@@ -171,7 +171,8 @@ async def _put_at_once(desk: HandlerContext, tap: Interaction, item: str) -> Ans
     """Put the motion that was just entered, or show its step if the rules need more answers."""
     console, words = await desk.read(read_console, MeetingQuery(act=tap.act, meeting=tap.value)), await desk.words(tap)
     if console is None or (console.step.stage, console.step.item) != (Stage.MOTION, item):
-        return _update(await render_current(desk, tap))
+        position = replace(read_position(tap.view), item=item, how=tap.entered("next"))
+        return _update(await render_current(desk, tap, position=position))
     saved, result = get_item(console).item, None
     typed = (clean_text(tap.entered("text"), lines=True), clean_text(tap.entered("amount")))
     if typed != (saved.motion_text, saved.motion_cost or ""):  # Someone else has changed it since.

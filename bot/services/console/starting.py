@@ -16,6 +16,7 @@ from bot.services.meetings.beginning import Begin, Preside, begin, preside
 from bot.services.people.at_meeting import list_notified_seats, load_meeting
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.chair_order import rank_chairs
+from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.room import THERE
 from bot.services.record.roll import list_mandates
 from storage.facts import Act, Mandate, MandateKind, PresenceState
@@ -128,6 +129,8 @@ def start_meeting(tx: Transaction, command: StartMeeting) -> Noted | Refusal:
     excused = (entry for entry in expected if entry.key in command.apologies and not entry.is_deputy)
     seats |= {entry.key: PresenceState.APOLOGIES.value for entry in excused if entry not in arrived}
     present = tx.present_seats(command.meeting)
+    if not any(entry in arrived for entry in own):
+        seats = _mark_absent_secretary(tx, meeting, own) | seats
     arrived = [entry for entry in arrived if present.get(entry.seat) != entry.person]
     seats |= {entry.key: PresenceState.PRESENT.value for entry in arrived if not entry.is_deputy}
     results = [note_others(tx, NoteOthers(act=act, meeting=command.meeting, seats=seats))]
@@ -140,6 +143,18 @@ def start_meeting(tx: Transaction, command: StartMeeting) -> Noted | Refusal:
     if command.notes and (first := next(filter(is_listed, tx.items(command.meeting)), None)) is not None:
         save_notes(tx, SaveNotes(act=act, item=first.id, shown="", typed=command.notes))
     return next((result for result in results if isinstance(result, Refusal)), results[-1])
+
+
+def _mark_absent_secretary(tx: Transaction, meeting: MeetingFacts, own: Sequence[Expected]) -> dict[str, str]:
+    """Return the entry for a secretary who left their own name unticked. Without it, the minutes would list them."""
+    if tx.act.person not in tx.officers(meeting.body.id, SECRETARIAT):
+        return {}
+    apologies = load_attendance_list(tx, meeting.meeting.id, meeting.holders).apologies
+    return {
+        entry.key: PresenceState.APOLOGIES.value if entry.seat in apologies else PresenceState.EXPECTED.value
+        for entry in own
+        if entry.seat and not entry.is_deputy and entry.seat not in meeting.there
+    }
 
 
 def _list_differences(

@@ -169,14 +169,12 @@ def record_attendance(tx: Transaction, meeting: MeetingFacts) -> Minuted:
     attendance, secretaries = load_attendance(tx, meeting.meeting.id), _find_secretaries(tx, meeting)
     began, closed = meeting.sitting.began_at, meeting.sitting.closed_at
     entries = tx.comings(meeting.meeting.id)
-    recorders = [
-        entry.recorded_by
-        for entry in entries
-        if began and began <= entry.at <= (closed or entry.at) and entry.recorded_by not in ("", entry.person)
-    ]
+    during = [entry for entry in entries if began and began <= entry.at <= (closed or entry.at)]
+    recorders = [entry.recorded_by for entry in during if entry.recorded_by not in ("", entry.person)]
     came = [stay.person for stay in attendance.stays]
-    # A secretary who ran the meeting was there, although the attendance list has no line for them.
+    # A secretary who ran the meeting was there, unless they recorded otherwise. The list may have no line for them.
     listed = {*came, *(entry.person for entry in entries if entry.state in ARRIVED)}
+    listed |= {entry.person for entry in during if entry.recorded_by == entry.person}
     unlisted = [who for who in dict.fromkeys(recorders) if who in secretaries and who not in listed]
     stays = (*attendance.stays, *(Stay(seat="", person=who) for who in unlisted))
     apologies = {who: seat for who, seat in attendance.apologies.items() if who not in unlisted}

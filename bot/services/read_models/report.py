@@ -68,6 +68,8 @@ class ReportBrief:
     held: tuple[HeldBrief, ...] = ()
     next: Meeting | None = None
     names: Mapping[str, str] = field(default_factory=dict)
+    is_first: bool = False
+    """No report of its type came before it, so it covers the last quarter."""
 
 
 def reports(tx: Transaction, body: str) -> tuple[SentUp, ...]:
@@ -126,6 +128,7 @@ def report(tx: Transaction, asked: Asked, about: str) -> ReportBrief | None:
         to=to.name,
         until=until,
         since=since,
+        is_first=all(entry.at != since for entry in known),
         sent=sent,
         own=last,
         decided=decided,

@@ -169,6 +169,7 @@ decided-heads-chair = Cymerodd { $present } ran, gan gynnwys { Y($chair) }. Roed
 decided-votes = Pleidleisiau
 decided-secret = Roedd hon yn bleidlais gudd.
 decided-side = { $choice } ({ $count })
+    .members = { $choice } ({ $count } aelod)
 voter-deputy = { $who } ({ $alternate } ar ran { $seat })
 voter-unnamed-deputy = { $seat } ({ $alternate })
 voter-proxy = { $seat } (drwy brocsi)

@@ -182,6 +182,10 @@ decided-heads-chair = { $present } took part, including the { CAP($chair) }. { $
 decided-votes = Votes
 decided-secret = This was a secret ballot.
 decided-side = { $choice } ({ $count })
+    .members = { $count ->
+        [one] { $choice } (1 member)
+       *[other] { $choice } ({ $count } members)
+    }
 voter-deputy = { $who } ({ $alternate } for { $seat })
 voter-unnamed-deputy = { $seat } (through { A($alternate) })
 voter-proxy = { $seat } (by proxy)

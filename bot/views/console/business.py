@@ -92,7 +92,7 @@ def render_start(console: Console, entered: Entered, words: Words) -> Middle:
     brief, expected = console.meeting, console.expected
     ticked = list_ticked(entered) if entered.values else [entry.key for entry in expected if entry.is_recorded]
     blocks, row = [], [button("console.everyone", words.say("button-everybody"), brief.meeting.id)]
-    if "deputy" not in entered.values:
+    if brief.terms.alternates is not None and "deputy" not in entered.values:
         row.append(button("console.others", words.say("button-acting", **body_words(brief.terms)), brief.meeting.id))
     if brief.missed and not brief.was_reported:
         blocks.append(section(state_of(brief, words), words.say("meeting-missed-how")))

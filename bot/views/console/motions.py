@@ -15,14 +15,25 @@ from bot.services.decisions.amounts import is_not_stated, money_named
 from bot.services.decisions.decision_types import fit_type_to_cost, infer_type, is_type_decided_by_cost, is_type_settled
 from bot.services.meetings.covered_parts import COVERS
 from bot.services.meetings.running import is_split
+from bot.services.record.decision_status import State
 from bot.services.record.matter_links import FIELD_PREFIX
 from bot.services.record.rescissions import mentions_rescinding
-from bot.text import holder_of, strong
+from bot.text import holder_of, own, strong
 from bot.views.components import form
 from bot.views.components.blocks import Block, actions, button, section
 from bot.views.components.form import Field, question
 from bot.views.console.covered_parts import ask_covered
-from bot.views.console.parts import Entered, Middle, ask, get_item, get_motion, list_choices, name_person, render_quote
+from bot.views.console.parts import (
+    Entered,
+    Middle,
+    ask,
+    get_item,
+    get_motion,
+    list_choices,
+    name_person,
+    render_details,
+    render_quote,
+)
 from bot.views.console.position import Mode
 from bot.views.decisions import consulted, funding
 from bot.views.decisions.consensus import to_next_agenda
@@ -49,6 +60,7 @@ from bot.views.meetings.forms import (
 from bot.views.meetings.motions import ask_supporters, needs_supporters
 from bot.views.meetings.proxy_votes import ask_different_question
 from bot.views.meetings.show_of_hands import render_show_of_hands
+from storage.facts.stating import Said
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
@@ -143,7 +155,9 @@ def render_motion(console: Console, _entered: Entered, words: Words) -> Middle:
     has_sum = bool(cost) and not is_not_stated(cost)
     has_supporters = needs_supporters(brief) or "proposed_by" in values or _names_proposers(console)
     blocks += [*_ask_about_earlier(console, words), *(ask_supporters(brief, words) if has_supporters else ())]
-    blocks += funding.asked(item.budgets, words, values, optional=True, preset=item.preset_budget) if has_sum else []
+    if has_sum:
+        blocks += funding.asked(item.budgets, words, values, optional=True, preset=item.preset_budget)
+        blocks += render_details(_describe_unconfirmed_spending(console, words))
     blocks += [block for block in consulted.asked(terms, words) if not block["optional"]]
     blocks += [*ask_different_question(item, brief, words), *_render_warnings(console, words)]
     change = button("console.discuss", words.say("console-change-motion"), console.step.key)
@@ -160,6 +174,23 @@ def render_motion(console: Console, _entered: Entered, words: Words) -> Middle:
     if last is not None and Waiting.CASTING_VOTE in last.waiting_for:  # Its wording can't change while the tie waits.
         change = button("console.slack", words.say("console-back-to-tie"), console.step.key)
     return Middle(blocks=blocks, submit="console-continue", buttons=[change], menu=add)
+
+
+def _describe_unconfirmed_spending(console: Console, words: Words) -> Iterator[str]:
+    """Say what this meeting's public motions may yet take from each budget, once their results are known."""
+    waiting = [
+        (put.funding.budget, put.decision)
+        for item in console.meeting.items
+        for put in item.put
+        if put.funding is not None and put.decision.confidential is None
+        if put.status.state in (State.CONFIRMATION, State.MEMBER, State.RULING)
+    ]
+    for balance in get_item(console).budgets:
+        counted = {decision.id for decision in balance.used}
+        motions = (motion for budget, motion in waiting if budget == balance.budget.id and motion.id not in counted)
+        if pence := sum(motion.amount_pence or 0 for motion in motions):
+            name = own(balance.budget.name, funding.NAME)
+            yield words.say("budget-unconfirmed", budget=name, amount=words.money(pence))
 
 
 def _ask_about_earlier(console: Console, words: Words) -> list[Block]:
@@ -310,10 +341,17 @@ def render_vote(console: Console, _entered: Entered, words: Words) -> Middle:
     motion, terms, key = get_motion(console), console.meeting.terms, console.step.key
     awaited = [seat for seat in console.outstanding if seat not in console.not_awaited]
     unrecorded = [seat for seat in console.outstanding if seat in console.not_awaited]
+    statements = console.decision.statements if console.decision else ()
+    lacking = {entry.seat: entry.person for entry in statements if entry.kind is Said.LACKS_AUTHORITY}
     lead = section(
         strong(_describe_turnout(console, words)),
         _describe_count(console.counted, words) if console.counted else "",
-        _name_voters(console, "console-waiting-for", awaited, words),
+        _name_voters(console, "console-waiting-for", [seat for seat in awaited if seat not in lacking], words),
+        *(
+            words.say("statement-shared-lacks-authority", who=name_person(console, lacking[seat], words))
+            for seat in awaited
+            if seat in lacking
+        ),
         _name_voters(console, "console-no-vote", unrecorded, words),
     )
     blocks = [

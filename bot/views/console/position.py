@@ -22,11 +22,16 @@ class Position:
     mode: Mode = Mode.STEPS
     item: str = ""
     """The item that is open or, on a long agenda, any item on the page."""
+    how: str = ""
+    """How the reader said that the item's motion was decided, while another question comes before it."""
 
     def encode(self) -> str:
+        if self.how:
+            return f"{self.mode}:{self.item}:{self.how}"
         return f"{self.mode}:{self.item}" if self.mode else ""
 
     @classmethod
     def decode(cls, text: str) -> Position:
-        mode, _, item = text.partition(":")
-        return cls(Mode(mode), item) if mode in tuple(Mode) else cls()
+        mode, _, rest = text.partition(":")
+        item, _, how = rest.partition(":")
+        return cls(Mode(mode), item, how) if mode in tuple(Mode) else cls()

@@ -203,20 +203,22 @@ def describe_effects(brief: MeetingBrief, corrections: CorrectionSet, words: Wor
         if preview.later
         else "",
     ]
-    paragraphs = [_describe_effect(brief, effect, words) for effect in changed]
+    changes = (row.change for row in corrections.corrections)
+    texts = {change.decision: change.text for change in changes if isinstance(change, WordingChange)}
+    paragraphs = [_describe_effect(brief, effect, texts.get(effect.decision), words) for effect in changed]
     return [*paragraphs, [line for line in rest if line]] if any(rest) else paragraphs
 
 
-def _describe_effect(brief: MeetingBrief, effect: Effect, words: Words) -> list[str]:
+def _describe_effect(brief: MeetingBrief, effect: Effect, new_text: str | None, words: Words) -> list[str]:
     title = strong(name_decision(brief, effect.decision, words))
     if effect.is_secret:
         return [title, words.say("correct-secret")]
     is_to_ratify = _is_to_ratify(brief, effect.decision)
     was = _describe_standing(effect.before, words, is_to_ratify=is_to_ratify)
     now = _describe_standing(effect.after, words, is_to_ratify=is_to_ratify)
-    earlier = (
-        [words.say("correct-wording-was", text=own(effect.earlier_text, MAX_WORDS))] if effect.earlier_text else []
-    )
+    earlier = []
+    if effect.earlier_text and effect.earlier_text != new_text:
+        earlier.append(words.say("correct-wording-was", text=own(effect.earlier_text, MAX_WORDS)))
     if was == now:
         return [title, words.say("correct-same-result", result=now), *earlier]
     problem = effect.after.outcome.count_problem if effect.after.outcome else None

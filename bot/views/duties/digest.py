@@ -64,7 +64,8 @@ def _list_rows(brief: DigestBrief) -> tuple[list[DutyLine], Sequence[DutyLine]]:
     for line in lines:
         if line.mine:
             mine.setdefault((line.body.id, line.owed.ref if line.owed.name in VOTES else line.owed.key), line)
-    return list(mine.values()), merge_owners(line for line in lines if not line.mine)
+    # A deadline can move after its reminder is queued.
+    return list(mine.values()), merge_owners(line for line in lines if not line.mine and line.late)
 
 
 def _is_covered(line: DutyLine, lines: Sequence[DutyLine]) -> bool:

@@ -58,6 +58,8 @@ def attendance(call: NamedMeeting, words: Words) -> Block:
     apologies_field = Field(name=APOLOGIES, label=words.say("column-apologies"), optional=True)
     absent = [choice for choice in members if choice[0] not in acting]
     deputy = button("meeting.acting", words.say("button-acting", **body_words(call.brief.terms)), call.brief.meeting.id)
+    others = [deputy] if call.brief.terms.alternates is not None else []
+    others += invite(call.brief, words)
     everyone = [*_list_deputies(call, words), *members]
     lists = ((present_field, everyone, present), (apologies_field, absent, apologies))
     return form.sheet(
@@ -66,7 +68,7 @@ def attendance(call: NamedMeeting, words: Words) -> Block:
         [
             which(call.brief, words),
             rich(paragraph(words.say("attendance-intro"))),
-            *([actions("others", deputy, *invite(call.brief, words))] if members else []),
+            *([actions("others", *others)] if members and others else []),
             *(form.several(field, choices, entered=ticked) for field, choices, ticked in lists if choices),
             *_offer_correction(call, everyone, words),
         ],

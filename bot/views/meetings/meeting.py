@@ -71,8 +71,11 @@ def render_message(
     blocks = [header(headline), render_facts(subject, facts)]
     blocks += [rich(quote(quoted))] if quoted else []
     blocks += [render_buttons("meeting", buttons)] if buttons else []
-    text = [words.say("colon", label=headline, said=subject), *facts, quoted]
-    return message(text, blocks, rest=words.say("cut-agenda"))
+    if headline.endswith("?"):
+        lead = words.say("pair", first=headline, second=subject)
+    else:
+        lead = words.say("colon", label=headline, said=subject)
+    return message([lead, *facts, quoted], blocks, rest=words.say("cut-agenda"))
 
 
 def render_facts(title: str, facts: Sequence[str]) -> Block:

@@ -32,7 +32,7 @@ def report(found: ReportBrief, words: Words) -> Paper:
     parts += _build_section(
         "attention", [_quote_chair(found, last.attention if last else "", "attention", words)], words
     )
-    parts += _build_section("decided", _build_decisions(found, words), words)
+    parts += _build_decisions(found, words)
     concern = _quote_chair(found, last.concern if last else "", "concern", words)
     parts += _build_section("money", [*_build_budgets(found, words), concern], words)
     parts += _build_section("held", [_list_meetings(found, words), _describe_next(found, words)], words)
@@ -81,12 +81,14 @@ def _quote_chair(brief: ReportBrief, text: str | None, name: str, words: Words) 
 
 
 def _build_decisions(brief: ReportBrief, words: Words) -> list[Part]:
+    key = "report-paper-first" if brief.is_first else "report-paper-decided"
+    heading = Heading(level=1, runs=runs(words.say(key), words), section="decided")
     if not brief.decided:
-        return [Para(runs=runs(words.say("paper-short-none"), words))]
+        return [heading, Para(runs=runs(words.say("paper-short-none"), words))]
     heads = tuple(words.say(f"column-{name}") for name in ("reference", "decision", "amount", "result"))
     rows = tuple(_make_row(line, words) for line in brief.decided)
-    about = words.say("report-paper-decided.about")
-    return [Table(about=about, columns=heads, widths=(21, 42, 14, 23), rows=rows, figures=(2,))]
+    about = words.say(f"{key}.about")
+    return [heading, Table(about=about, columns=heads, widths=(21, 42, 14, 23), rows=rows, figures=(2,))]
 
 
 def _make_row(line: DecisionLine, words: Words) -> tuple[Runs, ...]:

@@ -238,10 +238,11 @@ def _render_votes(brief: DecisionBrief, outcome: Outcome, words: Words) -> Itera
             yield from _render_labelled(
                 words.say("decided-votes"), [describe_figures(brief, outcome, words), secret], words
             )
+    key = "decided-side.members" if brief.terms.ballots.unit == "organisation" else "decided-side"
     for choice in CHOICES:
         seats = [seat for seat in brief.seats if seat.voted == choice]
         names = _join_names([_name_voter(brief, seat, words) for seat in seats], words)
-        label = words.say("decided-side", choice=words.say(f"choice-{choice}"), count=len(seats))
+        label = words.say(key, choice=words.say(f"choice-{choice}"), count=len(seats))
         yield from _render_labelled(label, names, words)
 
 

@@ -20,6 +20,8 @@ from tests.services.duties.owing import owed
 from tests.services.duties.test_confirming import FILL as GROUP_FILL
 from tests.services.meeting_world import called, close, matters, put
 from tests.services.planning import CHAIR, PCPG
+from tests.services.registers.a_year import tree
+from tests.services.registers.written import lines
 from tests.services.world import CHANNEL, COLLEAGUE, PEOPLE, SECRETARY, START, refused, terms_data
 
 LEAD = PEOPLE["lead"]
@@ -60,6 +62,13 @@ async def held(world, meeting=""):
 async def over(world):
     await world.do(close_meeting, CloseMeeting, CHAIR, meeting=world.meeting, confirmed=False, log="")
     return [(one["to"], one["data"]["title"], one["data"]["became"]) for one in await world.parcels("report-answered")]
+
+
+async def test_only_a_later_report_refers_to_the_last_one(two):
+    assert "# Decisions in the last three months" in lines(await tree(two, "report"))
+    await send(two)
+    two.now += timedelta(days=1)
+    assert "# Decisions since the last report" in lines(await tree(two, "report"))
 
 
 async def test_a_report_settles_its_duty_reaches_the_secretary_and_stands_on_the_agenda(two):

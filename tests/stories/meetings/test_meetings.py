@@ -92,6 +92,7 @@ async def test_a_meeting_is_run_from_one_page_and_everybody_sees_the_panel(works
         await workspace.slack.press(user, CHANNEL, card["ts"], "vote.for")
     await workspace.slack.press("U0MEDICINES", CHANNEL, card["ts"], "vote.for")
     await workspace.told("U0MEDICINES", "Only members recorded as present can vote at the meeting")
+    await workspace.told("U0MEDICINES", "If someone is attending in your place, ask the secretary")
     await workspace.said("7 votes so far")
     await console(workspace).close_vote()
     await workspace.said("Carried")

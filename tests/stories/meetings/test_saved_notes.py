@@ -42,6 +42,21 @@ async def test_declarations_that_were_skipped_are_taken_before_a_motion_and_keep
     assert INTEREST in await console(workspace).close_meeting(confirmed="yes")
 
 
+async def test_the_way_of_deciding_is_kept_through_the_declarations_for_that_motion_only(workspace):
+    await begun(workspace)
+    screen = console(workspace, SECRETARY)
+    await screen.open()
+    await screen.go_to("Winter pressures")
+    await screen.submit(next="agreed", text="That more beds be opened.")
+    await screen.submit(interests="yes")
+    await screen.submit(member="Huw Bevan", ruling="Took part", item="Flu clinics", kind="personal", nature="A nurse.")
+    await screen.submit(interests="none")
+    assert "Carried" in await screen.submit()
+    await screen.discuss()
+    await screen.submit(text="That the rota be kept.")
+    assert "initial_option" not in screen.field("how")["element"]
+
+
 async def test_an_earlier_versions_button_and_form_lead_to_the_screen_at_their_item(workspace):
     await begun(workspace)
     screen = console(workspace, SECRETARY)

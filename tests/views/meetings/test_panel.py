@@ -15,6 +15,11 @@ from tests.views.meetings.meeting_briefs import SAY, THERE, brief, called, close
 from tests.views.reading import buttons, read
 
 
+def test_no_colon_follows_a_question_in_a_notification():
+    message = AT_MEETINGS["stand-down-asked"](dataclasses.replace(called(), reader=None), {}, SAY)
+    assert message.text.startswith("Do you agree to cancel this meeting? Rhydfelin Cluster")
+
+
 def test_the_panel_says_who_is_there_the_quorum_the_vote_and_the_agenda():
     said = read(AT_MEETINGS["meeting-panel"](brief(), {}, SAY).blocks)
     assert said[:4] == [
