@@ -303,7 +303,7 @@ button-acting = Ychwanegu { $alternate }
 acting-intro = Mae’r person hwn ({ $alternate }) yn pleidleisio ac yn cyfrif tuag at y cworwm.
 acting-seat = Aelod absennol
 acting-person = { CAP($alternate) }
-    .hint = Os nad yw’r aelod wedi enwi’r person hwn, bydd unrhyw ganlyniad sy’n dibynnu arno yn aros i’r aelod gadarnhau.
+    .hint = Os nad yw’r person hwn wedi derbyn cais yr aelod, bydd unrhyw ganlyniad sy’n dibynnu arno yn aros i’r aelod gadarnhau.
 acting-done = Wedi’i ychwanegu at y rhestr bresenoldeb. Os nad oedd yr aelod wedi enwi’r person hwn, mae cais i gadarnhau wedi mynd at yr aelod.
     .by-email = { acting-done } { $address }
 meeting-unconfirmed = Heb gadarnhad gan yr aelod: { $names }.
@@ -437,6 +437,7 @@ action-late = ⚠️ Yn hwyr:
 
 ## Close meeting
 
+closing-possible-ties = Os gallai un o’r pleidleisiau hyn fod yn gyfartal, mynnwch yr ateb sydd ei angen yn gyntaf. Mae cau’r cyfarfod yn dod â’r bleidlais fwrw i ben.
 closing-ties = Os byddwch yn cau’r cyfarfod nawr, daw’r bleidlais fwrw i ben ac ni chaiff y cynigion hyn eu derbyn:
 closing-started = Dechreuodd
 closing-ended = Daeth i ben

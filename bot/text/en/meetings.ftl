@@ -307,7 +307,7 @@ button-acting = Add { $alternate }
 acting-intro = The { $alternate } votes and counts towards the quorum.
 acting-seat = Absent member
 acting-person = { CAP($alternate) }
-    .hint = If the member hasn’t named this person, any result that depends on them waits for the member to confirm.
+    .hint = Unless this person accepted the member’s request, any result that depends on them waits for the member to confirm.
 acting-done = Added to the attendance list. If the member hadn’t named this person, they’ve been asked to confirm.
     .by-email = { acting-done } { $address }
 meeting-unconfirmed = Not yet confirmed by the member: { $names }.
@@ -438,6 +438,7 @@ action-late = ⚠️ Overdue:
 
 ## Close meeting
 
+closing-possible-ties = If any of these votes may be tied, get the answer that it awaits first. Closing the meeting ends the casting vote.
 closing-ties = If you close the meeting now, the casting vote lapses and these motions are not carried:
 closing-started = Started
 closing-ended = Ended

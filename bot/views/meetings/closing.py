@@ -84,9 +84,22 @@ def render_unrecorded_elections(brief: MeetingBrief, words: Words) -> list[Block
 
 
 def render_ties(brief: MeetingBrief, words: Words) -> list[Block]:
-    """Warn of the ties whose casting vote lapses when the meeting closes."""
-    ties = [put_line(put, words) for item in brief.items for put in item.put if _lapses_at_close(put)]
-    return [rich(paragraph(words.say("closing-ties"), bold=True), bullets(ties))] if ties else []
+    """Warn of the ties whose casting vote lapses when the meeting closes, and of votes that may yet be tied."""
+    motions = [put for item in brief.items for put in item.put]
+    blocks = []
+    if ties := [put_line(put, words) for put in motions if _lapses_at_close(put)]:
+        blocks.append(rich(paragraph(words.say("closing-ties"), bold=True), bullets(ties)))
+    waiting = [put_line(put, words) for put in motions if _may_become_tie(put)]
+    if waiting and brief.terms.tie.casting_vote:
+        blocks.append(rich(paragraph(words.say("closing-possible-ties"), bold=True), bullets(waiting)))
+    return blocks
+
+
+def _may_become_tie(put: PutBrief) -> bool:
+    """Return whether a vote's result awaits an answer. Its figures are not read, because they are not yet shown."""
+    if put.outcome is None or put.agreed or put.reached.was_agreed or put.status.state in SUPERSEDED:
+        return False
+    return not put.outcome.waiting_for.isdisjoint({Waiting.MEMBER, Waiting.RULING})
 
 
 def _lapses_at_close(put: PutBrief) -> bool:

@@ -19,6 +19,8 @@ from bot.services.meetings.alternate_confirmations import AnswerSending, answer_
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.beginning import Begin, Preside, begin, preside
 from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.text import words
+from bot.views.meetings.closing import closing
 from storage.facts import PresenceState
 from tests.services.alternates.test_acting_here import acts
 from tests.services.meeting_world import LEAD, SEVEN, attended, begun, close, gathered, here, look, put
@@ -172,6 +174,32 @@ async def test_nobody_breaks_a_tie_on_the_word_of_the_secretariat_alone(world, s
     (told,) = await announced(world)
     assert told["settled"] == [(await world.brief(decision)).ref]
     assert (await world.brief(decision)).outcome.result == result
+
+
+async def warns_of_possible_tie(world, meeting):
+    return "may be tied" in str(closing(await look(world, meeting), words("en")))
+
+
+async def test_closing_warns_that_a_tie_that_depends_on_an_alternate_would_lose_its_casting_vote(world):
+    meeting, seat = await planning_group(world), "chc-representative"
+    await world.do(note_others, NoteOthers, SECRETARY, meeting=meeting, seats={seat: "left"})
+    await acts(world, meeting, seat, by=SECRETARY)
+    decision = (await put(world, meeting, by=CHAIR)).decision
+    await world.vote(decision, COLLEAGUE)
+    await world.vote(decision, PCPG["cluster-lead"], Choice.AGAINST)
+    assert (await close(world, decision, CHAIR)).waiting_for == ("member",)
+    assert await warns_of_possible_tie(world, meeting)
+    (question,) = await world.parcels("alternate-noted")
+    await world.do(answer_sending, AnswerSending, PCPG[seat], sending=question["data"]["sending"], sent=True)
+    assert not await warns_of_possible_tie(world, meeting)
+    await world.do(give_casting_vote, GiveCastingVote, CHAIR, decision=decision, choice=Choice.FOR)
+    assert (await world.brief(decision)).outcome.result == "carried"
+
+
+async def test_closing_does_not_warn_of_a_tie_if_the_rules_give_no_casting_vote(world):
+    await voted(world)
+    (question,) = await world.parcels("alternate-noted")
+    assert not await warns_of_possible_tie(world, question["data"]["meeting"])
 
 
 async def test_the_question_waits_on_the_members_own_page_until_it_is_answered(world):
