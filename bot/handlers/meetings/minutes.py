@@ -31,7 +31,7 @@ from bot.services.minutes.witnessing import RecordWitnessed, WitnessRecord, witn
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.documents import document
 from bot.services.read_models.letters import build_copy_query
-from bot.services.read_models.meetings import MeetingsQuery, minutes_meant, named_meeting
+from bot.services.read_models.meetings import MeetingsQuery, list_minutes_to_copy, named_meeting
 from bot.text import words as get_words
 from bot.views.components import pages
 from bot.views.meetings import forms
@@ -130,8 +130,8 @@ async def ask_copies(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def ask_copies_now(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Open the form for sending copies of the last meeting's minutes (`/quorate copies`)."""
-    briefs = await desk.read(minutes_meant, MeetingsQuery(act=tap.act, channel=tap.channel))
+    """Open the form for sending copies of the minutes (`/quorate copies`)."""
+    briefs = await desk.read(list_minutes_to_copy, MeetingsQuery(act=tap.act, channel=tap.channel))
     if len(briefs) != 1:
         return await ask_which_meeting(desk, tap, briefs, "minutes.copy", "minutes-nothing")
     await _open_copies_form(desk, tap, briefs[0].meeting.id)

@@ -9,6 +9,7 @@ from zoneinfo import ZoneInfo
 from bot.services.common.cover import list_meeting_cover
 from bot.services.common.looking import list_visible_bodies
 from bot.services.common.visibility import Readers, Shown
+from bot.services.minutes.copies import copying_of
 from bot.services.people.at_meeting import list_notified_seats, load_meeting
 from bot.services.people.covered_business import list_covered_meetings
 from bot.services.people.current_meeting import is_in_progress
@@ -122,6 +123,24 @@ def minutes_meant(tx: Transaction, query: MeetingsQuery) -> tuple[MeetingBrief, 
         load_meeting(tx, row.id, lock=False) for row in sorted(closed, key=lambda row: row.held_at, reverse=True)
     )
     return tuple(brief_of_house(tx, facts, query.act.person, query.channel) for facts in meetings if facts is not None)
+
+
+def list_minutes_to_copy(tx: Transaction, query: MeetingsQuery) -> tuple[MeetingBrief, ...]:
+    """Like `minutes_meant`, but where copies await approval, prefer the last approved minutes if theirs are due."""
+    return tuple(_find_due_copies(tx, query, last) or last for last in minutes_meant(tx, query))
+
+
+def _find_due_copies(tx: Transaction, query: MeetingsQuery, last: MeetingBrief) -> MeetingBrief | None:
+    if last.around.copying is None or last.around.copying.due is not None:
+        return None
+    for meeting in reversed(tx.meetings(last.meeting.body)):
+        facts = load_meeting(tx, meeting.id, lock=False)
+        if facts is None or facts.sitting.minutes_approved_at is None:
+            continue
+        copies = copying_of(tx, facts)
+        is_due = copies is not None and bool(copies.missing)
+        return brief_of_house(tx, facts, query.act.person, query.channel) if is_due else None
+    return None
 
 
 def last_minutes(tx: Transaction, query: MeetingsQuery) -> MeetingBrief | None:

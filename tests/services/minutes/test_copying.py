@@ -11,7 +11,7 @@ from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.copies import CopyMinutes, ReleaseMinutes, copy_minutes, release_minutes
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
 from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.meetings import named_meeting
+from bot.services.read_models.meetings import MeetingsQuery, list_minutes_to_copy, named_meeting
 from storage.facts import MinutesState
 from tests.services.duties.owing import owed
 from tests.services.duties.test_confirming import FILL, SEATS
@@ -126,7 +126,8 @@ async def test_a_planning_groups_minutes_go_to_the_regional_board_once_they_are_
     """P7: to its Integrated Executive Group, which is outside Slack, within seven days of the approval."""
     outside = {"integrated-executive-group": (("Executive Group", "group@board.example"),)}
     terms = {"terms": terms_data("pcpg"), "fill": FILL, "seats": SEATS, "outside": outside, "attendees": {}}
-    met = (("ordinary", MET.isoformat()),)
+    next_met = MET.replace(year=2027, month=2, day=11)
+    met = (("ordinary", MET.isoformat()), ("ordinary", next_met.isoformat()))
     officers = {"secretariat": (SECRETARY,)}
     adopted = await world.adopt(key="pcpg", channel="C0PCPG", officers=officers, meetings=met, **terms)
     world.body = adopted.body
@@ -139,13 +140,22 @@ async def test_a_planning_groups_minutes_go_to_the_regional_board_once_they_are_
     refused(await copies(world, meeting, wanted.missing[0].key), "minutes-not-approved")
 
     def approved(tx, _):
-        at = MET.replace(year=2027, month=2, day=11)
-        tx.update_sitting(meeting, minutes=MinutesState.APPROVED, minutes_approved_at=at)
+        tx.update_sitting(meeting, minutes=MinutesState.APPROVED, minutes_approved_at=next_met)
 
+    async def find_meeting_to_copy():
+        (brief,) = await world.ask(list_minutes_to_copy, MeetingsQuery, SECRETARY, channel="C0PCPG")
+        return brief.meeting.id
+
+    later = (await world.look(lambda tx: tx.meetings(adopted.body)))[1].id
+    world.now = next_met
+    await world.do(begin, Begin, "U01", meeting=later)
+    await world.do(close_meeting, CloseMeeting, "U01", meeting=later)
     await world.do(approved, MeetingQuery, "U01", meeting=meeting, reader=None)
     world.now = MET.replace(year=2027, month=2, day=12)
     wanted = await copying(world, meeting)
     assert wanted.due.isoformat() == "2027-02-18"
+    assert await find_meeting_to_copy() == meeting
     assert (await owed(world))[f"minutes-copies:{meeting}"].owners == (SECRETARY,)
     assert (await copies(world, meeting, wanted.missing[0].key)).left == 0
     assert f"minutes-copies:{meeting}" not in await owed(world)
+    assert await find_meeting_to_copy() == later
