@@ -156,6 +156,7 @@ budgets-chart = Decided and remaining, by budget
     .about = Bar chart of the amounts decided and remaining.
 budgets-said = As at { $day }. Decided amounts include those awaiting signature.
 wordings-said = The other sheets name these motions after their agenda items. This is what each one said.
+decisions-not-put = Entered by mistake, and never put to a meeting: { $refs }.
 decisions-said = Newest first, including open and withdrawn proposals. { $days }.
 interests-said-members = All members, whether or not they have made a declaration. As at { $day }.
 interests-said-outside = Rulings on interests declared by members. As at { $day }.
@@ -172,6 +173,7 @@ log-withheld = { $count ->
     [one] These totals exclude 1 confidential decision.
    *[other] These totals exclude { $count } confidential decisions.
 }
+meetings-no-confirmation = The committee’s current rules do not require a meeting to confirm the log.
 meetings-said = Each decision is listed under the first meeting that made, ratified or noted it.
 terms-said = Use the hash to check that a rules file matches the agreed version.
 to-ratify-said = Longest overdue first. As at { $day }.

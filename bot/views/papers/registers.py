@@ -37,7 +37,7 @@ from bot.views.papers.books import (
     title_for_export,
 )
 from bot.views.papers.minute_results import describe_urgency
-from storage.facts import InError
+from storage.facts import DecisionState, InError
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -118,7 +118,7 @@ def _build_decisions(data: Registers, words: Words) -> Sheet:
         ),
         data.asked,
         words,
-        said=add_set_aside(words.say("decisions-said", days=days(data.asked, words)), lines, words),
+        said=_describe_decisions(data, words),
         notes=note_wordings((line.decision for line in lines), words),
         codes={
             "how_code": (*map(codes.classify_method, lines), *[None] * imported),
@@ -129,6 +129,15 @@ def _build_decisions(data: Registers, words: Words) -> Sheet:
             "set_aside_codes": (*map(codes.list_set_aside, lines), *[()] * imported),
         },
     )  # fmt: skip
+
+
+def _describe_decisions(data: Registers, words: Words) -> str:
+    """The cells' words are frozen, so the description says which withdrawn motions were never put."""
+    lines = data.decisions or ()
+    description = add_set_aside(words.say("decisions-said", days=days(data.asked, words)), lines, words)
+    withdrawn = (line.decision for line in lines if line.decision.state is DecisionState.WITHDRAWN)
+    refs = [motion.ref for motion in withdrawn if motion.correction is not None]
+    return f"{description} {words.say('decisions-not-put', refs=words.listing(refs))}" if refs else description
 
 
 def _make_decision_row(line: DecisionLine, data: Registers, words: Words) -> tuple[Value, ...]:
