@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from tests.stories.one_status import SECRETARY, with_story
 from tests.stories.test_one_status import PMG, PMG_CHAIR, start_meeting
+from tests.stories.workspace import shown
 from tests.stories.years import YEAR
 
 SPLIT = {"most": "For", "against": ["ccg-chief-finance-officer"]}
@@ -44,3 +45,21 @@ async def test_a_referral_outlasts_an_unrelated_motion_and_ends_in_a_compromise(
     for screen in (minutes, log, explanation):
         assert f"Not agreed, then replaced by pmg-{YEAR + 1}-2" in screen
         assert "dispute procedure" not in screen
+
+
+@with_story
+async def test_a_motion_that_its_own_meeting_replaced_is_not_said_to_be_referred(story):
+    chair = await start_meeting(story, "pmg", PMG_CHAIR, PMG)
+    await chair.go_to("Flu clinics")
+    await chair.put("That we fund ten clinics.", "hands", "60000")
+    await chair.submit(**SPLIT)
+    await chair.put("That we fund seven clinics.", "agreed", "45000", replaces="ten clinics")
+    await story.do(chair.close_meeting())
+    minutes = (await story.type(SECRETARY, "/quorate minutes", PMG)).text
+    assert "NOT AGREED (1 for, 1 against): That we fund ten clinics." in minutes
+    assert "A show of hands was taken. Not agreed, then replaced by" in minutes
+    explanation = (await story.type(SECRETARY, f"/quorate explain pmg-{YEAR}-1", PMG)).text
+    summary = next(shown(post) for post in story.slack.messages(PMG, SECRETARY) if "Meeting summary" in post["text"])
+    for screen in (minutes, explanation, summary):
+        assert "Not agreed" in screen
+        assert "referred" not in screen.lower(), screen

@@ -100,8 +100,10 @@ def is_referred(tx: Transaction, decision: Decision) -> bool:
 
 
 def find_compromise(tx: Transaction, decision: Decision, outcome: Outcome | None) -> str:
-    """Return the reference of the motion that replaced a last failed attempt at its own meeting, or ""."""
-    tabled = tx.tabled(decision.id) if outcome is not None and outcome.result is Result.DISPUTED else None
+    """Return the reference of the motion that replaced a failed attempt at its own meeting, or ""."""
+    if outcome is None or outcome.result not in (Result.REFERRED, Result.DISPUTED) or is_referred_to_parent(outcome):
+        return ""
+    tabled = tx.tabled(decision.id)
     if tabled is None:
         return ""
     own = {motion.decision for motion in tx.tabled_at(tabled.meeting)}

@@ -181,6 +181,10 @@ class NextSteps:
         if state is State.INVALID:
             unmet = next((finding for finding in self.outcome.findings if finding.met is False), None)
             return words.finding(unmet, brief.terms, marked=True) if unmet else words.say("next-incomplete")
+        return "" if brief.compromise else self._describe_what_follows()
+
+    def _describe_what_follows(self) -> str:
+        brief, words = self.brief, self.words
         key, meeting = f"next-if-{self.outcome.result}", brief.referred_to
         if self.outcome.result is Result.INQUORATE:
             meeting = brief.next_meeting

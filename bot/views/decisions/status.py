@@ -59,7 +59,7 @@ def name_status(status: DecisionStatus, words: Words) -> str:
 def _name_state(status: DecisionStatus, words: Words) -> str:
     if status.awaits_nomination:
         return words.say("nomination-status")
-    if status.state is State.DISPUTE_PROCEDURE and status.conditions.compromise:
+    if status.state in (State.REFERRED, State.DISPUTE_PROCEDURE) and status.conditions.compromise:
         return words.say("outcome-is-dispute-procedure.replaced", ref=status.conditions.compromise)
     key = _KEYS.get(status.state, f"outcome-is-{status.state}")
     return words.say(choose_variant(key, is_delegated=status.conditions.is_delegated))
@@ -81,7 +81,7 @@ def explain_status(status: DecisionStatus, words: Words, *, in_record: bool = Fa
     sentences = [words.say("full-stop", sentence=words.say("cost-not-stated"))] if status.lacks_cost else []
     if status.successor and status.state is State.DISPUTED:
         sentences.append(words.say("overtaken-by", ref=status.successor))
-    if status.state is State.REFERRED:
+    if status.state is State.REFERRED and not status.conditions.compromise:
         sentences.append(words.say("standing-referred"))
     if status.is_ratification_disputed:
         sentences.append(words.say("standing-ratification-disputed"))

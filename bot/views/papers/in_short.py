@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Container, Iterable
 
     from bot.papers.paper import Part, Runs
-    from bot.services.read_models.items import ItemBrief
+    from bot.services.read_models.items import ItemBrief, PutBrief
     from bot.services.read_models.meeting import MeetingBrief
     from bot.services.record.spending import SpendingStatus
     from bot.text import Words
@@ -122,9 +122,14 @@ def _abridge(titles: list[str], words: Words) -> list[str]:
     return [*titles[: MAX_TITLES - 1], words.say("paper-more", count=len(titles) - MAX_TITLES + 1)]
 
 
+def _choose_label(put: PutBrief) -> str:
+    label = _LABELS[put.status.state]
+    return "not-agreed" if label == "referred" and put.conditions.compromise else label
+
+
 def _list_entries(item: ItemBrief, words: Words, unanswered: Container[str]) -> list[Entry]:
     closed = (put for put in item.put if put.outcome is not None)
-    entries = [(_LABELS[put.status.state], _format_title(put.decision, words)) for put in closed]
+    entries = [(_choose_label(put), _format_title(put.decision, words)) for put in closed]
     subject = _format_title(item.about, words, is_declined=item.is_declined) if item.about else item_title(item, words)
     if item.answer is not None and item.about is not None:
         entries.append((classify_ratification(item, item.answer), subject))

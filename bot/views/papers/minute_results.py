@@ -185,6 +185,8 @@ def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[P
     is_disputed = minuted.status.state is State.DISPUTED
     is_unconfirmed = Waiting.CONFIRMATION in outcome.waiting_for or outcome.awaits_nomination
     result = "unconfirmed" if is_unconfirmed else _LABELS.get(outcome.result, "no-decision")
+    if result == "referred" and put.conditions.compromise:
+        result = "not-agreed"
     label = _make_result_label("disputed" if is_disputed else result, put, outcome, brief, words)
     details = [_add_amount(decision, words), _describe_method(minuted, outcome, put.terms or brief.terms, words)]
     details.append(words.say("minute-rescinds", ref=put.rescinds) if put.rescinds else "")
@@ -202,7 +204,7 @@ def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[P
         details += [words.finding(finding, brief.terms) for finding in needed]
     elif put.casting_refused_by and outcome.is_refused_entry:
         details.append(_describe_refused_tie(put, brief, words))
-    elif minuted.status.state not in _SAID_BY_LABEL:
+    elif minuted.status.state not in _SAID_BY_LABEL or put.conditions.compromise:
         details.append(describe_standing(minuted, words))
     if put.agreed and dispute is not None and dispute.denials:
         details.append(agreed_there(outcome, dispute, brief.terms, words))
