@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Result, Waiting
 from bot.services.agenda.coming import update_agendas
 from bot.services.common.messages import announce, notify, refresh_card, send_confidential_copies
+from bot.services.common.outside_copies import list_outside
 from bot.services.corrections.confirmers import list_confirmers, list_held
 from bot.services.corrections.options import list_attendance
 from bot.services.corrections.timeline import list_history
@@ -84,6 +85,8 @@ def tell_result(tx: Transaction, decision: Decision, stage: str, effect: Effect 
     announce(tx, RESULT, decision, data, about=about)
     could_spend = has_cost and not (decision.lacks_cost and (was is None or not was.pence))
     people = _list_spenders(tx, decision, stage, result) if terms.signature is not None and could_spend else set()
+    if stage == "corrected" and decision.confidential is None:  # An emailed summary can't be updated.
+        people.update(list_outside(tx, decision.body))
     for person in sorted(people - lift_stop_notices(tx, decision, data)):
         notify(tx, RESULT, decision, person, about, data=data)
     refresh(tx, decision)
