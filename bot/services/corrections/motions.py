@@ -23,6 +23,7 @@ from bot.services.record.named_votes import was_agreed_without_count
 from bot.services.record.objection_endings import CORRECTED
 from bot.services.record.proxy_doubts import list_awaited_on_motion
 from bot.services.record.rules_input import build_record, load_facts, serialize_record
+from bot.services.record.ties import is_waiting_tie
 from bot.services.record.unnamed_counts import store_count
 from bot.services.votes.show_of_hands import store_hand
 from storage.facts import DecisionState, OfferState, ProxyVote, StepKind
@@ -235,6 +236,8 @@ def _store_result(tx: Transaction, stored: Decision, facts: DecisionFacts, edits
     motion, record = facts.decision, build_record(facts, at_close=True)
     outcome = decide(tx.terms_on(motion), record, at=motion.closed_at)
     changes: dict[str, Any] = {"outcome": outcome, "correction": motion.correction, "agreed": motion.agreed}
+    if not (edits.is_slip or is_waiting_tie(outcome)):  # A later correction must not revive the casting vote.
+        changes["casting_until"] = None
     data = describe_result(facts, outcome)
     if not tx.is_rehearsal:  # A preview's log is discarded, and this is a fifth of its work.
         data |= {"record": tx.text(serialize_record(record))}

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.decision.missed import NO_LAPSES, Lapses
 from bot.rules.facts.record import (
+    FOURTH_EDITION,
     THIRD_EDITION,
     Capacity,
     CastingEnd,
@@ -193,10 +194,16 @@ class DecisionFacts:
 
     @property
     def casting_ended(self) -> CastingEnd | None:
-        """Why the tie ended without a casting vote, if it has. No one can give one after a correction."""
+        """Why the tie ended without a casting vote, if it has. A tie that a correction reveals gets none."""
         ends = (CASTING_ENDS[step.kind] for step in self.steps if step.kind in CASTING_ENDS)
-        is_open = not self.decision.is_corrected or self._has_standing_casting
+        is_open = not self.decision.is_corrected or self._has_standing_casting or self._has_casting_request
         return next(ends, None if is_open else CastingEnd.CORRECTED)
+
+    @property
+    def _has_casting_request(self) -> bool:
+        """Whether the casting vote was requested before any correction, and none has been given or recorded."""
+        is_answered = any(step.kind in (StepKind.CASTING, StepKind.CASTING_RECORDED) for step in self.steps)
+        return self.decision.edition > FOURTH_EDITION and self.decision.casting_until is not None and not is_answered
 
     @property
     def _has_standing_casting(self) -> bool:

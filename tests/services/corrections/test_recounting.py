@@ -217,6 +217,27 @@ async def test_a_revealed_tie_decides_nothing_and_goes_on_the_next_agenda(world,
     assert await audit(world, tmp_path) == ""
 
 
+@pytest.mark.parametrize(("is_given", "result"), [(True, "carried"), (False, "lost")])
+async def test_a_waiting_tie_keeps_its_casting_vote_until_the_meeting_closes(world, tmp_path, is_given, result):
+    meeting = await start_write_up(world, seats=TEN)
+    motion = await enter_motion(world, meeting, against=TEN[:5])
+    assert not await correct(world, meeting, never_there(TEN[4]), never_there(TEN[5]))
+    if is_given:
+        accepted(await world.do(give_casting_vote, GiveCastingVote, LEAD, decision=motion, choice=Choice.FOR))
+    await finish_meeting(world, meeting)
+    assert await get_result(world, motion) == (result,)
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_a_second_correction_does_not_revive_a_casting_vote(world):
+    meeting = await start_write_up(world, seats=TEN)
+    motion = await enter_motion(world, meeting, against=TEN[:5])
+    for choice in ("for", "against"):
+        assert await correct(world, meeting, voted(motion, **{TEN[4]: choice}))
+        accepted(await confirm(world, meeting))
+    assert await get_result(world, motion) == ("undetermined",)
+
+
 async def test_a_casting_vote_falls_with_a_wrong_chair_only_if_its_giver_agrees(world, tmp_path):
     meeting = await start_write_up(world, seats=TEN)
     motion = await enter_motion(world, meeting, against=TEN[:5])
