@@ -120,10 +120,10 @@ def item_line(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     """Describe an item with its status, guests, recusals and decided motions. Open votes are left out."""
     line = item_stands(one, brief, words)
     line = with_guests(line, one, brief, words)
-    if one.recused:
+    if one.recused and not one.is_withheld:
         seats = words.listing([holder_of(brief.terms, seat, words) for seat in one.recused])
         line = words.say("item-and", first=line, second=words.say("item-recused", seats=seats))
-    if chair := describe_chair(one, brief, words):
+    if not one.is_withheld and (chair := describe_chair(one, brief, words)):
         line = words.say("item-and", first=line, second=chair)
     if ended := [put_line(put, words) for put in one.put if not put.is_open]:
         line = words.say("item-and", first=line, second=" ".join(ended))

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-
 from tests.outside.phone import HUW
 from tests.stories.meetings.test_correcting import confirm, write_up
 from tests.stories.workspace import open_prepared_workspace, text_of

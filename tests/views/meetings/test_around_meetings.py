@@ -6,6 +6,7 @@ import dataclasses
 
 import pytest
 
+from bot.services.common.redaction import redact
 from bot.services.console.steps import Stage
 from bot.services.read_models.meetings import NamedMeeting
 from bot.slack_simulator.blocks.surfaces import check_message, check_view
@@ -13,6 +14,7 @@ from bot.text import words
 from bot.views.meetings import invitations as inviting
 from bot.views.meetings import moving
 from bot.views.meetings import pages as meeting_pages
+from bot.views.meetings.items import item_line
 from bot.views.messages import AT_MEETINGS
 from bot.views.minutes import copy_forms as copying
 from bot.views.minutes import drafted as minutes
@@ -145,6 +147,14 @@ def test_each_invitation_can_be_taken_back_where_guests_are_invited():
     taken = [one["value"] for one in buttons(page["blocks"]) if one["action_id"] == "meeting.take-back"]
     assert taken == ["N1"]
     assert "@U0OPTOMETRY, for: Winter pressures" in " ".join(read(page["blocks"]))
+
+
+def test_only_those_who_may_read_a_confidential_item_see_who_has_an_interest_in_it():
+    entry, _ = items_with_recusal("Pay review")
+    entry = dataclasses.replace(entry, item=dataclasses.replace(entry.item, confidential="Staffing"), chair="gp")
+    for detail in ("because of an interest", "In the chair"):
+        assert detail in item_line(entry, brief(), SAY)
+        assert detail not in item_line(redact(entry), brief(), SAY)
 
 
 def test_whoever_runs_the_meeting_sees_who_is_recused_and_what_absent_members_say():
