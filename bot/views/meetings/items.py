@@ -140,7 +140,7 @@ def describe_chair(item: ItemBrief, brief: MeetingBrief, words: Words) -> str:
 
 def with_guests(said: str, one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     """Append the names of an item's invited guests, if it has any, to the line `said`."""
-    if not one.invited:
+    if not one.invited or one.is_withheld:
         return said
     names = words.listing([who(brief, guest) for guest in one.invited])
     return words.say("item-and", first=said, second=words.say("item-invited", names=names))

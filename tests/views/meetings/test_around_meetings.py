@@ -149,10 +149,11 @@ def test_each_invitation_can_be_taken_back_where_guests_are_invited():
     assert "@U0OPTOMETRY, for: Winter pressures" in " ".join(read(page["blocks"]))
 
 
-def test_only_those_who_may_read_a_confidential_item_see_who_has_an_interest_in_it():
+def test_only_those_who_may_read_a_confidential_item_see_who_is_involved():
     entry, _ = items_with_recusal("Pay review")
     entry = dataclasses.replace(entry, item=dataclasses.replace(entry.item, confidential="Staffing"), chair="gp")
-    for detail in ("because of an interest", "In the chair"):
+    entry = dataclasses.replace(entry, invited=("U0WITNESS",))
+    for detail in ("because of an interest", "In the chair", "U0WITNESS"):
         assert detail in item_line(entry, brief(), SAY)
         assert detail not in item_line(redact(entry), brief(), SAY)
 
