@@ -23,7 +23,7 @@ from bot.services.record.named_votes import was_agreed_without_count
 from bot.services.record.objection_endings import CORRECTED
 from bot.services.record.proxy_doubts import list_awaited_on_motion
 from bot.services.record.rules_input import build_record, load_facts, serialize_record
-from bot.services.record.ties import is_waiting_tie
+from bot.services.record.ties import find_casting_voter, is_waiting_tie
 from bot.services.record.unnamed_counts import store_count
 from bot.services.votes.show_of_hands import store_hand
 from storage.facts import DecisionState, OfferState, ProxyVote, StepKind
@@ -33,6 +33,7 @@ if TYPE_CHECKING:
     from collections.abc import Collection
 
     from bot.services.corrections.business import Edits
+    from bot.services.people.presiding import Presider
     from bot.services.record.facts import DecisionFacts
     from bot.services.votes.show_of_hands import Hand
     from storage.facts import CastBallotFact, Decision
@@ -50,6 +51,8 @@ class Poll:
     able: frozenset[_Voter]
     hands: tuple[Hand, ...]
     listed: frozenset[_Voter]
+    casting_voter: Presider | None = None
+    """Who has the casting vote, if the stored result is a tie."""
 
 
 def take_poll(tx: Transaction, motion: Decision, correction: str, *, is_slip: bool = False) -> Poll:
@@ -62,6 +65,7 @@ def take_poll(tx: Transaction, motion: Decision, correction: str, *, is_slip: bo
         able=frozenset((voter.seat, voter.person) for voter in able),
         hands=hands,
         listed=frozenset((voter.seat, voter.person) for hand in hands for voter in hand.voters),
+        casting_voter=find_casting_voter(tx, facts) if is_waiting_tie(motion.outcome) else None,
     )
 
 
@@ -103,7 +107,8 @@ def recount_motion(tx: Transaction, stored: Decision, before: Poll, edits: Edits
     is_changed = is_changed or is_agreed is not was_agreed
     if is_changed:
         facts = _hold_as_if_new(tx, facts) if edits.is_slip else facts
-        _store_result(tx, stored, facts, edits)
+        has_same_voter = before.casting_voter is not None and before.casting_voter == find_casting_voter(tx, facts)
+        _store_result(tx, stored, facts, edits, has_same_voter=has_same_voter)
     was, now = _map_answers(before.facts), _map_answers(facts)
     revoted = frozenset(voter[1] for voter in was.keys() & now.keys() if was[voter] is not now[voter])
     recount = Recount(is_changed=is_changed, missing=missing, set_aside=frozenset(set_aside), revoted=revoted)
@@ -232,11 +237,14 @@ def _record_votes(tx: Transaction, before: Poll, after: Poll, edits: Edits) -> t
     return tuple(missing)
 
 
-def _store_result(tx: Transaction, stored: Decision, facts: DecisionFacts, edits: Edits) -> None:
+def _store_result(
+    tx: Transaction, stored: Decision, facts: DecisionFacts, edits: Edits, *, has_same_voter: bool
+) -> None:
     motion, record = facts.decision, build_record(facts, at_close=True)
     outcome = decide(tx.terms_on(motion), record, at=motion.closed_at)
     changes: dict[str, Any] = {"outcome": outcome, "correction": motion.correction, "agreed": motion.agreed}
-    if not (edits.is_slip or is_waiting_tie(outcome)):  # A later correction must not revive the casting vote.
+    is_still_waiting = has_same_voter and is_waiting_tie(outcome)
+    if not (edits.is_slip or is_still_waiting):  # A correction neither revives a casting vote nor passes it on.
         changes["casting_until"] = None
     data = describe_result(facts, outcome)
     if not tx.is_rehearsal:  # A preview's log is discarded, and this is a fifth of its work.
