@@ -12,8 +12,9 @@ from bot.rules.conduct.acting import may_send
 from bot.rules.days.local_times import day_of
 from bot.rules.decision.franchise import build_roll, build_sets
 from bot.rules.decision.quorum import evaluate_quorum
-from bot.rules.facts.record import Alternate, Channel, Record
+from bot.rules.facts.record import EDITION, FOURTH_EDITION, Alternate, Channel, Record
 from bot.rules.terms.by_class import as_for
+from bot.rules.terms.counting_seats import list_officer_seats, map_second_seats
 from bot.services.people.held_meetings import list_held
 from bot.services.people.moves import find_movers, rekey
 from bot.services.people.seats import seated_at
@@ -125,19 +126,36 @@ CAME = frozenset({PresenceState.PRESENT, PresenceState.ACTING, PresenceState.LEF
 
 
 def begun_for(
-    tx: Transaction, terms: Terms, meeting: str, holders: Holders, until: datetime | None = None
+    tx: Transaction,
+    terms: Terms,
+    meeting: str,
+    holders: Holders,
+    until: datetime | None = None,
+    *,
+    edition: int = EDITION,
 ) -> frozenset[str]:
     """Return the decision classes for which a smaller quorum is enough, as the meeting has had the full one."""
     classes = [
         name for name, kind in terms.classes.items() if terms.quorum_of(kind, Channel.MEETING).to_go_on is not None
     ]
-    return frozenset(name for name in classes if had_quorum(tx, terms, meeting, holders, of=name, until=until))
+    return frozenset(
+        name for name in classes if had_quorum(tx, terms, meeting, holders, of=name, until=until, edition=edition)
+    )
 
 
 def had_quorum(
-    tx: Transaction, terms: Terms, meeting: str, holders: Holders, *, of: str, until: datetime | None = None
+    tx: Transaction,
+    terms: Terms,
+    meeting: str,
+    holders: Holders,
+    *,
+    of: str,
+    until: datetime | None = None,
+    edition: int = EDITION,
 ) -> bool:
     """Return whether the meeting was quorate at any moment up to `until`, for the decision class `of`."""
+    seconds = map_second_seats(terms, holders, edition) if edition > FOURTH_EDITION else {}
+    officer_seats = list_officer_seats(terms, seconds)
     terms = as_for(terms, of)
     needs = terms.quorum_of(terms.decision_class(of), Channel.MEETING)
     came = {entry.seat for entry in tx.presences(meeting, until=until) if entry.state in CAME and entry.seat in holders}
@@ -147,15 +165,27 @@ def had_quorum(
         if entry.seat not in came or (until is not None and entry.at > until):
             continue
         there[entry.seat], people[entry.seat] = entry.state, entry.person
-        deputies = {people[seat] for seat, state in there.items() if state is PresenceState.ACTING}
+        sent = [seat for seat, state in there.items() if state is PresenceState.ACTING]
+        deputies = {people[seat] for seat in sent}
         members = (seat for seat, state in there.items() if state is PresenceState.PRESENT)
+        present = frozenset(seconds.get(seat, seat) for seat in members if people[seat] not in deputies)
+        doubled = _find_doubled(seconds, present, sent)
         record = Record(
             decision_class=of,
             channel=Channel.MEETING,
-            vacant=frozenset(seat for seat, person in holders.items() if person is None),
-            present=frozenset(seat for seat in members if people[seat] not in deputies),
-            alternates=tuple(Alternate(seat=seat) for seat, state in there.items() if state is PresenceState.ACTING),
+            vacant=doubled.union(seat for seat, person in holders.items() if person is None),
+            doubled=doubled,
+            officer_seats=officer_seats,
+            present=present,
+            alternates=tuple(Alternate(seat=seat) for seat in sent if seat not in doubled),
         )
         if evaluate_quorum(build_sets(terms, build_roll(terms, record)), needs, record.edition).met:
             return True
     return False
+
+
+def _find_doubled(seconds: Mapping[str, str], present: frozenset[str], sent: list[str]) -> frozenset[str]:
+    """Return the second seats that do not count. One does if its deputy is the only person there for its member."""
+    taken = present.union(sent)
+    counted = {seconds[seat]: seat for seat in sorted(sent, reverse=True) if seconds.get(seat, seat) not in taken}
+    return frozenset(seconds).difference(counted.values())

@@ -95,10 +95,11 @@ def room_of(tx: Transaction, decision: Decision, *, without: frozenset[str] = fr
     meeting = tx.meeting(tabled.meeting) if decision.closed_at is None else None
     sitting = tx.sitting(tabled.meeting)
     presiding = (corrected_chair or tabled.presiding) if hand_over is None else hand_over.seat
+    begun = begun_for(tx, terms, tabled.meeting, holders, decision.closed_at, edition=decision.edition)
     return Room(
         lacks_notice=sitting is not None and sitting.lacks_notice,
         has_dispersed=meeting is not None and dispersed(terms, meeting, tx.now()) is not None,
-        had_quorum=decision.judged_as in begun_for(tx, terms, tabled.meeting, holders, decision.closed_at),
+        had_quorum=decision.judged_as in begun,
         meeting=tabled.meeting,
         there={seat: row.person for seat, row in there.items()},
         agreed=is_agreed(tx, decision, tabled),

@@ -204,6 +204,7 @@ def cast_free_proxies(vote: MeetingVote, choices: Mapping[str, Choice], unused: 
 def apply_later_rulings(recorded: MeetingVote, current: MeetingVote) -> MeetingVote:
     """Return a recorded vote with the rulings it was waiting for, taken from the current roll. Nothing else changes."""
     alternates = {alternate.seat: alternate for alternate in current.alternates}
+    alternates |= {seat: Alternate(seat=seat, recused=True) for seat in current.doubled}  # Its member is ruled out.
     proxies = {proxy.grantor: proxy for proxy in current.proxies}
     return replace(
         recorded,

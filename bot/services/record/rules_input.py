@@ -42,7 +42,7 @@ from bot.services.record.facts import (
     is_casting_vote_disowned,
 )
 from bot.services.record.presence_denials import fallen
-from bot.services.record.second_votes import find_second_votes
+from bot.services.record.second_votes import find_second_votes, find_unruled_second_seats
 from storage.canonical import canonical
 from storage.facts import DecisionState, OfferState, Said, StepKind
 from storage.facts.around_meetings import Denies
@@ -393,7 +393,7 @@ def build_alternates(facts: DecisionFacts, seats: frozenset[str], *, until: date
         **{ballot.seat: ballot.cast_by for ballot in facts.ballots},
     }
     stopped = find_stopped_seats(facts, facts.conflicts)
-    possibly_stopped = find_stopped_seats(facts, facts.conflicts, Ruling.WITHDRAW)
+    possibly_stopped = find_stopped_seats(facts, facts.conflicts, Ruling.WITHDRAW) | find_unruled_second_seats(facts)
     alternates = []
     for seat in (*named, *sorted(seats - named.keys())):
         sending = sendings.get((seat, person_by_seat.get(seat, "")))

@@ -24,3 +24,12 @@ def find_second_votes(facts: DecisionFacts) -> frozenset[str]:
             surplus.add(seat)
         taken.add(members[seat])
     return frozenset(surplus)
+
+
+def find_unruled_second_seats(facts: DecisionFacts) -> frozenset[str]:
+    """Return the second seats whose deputy would stop counting after a ruling on their member's other seat."""
+    if not facts.doubled or facts.room is None or facts.decision.edition <= FOURTH_EDITION:
+        return frozenset()
+    members = {elector.seat: elector.person for elector in facts.electorate}
+    interested = {members.get(seat) for seat in facts.unruled.seats - facts.doubled}
+    return frozenset(seat for seat in facts.doubled if members[seat] in interested)

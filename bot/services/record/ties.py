@@ -132,7 +132,7 @@ def _is_ruled_out(tx: Transaction, facts: DecisionFacts, candidate: Presider) ->
         return True
     if is_deputy and is_unconfirmed_on(tx, facts.decision, candidate.person):
         return True
-    member = facts.holders.get(candidate.seat) if is_deputy else None
+    member = _map_all_holders(facts).get(candidate.seat) if is_deputy else None
     return any(
         interest.declared_by == candidate.person
         or (interest.declared_by == member and interest.ruling is not Ruling.SEND_ALTERNATE)
@@ -183,7 +183,7 @@ def has_new_interest(tx: Transaction, facts: DecisionFacts, person: str) -> bool
 def _list_answerable(facts: DecisionFacts, voter: Presider) -> set[str]:
     """Return the people whose interests can bar a casting vote: its holder and, for a deputy, their member."""
     is_deputy = facts.room is not None and voter.seat in facts.room.sent
-    return {voter.person, *filter(None, [facts.holders.get(voter.seat)] if is_deputy else [])}
+    return {voter.person, *filter(None, [_map_all_holders(facts).get(voter.seat)] if is_deputy else [])}
 
 
 def list_unruled_interests(facts: DecisionFacts, voter: Presider) -> tuple[Conflict, ...]:
@@ -207,8 +207,9 @@ def is_tie_in_doubt(tx: Transaction, facts: DecisionFacts) -> bool:
     for proxy in facts.proxies_in_force:
         voters |= {proxy.lodged_by} if proxy.instruction or proxy.grantor in facts.count_voters else set()
     voters |= {vote.cast_by for vote in facts.proxy_votes}
-    senders = {facts.holders.get(ballot.seat) for ballot in facts.ballots if ballot.capacity is Capacity.ALTERNATE}
-    senders |= {facts.holders.get(seat) for seat in facts.acting.intersection(facts.count_voters)}
+    holders = _map_all_holders(facts)
+    senders = {holders.get(ballot.seat) for ballot in facts.ballots if ballot.capacity is Capacity.ALTERNATE}
+    senders |= {holders.get(seat) for seat in facts.acting.intersection(facts.count_voters)}
     counted = {get_interest_id(conflict) for conflict in facts.conflicts}
     return any(
         interest.declared_by in voters

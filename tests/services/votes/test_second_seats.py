@@ -6,20 +6,24 @@ from copy import deepcopy
 
 import pytest
 
-from bot.rules.facts.record import EDITION, FOURTH_EDITION, Choice
+from bot.rules.facts.record import EDITION, FOURTH_EDITION, Choice, Ruling
 from bot.services.bodies.appointments import Appoint, appoint
+from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.read_models.explanation import VerifyQuery, verify
 from tests.services.alternates.naming import answer, lodge, name
 from tests.services.alternates.test_acting_here import acts
 from tests.services.alternates.test_alternate_confirmations import answers
-from tests.services.deciding import adopt
-from tests.services.meeting_world import LEAD, SEVEN, called, close, gathered, look, put
+from tests.services.conflicts.test_heading_interests import declare
+from tests.services.corrections.test_waiting_ties import cast as give_casting
+from tests.services.deciding import adopt, casting_terms
+from tests.services.meeting_world import LEAD, SEVEN, attended, called, close, gathered, look, matters, put
 from tests.services.meetings.proxy_world import start
+from tests.services.running.test_going_on import THREE, leave
 from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, FILL, PEOPLE, SECRETARY, Query, terms_data
-from tests.services.write_up_world import audit, enter_motion
+from tests.services.world import COLLEAGUE, FILL, PEOPLE, SECRETARY, Query, refused, terms_data
+from tests.services.write_up_world import audit, enter_motion, get_result
 
 BOTH, OTHERS = SEVEN[0], SEVEN[1:6]
 MEMBER = PEOPLE[BOTH]
@@ -32,6 +36,15 @@ async def meet_with_deputy(world, *, has_proxy=False):
         await answer(world, await lodge(world, to="lead", by=BOTH, instruction=Choice.FOR), "lead")
     meeting = await gathered(world, OTHERS)
     accepted(await acts(world, meeting, "medicines", by=SECRETARY))
+    return meeting
+
+
+async def meet_with_bare_quorum(world):
+    terms, fill = casting_terms()
+    await adopt(world, terms, fill=fill, seats={**PEOPLE, "medicines": MEMBER})
+    meeting = await gathered(world, OTHERS[:4])
+    accepted(await acts(world, meeting, "medicines", by=SECRETARY))
+    await answers(world, BOTH, sent=True)
     return meeting
 
 
@@ -122,4 +135,69 @@ async def test_that_chairs_meeting_can_ratify(world, tmp_path):
     assert (await look(world, meeting)).quorum.met
     accepted(await world.do(ratify, Ratify, LEAD, decision=decision, ratified=True, declared="Asked at the start"))
     assert (await world.brief(decision)).ratification.ratified
+    assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize(("ruling", "result"), [(Ruling.TAKE_PART, "carried"), (Ruling.WITHDRAW, "inquorate")])
+async def test_a_members_unruled_interest_puts_their_deputy_in_doubt(world, tmp_path, ruling, result):
+    meeting = await meet_with_bare_quorum(world)
+    decision = accepted(await put(world, meeting)).decision
+    await world.votes(decision, ("lead", *OTHERS[:4], COLLEAGUE))
+    await declare(world, (await matters(world, meeting))[0].id, MEMBER)
+    accepted(await close(world, decision))
+    assert await get_result(world, decision) == ("undetermined", "ruling")
+    (conflict,) = await world.look(lambda tx: tx.conflicts(decision))
+    accepted(await world.do(rule_on_conflict, RuleOnConflict, LEAD, conflict=conflict.id, ruling=ruling))
+    assert (await get_result(world, decision))[0] == result
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_a_members_later_interest_puts_a_tie_with_their_deputys_vote_in_doubt(world):
+    meeting = await meet_with_bare_quorum(world)
+    motion = await enter_motion(world, meeting, against=OTHERS[:3])
+    await declare(world, (await matters(world, meeting))[0].id, MEMBER)
+    refused(await give_casting(world, motion), "tie-in-doubt")
+
+
+@pytest.mark.parametrize(("others", "is_met"), [(3, False), (4, True)])
+async def test_a_member_and_their_deputy_count_once_towards_the_first_quorum(world, others, is_met):
+    terms = deepcopy(terms_data())
+    terms["quorum"]["to_go_on"] = THREE
+    await adopt(world, terms, fill=FILL, seats={**PEOPLE, "medicines": MEMBER})
+    meeting = await gathered(world, OTHERS[:others])
+    accepted(await acts(world, meeting, "medicines", by=SECRETARY))
+    await answers(world, BOTH, sent=True)
+    accepted(await world.do(note_others, NoteOthers, SECRETARY, meeting=meeting, seats={BOTH: "present"}))
+    await leave(world, meeting, OTHERS[:1])
+    assert (await look(world, meeting)).quorum.met is is_met
+
+
+async def test_a_chair_whose_vote_is_in_another_role_makes_the_first_quorum(world):
+    terms = deepcopy(terms_data())
+    terms["quorum"]["to_go_on"] = THREE
+    next(seat for seat in terms["seats"] if seat["id"] == "lead")["votes"] = False
+    await adopt(world, terms, fill=FILL, seats=PEOPLE | {"medicines": LEAD})
+    meeting = await gathered(world)
+    await leave(world, meeting, SEVEN[2:])
+    assert (await look(world, meeting)).quorum.met
+
+
+@pytest.mark.parametrize("ruling", [Ruling.TAKE_PART, Ruling.WITHDRAW])
+async def test_a_ratification_that_needs_that_deputy_follows_the_ruling_on_their_member(world, tmp_path, ruling):
+    terms, fill = casting_terms()
+    await adopt(world, terms, fill=fill, seats={**PEOPLE, "medicines": MEMBER}, meetings=())
+    meeting = await called(world, kind="ordinary")
+    decision = await world.opened(decision_class="ordinary", amount="")
+    await world.votes(decision, (*SEVEN, "lead"))
+    await world.do(declare_conflict, DeclareConflict, MEMBER, decision=decision, kind="personal", nature="Kin")
+    await world.close(decision)
+    await start(world, meeting, 1)
+    await attended(world, meeting, OTHERS[:4])
+    accepted(await acts(world, meeting, "medicines", by=SECRETARY))
+    await answers(world, BOTH, sent=True)
+    accepted(await world.do(ratify, Ratify, LEAD, decision=decision, ratified=True, declared="Asked at the start"))
+    assert (await world.brief(decision)).ratification is None
+    (conflict,) = await world.look(lambda tx: tx.conflicts(decision))
+    accepted(await world.do(rule_on_conflict, RuleOnConflict, LEAD, conflict=conflict.id, ruling=ruling))
+    assert ((await world.brief(decision)).ratification is None) is (ruling is Ruling.WITHDRAW)
     assert await audit(world, tmp_path) == ""
