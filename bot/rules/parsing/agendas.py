@@ -34,6 +34,11 @@ _NUMBER = re.compile(
     )(?:(?:\ ?[-–:])?\ (?P<title>.+)|(?<=[.)])(?P<joined>[A-Z][a-z].*))?""",
     re.VERBOSE | re.ASCII,
 )
+_PART_TWO = re.compile(
+    r"^\W*((part|rhan) (ii|2|two|dau|b)|confidential|exempt)\b|\b[cg]yfrinachol\b|(closed|private) session"
+    r"|\b(exclu|g?wahardd).* (public|cyhoedd)\b|\bpublic .*excluded",
+    re.IGNORECASE,
+)
 _UNITS = ("", "I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX")
 ROMAN = tuple("X" * tens + units for tens in range(4) for units in _UNITS)[1:]
 
@@ -292,6 +297,11 @@ def can_mean_day(title: str, day: date) -> bool:
         years = {number for number in numbers if len(str(number)) == len(str(day.year))}
         return not years or day.year in years
     return numbers <= {day.day, day.month, day.year, day.year % 100} and months <= {day.month}
+
+
+def may_start_part_two(line: AgendaLine) -> bool:
+    """Return whether a line looks like the start of confidential business. That only ever prompts a question."""
+    return _PART_TWO.search(line.title) is not None
 
 
 def is_whole_agenda(lines: Sequence[AgendaLine]) -> bool:

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
 from bot.rules.parsing.agendas import SUB_ITEM, Standing, bullet_indented_lines, separate_cells
+from bot.services.agenda.confidences import set_confidentiality
 from bot.services.agenda.items import enter_item, is_automatic, is_in_notice
 from bot.services.agenda.line_matching import Match, is_about_decision, list_headings, match_lines, normalise_title
 from bot.services.agenda.order import arrange_lines, gather_parts, is_listed, store_order
@@ -18,7 +19,7 @@ from bot.services.common.fields import ITEM_TITLE_LIMIT, check_words, clean_text
 from storage.facts import ItemKind, ItemState, StandingItem
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Mapping, Sequence
 
     from bot.rules.parsing.agendas import AgendaLine
     from bot.services.people.meeting_facts import MeetingFacts
@@ -57,8 +58,13 @@ def enter_lines(
     *,
     late: bool = False,
     matches: Sequence[Match] | None = None,
+    reasons: Mapping[int, str] | None = None,
 ) -> list[AgendaItem]:
-    """Return the items that were added. A line in `matches`, by default the suggested ones, places its item instead."""
+    """Return the items that were added. A line in `matches`, by default the suggested ones, places its item instead.
+
+    `reasons` says why each line that goes in Part II does, by its index.
+    """
+    reasons = reasons or {}
     if not lines:
         return []
     items = tx.items(meeting.meeting.id)
@@ -80,7 +86,7 @@ def enter_lines(
             in_order.append(_place_item(tx, meeting, line, placed[at], sets_numbers=sets_numbers))
         else:
             fields = {"title": line.title, "label": line.label or None, "late": late, "is_placed": False}
-            added.append(add_linked_item(tx, meeting, tx.now(), links[at], **fields))
+            added.append(add_linked_item(tx, meeting, tx.now(), links[at], confidential=reasons.get(at), **fields))
             in_order.append(added[-1])
     pasted = [item.id for item in in_order]
     if is_revised:
@@ -91,8 +97,17 @@ def enter_lines(
         part_one = [item.id for item in moving if is_listed(item) and item.confidential is None]
         arrange_lines(tx, meeting.meeting.id, part_one)
     store_pasted_headings(tx, meeting.meeting.id, pasted)
+    # After the headings are stored, so that an item does not take along a part that the paste has moved elsewhere.
+    for at in sorted(placed.keys() & reasons.keys()):
+        if (current := tx.item(pasted[at])) and can_move_to_part_two(current):
+            set_confidentiality(tx, meeting, current, reasons[at])
     _order_part_two(tx, meeting.meeting.id, pasted)
     return added
+
+
+def can_move_to_part_two(item: AgendaItem) -> bool:
+    """The declarations never move, because they hold the interests in all the public business."""
+    return item.confidential is None and item.kind is not ItemKind.DECLARATIONS
 
 
 def _order_part_two(tx: Transaction, meeting: str, pasted: Sequence[str]) -> None:

@@ -13,14 +13,16 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
-from bot.rules.parsing.agendas import is_whole_agenda
+from bot.rules.parsing.agendas import is_whole_agenda, may_start_part_two
 from bot.services.agenda.leftovers import take_off
 from bot.services.agenda.line_matching import Match, list_headings, match_lines, normalise_title
-from bot.services.agenda.pasted import check_lines, enter_lines
+from bot.services.agenda.pasted import can_move_to_part_two, check_lines, enter_lines
 from bot.services.agenda.revised_matching import Revision
 from bot.services.agenda.sub_items import can_put_under, find_named_heading, must_keep_heading
-from bot.services.common.fields import FieldErrors, wrong_fields
+from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
+from bot.services.common.permissions import check_role
 from bot.services.meetings.agenda_renaming import check_title, find_title_links, rename
+from bot.services.people.at_meeting import roles_at
 from bot.services.people.proxy_instructions import list_voted_items
 from bot.services.people.proxy_items import list_with_headings
 from bot.services.people.recusals import list_declared_at
@@ -38,6 +40,9 @@ KEEP = "keep"
 LEAVE_OFF = "off"
 ROW_PREFIX = "line."
 """A row's key follows this in the name of its field."""
+PART_TWO = "part_two"
+PART_TWO_REASON = "part_two_reason"
+PUBLIC = "public"
 UNCHECKED = "agenda-unchecked"
 MAX_ROWS = 190
 """The answers to this many rows fit in a button's value. It is well above the longest agenda that can be pasted."""
@@ -53,6 +58,9 @@ class LineAnswers:
     """A line's key, `KEEP` or `LEAVE_OFF`, by the row's key."""
     is_from_draft: bool = False
     """Business that has arrived since they were given needs no answer, unless it may be one of the lines."""
+    part_two: str | None = None
+    """The key of the first confidential line, or `PUBLIC`. It is None if the form did not ask."""
+    part_two_reason: str = ""
 
     def encode(self) -> str:
         return " ".join((self.version, *(f"{row}={answer}" for row, answer in self.chosen.items())))
@@ -92,6 +100,10 @@ class AgendaCheck:
         if len(self.lines) == 1:
             return any(row.preset != KEEP for row in self.rows)
         return bool(self.lines)
+
+    def asks_about_part_two(self, answers: LineAnswers) -> bool:
+        """Once asked, the question stays, so that deleting the line "Part II" does not publish what was under it."""
+        return answers.part_two is not None or any(map(may_start_part_two, self.lines.values()))
 
     def get_answer(self, row: Row, answers: LineAnswers) -> str:
         """Return the answer to a row, or "" if it has none that is still offered."""
@@ -172,16 +184,38 @@ def _make_keys(texts: Iterable[str]) -> list[str]:
 
 def check_answers(tx: Transaction, check: AgendaCheck, answers: LineAnswers | None, name: str) -> FieldErrors | None:
     """Return why the lines in the field `name` can't be entered yet. `answers` is None if no one can be asked."""
-    if answers is not None and check.is_needed:
+    if answers is not None and (check.is_needed or (check.lines and answers.part_two is not None)):
         unchecked = FieldErrors(errors={name: Finding(code=UNCHECKED, met=False, reading="entry")})
-        if answers.version != check.version:
+        if answers.version != check.version or answers.part_two not in (None, PUBLIC, *check.lines):
             return unchecked
+        if (errors := _check_part_two(tx, check, answers)) is not None:
+            return errors
         if (errors := _check_rows(tx, check, answers)) is not None:
             return errors
         if not all(check.get_answer(row, answers) for row in check.rows):
             return unchecked
     placed = sum(match.line is not None for match in _list_matches(tx, check, answers))
     return wrong_fields({name: check_lines(list(check.lines.values()), tx.items(check.meeting.meeting.id), placed)})
+
+
+def _check_part_two(tx: Transaction, check: AgendaCheck, answers: LineAnswers) -> FieldErrors | None:
+    """Part II needs a reason, and moving someone else's item there needs the usual permission."""
+    reason = clean_text(answers.part_two_reason)
+    error = check_words(reason, name="reason", limit=REASON_LIMIT, required=answers.part_two in check.lines)
+    errors = {PART_TWO_REASON: error}
+    reasons = _map_reasons(check, answers)
+    items = (match.item for match in _list_matches(tx, check, answers) if match.item and match.line in reasons)
+    if any(can_move_to_part_two(item) and item.proposed_by != tx.act.person for item in items):
+        errors[PART_TWO] = check_role("confidence", roles_at(tx, check.meeting, tx.act.person), check.meeting.terms)
+    return wrong_fields(errors)
+
+
+def _map_reasons(check: AgendaCheck, answers: LineAnswers | None) -> dict[int, str]:
+    """Return the reason for each line that goes in Part II, by its index."""
+    if answers is None or answers.part_two is None or answers.part_two not in check.lines:
+        return {}
+    start = list(check.lines).index(answers.part_two)
+    return dict.fromkeys(range(start, len(check.lines)), clean_text(answers.part_two_reason))
 
 
 def _check_rows(tx: Transaction, check: AgendaCheck, answers: LineAnswers) -> FieldErrors | None:
@@ -270,7 +304,7 @@ def apply_answers(tx: Transaction, check: AgendaCheck, answers: LineAnswers | No
         if match.line is not None and (item := _find_renamed(match, lines[match.line])):
             title = lines[match.line].title
             renamed.append((item, title, find_title_links(tx, item, title, {}, can_ask=False)))
-    added = enter_lines(tx, check.meeting, lines, late=late, matches=matches)
+    added = enter_lines(tx, check.meeting, lines, late=late, matches=matches, reasons=_map_reasons(check, answers))
     waiting = [
         rename(tx, check.meeting, tx.item(item.id) or item, title, links, can_wait=late)
         for item, title, links in renamed

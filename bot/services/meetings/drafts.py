@@ -13,7 +13,7 @@ from bot.services.agenda.pasted import clean_agenda
 from bot.services.common.fields import TITLE_LIMIT, FieldErrors, clean_text
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
-from bot.services.meetings.agenda_check import LineAnswers
+from bot.services.meetings.agenda_check import PART_TWO, PART_TWO_REASON, PUBLIC, LineAnswers
 from bot.services.meetings.calling import (
     CallMeeting,
     MeetingCalled,
@@ -62,9 +62,13 @@ def draft_meeting(tx: Transaction, command: DraftMeeting) -> MeetingAsked | Fiel
         "starts_at": start.instant.isoformat(),
         "zone": terms.time_zone,
     }
-    if command.line_answers is not None:
-        form["line_answers"] = command.line_answers.encode()
-    store_request(tx, body, beginning(next(iter(matters_of(matters)), body.name), TITLE_LIMIT), form)
+    title = next(iter(matters_of(matters)), body.name)
+    if (answers := command.line_answers) is not None:
+        form["line_answers"] = answers.encode()
+        if answers.part_two not in (None, PUBLIC):
+            form |= {PART_TWO: answers.part_two, PART_TWO_REASON: clean_text(answers.part_two_reason)}
+            title = body.name  # The first line may be confidential.
+    store_request(tx, body, beginning(title, TITLE_LIMIT), form)
     return MeetingAsked(petition="")
 
 
@@ -77,7 +81,12 @@ def get_drafted_answers(request: Proposal) -> LineAnswers | None:
     """Return the secretary's answers to the check of the agenda, or None if the draft was made without a form."""
     if "line_answers" not in (request.form or {}):
         return None
-    return replace(LineAnswers.decode(request.get_answer("line_answers")), is_from_draft=True)
+    return replace(
+        LineAnswers.decode(request.get_answer("line_answers")),
+        is_from_draft=True,
+        part_two=request.get_answer(PART_TWO) or None,
+        part_two_reason=request.get_answer(PART_TWO_REASON),
+    )
 
 
 def call_drafted_meeting(tx: Transaction, command: RequestQuery) -> MeetingCalled | FieldErrors | Refusal:

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from bot.services.read_models.around_meeting import Around
     from bot.services.read_models.decision import DecisionBrief
     from bot.services.read_models.items import ItemBrief, PutBrief
-    from storage.facts import ActionPoint, Decision, Sitting
+    from storage.facts import ActionPoint, AgendaItem, Decision, Sitting
     from storage.facts.around_meetings import ViewShared
     from storage.transaction import Transaction
 
@@ -37,19 +37,25 @@ def items_shown(
     The financial log and corrections to the minutes are free text that may mention those items, so they go too.
     """
     visible = tuple(_redact_item(tx, brief, person) for brief in items)
-    hidden = {old.item.id: old.item.titles for old, new in zip(items, visible, strict=True) if old is not new}
+    hidden = {old.item.id: old.item for old, new in zip(items, visible, strict=True) if old is not new}
     if not hidden:
         return {}
-    titles = {title for known in hidden.values() for title in known}
-    lines = read_agenda(sitting.matters)
-    matters = [str(line) for line in lines if titles.isdisjoint((line.title, str(line)))]
+    matters, _ = split_notice(sitting.matters, hidden.values())
     financial_log = None if sitting.financial_log is None else ""
     return {
         "items": visible,
-        "sitting": replace(sitting, matters="\n".join(matters), financial_log=financial_log),
+        "sitting": replace(sitting, matters=matters, financial_log=financial_log),
         "actions": tuple(action for action in actions if action.item not in hidden or _is_own(action, person)),
         "corrections": (),
     }
+
+
+def split_notice(matters: str, items: Iterable[AgendaItem]) -> tuple[str, str]:
+    """Return a notice's business without the lines that name these items, and then those lines."""
+    titles = {title for item in items for title in item.titles}
+    lines = read_agenda(matters)
+    named = [line for line in lines if titles.intersection((line.title, str(line)))]
+    return "\n".join(str(line) for line in lines if line not in named), "\n".join(map(str, named))
 
 
 def actions_shown(tx: Transaction, actions: tuple[ActionPoint, ...], person: str) -> tuple[ActionPoint, ...]:

@@ -8,8 +8,9 @@ from urllib.parse import quote
 
 from bot.rules.parsing.agendas import Standing
 from bot.services.agenda.line_matching import is_about_decision
+from bot.services.common.fields import REASON_LIMIT
 from bot.services.matters.labels import label_in_order
-from bot.services.meetings.agenda_check import ROW_PREFIX, LineAnswers
+from bot.services.meetings.agenda_check import PART_TWO, PART_TWO_REASON, PUBLIC, ROW_PREFIX, LineAnswers
 from bot.text import own
 from bot.views.components import form
 from bot.views.components.blocks import MODAL_WORD, Block, actions, button, context, divider, plain, section
@@ -73,7 +74,8 @@ def add_check(
     chosen = {row.key: answer for row in check.rows if (answer := check.get_answer(row, answers))}
     unanswered = [row.key for row in check.rows if row.key not in chosen]
     showing = showing or next(iter(unanswered), "")
-    pages = _list_pages(check)
+    part_two = _render_part_two(check, answers, words) if check.asks_about_part_two(answers) else []
+    pages = _list_pages(check, part_two)
     number = next((at for at, page in enumerate(pages) if any(row.key == showing for row in page)), 0)
     blocks = [{**section(words.say("agenda-check")), "block_id": START + check.version}]
     for row in pages[number]:
@@ -81,8 +83,8 @@ def add_check(
         if error and row.key == showing:
             blocks.append(form.render_error(error))
     blocks += _render_pages(pages, number, LineAnswers(version=check.version, chosen=chosen), words)
-    effects = section(words.say("agenda-check.public"), words.say("agenda-check.effect"))
-    blocks += [effects, {**divider(), "block_id": _END}]
+    effects = section("" if part_two else words.say("agenda-check.public"), words.say("agenda-check.effect"))
+    blocks += [effects, *part_two, {**divider(), "block_id": _END}]
     _, fields = split_check(form.list_filled_blocks(view))
     blocks += [block for block in fields if block.get("block_id") != "last-agenda"]
     has_more = bool(set(unanswered) - {row.key for row in pages[number]})
@@ -92,14 +94,25 @@ def add_check(
     }
 
 
+def _render_part_two(check: AgendaCheck, answers: LineAnswers, words: Words) -> list[Block]:
+    """Ask where Part II starts, and why. Every page has these fields, so no button has to carry their answers."""
+    choices = [(PUBLIC, words.say("agenda-check-part-two.none")), *_list_lines(check)]
+    start = form.question(PART_TWO, "agenda-check-part-two", words)
+    reason = form.question(PART_TWO_REASON, "agenda-check-reason", words, optional=True)
+    return [
+        form.chosen(start, choices, entered=answers.part_two or ""),
+        form.typed(reason, entered=answers.part_two_reason, most=REASON_LIMIT),
+    ]
+
+
 def _measure(content: object) -> int:
     return len(quote(json.dumps(content, separators=(",", ":")).replace(" ", "_"), safe=""))
 
 
-def _list_pages(check: AgendaCheck) -> list[tuple[Row, ...]]:
+def _list_pages(check: AgendaCheck, on_every_page: list[Block]) -> list[tuple[Row, ...]]:
     """Every row offers every line, so a longer agenda has fewer rows on each page."""
     menu = form.chosen(form.Field(name="", label=""), _list_lines(check))
-    room = _MAX_BYTES - 2 * _measure([str(line) for line in check.lines.values()])
+    room = _MAX_BYTES - sum(map(_measure, on_every_page)) - 2 * _measure([str(line) for line in check.lines.values()])
     size = min(max(room // (_measure(menu) + _ROW_BYTES), 1), _MAX_PAGE_ROWS)
     return [check.rows[start : start + size] for start in range(0, len(check.rows) or 1, size)]
 

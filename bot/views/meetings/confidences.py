@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from bot.services.common.redaction import redact
 from bot.services.common.visibility import WITHHELD
 from bot.services.people.confidence import to_everybody
+from bot.services.read_models.withheld import split_notice
 from bot.text import own
 from bot.views.components import form, pages
 from bot.views.components.blocks import Block, button, paragraph, rich
@@ -31,8 +32,10 @@ def redact_for_notification(brief: MeetingBrief) -> MeetingBrief | None:
         return None
     hanging = tuple(replace(wait, decision=to_everybody(wait.decision)) for wait in brief.around.hanging)
     views = tuple(redact(view) if view.item in hidden else view for view in brief.around.views)
+    matters, _ = split_notice(brief.sitting.matters, (entry.item for entry in brief.items if entry.item.id in hidden))
     return replace(
         brief,
+        sitting=replace(brief.sitting, matters=matters),
         items=tuple(redact(entry) if entry.item.id in hidden else entry for entry in brief.items),
         actions=tuple(replace(a, words=WITHHELD) if a.item in hidden else a for a in brief.actions),
         corrections=tuple(replace(correction, words=WITHHELD) for correction in brief.corrections),

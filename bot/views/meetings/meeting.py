@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING
 
 from bot.rules.parsing.links import PLACE_LIMIT
+from bot.services.read_models.withheld import split_notice
 from bot.text import Words, body_words, kind_of_meeting, linked, own, own_lines
 from bot.views.components.blocks import (
     BLOCKS_IN_MESSAGE,
@@ -144,15 +145,32 @@ def notice(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     facts += [_invite_items(brief, words)] if _is_inviting_items(brief) else []
     blocks = [header(headline), render_facts(body, facts)]
     text = [words.say("colon", label=headline, said=body), *facts]
-    if brief.sitting.matters:
+    public, confidential = _split_matters(brief)
+    if public:
         label = words.say("notice-matters")
-        matters = [own_lines(part, MAX_QUOTED) for part in split_text(brief.sitting.matters, MAX_QUOTED)]
-        blocks += [rich(paragraph(label, bold=True), quote(matters[0])), *(rich(quote(part)) for part in matters[1:])]
-        text += [label, *matters]
+        blocks += _render_matters(label, public)
+        text += [label, *public]
+    if confidential:
+        blocks += _render_matters(words.say("agenda-part-two"), confidential)
     caller = brief.sitting.called_by if brief.reader is None else ""
     footer = words.say("notice-by", who=who(brief, caller)) if caller in brief.names else ""
     blocks += before(brief, words, is_repeated=REPEATED in _data)
     return message(text, blocks, rest=words.say("cut-agenda"), footer=footer)
+
+
+def _split_matters(brief: MeetingBrief) -> tuple[list[str], list[str]]:
+    """Return the notice's Part I, and as much of Part II as the reader may see."""
+    items = (entry.item for entry in brief.items if entry.item.confidential is not None)
+    public, confidential = split_notice(brief.sitting.matters, items)
+    return _list_quotations(public if confidential else brief.sitting.matters), _list_quotations(confidential)
+
+
+def _list_quotations(text: str) -> list[str]:
+    return [own_lines(part, MAX_QUOTED) for part in split_text(text, MAX_QUOTED)] if text else []
+
+
+def _render_matters(label: str, parts: Sequence[str]) -> list[Block]:
+    return [rich(paragraph(label, bold=True), quote(parts[0])), *(rich(quote(part)) for part in parts[1:])]
 
 
 def before(brief: MeetingBrief, words: Words, *, is_repeated: bool = False) -> list[Block]:
