@@ -17,7 +17,7 @@ from aiohttp import web
 from storage.store import open_store
 from tests.bench import TEAM
 from tests.cluster import open_cluster
-from tests.commands import environment_of, until_status
+from tests.commands import START_SECONDS, environment_of, until_status
 from tests.databases import postgres_url, sqlite_url
 from tests.faults.bot_process import free_port
 from tests.faults.slack_requests import form, signed, tap
@@ -100,7 +100,7 @@ async def test_no_secret_is_found_anywhere_after_a_bad_day(tmp_path, kind):
         stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True,
     )  # fmt: skip
     try:
-        await until_status(f"http://127.0.0.1:{port}/readyz", 200)
+        await until_status(f"http://127.0.0.1:{port}/readyz", 200, START_SECONDS)
         statuses = await _play(port, decision)
         process.send_signal(signal.SIGTERM)
         out, err = await asyncio.to_thread(process.communicate, timeout=TIMEOUT_SECONDS)

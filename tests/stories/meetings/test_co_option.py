@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bot.services.meetings.attendance import guest_key
 from tests.stories.meetings.running import GUEST, SECRETARY, THERE, called, console, day, workspace
 from tests.stories.workspace import CHANNEL
 
@@ -20,4 +21,5 @@ async def test_the_secretary_fills_a_vacancy_from_the_result_and_ticks_the_new_m
     await secretary.go_to("Winter pressures")
     await secretary.put("That we co-opt a pharmacist.", "agreed")
     await secretary.fill_in("members.appoint", place="seat:medicines", person=GUEST, agreed="Co-opted")
-    assert "8 present" in await secretary.fill_in("meeting.attendance", present=["lead", *THERE, "medicines"])
+    present = ["lead", *THERE, "medicines", guest_key(SECRETARY)]
+    assert "8 present" in await secretary.fill_in("meeting.attendance", present=present)
