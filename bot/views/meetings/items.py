@@ -206,14 +206,7 @@ def name_non_members(conflicts: Iterable[Conflict | ItemConflict], brief: Meetin
 
 def declared_on(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     """Say who declared an interest in an item, with each ruling, or return "" if no one did."""
-    shown = tuple(conflict for conflict in one.declared if not _affects_no_one(conflict, one, brief))
-    declared = interests(shown, (), brief.terms, words, brief.sitting.closed_at, others=name_non_members(shown, brief))
+    declared = interests(
+        one.declared, (), brief.terms, words, brief.sitting.closed_at, others=name_non_members(one.declared, brief)
+    )
     return f"{words.say('declared-label')} {words.listing(declared)}." if declared else ""
-
-
-def _affects_no_one(conflict: ItemConflict, item: ItemBrief, brief: MeetingBrief) -> bool:
-    """Return whether a ruling is on someone who is neither a member nor at the meeting now under way."""
-    if brief.sitting.state != "sitting" or conflict.ruling is None or conflict.seat in item.recused:
-        return False
-    people = {*brief.holders.values(), *(entry.person for entry in brief.presences)}
-    return conflict.seat in brief.terms.seat_ids and conflict.declared_by not in people
