@@ -23,7 +23,7 @@ class _Request(NamedTuple):
     subject: str
     fields: tuple[str, ...] = ()
     notices: tuple[str, ...] = ()
-    """Kinds that also offer the act. They give way to a later request, but can't stand in for an earlier one."""
+    """Kinds that also offer the act. A later request replaces them, but they never replace an earlier one."""
     unless: str = ""
     """A message with this key in its data asks for nothing."""
 

@@ -245,7 +245,7 @@ async def test_a_persons_messages_about_a_subject_are_found_by_its_index(posting
         (redraws._SELECT_RELATED, ("(team=? AND matter=?)", "(team=? AND meeting=?)")),
         (claiming._REDRAWS, ("ix_outbox_redraws",)),
     ],
-    ids=["marking", "a changed vote", "one's own changed vote", "related subjects", "claiming"],
+    ids=["marking", "a changed vote", "a single voter's change", "related subjects", "claiming"],
 )
 def test_sqlite_finds_the_messages_to_redraw_by_their_indexes(tmp_path, statement, steps):
     url = sqlite_url(tmp_path)
