@@ -66,7 +66,7 @@
   until: {user: U0LEAD, place: C0CLUSTER, says: "answer on ratification|Carried and final"}
 - who: U0LEAD
   place: C0CLUSTER
-  words: "The decision becomes final when the meeting closes. Hide Run meeting to continue."
+  words: "The decision becomes final when the meeting closes. Until then, a slip can be put right."
   button: Close the meeting
   until: {user: U0LEAD, place: C0CLUSTER, says: "Carried and final: Wound-care clinic"}
   deeds:
