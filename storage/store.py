@@ -238,7 +238,21 @@ class Store:
 
     async def take_place(self, parcel: OutboxMessage, earlier: str) -> tuple[str, str] | None:
         """Make a claimed message replace the one sent under the key `earlier`, and return where that is."""
-        return await self._write(partial(outbox.take_place, parcel=parcel, earlier=earlier), repeatable=False)
+        locked: set[str] = set()
+
+        def work(link: DbConnection) -> tuple[str, str] | None:
+            place = outbox.take_place(link, parcel, earlier)
+            if place is not None:
+                locked.update(retire_earlier_requests(link, parcel, place[0]))
+            return place
+
+        taken = await self._write(work, repeatable=False)
+        await self._retire_locked(parcel, locked)
+        return taken
+
+    async def _retire_locked(self, posted: OutboxMessage, keys: set[str]) -> None:
+        for key in keys:
+            await self._write(partial(retire_request, posted=posted, key=key, can_wait=True), repeatable=True)
 
     async def mark_sent(
         self, parcel: OutboxMessage, sent_channel: str, sent_ts: str, rest_until: datetime | None = None
@@ -259,8 +273,7 @@ class Store:
             return is_marked
 
         is_sent = await self._write(work, repeatable=True)
-        for key in locked:
-            await self._write(partial(retire_request, team=parcel.team, key=key, can_wait=True), repeatable=True)
+        await self._retire_locked(parcel, locked)
         return is_sent
 
     async def postpone(

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.services.bodies.known_people import LanguageQuery, language_of
@@ -22,6 +23,7 @@ from bot.services.read_models.write_up_receipt import ReceiptQuery, read_receipt
 from bot.services.read_models.write_up_request import read_write_up_request
 from bot.services.record.confirmation_requests import WRITE_UP_REQUEST
 from bot.services.reminders.digests import DigestBrief, digest, digest_query
+from bot.services.reminders.live_requests import LiveRequestQuery, list_asked_elsewhere, may_repeat_request
 from bot.views.messages import AT_MEETINGS, KINDS_NEEDING_NAMES, KINDS_WITHOUT_FORECAST, RENDER_DAILY
 from storage.facts import Act
 from storage.facts.acts import Redraw
@@ -48,6 +50,7 @@ async def load_message_data(
     """
     person = parcel.to if parcel.to[0] not in "CG" else ""
     act = Act(team=parcel.team, person=person, request="", via="delivery")
+    is_on_page = not owed
     owed = owed and parcel.redraw != Redraw.OTHERS
     if parcel.kind in RENDER_DAILY:
         digest_brief = await store.read(digest, digest_query(act, parcel.data))
@@ -73,6 +76,8 @@ async def load_message_data(
             certainty=False,
         )
         about = await store.read(brief, query)
+        if about is not None and not is_on_page:
+            about = await _note_live_requests(store, act, parcel, about)
     elif parcel.kind in AT_MEETINGS or parcel.kind in ABOUT_CORRECTIONS:
         about = await _read_meeting(store, act, parcel, owed=owed)
     elif parcel.kind in KINDS_NEEDING_NAMES:
@@ -87,6 +92,13 @@ async def load_message_data(
 def has_subject(parcel: OutboxMessage) -> bool:
     """Return whether a message is rendered from a decision or a meeting, and not only from its own data."""
     return bool(parcel.decision) or parcel.kind in AT_MEETINGS or parcel.kind in REQUEST_KINDS
+
+
+async def _note_live_requests(store: Store, act: Act, parcel: OutboxMessage, about: DecisionBrief) -> DecisionBrief:
+    if about.reader is None or not may_repeat_request(parcel, about):
+        return about
+    asked = await store.read(list_asked_elsewhere, LiveRequestQuery(act=act, message=parcel, brief=about))
+    return replace(about, reader=replace(about.reader, asked_elsewhere=asked))
 
 
 async def _read_meeting(store: Store, act: Act, parcel: OutboxMessage, *, owed: bool) -> MeetingBrief | None:

@@ -46,10 +46,11 @@ from bot.text import tongues
 from bot.views.bodies.erasing import render_cleared
 from bot.views.components.blocks import Message
 from bot.views.decisions.withheld import render_withheld
+from bot.views.duties.digest import list_offered_tasks
 from bot.views.messages import render
 from bot.views.notifications import finish_message
 from storage.facts import Act, OutboxMessage
-from storage.facts.acts import WITHHELD, Redraw
+from storage.facts.acts import TASKS, WITHHELD, Redraw
 from storage.proof.erasing import AFTER_ERASURE
 from storage.store import Store
 
@@ -68,6 +69,8 @@ class _Rendered(NamedTuple):
     hash: str
     why: Mapping[str, object]
     thread: str = ""
+    tasks: tuple[str, ...] = ()
+    """The tasks that a digest has buttons for."""
 
 
 @dataclass(slots=True)
@@ -320,7 +323,8 @@ class Delivery:
             message = render_cleared(languages)
         if message is None:
             return None
-        return _Rendered(message, hash_message(message), occasion(parcel, about) if self.reasons else {}, thread)
+        tasks = list_offered_tasks(about) if isinstance(about, DigestBrief) else ()
+        return _Rendered(message, hash_message(message), occasion(parcel, about) if self.reasons else {}, thread, tasks)
 
     async def _send(self, parcel: OutboxMessage, rendered: _Rendered, pace: float, lease: Lease) -> None:
         if parcel.redraw:
@@ -335,6 +339,8 @@ class Delivery:
             await self._retries.handle_no_response(parcel, error, pace)
         else:
             self._retries.record_success()
+            if rendered.tasks:
+                parcel = replace(parcel, data={**parcel.data, TASKS: rendered.tasks})
             await self.store.mark_sent(replace(parcel, sent_hash=rendered.hash), channel, ts, self._hold_channel(pace))
 
     def _make_lease(self, parcel: OutboxMessage, until: float) -> Lease:

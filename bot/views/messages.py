@@ -18,7 +18,7 @@ from bot.views.decisions.result import result
 from bot.views.decisions.translation import read_in
 from bot.views.duties import pages as duty_pages
 from bot.views.duties import sending
-from bot.views.duties.digest import digest
+from bot.views.duties.digest import render_digest
 from bot.views.duties.task import render_reminder
 from bot.views.duties.unsigned import unsigned
 from bot.views.meetings import (
@@ -331,7 +331,7 @@ RENDER: Mapping[str, Render] = {
 }
 
 
-RENDER_DAILY: Mapping[str, Render] = {"digest": lambda brief, _data, words: digest(brief, words)}
+RENDER_DAILY: Mapping[str, Render] = {"digest": render_digest}
 """Messages that list a person's tasks for a day. The tasks are looked up when the message is sent."""
 
 RENDER_EXPIRED = dict.fromkeys(

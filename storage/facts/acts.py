@@ -13,6 +13,8 @@ WITHHELD = "withheld"
 """The `sent_hash` of a message that was replaced when its subject was made confidential. It is never shown again."""
 REPEATED = "is_repeated"
 """The key in a request's `data` that says that its reader has since been sent the same request again."""
+TASKS, REPEATED_TASKS = "tasks", "repeated_tasks"
+"""The keys in a digest's `data` for the tasks that it was posted with, and those that a later message asks for."""
 
 
 def omit_repeated(data: Mapping[str, object]) -> dict[str, object]:

@@ -14,7 +14,7 @@ from sqlalchemy import bindparam, case, func, literal_column, or_, select, text,
 from storage import tables as t
 from storage.database.batch_reads import among, listed
 from storage.database.connection import DbConnection, Prepared
-from storage.facts.acts import Redraw
+from storage.facts.acts import OutboxMessage, Redraw
 from storage.queries.outbox import IS_SENT_OR_WAITING, TABLE, build_redraw_values
 
 HISTORY = frozenset(
@@ -140,6 +140,18 @@ def _prepare_mark_after_sending(*conditions: Any) -> Prepared:
 _MARK_LINKED = _prepare_mark_after_sending(
     _o.decision == bindparam("by_subject"), text(f"kind IN ({', '.join(map(repr, sorted(LINKED_TO_CARD)))})")
 )
+_MARK_OFFERS = _prepare_mark_after_sending(
+    _o.decision == bindparam("by_subject"), _o.to == bindparam("by_to"), among(_o.kind, "by_kinds")
+)
+_unsettled = select(_decisions.id).where(
+    _decisions.team == _team, _decisions.body == bindparam("by_subject"), _decisions.unsettled.is_(True)
+)
+_MARK_TO_CONFIRM = _prepare_mark_after_sending(
+    _o.decision.in_(_unsettled),
+    _o.to == bindparam("by_to"),
+    _o.kind == literal_column("'confirmation-request'"),
+    _o.key != bindparam("by_key"),
+)
 _MARK_ANNOUNCED = (
     _prepare_mark_after_sending(among(_o.decision, "by_subjects"), _follows),
     _prepare_mark_after_sending(among(_o.meeting, "by_subjects"), _follows, _o.kind != literal_column(repr(SUMMARY))),
@@ -212,6 +224,19 @@ def _mark_changed_vote(link: DbConnection, team: str, changes: Changes, decision
 def mark_linked(link: DbConnection, team: str, decision: str) -> None:
     """Mark the messages that link to a card which has just been posted. They may have been rendered without it."""
     if link.change(_MARK_LINKED, by_team=team, by_subject=decision):
+        link.posted = True
+
+
+def mark_offers_to_vote(link: DbConnection, posted: OutboxMessage, kinds: tuple[str, ...]) -> None:
+    """Mark the reader's messages of these kinds about the vote that they have just been asked for."""
+    about = {"by_subject": posted.decision, "by_to": posted.to, "by_kinds": listed(kinds)}
+    if link.change(_MARK_OFFERS, by_team=posted.team, **about):
+        link.posted = True
+
+
+def mark_requests_to_confirm(link: DbConnection, posted: OutboxMessage) -> None:
+    """Mark the reader's other requests to confirm a result, since the one just posted may list it too."""
+    if link.change(_MARK_TO_CONFIRM, by_team=posted.team, by_subject=posted.body, by_to=posted.to, by_key=posted.key):
         link.posted = True
 
 

@@ -5,15 +5,22 @@ This happens when the post is recorded. So a repeat that is held, suppressed or 
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import NamedTuple
+from collections import defaultdict
+from collections.abc import Collection, Mapping
+from typing import Any, NamedTuple
 
 from sqlalchemy import bindparam, literal_column, select, update
 
 from storage.database.batch_reads import among, listed
 from storage.database.connection import DbConnection, Prepared
-from storage.facts.acts import REPEATED, OutboxMessage, Redraw, omit_repeated
+from storage.facts.acts import REPEATED, REPEATED_TASKS, TASKS, OutboxMessage, Redraw, omit_repeated
 from storage.queries.outbox import TABLE, build_redraw_values, replace_data
+from storage.queries.redraws import mark_offers_to_vote, mark_requests_to_confirm
+
+VOTE_REQUESTS = ("reminder", "vote-asked", "nudge", "card-direct")
+PROXY_REQUESTS = ("proxy-ballot", "proxy-reminder")
+_MAX_DIGESTS = 60
+"""How many of a person's latest digests are searched for a task that is repeated."""
 
 
 class _Request(NamedTuple):
@@ -29,13 +36,8 @@ class _Request(NamedTuple):
 
 
 _REQUESTS = (
-    _Request(
-        ("reminder", "vote-asked", "nudge", "card-direct"),
-        "decision",
-        ("seat",),
-        notices=("matter-told", "rule-changed"),
-    ),
-    _Request(("proxy-ballot", "proxy-reminder"), "decision", ("proxy",)),
+    _Request(VOTE_REQUESTS, "decision", ("seat",), notices=("matter-told",)),
+    _Request(PROXY_REQUESTS, "decision", ("proxy",)),
     _Request(("conflict-ruling",), "decision", ("conflict",)),
     _Request(("item-ruling",), "meeting", ("conflict",), unless="recorded_by"),
     _Request(
@@ -45,8 +47,23 @@ _REQUESTS = (
     _Request(("ratification-notice", "ratification-prompt"), "meeting", ("change",)),
     _Request(("agenda-asked",), "meeting", ("item", "after")),
     _Request(("task-reminder",), "body", ("task",)),
+    _Request(("write-up-request",), "meeting"),
 )
-"""A request to confirm, deputise or give a casting vote is never posted twice."""
+"""A request to deputise or give a casting vote is never posted twice."""
+_TASKS_BY_KIND: Mapping[str, tuple[str, ...]] = {
+    **dict.fromkeys(VOTE_REQUESTS, ("vote:{decision}:{seat}", "consent:{decision}:{seat}")),
+    **dict.fromkeys(PROXY_REQUESTS, ("vote-proxy:{decision}:{proxy}",)),
+    **dict.fromkeys(("agenda", "meeting-tomorrow", "declare-asked"), ("declarations:{meeting}",)),
+    "conflict-ruling": ("rule-on-conflict:{decision}:{conflict}",),
+    "item-ruling": ("rule-on-item:{conflict}",),
+    "signature-request": ("signature:{decision}",),
+    "ratification-prompt": ("ratification:{decision}", "held:{meeting}"),
+    "agenda-asked": ("agenda:{meeting}",),
+    "confirmation-request": ("result-confirmation:{decision}",),
+    "write-up-request": ("write-up-confirmation:{meeting}",),
+    "minutes-ready": ("minutes:{meeting}",),
+}
+"""The keys of the tasks that a request asks for, if it can follow a digest that lists them."""
 _BY_KIND = {kind: request for request in _REQUESTS for kind in request.kinds}
 
 _o = TABLE.c
@@ -58,6 +75,13 @@ _SELECT_POSTED = {
     )
     for request in _REQUESTS
 }
+_SELECT_DIGESTS = Prepared(
+    select(_o.key, _o.data)
+    .where(_o.team == bindparam("by_team"), _o.to == bindparam("by_to"), _o.sent_channel == bindparam("by_channel"))
+    .where(_o.kind == literal_column("'digest'"))
+    .order_by(_o.number.desc())
+    .limit(literal_column(str(_MAX_DIGESTS)))
+)
 _select_data = select(_o.data).where(_o.team == bindparam("by_team"), _o.key == bindparam("by_key"))
 _LOCK = Prepared(_select_data.with_for_update())
 _LOCK_IF_FREE = Prepared(_select_data.with_for_update(skip_locked=True))
@@ -76,8 +100,28 @@ def retire_earlier_requests(link: DbConnection, posted: OutboxMessage, channel: 
     request = _BY_KIND.get(posted.kind)
     if REPEATED in posted.data:  # A replaced request has been used again.
         replace_data(link, posted.team, posted.key, omit_repeated(posted.data))
-    if request is None or request.unless in posted.data or posted.to[0] in "CG":
+    if posted.to[0] in "CG" or (request is not None and request.unless in posted.data):
         return []
+    if TASKS in posted.data:
+        replace_data(link, posted.team, posted.key, posted.data)
+    _mark_other_offers(link, posted)
+    earlier = _find_digests(link, posted, channel)
+    if request is not None:
+        earlier += _find_requests(link, request, posted, channel)
+    return [key for key in earlier if not retire_request(link, posted, key, can_wait=False)]
+
+
+def _mark_other_offers(link: DbConnection, posted: OutboxMessage) -> None:
+    """Redraw the messages that leave an act to a live request. They look for one whenever they are rendered."""
+    if posted.kind in (*VOTE_REQUESTS, "matter-told"):
+        mark_offers_to_vote(link, posted, ("conflict-ruled", "rule-changed"))
+    elif posted.kind in PROXY_REQUESTS:
+        mark_offers_to_vote(link, posted, ("receipt",))
+    elif posted.kind in ("confirmation-request", "write-up-request"):
+        mark_requests_to_confirm(link, posted)
+
+
+def _find_requests(link: DbConnection, request: _Request, posted: OutboxMessage, channel: str) -> list[str]:
     meeting = posted.data.get("meeting") or posted.data.get("meeting_id")
     subjects = {"decision": posted.decision, "meeting": meeting, "body": posted.body}
     rows = link.rows(
@@ -88,21 +132,52 @@ def retire_earlier_requests(link: DbConnection, posted: OutboxMessage, channel: 
         by_kinds=listed(request.kinds + request.notices),
         by_channel=channel,
     )
-    locked = []
-    for key, kind, data in rows:
-        if key == posted.key or REPEATED in data or not _is_same_act(request, kind, data, posted.data):
-            continue
-        if not retire_request(link, posted.team, key, can_wait=False):
-            locked.append(key)
-    return locked
+    return [
+        key
+        for key, kind, data in rows
+        if key != posted.key and REPEATED not in data and _is_same_act(request, kind, data, posted.data)
+    ]
 
 
-def retire_request(link: DbConnection, team: str, key: str, *, can_wait: bool) -> bool:
+def _find_digests(link: DbConnection, posted: OutboxMessage, channel: str) -> list[str]:
+    """Return the keys of the reader's other digests that still have a button for one of this message's tasks."""
+    tasks = _list_tasks(posted)
+    if not tasks:
+        return []
+    rows = link.rows(_SELECT_DIGESTS, by_team=posted.team, by_to=posted.to, by_channel=channel)
+    return [key for key, data in rows if key != posted.key and _list_newly_repeated(data, tasks)]
+
+
+def _list_tasks(posted: OutboxMessage) -> list[str]:
+    """Return the tasks that a message asks for, each as `body:key`."""
+    data: Mapping[str, Any] = posted.data
+    if posted.kind == "digest":
+        return list(data.get(TASKS, ()))
+    if posted.kind == "task-reminder":
+        return [data.get("task", "")]
+    facts = defaultdict(str, {**data, "decision": posted.decision})
+    keys = _TASKS_BY_KIND.get(posted.kind, ())
+    return [f"{posted.body}:{key.format_map(facts).rstrip(':')}" for key in keys]
+
+
+def _list_newly_repeated(digest: Mapping[str, Any], tasks: Collection[str]) -> list[str]:
+    """A row's key can be longer than its task's, because it ends with a seat or a person."""
+    prefixes = tuple(f"{task}:" for task in tasks)
+    live = (row for row in digest.get(TASKS, ()) if row not in digest.get(REPEATED_TASKS, ()))
+    return [row for row in live if f"{row}:".startswith(prefixes)]
+
+
+def retire_request(link: DbConnection, posted: OutboxMessage, key: str, *, can_wait: bool) -> bool:
     """Mark one request as repeated, and return whether it was. Only a transaction that holds no lock can wait."""
-    row = link.row(_LOCK if can_wait else _LOCK_IF_FREE, by_team=team, by_key=key)
+    row = link.row(_LOCK if can_wait else _LOCK_IF_FREE, by_team=posted.team, by_key=key)
     if row is None:
         return False
-    link.change(_RETIRE, by_team=team, by_key=key, data={**row[0], REPEATED: True})
+    data = dict(row[0])
+    if TASKS in data:
+        data[REPEATED_TASKS] = [*data.get(REPEATED_TASKS, ()), *_list_newly_repeated(data, _list_tasks(posted))]
+    else:
+        data[REPEATED] = True
+    link.change(_RETIRE, by_team=posted.team, by_key=key, data=data)
     link.posted = True
     return True
 

@@ -328,7 +328,7 @@ async def test_a_form_that_does_two_things_reports_both_and_its_request_stays_in
 
 async def test_a_meeting_says_once_that_apologies_were_sent(phone):
     _, page = await ask_proxy(phone, "17 Dec", "Anita Desai")
-    assert [page.text.count(line) for line in ("sent apologies", "Request sent to Anita")] == [1, 1], page.text
+    assert [page.text.count(line) for line in ("sent apologies", "Anita Desai (not accepted")] == [1, 1], page.text
 
 
 async def test_a_deputy_for_a_period_is_confirmed_with_its_dates_and_then_the_apologies(phone):

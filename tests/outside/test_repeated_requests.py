@@ -9,30 +9,39 @@ from datetime import timedelta
 import pytest
 
 from bot.delivery import outbox
-from bot.rules.facts.record import Choice
+from bot.rules.facts.record import Choice, Ruling
+from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.common.messages import notify, send_confidential_copies
+from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
 from bot.services.conflicts.on_items import DeclareOnItem, declare_on_item
 from bot.services.conflicts.withdrawing import AnswerWithdrawal, WithdrawInterest, answer_withdrawal, withdraw_interest
 from bot.services.decisions.reminding import RemindNow, remind_now
 from bot.services.decisions.signature import Sign, sign
 from bot.services.decisions.vote_reminders import Remind, remind, reminder_times, repeat_requests
+from bot.services.duties.single_task import RemindOwners, remind_owners
+from bot.services.meetings.absences import ReportAbsence, report_absence
+from bot.services.meetings.naming_deputies import NameDeputy, name_deputy
 from bot.services.people.at_meeting import load_meeting, tell_at
+from bot.services.record.confirmation_requests import REQUEST, request_confirmations
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from storage.facts.acts import REPEATED
+from storage.facts.record_corrections import HowDecided, ResultChange
 from storage.queries import repeated_requests
 from tests.outside.post_room import open_post_room
 from tests.services.agenda.test_editing import send
 from tests.services.agenda.test_papers import adds
 from tests.services.agenda.test_uploads import upload
+from tests.services.corrections.correcting import confirm, correct, hold_meeting
 from tests.services.decisions.money_said import HIDDEN, says
-from tests.services.decisions.test_vote_papers import declare
+from tests.services.decisions.test_vote_papers import COLLEAGUE, declare
 from tests.services.meeting_world import DEVELOPMENT_MANAGER, LEAD, agree, called, matters
 from tests.services.meetings.proxy_world import GP, write
 from tests.services.meetings.test_following import carried, prompted
-from tests.services.reminded import london
+from tests.services.reminded import day, give, goes_to, london
 from tests.services.secrecy.months import accepted
-from tests.services.world import MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY
+from tests.services.world import CHANNEL, MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY
+from tests.services.write_up_world import SPENDING, answer, enter_motion, start_write_up
 
 REPLACED = "This request has been replaced by a later message."
 
@@ -265,3 +274,137 @@ async def test_a_request_that_another_transaction_has_locked_is_still_replaced(t
         await world.store.mark_sent(second, first.sent_channel, "2.0")
         await holding
         assert REPEATED in (await world.look(lambda tx: tx.parcel(first.key))).data
+
+
+async def test_only_the_latest_digest_or_reminder_has_a_button_for_a_task(room):
+    world = room.world
+    task = await give(world, GP, due=day(10))
+    await give(world, GP, due=day(15), ident="A2")
+    for date in (9, 14):
+        await goes_to(world, london(12, date))
+        await room.deliver(minutes=1)
+    digests = [shown for shown in room.slack.list_contents(GP) if "the hub" in shown]
+    assert [('"A1"' in shown, '"A2"' in shown) for shown in digests] == [(True, False), (False, True)]
+    assert "Repeated in a later message" in digests[0]
+    await world.do(remind_owners, RemindOwners, LEAD, body=world.body, key=task)
+    await room.deliver()
+    assert not any(list_with(room, GP, '"A1"'))
+    assert list_with(room, GP, task)[-1]
+
+
+async def test_a_request_takes_only_its_own_button_from_a_digest(room):
+    world = room.world
+    decision = await world.opened()
+    await give(world, GP, due=world.now.date() + timedelta(days=2))
+    await room.deliver()
+    await goes_to(world, world.now + timedelta(days=1))
+    await room.deliver()
+    assert any(list_with(room, GP, f":vote:{decision}"))
+    await queue_reminder(room, decision)
+    await room.deliver()
+    assert [sum(list_with(room, GP, words)) for words in (f":vote:{decision}", "action.done", "vote.for")] == [0, 1, 1]
+
+
+@pytest.mark.parametrize("has_request", [True, False])
+async def test_a_ruling_has_vote_buttons_only_while_no_request_does(room, has_request):
+    world = room.world
+    decision = await world.opened()
+    if not has_request:
+        for message in await world.store.claim(50, world.now, 30, 0):
+            await world.store.mark_sent(message, "", "")
+    await room.deliver()
+    conflict = (await declare(world, decision, GP)).conflict
+    accepted(await world.do(rule_on_conflict, RuleOnConflict, LEAD, conflict=conflict, ruling=Ruling.TAKE_PART))
+    await room.deliver()
+    assert list_with(room, GP, "vote.for") == list_with(room, GP, "is needed" if has_request else "You can vote.")
+    await queue_reminder(room, decision)
+    await room.deliver()
+    assert [sum(list_with(room, GP, words)) for words in ("vote.for", "You can vote.")] == [1, 1]
+
+
+async def test_a_notice_that_the_rule_has_changed_leaves_the_vote_to_the_request(room):
+    decision = await room.world.opened(**HIDDEN)
+    await says(room.world, decision)
+    await room.deliver()
+    assert list_with(room, GP, "vote.for") == [True, False]
+
+
+async def test_a_holders_receipt_leaves_the_proxy_to_its_request(room):
+    world = room.world
+    decision = await world.opened()
+    facts = {"decision": decision, "holder_person": GP, "instruction": None}
+    proxy = accepted(await world.do(give_proxy, GiveProxy, PEOPLE["dental"], **facts)).proxy
+    await world.do(answer_proxy, AnswerProxy, GP, proxy=proxy, accept=True)
+    await world.vote(decision, GP, Choice.FOR)
+    await room.deliver()
+    assert [sum(list_with(room, GP, words)) for words in ("proxyvote.for", "haven’t cast it")] == [1, 1]
+
+
+@pytest.mark.parametrize("is_named", [False, True])
+async def test_apologies_with_a_deputy_are_confirmed_once(room, is_named):
+    world = room.world
+    meeting = await called(world)
+    cover = {"body": world.body, "person": COLLEAGUE}
+    if is_named:
+        accepted(await world.do(name_deputy, NameDeputy, GP, **cover))
+        (offer,) = await world.parcels("mandate-offer")
+        accepted(
+            await world.do(answer_mandate, AnswerMandate, COLLEAGUE, mandate=offer["data"]["mandate"], accept=True)
+        )
+    await room.deliver()
+    before = len(room.slack.list_contents(GP))
+    accepted(await world.do(report_absence, ReportAbsence, GP, target=f"meeting:{meeting}", cover="deputy", **cover))
+    await room.deliver()
+    (shown,) = room.slack.list_contents(GP)[before:]
+    assert [words in shown for words in ("sent apologies", "Your deputy", "away.cancel")] == [True, True, not is_named]
+
+
+async def test_the_last_to_agree_an_agenda_is_asked_once_and_her_notice_gives_way(room):
+    world = room.world
+    meeting = await called(world)
+    await send(world, meeting)
+    await room.deliver(minutes=1)
+    for person in (DEVELOPMENT_MANAGER, LEAD):
+        await agree(world, meeting, person)
+        await room.deliver(minutes=1)
+    assert list_with(room, LEAD, "meeting.nothing-to-declare") == [False, True]
+
+
+async def enter_two_motions(world):
+    meeting = await start_write_up(world)
+    return meeting, [await enter_motion(world, meeting, number, **SPENDING) for number in range(2)]
+
+
+async def test_an_earlier_result_joins_the_request_to_confirm_a_later_one(room):
+    world = room.world
+    meeting, (first, second) = await enter_two_motions(world)
+    await write(world, lambda tx: tx.discard_held_messages([f"{REQUEST}:{first}:{LEAD}"]))
+    await write(world, lambda tx: notify(tx, REQUEST, tx.decision(second), LEAD, second))
+    for _ in ("held", "posted"):
+        await write(world, lambda tx: request_confirmations(tx, meeting))
+        await room.deliver(hours=3)
+    assert [sum(list_with(room, LEAD, words)) for words in ("Confirm 2 results", REPLACED)] == [1, 0]
+
+
+async def test_a_request_to_confirm_gives_way_only_while_a_later_one_lists_its_result(room):
+    world = room.world
+    _, (_, second) = await enter_two_motions(world)
+    await room.deliver(hours=3)
+    await write(world, lambda tx: notify(tx, REQUEST, tx.decision(second), LEAD, second))
+    await room.deliver()
+    assert [sum(list_with(room, LEAD, words)) for words in ("entry.confirm", REPLACED)] == [1, 1]
+    accepted(await answer(world, LEAD, second, is_correct=False))
+    await room.deliver()
+    assert [sum(list_with(room, LEAD, words)) for words in ("entry.confirm", REPLACED)] == [1, 0]
+
+
+async def test_a_corrected_result_is_given_once(room):
+    meeting, motion = await hold_meeting(room.world)
+    assert await correct(room.world, meeting, ResultChange(decision=motion, how=HowDecided.NOT_PUT))
+    await room.deliver()
+    accepted(await confirm(room.world, meeting))
+    await room.deliver()
+    for reader in (CHANNEL, SIGNATORY):
+        texts = room.slack.list_texts(reader)
+        notices = [text for text in texts if "been settled" in text or "Decision corrected" in text]
+        assert ["not put to the meeting" in text for text in notices] == [False, True]

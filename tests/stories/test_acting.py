@@ -43,7 +43,7 @@ async def test_a_deputy_for_some_days_is_named_accepts_and_votes_on_what_is_open
     wrong = await workspace.fill_in("U0OPTOMETRY", person="U0ALTERNATE1", last="2020-01-01")
     assert set(wrong.errors) == {"last"}
     await workspace.fill_in("U0OPTOMETRY", person="U0ALTERNATE1", last=workspace.day)
-    await workspace.whispered("U0OPTOMETRY", "Request sent to Dr Ffion Morris.")
+    await workspace.told("U0OPTOMETRY", "Request sent to Dr Ffion Morris.")
     await workspace.answer("U0ALTERNATE1", "Can you deputise for Siân Maddocks?", "mandate.accept")
     await workspace.told("U0OPTOMETRY", "will deputise for you")
     await opens_another(workspace)

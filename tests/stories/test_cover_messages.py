@@ -109,7 +109,7 @@ async def test_nothing_stale_is_left_when_a_request_is_cancelled_declined_or_end
 @pytest.mark.parametrize("ending", ["vote", "close"])
 async def test_an_unanswered_request_lapses_when_the_member_votes_or_voting_closes(away, cover, ending):
     await ask(away, "vote", cover, way="card")
-    assert not away.slack.actions(await away.workspace.shown_privately(MEMBER, "Request sent to"))
+    assert not any(message["ephemeral"] for message in away.slack.messages(CHANNEL, MEMBER))
     await away.workspace.until(lambda: inbox(away, ASKED[cover])[1] & ANSWERS, "the request")
     await (away.workspace.tap(MEMBER, "vote.for") if ending == "vote" else away.workspace.advance(timedelta(days=6)))
     await wait_until_gone(away, (MEMBER, ASKED[cover]), CLAIMS, ANSWERS | ENDS)

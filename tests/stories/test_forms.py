@@ -163,7 +163,7 @@ async def test_a_deputy_sent_because_of_a_conflict_hears_of_it_and_can_declare_t
     await workspace.told("U0DENTAL", "without the interest can")
     await workspace.tap("U0DENTAL", "away.open")
     await workspace.fill_in("U0DENTAL", person="U0ALTERNATE1")
-    await workspace.whispered("U0DENTAL", "You’re not covered until Ffion accepts.")
+    await workspace.told("U0DENTAL", "You’re not covered until Ffion accepts.")
     await workspace.answer("U0ALTERNATE1", "Accept only if you don’t share it", "alternate.accept")
     await workspace.answer("U0ALTERNATE1", "If you share it", "conflict.declare")
     await workspace.fill_in("U0ALTERNATE1", kind="personal", nature="My sister would run the clinic.")

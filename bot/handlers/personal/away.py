@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.handlers.core.answers import FIELD_BY_REFUSAL, respond_to_form
-from bot.handlers.core.context import Answer, Handler, HandlerContext, find_origin
+from bot.handlers.core.context import Answer, Handler, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import make_decision_command
 from bot.handlers.core.typed_people import describe_typed_address, run_for_person
@@ -43,7 +43,6 @@ from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.away import AwayQuery, read_away_options
 from bot.services.read_models.typed_cover import TypedCover, TypedCoverQuery, read_typed_cover
 from bot.services.votes.proxies import RevokeProxy, revoke_proxy
-from bot.text import person
 from bot.views.components import pages
 from bot.views.components.blocks import Block, Message, note
 from bot.views.components.fields import AUTHORITY, FREE
@@ -178,19 +177,20 @@ async def submit_form(desk: HandlerContext, tap: Interaction) -> Answer:
     except LaterStepRefusedError as error:
         result = error.result
     if isinstance(result, AbsenceRecorded):
-        return await _confirm(desk, tap, result, render_confirmation(result, await desk.words(tap)))
+        return await _confirm(desk, tap, result)
     about = target.removeprefix(f"{VOTE}:") if target.startswith(VOTE) else body
     return await respond_to_form(desk, replace(tap, value=about), _place_on_fields(result, tap), "")
 
 
-async def _confirm(desk: HandlerContext, tap: Interaction, result: AbsenceRecorded, outcome: Message) -> Answer:
+async def _confirm(desk: HandlerContext, tap: Interaction, result: AbsenceRecorded) -> Answer:
     """Close the form, and show the outcome with any address that was typed for the deputy."""
     words = await desk.words(tap)
     address = describe_typed_address(tap, words) if result.asked else ""
-    if result.has_message and not find_origin(tap).startswith(("C", "G")):
-        # The outcome would sit beside that message, and go out of date.
+    if result.has_message:
+        # The outcome would repeat that message, and go out of date.
         lines = [address] if address else describe_uncovered_period(result, words)
         return await desk.confirm(tap, note(lines)) if lines else {"response_action": "clear"}
+    outcome = render_confirmation(result, words)
     if address:
         line = note([address])
         outcome = Message(f"{outcome.text}\n{line.text}", [*outcome.blocks, *line.blocks])
@@ -285,9 +285,7 @@ async def submit_naming(desk: HandlerContext, tap: Interaction) -> Answer:
         result = error.result
     if not isinstance(result, AbsenceRecorded):
         return await respond_to_form(desk, tap, _place_on_fields(result, tap), "")
-    words = await desk.words(tap)
-    named = note([words.say("away-requested", who=person(result.asked)), words.say("named-given.note")])
-    return await _confirm(desk, tap, result, render_confirmation(result, words) if command.votes else named)
+    return await _confirm(desk, tap, result)
 
 
 open_for_deputy = _make_opener(PERIOD, DEPUTY)

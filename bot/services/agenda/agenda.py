@@ -14,6 +14,7 @@ from bot.services.agenda.agreement import (
     ask_setters,
     find_last_change,
     has_unagreed_changes,
+    has_unanswered_request,
     list_up_to_date,
     note_edit,
     proposed,
@@ -240,7 +241,8 @@ def agree_agenda(tx: Transaction, command: AgreeAgenda) -> AgendaAgreed | Refusa
 
     if missing:
         for setter in setters(meeting):
-            if setter != person and not set(meeting.rights_of(setter)).isdisjoint(missing):
+            is_awaited = setter != person and not set(meeting.rights_of(setter)).isdisjoint(missing)
+            if is_awaited and not has_unanswered_request(tx, meeting, setter):
                 tell_at(tx, "agenda-asked", meeting, setter, f"{meeting.meeting.id}:{now.isoformat()}")
     else:
         _finalise_agenda(tx, meeting, now)

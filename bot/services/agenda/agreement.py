@@ -38,6 +38,17 @@ def ask_setter(tx: Transaction, meeting: MeetingFacts, about: str, person: str) 
         retell_at(tx, "agenda-asked", meeting, person, f"{meeting.meeting.id}:{first}{SINCE}", after=first)
 
 
+def has_unanswered_request(tx: Transaction, meeting: MeetingFacts, person: str) -> bool:
+    """Return whether the person has been asked to agree the agenda as it now is, and has not done so."""
+    ident = meeting.meeting.id
+    changed_at = max(map(get_change_time, tx.items(ident)), default=tx.now())
+    since = [row for row in tx.agreements(ident) if row.about is Consent.AGENDA and row.at >= changed_at]
+    if any(row.person == person for row in since):
+        return False
+    moments = (changed_at, *(row.at for row in since))
+    return any(tx.has_message(f"agenda-asked:{ident}:{at.isoformat()}:{person}") for at in moments)
+
+
 def setters(house: MeetingFacts) -> tuple[str, ...]:
     """Return the people who set the agenda: those named in the terms, or else the Chair.
 

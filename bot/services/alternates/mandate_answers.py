@@ -225,8 +225,8 @@ def end_for_later(
         )
     refresh_mandate_messages(tx, body, ended)
     tell_mandate(tx, "mandate-offer", body, ended, mandate.person, anew=True)
-    is_presumed_proxy = mandate.presumed and mandate.kind is MandateKind.PROXY  # No one was told that it was accepted.
-    if mandate.state is OfferState.ACCEPTED and mandate.recorded_by is None and not is_presumed_proxy:
+    was_told = not mandate.presumed or tx.has_message(f"mandate-answered:{mandate.id}:{mandate.given_by}")
+    if mandate.state is OfferState.ACCEPTED and mandate.recorded_by is None and was_told:
         tell_mandate(tx, "mandate-answered", body, ended, mandate.given_by, anew=True)
     if mandate.recorded_by and mandate.kind is MandateKind.ALTERNATE:
         mark_cover_ended(tx, body, mandate)

@@ -62,6 +62,8 @@ class NameAlternate:
     last: str = ""
     place: int = 0
     authority: bool | None = None
+    is_with_apologies: bool = False
+    """Whether the message about the member's apologies will confirm this cover."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -141,15 +143,15 @@ def _add_deputy(tx: Transaction, body: Body, seat: str, command: NameAlternate, 
         only_when_away=span.only_when_away,
     )
     if mandate.is_for_absence and list_register(tx, body.id, seat, mandate.person):
-        return start_cover(tx, body, mandate)
+        return start_cover(tx, body, mandate, is_with_apologies=command.is_with_apologies)
     return offer_mandate(tx, body, mandate, "slack:alternate:named")
 
 
-def start_cover(tx: Transaction, body: Body, mandate: Mandate) -> MandateGiven:
+def start_cover(tx: Transaction, body: Body, mandate: Mandate, *, is_with_apologies: bool = False) -> MandateGiven:
     """Store cover by a named deputy, which needs no second acceptance."""
     mandate = replace(mandate, state=OfferState.ACCEPTED, answered_at=tx.now(), presumed=True)
     given = offer_mandate(tx, body, mandate, "slack:alternate:named")
-    if mandate.recorded_by is None:
+    if mandate.recorded_by is None and not is_with_apologies:
         tell_mandate(tx, "mandate-answered", body, mandate, mandate.given_by)
     put_into_effect(tx, mandate)
     return given

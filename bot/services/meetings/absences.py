@@ -127,6 +127,7 @@ def report_absence(tx: Transaction, command: ReportAbsence) -> AbsenceRecorded |
     kind, _, target_id = command.target.partition(":")
     zone = tx.terms(body.terms).time_zone
     absence = None
+    is_with_apologies = False
     if kind == VOTE:
         outcome = AbsenceRecorded(zone=zone)
         deputy: Nomination | Mandate | None = _find_deputy_for_vote(tx, command, target_id)
@@ -140,6 +141,8 @@ def report_absence(tx: Transaction, command: ReportAbsence) -> AbsenceRecorded |
         apologies = tuple(meeting.meeting.held_at for meeting in meetings)
         outcome = AbsenceRecorded(zone=zone, apologies=apologies, is_standing=request.scope == STANDING)
         outcome = replace(outcome, has_message=any(_will_confirm(tx, meeting) for meeting in meetings))
+        is_with_apologies = kind == MEETING and outcome.has_message
+        request = replace(request, is_with_apologies=is_with_apologies)
         deputy = _find_deputy_for_span(tx, command, span)
         absence = build_absence(tx, body, command.act.person, span, meetings)
         steps = _run_meeting_steps(tx, command, request, meetings, is_new=deputy is None)
@@ -151,7 +154,8 @@ def report_absence(tx: Transaction, command: ReportAbsence) -> AbsenceRecorded |
                 raise LaterStepRefusedError(result)
             return result
         outcome = _add_result(outcome, result)
-        outcome = replace(outcome, is_covered=confirm_request(tx, body, result) or outcome.is_covered)
+        is_covered = confirm_request(tx, body, result, is_with_apologies=is_with_apologies)
+        outcome = replace(outcome, is_covered=is_covered or outcome.is_covered)
     if kind == MEETING:
         outcome = replace(outcome, keeps_cover=_replace_earlier_cover(tx, body, command, outcome.request))
     if absence is not None:
@@ -224,13 +228,17 @@ def _will_confirm(tx: Transaction, meeting: MeetingFacts) -> bool:
     return is_new and not has_apologies_message(tx, meeting.meeting.id, tx.act.person)
 
 
-def confirm_request(tx: Transaction, body: Body, result: object) -> bool:
-    """Queue the member's copy of a new request for cover, or return True if it needed no answer."""
+def confirm_request(tx: Transaction, body: Body, result: object, *, is_with_apologies: bool = False) -> bool:
+    """Queue the member's copy of a new request for cover, or return True if it needed no answer.
+
+    A request that comes with apologies for one meeting is confirmed in the message about those.
+    """
     member = tx.act.person
     if isinstance(result, MandateGiven) and (mandate := tx.mandate(result.mandate)) is not None:
         if mandate.presumed:
             return True
-        tell_mandate(tx, "cover-requested", body, mandate, member)
+        if not is_with_apologies:
+            tell_mandate(tx, "cover-requested", body, mandate, member)
     elif isinstance(result, AlternateNominated) and (decision := tx.decision(result.decision)) is not None:
         if list_register(tx, body.id, result.seat, result.person):
             return True

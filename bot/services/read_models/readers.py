@@ -112,6 +112,8 @@ class ReaderBrief:
     """For each free proxy that the reader has cast, the name of the member who gave it and the choice."""
     own_votes: tuple[tuple[str, Choice], ...] = ()
     """The reference and choice of each of the reader's live votes, including those cast as a proxy."""
+    asked_elsewhere: tuple[str, ...] = ()
+    """The IDs of the decision and proxies that the message being rendered leaves to another live request."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

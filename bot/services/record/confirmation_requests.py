@@ -197,6 +197,15 @@ def find_shared_motions(messages: Iterable[list[WaitingEntry]]) -> list[WaitingE
     return next((motions for motions in messages if motions[0].decision.confidential is None), [])
 
 
+def _has_request(tx: Transaction, entry: WaitingEntry, person: str) -> bool:
+    """Return whether a request for this entry is posted or on its way. It also lists the entries around it."""
+    key = f"{REQUEST}:{entry.decision.id}:{person}"
+    status = tx.standing(key)
+    if status is None:
+        return key in tx.posted_to(person)
+    return status.sent or tx.waiting_parcel(key)[0]
+
+
 def request_confirmations(tx: Transaction, meeting: str) -> None:
     """Ask each confirmer about a meeting's waiting entries. New entries join a request that is not yet answered.
 
@@ -207,8 +216,9 @@ def request_confirmations(tx: Transaction, meeting: str) -> None:
         shared = find_shared_motions(messages) if person in others else []
         if shared:  # They may have been entered before there was another request to join.
             tx.discard_held_messages([f"{REQUEST}:{entry.decision.id}:{person}" for entry in shared])
-        for first, *_ in (motions for motions in messages if motions is not shared):
-            send_request(tx, REQUEST, first.decision, [person])
+        for motions in messages:
+            if motions is not shared and not any(_has_request(tx, entry, person) for entry in motions[1:]):
+                send_request(tx, REQUEST, motions[0].decision, [person])
     for person, (entry, *_) in others.items():
         key, data = f"{WRITE_UP_REQUEST}:{entry.id}:{person}", {"meeting": meeting}
         if sitting is not None:

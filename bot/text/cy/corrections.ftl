@@ -212,6 +212,7 @@ corrected-relied = Mae canlyniad cynharach wedi newid
 corrected-relied-why = Dilynodd y penderfyniad hwn o un y cywirwyd ei ganlyniad. Mae angen cadarnhad cyfarfod ar unrhyw wariant.
 corrected-relied-followed = Dilynodd y penderfyniad hwn o un y cywirwyd ei ganlyniad.
 corrected-released = Mae’r cywiriad wedi’i setlo
+corrected-released-why = Mae neges ddiweddarach yn rhoi’r canlyniad.
 corrected-cost-was = Cofnodwyd y gost fel { $cost } cyn hynny.
 corrected-refused = Penderfyniad heb ei gadarnhau
 corrected-refused-why = Ni chadarnhaodd cyfarfod y penderfyniad hwn, ar ôl cywiro canlyniad cynharach.

@@ -24,10 +24,6 @@ proxy-votes-day = Pryd y daeth i law?
 proxy-votes-rest = Busnes arall
     .free = Dywedodd y caiff eu procsi benderfynu
 proxy-votes-recorded-done = Pleidlais brocsi wedi’i chofnodi. Mae gan yr aelod dderbynneb, a gall wrthwynebu.
-proxy-votes-done = { $count ->
-    [one] Mae eich pleidlais brocsi wedi’i chofnodi.
-   *[other] Mae eich pleidleisiau procsi ar { $count } eitem wedi’u cofnodi.
-}
 proxy-votes-lodged = Mae eich pleidleisiau procsi wedi’u cofnodi.
 proxy-votes-all-free = Nid ydych wedi rhoi pleidlais ar unrhyw eitem.
 proxy-votes-recorded = Gwiriwch y procsi a gofnododd { $who } ar eich rhan.

@@ -155,6 +155,7 @@ digest-later = Mae tasgau diweddarach ar y tab Home.
     .away = Mae tasgau diweddarach ar eich tudalen.
 digest-more = Mae { $count } arall ar y tab Home.
     .away = Mae { $count } arall ar eich tudalen.
+digest-repeated = Wedi’i ailadrodd mewn neges ddiweddarach
 digest-became-done = Wedi’i wneud
 digest-became-missed = Wedi cau, heb ei wneud
 digest-became-meeting-passed = Mae’r cyfarfod wedi bod

@@ -169,6 +169,7 @@ request-typed-response = Nid ymateb yw eich neges
 request-typed-why = Dim ond y botymau sy’n cyfrif.
 choose-decision = Dewiswch gynnig.
 request-voted = Rydych wedi pleidleisio.
+request-elsewhere = Defnyddiwch y botymau ar y cais yn y sgwrs hon.
 request-repeated = Mae neges ddiweddarach wedi disodli’r cais hwn.
 request-settled = Nid oes angen i chi wneud dim arall.
 request-discussion-over = Mae’r cyfnod trafod wedi dod i ben.

@@ -221,6 +221,7 @@ corrected-relied = An earlier result has changed
 corrected-relied-why = This decision followed from one whose result has been corrected. Any spending needs a meeting’s confirmation.
 corrected-relied-followed = This decision followed from one whose result has been corrected.
 corrected-released = The correction has been settled
+corrected-released-why = A later message gives the result.
 corrected-cost-was = The cost was recorded as { $cost } before.
 corrected-refused = Decision not confirmed
 corrected-refused-why = A meeting did not confirm this decision, after an earlier result was corrected.

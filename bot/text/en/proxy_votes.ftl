@@ -24,10 +24,6 @@ proxy-votes-day = When did it arrive?
 proxy-votes-rest = Other business
     .free = They said that their proxy can decide
 proxy-votes-recorded-done = Proxy vote lodged. The member has a receipt, and can object.
-proxy-votes-done = { $count ->
-    [one] Your proxy vote is lodged.
-   *[other] Your proxy votes on { $count } items are lodged.
-}
 proxy-votes-lodged = Your proxy votes are lodged.
 proxy-votes-all-free = You have given no vote on any item.
 proxy-votes-recorded = Check the proxy that { $who } lodged for you.

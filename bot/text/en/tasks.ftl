@@ -158,6 +158,7 @@ digest-later = Later tasks are on your Home tab.
     .away = Later tasks are on your page.
 digest-more = { $count } more on your Home tab.
     .away = { $count } more on your page.
+digest-repeated = Repeated in a later message
 digest-became-done = Done
 digest-became-missed = Closed, not done
 digest-became-meeting-passed = Meeting has passed

@@ -190,6 +190,7 @@ request-typed-response = Your message is not a response
 request-typed-why = Only the buttons count.
 choose-decision = Choose a proposal.
 request-voted = You’ve voted.
+request-elsewhere = Use the buttons on the request in this conversation.
 request-repeated = This request has been replaced by a later message.
 request-settled = Nothing more is needed from you.
 request-discussion-over = The discussion period has ended.

@@ -18,8 +18,14 @@ _KEPT = frozenset({"matter-told", "rule-changed", "meeting-notice", "meeting-mov
 
 def is_repeated(kind: str, brief: object, data: Data) -> bool:
     """Once a proxy vote is cast, its first request comes back, because that is where the vote is changed."""
+    if kind == "confirmation-request" and isinstance(brief, DecisionBrief):
+        return is_asked_elsewhere(brief)
     is_cast = kind == "proxy-ballot" and isinstance(brief, DecisionBrief) and data.get("proxy") in brief.chosen
     return REPEATED in data and kind not in _KEPT and not is_cast
+
+
+def is_asked_elsewhere(brief: DecisionBrief) -> bool:
+    return brief.reader is not None and brief.id in brief.reader.asked_elsewhere
 
 
 def remove_repeated_vote(shown: Message, brief: DecisionBrief, data: Data) -> Message:

@@ -99,8 +99,10 @@ def render_result(brief: DecisionBrief, data: Data, words: Words) -> Message:
     if stage == "stands" and brief.dispute is not None and not brief.dispute.stands:
         stage = "unchanged"
     is_held = stage in {"held", "relied"} and (brief.hold is not None or brief.state == "open")
+    details = actions("explain", buttons.how_decided(brief, words))
     if stage == "held" and not is_held:
-        stage = "released"
+        lead = Heading(words.say("corrected-released"))
+        return compose_about(brief, words, lead, words.say("corrected-released-why"), details)
     lead = Heading(words.say(f"corrected-{stage}"), "🛑" if is_held and involves_spending(brief) else "")
     if stage == "refused":
         lines = [words.say("corrected-refused-why"), strong(words.say("hold-stop", money="yes"))]
@@ -124,5 +126,4 @@ def render_result(brief: DecisionBrief, data: Data, words: Words) -> Message:
         lines.append(words.say("corrected-cost-was", cost=words.money(was_pence)))
     if data.get("is_reworded") and brief.confidential is None:
         lines.append(words.say("correct-wording-is", text=own_lines(brief.text, MAX_QUOTED)))
-    details = actions("explain", buttons.how_decided(brief, words))
     return compose_about(brief, words, lead, *filter(None, lines), details, facts=[get_cost(brief, words)])

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 from datetime import UTC, datetime, time, timedelta
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from bot.services.duties.duty import TO_RATIFY
 from bot.services.duties.lists import DutyLine, merge_owners
@@ -14,9 +14,10 @@ from bot.views.decisions.layout import join_facts
 from bot.views.duties.buttons import render_remind_button, render_row_button
 from bot.views.duties.naming import VOTES
 from bot.views.duties.rows import MAX_COMMITTEE_LENGTH, MAX_ROWS, describe_task, render_row
+from storage.facts.acts import REPEATED_TASKS
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Collection, Mapping, Sequence
     from datetime import date
 
     from bot.services.reminders.digests import DigestBrief
@@ -24,21 +25,24 @@ if TYPE_CHECKING:
 FRIDAY = 4
 
 
-def digest(brief: DigestBrief, words: Words) -> Message | None:
-    """Render up to five rows, or nothing if there is none. A finished row keeps its place and words."""
+def render_digest(brief: DigestBrief, data: Mapping[str, Any], words: Words) -> Message | None:
+    return digest(brief, words, data.get(REPEATED_TASKS, ()))
+
+
+def digest(brief: DigestBrief, words: Words, repeated: Collection[str] = ()) -> Message | None:
+    """Render up to five rows, or nothing if there is none. A finished or repeated row keeps its place and words."""
     words = words.at(datetime.combine(brief.day, time(12), UTC))  # A refreshed digest keeps its original dates.
     mine, others = _list_rows(brief)
     if not mine and not others:
         return None
-    shown = _choose_rows(mine, brief.day, MAX_ROWS - bool(others))
-    chased = _choose_rows(others, brief.day, MAX_ROWS - len(shown))
+    shown, chased = _share_rows(mine, others, brief.day)
     committees = {line.body.id: line.body.name for line in (*shown, *chased)}
     several = len(committees) > 1
     lead = _write_heading(brief, len(mine), words)
     blocks = [header(lead)] if lead else []
-    blocks += [_render_line(brief, line, words, several=several, is_first=line is shown[0]) for line in shown]
+    blocks += [_render_line(brief, line, words, repeated, several=several, is_first=line is shown[0]) for line in shown]
     blocks += [header(words.say("home-overdue"))] if chased else []
-    blocks += [_render_line(brief, line, words, several=several) for line in chased]
+    blocks += [_render_line(brief, line, words, repeated, several=several) for line in chased]
 
     text = [lead, *(_summarise(brief, line, words) for line in shown)]
     text += [words.say("home-overdue"), *(_summarise(brief, line, words) for line in chased)] if chased else []
@@ -46,6 +50,25 @@ def digest(brief: DigestBrief, words: Words) -> Message | None:
     rest = words.say("digest-more", count=hidden) if hidden else words.say("digest-later") if brief.is_weekly else ""
     committee = "" if several else own(next(iter(committees.values())), MAX_COMMITTEE_LENGTH)
     return message(text, blocks, footer=join_facts(committee, rest))
+
+
+def list_offered_tasks(brief: DigestBrief) -> tuple[str, ...]:
+    """Return the tasks that have a row. One that is only counted in the footer keeps its earlier button."""
+    shown, chased = _share_rows(*_list_rows(brief), brief.day)
+    return tuple(map(_name_task, (*shown, *chased)))
+
+
+def _name_task(line: DutyLine) -> str:
+    """Chasing someone else is a different act from doing the task."""
+    task = f"{line.body.id}:{line.owed.key}"
+    return task if line.mine else f"remind:{task}"
+
+
+def _share_rows(
+    mine: Sequence[DutyLine], others: Sequence[DutyLine], day: date
+) -> tuple[list[DutyLine], list[DutyLine]]:
+    shown = _choose_rows(mine, day, MAX_ROWS - bool(others))
+    return shown, _choose_rows(others, day, MAX_ROWS - len(shown))
 
 
 def _list_rows(brief: DigestBrief) -> tuple[list[DutyLine], Sequence[DutyLine]]:
@@ -109,10 +132,20 @@ def _find_status(brief: DigestBrief, line: DutyLine, words: Words) -> str:
     return words.say(f"digest-became-{ended.became.value}") if ended else ""
 
 
-def _render_line(brief: DigestBrief, line: DutyLine, words: Words, *, several: bool, is_first: bool = False) -> Block:
+def _render_line(
+    brief: DigestBrief,
+    line: DutyLine,
+    words: Words,
+    repeated: Collection[str],
+    *,
+    several: bool,
+    is_first: bool = False,
+) -> Block:
     lines = describe_task(line, words, brief.names, several=several)
     if status := _find_status(brief, line, words):
         return render_row([*lines, status], None)
+    if _name_task(line) in repeated:
+        return render_row([*lines, words.say("digest-repeated")], None)
     button = render_row_button(line.owed, words) if line.mine else render_remind_button(line.owed, words)
     return render_row(lines, primary(button) if is_first else button)
 

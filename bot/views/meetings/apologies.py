@@ -14,6 +14,7 @@ from bot.views.components.blocks import (
     Message,
     actions,
     button,
+    menu,
     message,
     paragraph,
     quote,
@@ -56,6 +57,11 @@ def absent_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
         rows = render_cover_rows(cover, brief.terms, brief.names, words)
         return render_about_meeting(brief, words, words.say("absent-comes"), notes, *rows)
     (lead, *notes), row = render_apologies(brief, seat, words)
+    requests = (mandate for mandate in brief.around.absent[seat].mandates if mandate.state == "offered")
+    if request := next((mandate for mandate in requests if mandate.meeting), None):
+        cancel = button("away.cancel", words.say("button-cancel-request"), f"mandate:{request.id}")
+        *arrange, views, come = row["elements"]
+        row = actions("absent", cancel, *arrange, come, menu(views))
     return render_about_meeting(brief, words, lead, notes, row)
 
 

@@ -275,19 +275,16 @@ def describe_uncovered_period(outcome: AbsenceRecorded, words: Words) -> list[st
 
 
 def render_confirmation(outcome: AbsenceRecorded, words: Words) -> Message:
-    """Say what was recorded, one line for each part. It never repeats a proxy's instruction.
+    """Say what was recorded, if no direct message does. It never repeats a proxy's instruction.
 
     This message cannot be updated, so Cancel request is on the member's direct message instead.
     """
     lines = []
-    if outcome.proxy_votes:
-        lines.append(words.say("proxy-votes-done", count=outcome.proxy_votes))
-    elif outcome.proxy_votes is not None and not outcome.asked:
+    if outcome.proxy_votes == 0 and not outcome.asked:
         lines.append(words.say("proxy-votes-all-free"))
-    if outcome.asked and not (outcome.proxy_votes and outcome.is_covered):
+    if outcome.asked:
         name, first = name_both_ways(outcome.asked, outcome.asked_name)
         key = "away-covered" if outcome.is_covered else "away-requested"
-        key = "mandate-alternate-accepted" if outcome.is_covered and outcome.request else key
         lines.append(words.say(key, who=name))
         lines += [] if outcome.is_covered else [words.say("away-not-covered", first=first)]
         lines += [words.say("away-standing")] if outcome.is_standing else []

@@ -89,14 +89,18 @@ def _describe_proxies_cast(brief: DecisionBrief, words: Words) -> list[str]:
 
 
 def _render_next_proxy(brief: DecisionBrief, words: Words) -> list[Block]:
-    """Offer the reader's first uncast proxy, with the receipt's own buttons in a menu."""
+    """Offer the reader's first uncast proxy, with the receipt's own buttons in a menu, or point to its request."""
     if brief.reader is None or not brief.reader.proxies_to_cast or not running(brief):
         return []
     proxy, name = brief.reader.proxies_to_cast[0]
+    prompt = strong(words.say("receipt-proxy-uncast", member=own(name, 60) or words.say("somebody-new")))
+    if proxy in brief.reader.asked_elsewhere:
+        own_buttons = _render_buttons(brief, words, can_change=is_vote_changeable(brief), changing=False)
+        return [section(prompt, words.say("request-elsewhere")), *own_buttons]
     change = buttons.change(brief, words) if is_vote_changeable(brief) else None
     others = menu(change, *offer_comment(brief, words), buttons.needed(brief, words))
     return [
-        section(strong(words.say("receipt-proxy-uncast", member=own(name, 60) or words.say("somebody-new")))),
+        section(prompt),
         actions(f"proxyvote.{proxy}", *proxy_choices(proxy, brief.ref, words, name), others),
     ]
 

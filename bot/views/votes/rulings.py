@@ -8,6 +8,7 @@ from bot.rules.facts.record import Channel
 from bot.text import Words, body_words, holder_of, own
 from bot.views.components.blocks import Block, Message, actions, asking_first, button, menu
 from bot.views.components.message_data import Data, text_of
+from bot.views.components.repeated_requests import is_asked_elsewhere
 from bot.views.decisions import buttons
 from bot.views.decisions.hindrances import disputed
 from bot.views.decisions.in_error import describe_withdrawal, render_ask_button
@@ -88,8 +89,7 @@ def conflict_ruled(brief: DecisionBrief, data: Data, words: Words) -> Message:
     elif ruling != "take-part":
         parts += [words.say("ruled-no-count"), actions("in-error", *in_error) if in_error else ""]
     elif running(brief) and not brief.is_being_recorded:
-        voting = buttons.voting(brief, words, *filter(None, [menu(*in_error)]))
-        parts += [_ask_to_vote_again(brief, words), voting]
+        parts += _ask_to_vote_again(brief, words, in_error)
     return compose_about(brief, words, words.say(f"ruled-{ruling}", **facts), *parts)
 
 
@@ -104,11 +104,15 @@ def _render_withdrawal(brief: DecisionBrief, data: Data, words: Words) -> Messag
     return compose_about(brief, words, lead, *parts)
 
 
-def _ask_to_vote_again(brief: DecisionBrief, words: Words) -> str:
-    """Return "" for a member whose vote still stands."""
+def _ask_to_vote_again(brief: DecisionBrief, words: Words, in_error: list[Block]) -> list[Part]:
+    """Offer the vote, unless the member's vote still stands or a live request asks for it."""
+    others = actions("in-error", buttons.needed(brief, words), menu(*in_error))
     if brief.reader is not None and brief.reader.my_ballot is not None:
-        return ""
-    return words.say("ruled-take-part-again", moment=until(brief, words))
+        return [others]
+    deadline = words.say("ruled-take-part-again", moment=until(brief, words))
+    if is_asked_elsewhere(brief):
+        return [deadline, words.say("request-elsewhere"), others]
+    return [deadline, buttons.voting(brief, words, *filter(None, [menu(*in_error)]))]
 
 
 def _is_barred_by_another(brief: DecisionBrief, conflict_id: str) -> bool:

@@ -18,7 +18,7 @@ from bot.views.components.blocks import (
     primary,
 )
 from bot.views.components.message_data import text_of
-from bot.views.components.repeated_requests import remove_repeated_vote
+from bot.views.components.repeated_requests import is_asked_elsewhere
 from bot.views.decisions import buttons
 from bot.views.decisions.consensus import answering, awaits_confirmation, knows_block, move_on, recused, to_answer
 from bot.views.decisions.details import list_early_close
@@ -113,8 +113,10 @@ def rule_changed(brief: DecisionBrief, data: Data, words: Words) -> Message | No
     rows: list[Block] = []
     if running(brief) and votes and not overtaken(brief, text_of(data, "word")):
         mine, rows = your_vote(brief, words), to_answer(brief, words)
-    notice = _render_money_notice(brief, data, words, lambda _brief, who: person(who), mine, *rows)
-    return None if notice is None else remove_repeated_vote(notice, brief, data)
+        if is_asked_elsewhere(brief):
+            mine.append(words.say("request-elsewhere"))
+            rows = [actions("needed", buttons.needed(brief, words))]
+    return _render_money_notice(brief, data, words, lambda _brief, who: person(who), mine, *rows)
 
 
 def _render_money_notice(

@@ -29,7 +29,7 @@ def before_it(day: str) -> tuple[Step, ...]:
         "nature": "My practice would hold them.",
     }
     return (
-        Step(who=OPTICIAN, types="/quorate away on leave", fills={"person": STAND_IN}, sees=("Request sent to",)),
+        Step(who=OPTICIAN, types="/quorate away on leave", fills={"person": STAND_IN}, told=("Request sent to",)),
         Step(
             who=STAND_IN,
             at=MESSAGES,
@@ -106,7 +106,7 @@ def before_it(day: str) -> tuple[Step, ...]:
             fills={"people": ["My own"]},
             sees=("You’ve sent apologies",),
         ),
-        Step(who=OPTICIAN, on=NOTICE, taps="away.open", fills={"cover": "No one"}, sees=("pologies",)),
+        Step(who=OPTICIAN, on=NOTICE, taps="away.open", fills={"cover": "No one"}, told=("pologies",)),
     )
 
 
