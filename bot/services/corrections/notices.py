@@ -26,6 +26,7 @@ from bot.services.people.presiding import presider
 from bot.services.people.seats import signing_under
 from bot.services.people.stays import ARRIVED
 from bot.services.record.disputes import is_stopped, waits_for
+from bot.services.record.first_asked import renew_request
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.rules_input import load_facts
 from bot.services.record.spending_reports import is_spending
@@ -185,7 +186,7 @@ def _follow_effect(tx: Transaction, effect: Effect, *, was_held: bool) -> None:
     is_news = effect.changes_result or effect.earlier_text is not None
     for person in signatories(tx, tx.terms_on(decision), facts) if is_news and Waiting.SIGNATURE in waits else ():
         if tx.posted_at(f"{SIGNATURE_REQUEST}:{decision.id}:{person}") is not None:  # It is far back in their messages.
-            notify(tx, SIGNATURE_REQUEST, decision, person, f"{decision.id}:{decision.correction}")
+            renew_request(tx, SIGNATURE_REQUEST, decision, person)
 
 
 def _refresh_ratification(tx: Transaction, meeting: MeetingFacts, ident: str) -> None:

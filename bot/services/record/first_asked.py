@@ -15,10 +15,17 @@ if TYPE_CHECKING:
 
 
 def find_first_asked(tx: Transaction, kind: str, decision: Decision, people: Iterable[str]) -> datetime | None:
-    """Return when the first of `people` was sent a request of this kind, or None if no request records that."""
-    sent = tx.request_data(decision.id)
-    requests = (sent.get(f"{kind}:{decision.id}:{person}", {}) for person in people)
-    return min((datetime.fromisoformat(str(data["asked_at"])) for data in requests if "asked_at" in data), default=None)
+    """Return when the first of `people` was sent a request of this kind, or None if no request records that.
+
+    A request that was renewed counts from its latest renewal.
+    """
+    sent = {
+        key: datetime.fromisoformat(str(data["asked_at"]))
+        for key, data in tx.request_data(decision.id).items()
+        if key.startswith(f"{kind}:{decision.id}:") and "asked_at" in data
+    }
+    by_person = ([at for key, at in sent.items() if key.endswith(f":{person}")] for person in people)
+    return min((max(times) for times in by_person if times), default=None)
 
 
 def send_request(tx: Transaction, kind: str, decision: Decision, people: Collection[str]) -> None:
@@ -26,3 +33,9 @@ def send_request(tx: Transaction, kind: str, decision: Decision, people: Collect
     asked_at = find_first_asked(tx, kind, decision, people) or tx.now()
     for person in people:
         notify(tx, kind, decision, person, decision.id, data={"asked_at": asked_at.isoformat()})
+
+
+def renew_request(tx: Transaction, kind: str, decision: Decision, person: str) -> None:
+    """Ask again about a decision that has been corrected. The time allowed starts again."""
+    about = f"{decision.id}:{decision.correction}"
+    notify(tx, kind, decision, person, about, data={"asked_at": tx.now().isoformat()})

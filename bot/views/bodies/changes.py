@@ -249,8 +249,8 @@ def appointment_over(_brief: DecisionBrief | None, data: Data, words: Words) -> 
 
 
 def _add_whom_to_tell(line: str, data: Data, words: Words) -> str:
-    """Say who entered a change to someone's appointment, unless they did so themselves."""
-    if data.get("by") == data.get("person"):
+    """Say who entered a change to someone's appointment, unless they did so themselves or a timer applied it."""
+    if not data.get("by") or data.get("by") == data.get("person"):
         return line
     return f"{line} {words.say('told-if-incorrect', by=_mention(data, 'by'))}"
 

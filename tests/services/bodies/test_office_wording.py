@@ -7,8 +7,8 @@ import pytest
 from bot.services.bodies.appointments import EndAppointment, end_appointment
 from bot.text import words
 from bot.views.bodies.changes import appointment_over
-from tests.services.bodies.boards import CAT, ask, make_board, start, sweep
-from tests.services.bodies.test_elections import move, read_minutes
+from tests.services.bodies.boards import CAT, ask, elect, make_board, start, sweep
+from tests.services.bodies.test_elections import day, move, read_minutes
 from tests.services.secrecy.months import accepted
 from tests.services.world import PEOPLE, SECRETARY
 from tests.services.write_up_world import finish_meeting
@@ -35,3 +35,11 @@ async def test_someone_who_resigns_is_not_told_to_tell_themselves(world, by):
     accepted(await world.do(end_appointment, EndAppointment, by, body=world.body, **leaving))
     (told,) = await world.parcels("appointment-over")
     assert ("If this is incorrect" in appointment_over(None, told["data"], words()).text) is (by != SECRETARY)
+
+
+async def test_a_chair_who_is_replaced_on_a_later_day_gets_no_sentence_with_a_missing_name(world):
+    await make_board(world, "charity")
+    await elect(world, CAT, outgoing="leaves", since=day(world, 7))
+    await sweep(world, days=7)
+    (told,) = await world.parcels("appointment-over")
+    assert appointment_over(None, told["data"], words()).text.endswith("already cast still count.")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from datetime import timedelta
 
 import pytest
 
@@ -23,6 +24,7 @@ from bot.services.meetings.recorded_casting import RecordCastingVote, record_cas
 from bot.services.people.came import came
 from bot.text import words
 from bot.views.bodies.budgets import budgets
+from bot.views.decisions.next_steps import compute_signature_due
 from bot.views.votes.presence_denied import counted
 from storage.facts import DecisionState, ItemState, PresenceState
 from storage.facts.record_corrections import (
@@ -129,6 +131,17 @@ async def test_a_changed_cost_needs_confirming_and_a_new_signature(world, tmp_pa
     accepted(await world.do(sign, Sign, SIGNATORY, decision=motion, signed=True))
     assert await get_result(world, motion) == ("carried",)
     assert await audit(world, tmp_path) == ""
+
+
+async def test_the_signatory_has_a_full_week_after_each_corrected_cost(world):
+    meeting, motion = await hold_meeting(world)
+    form = {"decision": motion, "title": "Clinics", "text": "That we run clinics.", "decision_class": "financial"}
+    for amount in ("600", "700"):
+        world.now += timedelta(days=12)
+        accepted(await world.do(draft_wording, DraftWording, SECRETARY, **form, amount=amount))
+        await save(world, meeting)
+        accepted(await confirm(world, meeting))
+        assert compute_signature_due(await world.brief(motion)).date() == (world.now + timedelta(days=7)).date()
 
 
 async def test_the_budget_says_why_a_signed_cost_still_counts_after_it_is_corrected_to_less(world):
