@@ -16,8 +16,11 @@ from bot.rules.engine.decide import decide
 from bot.rules.facts.record import (
     EDITION,
     FIRST_EDITION,
+    FOURTH_EDITION,
     SECOND_EDITION,
+    Alternate,
     Ballot,
+    Capacity,
     CastingEnd,
     Channel,
     Choice,
@@ -160,6 +163,21 @@ def test_a_correction_reveals_a_tie_only_in_the_record_as_it_stands(against, dou
     facts = Record(decision_class="ordinary", ballots=ballots, casting_ended=CastingEnd.CORRECTED, **doubt)
     product, auditor = decide(terms, facts), decided(Terms(json.loads(canonical(terms))), written(facts))
     assert (auditor.result, auditor.waiting) == (product.result, product.waiting_for) == (result, frozenset())
+
+
+@pytest.mark.parametrize(("edition", "result"), [(EDITION, "undetermined"), (FOURTH_EDITION, "carried")])
+def test_a_casting_vote_waits_for_the_tie_to_be_confirmed(edition, result):
+    rules = {"tie": {"casting_vote": True}, "quorum": {"none": {"clause": "1"}}, "alternates": {"clause": "2"}}
+    terms = read_terms(body(6) | rules)
+    ballots = (
+        Ballot(seat="s5", choice=Choice.FOR),
+        Ballot(seat="s6", choice=Choice.AGAINST, capacity=Capacity.ALTERNATE),
+    )
+    deputy = Alternate(seat="s6", unconfirmed=True)
+    facts = Record(
+        decision_class="ordinary", ballots=ballots, alternates=(deputy,), casting=Choice.FOR, edition=edition
+    )
+    assert decided(Terms(json.loads(canonical(terms))), written(facts)).result == decide(terms, facts).result == result
 
 
 @pytest.mark.parametrize("veto", [{}, {"veto": True}, {"veto": True, "within_days": 10}])

@@ -68,6 +68,10 @@ def once_checked(terms: Terms, record: Any, ended: Ended) -> Ended:
 
 def with_names(terms: Terms, record: Any) -> Ended:
     """Return the outcome of a record whose votes all have names. A tie that a correction revealed decides nothing."""
+    if record["casting"] and record.get("edition", 1) not in (1, 2, 3, 4):
+        uncast = whatever(terms, {**record, "casting": None, "casting_ended": None}, QUESTIONS)
+        if "member" in uncast.waiting:
+            return uncast  # A casting vote counts only once the tie is certain.
     ended = whatever(terms, record, QUESTIONS)
     is_suspect = record.get("casting_ended") == "corrected" and ended.result == "lost"
     if is_suspect and certain(terms, {**as_it_stands(terms, record), "casting_ended": None}).result != "lost":

@@ -24,7 +24,7 @@ from bot.rules.engine.alike import enumerate_distinct_subsets, make_seat_key
 from bot.rules.engine.ends import make_cached_decider
 from bot.rules.engine.unnamed import decide_count
 from bot.rules.facts.findings import OPEN_QUESTIONS, Finding, Outcome, Result, Waiting
-from bot.rules.facts.record import THIRD_EDITION, Alternate, Ballot, CastingEnd, Entry, Proxy, Record, Weighed
+from bot.rules.facts.record import FOURTH_EDITION, THIRD_EDITION, Alternate, Ballot, CastingEnd, Entry, Proxy, Record, Weighed
 from bot.rules.schema.basics import Said
 from bot.rules.terms.editions import in_edition
 from bot.rules.terms.parts import Terms
@@ -76,6 +76,10 @@ def judge_votes(terms: Terms, record: Record, at: datetime | None = None) -> Out
 
 def _decide_named(terms: Terms, record: Record) -> Outcome:
     """Return the outcome of a record whose votes all have names. A tie that a correction reveals decides nothing."""
+    if record.casting is not None and record.edition > FOURTH_EDITION:
+        uncast = _decide_despite_doubts(terms, replace(record, casting=None, casting_ended=None))
+        if Waiting.MEMBER in uncast.waiting_for:
+            return uncast  # A casting vote counts only once the tie is certain.
     outcome = _decide_despite_doubts(terms, record)
     is_revealed = record.casting_ended is CastingEnd.CORRECTED
     if is_revealed and any(finding.code == "casting-not-given" for finding in outcome.findings):

@@ -80,7 +80,7 @@ _PUBLIC_FIELDS = {
     """,
     "PutBrief": """
         decision item agreed voted quorum outcome conflicts nominations dispute disputed_at too_few rescinds terms
-        rule_answers later_outcome conditions reached
+        rule_answers later_outcome conditions reached needs_casting_vote
     """,
     "Answered": "answer meeting vote finding people",
     "Conditions": """

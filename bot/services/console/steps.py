@@ -28,7 +28,7 @@ from bot.services.record.ratification_roll import asked_at
 from bot.services.record.ratification_votes import too_few
 from bot.services.record.roll import take_roll
 from bot.services.record.rules_input import load_facts
-from bot.services.record.ties import find_casting_voter, is_waiting_tie, list_unruled_interests
+from bot.services.record.ties import find_casting_voter, list_unruled_interests, needs_casting_vote
 from storage.facts import DecisionState, ItemKind, ItemState, SittingState, StandingItem
 
 if TYPE_CHECKING:
@@ -151,7 +151,7 @@ def _find_result_step(tx: Transaction, motion: Decision) -> MeetingStep:
     awaits_ruling = outcome is not None and Waiting.RULING in outcome.waiting_for
     if awaits_ruling and (ruling := _find_motion_ruling(tx, motion)) is not None:
         return ruling
-    if is_waiting_tie(outcome):
+    if needs_casting_vote(tx, motion, outcome):
         if not opened_again(tx, motion) and (voter := find_casting_voter(tx, facts)) is not None:
             for conflict in list_unruled_interests(facts, voter):
                 if ruler := presiding_over(tx, motion, terms, conflict).person:

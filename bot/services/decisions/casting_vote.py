@@ -30,7 +30,8 @@ from bot.services.record.ties import (
     find_casting_voter,
     is_awaiting_ruling,
     is_tie_in_doubt,
-    is_waiting_tie,
+    is_tied_as_recorded,
+    needs_casting_vote,
 )
 from bot.services.record.unchecked_rules import request_rule_confirmations
 from storage.facts import Act, Step, StepKind
@@ -135,8 +136,10 @@ def ask_presider(tx: Transaction, decision: Decision, terms: Terms, outcome: Out
 
     If the casting vote cannot be given, the tie ends at once. The caller announces the result.
     """
-    if is_waiting_tie(outcome):
-        _request_casting_vote(tx, tx.decision(decision.id) or decision)
+    if not outcome.waiting_for.isdisjoint({Waiting.CASTING_VOTE, Waiting.MEMBER}):
+        decision = tx.decision(decision.id) or decision  # The caller's copy may be from before the close.
+    if needs_casting_vote(tx, decision, outcome):
+        _request_casting_vote(tx, decision)
     else:
         ask_to_confirm(tx, decision, terms, outcome)
 
@@ -201,7 +204,7 @@ def _load_waiting_tie(tx: Transaction, decision: Decision) -> DecisionFacts | No
     if not _may_be_tie(decision) or not tx.terms_on(decision).tie.casting_vote:
         return None
     facts = load_facts(tx, decision)
-    return facts if is_waiting_tie(outcome_now(tx, facts)) else None
+    return facts if is_tied_as_recorded(tx, facts) else None
 
 
 def _ask_or_end(tx: Transaction, facts: DecisionFacts, now: datetime, *, announced: bool) -> bool:
@@ -311,7 +314,7 @@ def _check_tie(tx: Transaction, facts: DecisionFacts, now: datetime) -> Finding 
     if not terms.tie.casting_vote:
         return may_give_casting_vote(terms, by=None, tied=False)
     outcome = outcome_now(tx, facts)
-    tied = is_waiting_tie(outcome)
+    tied = is_tied_as_recorded(tx, facts)
     if (why := find_casting_end(tx, facts, now) if tied else facts.casting_ended) is not None:
         return not_met(terms, "casting-ended", "tie", why=why.value)
     if facts.recorded_casting is not None:

@@ -28,7 +28,7 @@ from bot.services.record.rules_input import apply_denials, load_facts
 from bot.services.record.signatories import naming_body, naming_of
 from bot.services.record.spending import find_question_time
 from bot.services.record.spending_reports import with_cost
-from bot.services.record.ties import find_casting_end, find_casting_voter, is_awaiting_ruling
+from bot.services.record.ties import find_casting_end, find_casting_voter, is_awaiting_ruling, is_tied_as_recorded
 from bot.services.record.unchecked_rules import map_rule_confirmers
 from bot.services.record.urgency import is_signature_urgent
 from storage.facts import DecisionState, ItemKind, ItemState
@@ -108,7 +108,7 @@ def _list_decision_duties(here: BodyThatDay, terms: Terms, facts: DecisionFacts)
         clause = "" if terms.proxies is None else terms.proxies.clause
         duty = _build_duty(here, decision, "were-you-there", (present[seat],), clause)
         yield replace(duty, key=f"{duty.name}:{decision.id}:{seat}")
-    if Waiting.CASTING_VOTE in waiting:
+    if Waiting.CASTING_VOTE in waiting or (Waiting.MEMBER in waiting and is_tied_as_recorded(here.tx, facts)):
         yield from _list_casting_duty(here, terms, facts)
     if Waiting.CONFIRMATION in waiting or decision.hold is not None:
         yield from _list_confirmation_duties(here, facts)

@@ -32,6 +32,7 @@ from bot.services.record.awaited_rulings import ask_to_rule
 from bot.services.record.confirmation_requests import request_confirmations
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.rules_input import load_facts
+from bot.services.record.ties import is_tied_as_recorded
 from storage.facts import Act, DecisionState, PresenceState
 from storage.queries.inbox import service_result
 
@@ -150,7 +151,11 @@ def _settle_result(tx: Transaction, decision: Decision) -> bool:
     refresh_result(tx, decision)
     redraw_earlier(tx, decision)
     ask_signatories(tx, facts)  # an alternate who was not sent took no part, so may sign
-    if Waiting.MEMBER not in before.waiting_for or Waiting.MEMBER in outcome.waiting_for:
+    if Waiting.MEMBER not in before.waiting_for:
+        return False
+    if Waiting.MEMBER in outcome.waiting_for:
+        if is_tied_as_recorded(tx, facts):
+            ask_presider(tx, decision, tx.terms_on(decision), outcome)
         return False
     ask_to_rule(tx, facts)
     ask_presider(tx, decision, tx.terms_on(decision), outcome)

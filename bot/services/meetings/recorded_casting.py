@@ -14,14 +14,14 @@ from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
 from bot.services.record.confirmers import list_authors
 from bot.services.record.entries import ENTRY_EVENTS, add_entry_step
-from bot.services.record.outcomes import opened_again, outcome_now
+from bot.services.record.outcomes import opened_again
 from bot.services.record.rules_input import load_facts
 from bot.services.record.ties import (
     find_casting_end,
     find_casting_voter,
     is_awaiting_ruling,
     is_tie_in_doubt,
-    is_waiting_tie,
+    is_tied_as_recorded,
 )
 from storage.facts import Act, StepKind
 from storage.queries.inbox import service_result
@@ -80,7 +80,7 @@ def find_voter_to_record(
     motion, room = facts.decision, facts.room
     if (finding := unfit_at(tx, "vote-closing", meeting, person)) is not None:
         return finding
-    is_open = is_waiting_tie(outcome_now(tx, facts)) and not opened_again(tx, motion)
+    is_open = is_tied_as_recorded(tx, facts) and not opened_again(tx, motion)
     voter = find_casting_voter(tx, facts) if is_open and find_casting_end(tx, facts, tx.now()) is None else None
     was_recorded = any(step.kind is StepKind.CASTING_RECORDED for step in facts.steps)
     if voter is None or room is None or was_recorded or is_item_hidden(tx, room.item, person):

@@ -21,7 +21,7 @@ from bot.services.record.outcomes import ended, find_rescinded, list_motions, li
 from bot.services.record.referrals import is_referred, list_related_referrals
 from bot.services.record.replaceable import build_question, is_waiting, needs_answer
 from bot.services.record.spending_reports import is_spending
-from bot.services.record.ties import is_waiting_tie
+from bot.services.record.ties import needs_casting_vote
 from storage.facts import DecisionState, ItemKind, ItemState
 
 if TYPE_CHECKING:
@@ -49,7 +49,7 @@ def list_offered(tx: Transaction, item: AgendaItem, text: str) -> list[Decision]
 def _can_put_again(tx: Transaction, decision: Decision, text: str) -> bool:
     """A tie can only be put again unchanged. So can a proposal that came to nothing, in place of its last version."""
     if is_live(tx, decision):
-        return not is_waiting_tie(ended(tx, decision)) or _repeats(tx, decision, text)
+        return not needs_casting_vote(tx, decision, ended(tx, decision)) or _repeats(tx, decision, text)
     if not _repeats(tx, decision, text):
         return False
     closed = [version for version in list_versions(tx, decision) if version.state is DecisionState.CLOSED]

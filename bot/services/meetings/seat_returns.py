@@ -13,7 +13,7 @@ from bot.services.meetings.attendance import note
 from bot.services.people.at_meeting import open_at
 from bot.services.record.outcomes import ended
 from bot.services.record.rules_input import load_facts
-from bot.services.record.ties import find_casting_voter, is_waiting_tie
+from bot.services.record.ties import find_casting_voter, needs_casting_vote
 from storage.facts import PresenceState, SittingState
 
 if TYPE_CHECKING:
@@ -52,6 +52,6 @@ def _list_displaced(tx: Transaction, meeting: MeetingFacts) -> dict[str, str]:
 
 def _has_casting_vote(tx: Transaction, meeting: MeetingFacts, seat: str) -> bool:
     motions = filter(None, (tx.decision(tabled.decision) for tabled in tx.tabled_at(meeting.meeting.id)))
-    ties = (motion for motion in motions if is_waiting_tie(ended(tx, motion)))
+    ties = (motion for motion in motions if needs_casting_vote(tx, motion, ended(tx, motion)))
     voters = (find_casting_voter(tx, load_facts(tx, tie)) for tie in ties)
     return any(voter is not None and voter.seat == seat for voter in voters)

@@ -362,9 +362,9 @@ class DecisionBrief:
     @property
     def casting_voter(self) -> str | None:
         """The person who can give the casting vote now, or None if there is no tie or no such person."""
-        if self.outcome is None or Waiting.CASTING_VOTE not in self.outcome.waiting_for:
-            return None
-        return self.presiding if self.casting_by is None else self.casting_by or None
+        if self.casting_by is not None:
+            return self.casting_by or None
+        return self.presiding if self.outcome and Waiting.CASTING_VOTE in self.outcome.waiting_for else None
 
     @property
     def held(self) -> Mapping[str, str]:

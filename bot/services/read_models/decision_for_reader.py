@@ -61,8 +61,8 @@ from bot.services.record.ties import (
     find_casting_voter,
     has_casting_passed,
     is_awaiting_ruling,
-    is_waiting_tie,
     list_unruled_interests,
+    needs_casting_vote,
 )
 from bot.services.record.totals import EVERYONE
 from bot.services.record.unchecked_rules import list_held_results, map_rule_confirmers
@@ -279,7 +279,7 @@ def _describe_replaced(tx: Transaction, decision: Decision) -> Replaced | None:
 
 def _describe_casting(tx: Transaction, facts: DecisionFacts, outcome: Outcome | None, now: datetime) -> dict[str, Any]:
     """Return who has the casting vote on a waiting tie, and until when, or else whose it was."""
-    if not is_waiting_tie(outcome):
+    if not needs_casting_vote(tx, facts.decision, outcome):
         voter = find_casting_voter(tx, facts) if facts.casting_ended is CastingEnd.LAPSED else None
         return {"has_casting_passed": has_casting_passed(tx, facts), "casting_held_by": _list_held_by(facts, voter)}
     voter = find_casting_voter(tx, facts) if find_casting_end(tx, facts, now) is None else None

@@ -36,6 +36,7 @@ from bot.services.record.settlements import Settlement, list_settlements
 from bot.services.record.spending import find_spending_status
 from bot.services.record.spending_reports import with_cost
 from bot.services.record.status_facts import read_conditions, read_outcome
+from bot.services.record.ties import needs_casting_vote
 from bot.services.record.unnamed_counts import map_count_voters
 from bot.services.record.voteless import find_voteless_present
 from storage.facts import DecisionState, ItemKind, ItemState, MinutesState, SittingState, StepKind
@@ -116,6 +117,7 @@ class PutBrief:
     """The reference of the referral that it was put in place of."""
     took_part: frozenset[str] = frozenset()
     """The people who voted or, for a consensus, were present."""
+    needs_casting_vote: bool = False
     casting_declined_by: str = ""
     casting_refused_by: str = ""
     """Who did not confirm the casting vote that was recorded for them, if they have not given it since."""
@@ -382,6 +384,7 @@ def _load_motion(tx: Transaction, meeting: MeetingFacts, tabled: Tabled, decisio
         is_recorded=is_recorded,
         names_voters=tx.terms_on(decision).ballots.shown != "never",
         took_part=_list_participants(tx, decision, tabled),
+        needs_casting_vote=needs_casting_vote(tx, decision, outcome),
         casting_declined_by=_find_decliner(tx, decision, outcome),
         casting_refused_by=_find_casting_refuser(tx, decision, tabled, outcome),
         conflicts=tx.conflicts(decision.id),

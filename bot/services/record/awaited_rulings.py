@@ -19,7 +19,7 @@ from bot.services.record.ratification_meetings import may_be_asked
 from bot.services.record.ratification_roll import apply_later_rulings, asked_at
 from bot.services.record.ratification_votes import judged_there
 from bot.services.record.rules_input import find_unruled_seats, load_facts
-from bot.services.record.ties import find_casting_voter, is_waiting_tie, list_unruled_interests
+from bot.services.record.ties import find_casting_voter, is_tied_as_recorded, list_unruled_interests
 from storage.facts import DecisionState
 
 if TYPE_CHECKING:
@@ -94,7 +94,7 @@ def awaited(tx: Transaction, facts: DecisionFacts) -> tuple[Conflict, ...]:
         return ()
     if Waiting.RULING in outcome.waiting_for:
         return missing_rulings(facts)
-    if is_waiting_tie(outcome) and (voter := find_casting_voter(tx, facts)) is not None:
+    if is_tied_as_recorded(tx, facts) and (voter := find_casting_voter(tx, facts)) is not None:
         return list_unruled_interests(facts, voter)
     answer = answered(tx, facts) if Waiting.RATIFICATION in outcome.waiting_for else None
     if answer is None or not answer.waits:

@@ -9,6 +9,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.conduct.acting import find_casting_only
 from bot.rules.days.dates import after_working_days
 from bot.rules.days.local_times import day_of, ends
+from bot.rules.engine.decide import decide, enumerate_answers
 from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import FOURTH_EDITION, Capacity, CastingEnd, Choice, Ruling
 from bot.services.common.permissions import not_met
@@ -23,7 +24,7 @@ from bot.services.people.meeting_hours import TOGETHER
 from bot.services.people.presiding import Presider, presides_there, rank_officers
 from bot.services.people.seats import as_in_vote, seated_under
 from bot.services.record.outcomes import ended, opened_again, outcome_now
-from bot.services.record.rules_input import load_facts
+from bot.services.record.rules_input import build_record, load_facts
 from storage.facts import DecisionState, SittingState, Step, StepKind
 
 if TYPE_CHECKING:
@@ -42,6 +43,30 @@ WORKING_DAYS = 5
 
 def is_waiting_tie(outcome: Outcome | None) -> bool:
     return outcome is not None and Waiting.CASTING_VOTE in outcome.waiting_for
+
+
+def is_tied_as_recorded(tx: Transaction, facts: DecisionFacts) -> bool:
+    """Return whether a vote is an unbroken tie, or will be if members confirm what their meeting recorded.
+
+    They may answer after the casting vote has lapsed, so it is given on the count as recorded.
+    """
+    outcome, terms = outcome_now(tx, facts), tx.terms_on(facts.decision)
+    if _may_be_unconfirmed_tie(tx, facts.decision, outcome):
+        outcome = decide(terms, next(enumerate_answers(terms, build_record(facts))))
+    return is_waiting_tie(outcome)
+
+
+def _may_be_unconfirmed_tie(tx: Transaction, decision: Decision, outcome: Outcome | None) -> bool:
+    if outcome is None or outcome.waiting_for != {Waiting.MEMBER}:
+        return False
+    return decision.edition > FOURTH_EDITION and tx.terms_on(decision).tie.casting_vote
+
+
+def needs_casting_vote(tx: Transaction, decision: Decision, outcome: Outcome | None) -> bool:
+    """Return `is_tied_as_recorded`, without loading the facts if the current outcome settles it."""
+    if _may_be_unconfirmed_tie(tx, decision, outcome):
+        return is_tied_as_recorded(tx, load_facts(tx, decision))
+    return is_waiting_tie(outcome)
 
 
 def find_casting_voter(tx: Transaction, facts: DecisionFacts) -> Presider | None:
@@ -153,7 +178,7 @@ def _would_count(tx: Transaction, facts: DecisionFacts, voter: Presider) -> bool
         at=tx.now(),
         choice=Choice.FOR,
     )
-    return not is_waiting_tie(outcome_now(tx, replace(facts, steps=(*facts.steps, trial))))
+    return not is_tied_as_recorded(tx, replace(facts, steps=(*facts.steps, trial)))
 
 
 def _is_still_present(tx: Transaction, facts: DecisionFacts, room: Room, voter: Presider) -> bool:
@@ -240,6 +265,8 @@ def find_casting_end(tx: Transaction, facts: DecisionFacts, now: datetime) -> Ca
     if opened_again(tx, facts.decision):
         return None
     deadline = facts.decision.casting_until
+    if deadline is None and facts.room is not None and facts.decision.edition > FOURTH_EDITION:
+        deadline = compute_casting_deadline(tx, facts, now)  # It lapses even if it has not been requested.
     if deadline is not None and (now >= deadline or (facts.room is not None and _is_over(tx, facts.room))):
         return CastingEnd.LAPSED
     return CastingEnd.NO_VOTER if find_casting_voter(tx, facts) is None else None
@@ -251,7 +278,7 @@ def check_no_waiting_tie(tx: Transaction, matters: Iterable[str], after: str) ->
     `after` is the ID of the decision that the new vote replaces. A vote that puts the tied proposal again is allowed.
     """
     for decision in (decision for matter in matters for decision in tx.matter_decisions(matter)):
-        if not is_waiting_tie(ended(tx, decision)) or opened_again(tx, decision):
+        if not needs_casting_vote(tx, decision, ended(tx, decision)) or opened_again(tx, decision):
             continue
         can_be_given = find_casting_end(tx, load_facts(tx, decision), tx.now()) is None
         if can_be_given and not _puts_again(tx, decision, after):

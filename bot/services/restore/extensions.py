@@ -18,12 +18,11 @@ from bot.services.common.messages import announce, notify, send_confidential_cop
 from bot.services.decisions.signature import signatories
 from bot.services.people.meeting_hours import TOGETHER
 from bot.services.record.disputes import waits_for
-from bot.services.record.outcomes import outcome_now
 from bot.services.record.owing_votes import list_asked, unused_proxies
 from bot.services.record.ratification_meetings import passed_by
 from bot.services.record.restored import DEADLINE_MOVED
 from bot.services.record.rules_input import load_facts
-from bot.services.record.ties import compute_casting_deadline, find_casting_end, find_casting_voter, is_waiting_tie
+from bot.services.record.ties import compute_casting_deadline, find_casting_end, find_casting_voter, is_tied_as_recorded
 from bot.terms.bank_holidays import bank_holidays
 from storage.facts import DecisionState
 
@@ -108,7 +107,7 @@ def _extend_casting_vote(tx: Transaction, decision: Decision, since: datetime) -
     if decision.casting_until is None or decision.casting_until <= since:
         return
     facts, now = load_facts(tx, decision), tx.now()
-    if not is_waiting_tie(outcome_now(tx, facts)) or find_casting_end(tx, facts, since) is not None:
+    if not is_tied_as_recorded(tx, facts) or find_casting_end(tx, facts, since) is not None:
         return
     # A tie at a meeting gets the same time as one that is entered after the meeting.
     deadline = compute_casting_deadline(tx, facts, now) if facts.room is None else now + TOGETHER

@@ -496,6 +496,7 @@ signatory-missing = Angen llofnodwr
 
 casting-asked = Angen pleidlais fwrw
 casting-asked-how = Chi sydd â’r bleidlais fwrw. Os na fyddwch yn ei defnyddio, bydd y cynnig yn methu.
+casting-unconfirmed = Mae’r canlyniad cyfartal yn dibynnu ar ateb aelod. Dim ond os yw’n dal yn gyfartal wedyn y bydd y bleidlais fwrw yn cyfrif.
 casting-on-hold = Mae’r bleidlais yn gyfartal. Mae eich pleidlais fwrw yn aros am y dyfarniad ar fuddiant.
 button-casting-for = Pleidlais fwrw o blaid
 button-casting-against = Pleidlais fwrw yn erbyn

@@ -527,6 +527,7 @@ signatory-missing = Signatory needed
 
 casting-asked = Casting vote needed
 casting-asked-how = You have the casting vote. If you don’t use it, the proposal falls.
+casting-unconfirmed = The tie depends on a member’s answer. The casting vote counts only if the vote is still tied after that.
 casting-on-hold = The vote is tied. Your casting vote waits for the ruling on an interest.
 button-casting-for = Casting vote for
 button-casting-against = Casting vote against

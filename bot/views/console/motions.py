@@ -427,6 +427,8 @@ def render_tie(console: Console, _entered: Entered, words: Words) -> Middle:
     hint = words.say("console-casting-confirmed" if console.records_casting else "console-final")
     field = Field(name="casting", label=words.say(f"console-casting{suffix}"), hint=hint)
     lead, buttons = [strong(words.say(f"console-tied{suffix}", ayes=votes, noes=against, who=who))], []
+    if motion.outcome and Waiting.MEMBER in motion.outcome.waiting_for:
+        lead.append(words.say("casting-unconfirmed"))
     if console.is_tie_in_doubt:
         lead.append(words.say("console-tie-in-doubt"))
         buttons.append(button("console.discuss", words.say("console-put-again"), console.step.key))

@@ -155,7 +155,7 @@ class NextSteps:
 
     def _describe_ending(self) -> str:
         brief, words, state = self.brief, self.words, self.status.state
-        if state is State.TIED:
+        if state is State.TIED or (brief.casting_by and Waiting.MEMBER in self.status.steps):
             who = by_names(brief, [brief.casting_by], words) if brief.casting_by else presiding(brief, words)
             deadline = describe_casting_deadline(brief, words, in_document=self.in_document)
             holder = words.say("next-casting-on-hold" if brief.is_casting_on_hold else "next-casting-vote", who=who)

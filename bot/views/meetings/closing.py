@@ -99,12 +99,12 @@ def _may_become_tie(put: PutBrief) -> bool:
     """Return whether a vote's result awaits an answer. Its figures are not read, because they are not yet shown."""
     if put.outcome is None or put.agreed or put.reached.was_agreed or put.status.state in SUPERSEDED:
         return False
-    return not put.outcome.waiting_for.isdisjoint({Waiting.MEMBER, Waiting.RULING})
+    was_offered = put.decision.casting_until is not None
+    return not was_offered and not put.outcome.waiting_for.isdisjoint({Waiting.MEMBER, Waiting.RULING})
 
 
 def _lapses_at_close(put: PutBrief) -> bool:
-    is_tie = put.outcome is not None and Waiting.CASTING_VOTE in put.outcome.waiting_for
-    return is_tie and put.decision.casting_until is not None and put.status.state not in SUPERSEDED
+    return put.needs_casting_vote and put.decision.casting_until is not None and put.status.state not in SUPERSEDED
 
 
 def render_log(brief: MeetingBrief, words: Words) -> list[Block]:

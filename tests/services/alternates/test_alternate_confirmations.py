@@ -180,17 +180,18 @@ async def warns_of_possible_tie(world, meeting):
     return "may be tied" in str(closing(await look(world, meeting), words("en")))
 
 
-async def test_closing_warns_that_a_tie_that_depends_on_an_alternate_would_lose_its_casting_vote(world):
+async def test_closing_warns_that_a_tie_that_a_denial_reveals_would_lose_its_casting_vote(world):
     meeting, seat = await planning_group(world), "chc-representative"
     await world.do(note_others, NoteOthers, SECRETARY, meeting=meeting, seats={seat: "left"})
     await acts(world, meeting, seat, by=SECRETARY)
     decision = (await put(world, meeting, by=CHAIR)).decision
     await world.vote(decision, COLLEAGUE)
+    await world.vote(decision, PCPG["county-director"])
     await world.vote(decision, PCPG["cluster-lead"], Choice.AGAINST)
     assert (await close(world, decision, CHAIR)).waiting_for == ("member",)
     assert await warns_of_possible_tie(world, meeting)
     (question,) = await world.parcels("alternate-noted")
-    await world.do(answer_sending, AnswerSending, PCPG[seat], sending=question["data"]["sending"], sent=True)
+    await world.do(answer_sending, AnswerSending, PCPG[seat], sending=question["data"]["sending"], sent=False)
     assert not await warns_of_possible_tie(world, meeting)
     await world.do(give_casting_vote, GiveCastingVote, CHAIR, decision=decision, choice=Choice.FOR)
     assert (await world.brief(decision)).outcome.result == "carried"
