@@ -14,7 +14,9 @@ from bot.services.conflicts.items_ahead import DECIDED
 from bot.services.matters.interests import get_interest_id
 from bot.services.matters.shared_interests import list_item_interests
 from bot.services.meetings.quorum import find_lost_quorum, out_of_reach_now, quorum_on, quorum_on_item
+from bot.services.people.at_meeting import list_notified_seats
 from bot.services.people.room import is_agreed
+from bot.services.people.stays import ARRIVED
 from bot.services.read_models.decision import Via
 from bot.services.read_models.seats import seat_briefs
 from bot.services.record.awaited_rulings import answered
@@ -39,7 +41,7 @@ from bot.services.record.status_facts import read_conditions, read_outcome
 from bot.services.record.ties import needs_casting_vote
 from bot.services.record.unnamed_counts import map_count_voters
 from bot.services.record.voteless import find_voteless_present
-from storage.facts import DecisionState, ItemKind, ItemState, MinutesState, SittingState, StepKind
+from storage.facts import DecisionState, ItemKind, ItemState, MinutesState, PlaceKind, SittingState, StepKind
 from storage.facts.meeting_entries import EntryKind, MeetingEntry
 
 if TYPE_CHECKING:
@@ -170,6 +172,8 @@ class ItemBrief:
     """Who was invited for this item."""
     declared: tuple[ItemConflict, ...] = ()
     """Interests declared on it, with the rulings."""
+    former_members: frozenset[str] = frozenset()
+    """During the meeting, those who declared an interest but have left the committee and take no part."""
     recused: tuple[str, ...] = ()
     """Seats that a ruling keeps from voting on it."""
     quorum: Quorum | None = None
@@ -412,11 +416,13 @@ def items_of(tx: Transaction, house: MeetingFacts) -> tuple[ItemBrief, ...]:
     # An item that moved or no longer applies is kept only for the messages that were sent about it.
     referred_to = {guest.item for guest in guests} | {entry.item for entry in declared if entry.ruling is None}
     summoned = map_summoned(tx, house)
+    former_members = _find_former_members(tx, house, {entry.declared_by for entry in declared})
     return tuple(
         replace(
             _describe_item(tx, item, put.get(item.id, [])),
             invited=tuple(guest.person for guest in guests if guest.item == item.id),
             declared=tuple(entry for entry in declared if entry.item == item.id),
+            former_members=former_members,
             unnamed=not_in_notice(house, item) if item.kind is ItemKind.MATTER and item.id not in summoned else None,
             summoned=summoned.get(item.id),
             asks=received[item.id].asks.value if item.id in received else "",
@@ -427,6 +433,17 @@ def items_of(tx: Transaction, house: MeetingFacts) -> tuple[ItemBrief, ...]:
         for item in tx.items(house.meeting.id)
         if not is_withdrawn(item) or item.id in referred_to
     )
+
+
+def _find_former_members(tx: Transaction, meeting: MeetingFacts, people: set[str]) -> frozenset[str]:
+    """Return those who once had a seat, and have neither come to the meeting under way nor been named as a deputy."""
+    others = people.difference(meeting.holders.values(), meeting.there.values())
+    if not others or meeting.sitting.state is not SittingState.SITTING:
+        return frozenset()
+    others &= {post.person for post in tx.appointments(meeting.body.id) if post.kind is PlaceKind.SEAT}
+    others -= {entry.person for entry in tx.comings(meeting.meeting.id) if entry.state in ARRIVED}
+    others -= set(tx.attendees(meeting.body.id).values())
+    return frozenset(person for person in others if not list_notified_seats(tx, meeting, person))
 
 
 def _describe_recusals(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> dict[str, Any]:

@@ -206,7 +206,10 @@ def name_non_members(conflicts: Iterable[Conflict | ItemConflict], brief: Meetin
 
 def declared_on(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     """Say who declared an interest in an item, with each ruling, or return "" if no one did."""
-    declared = interests(
-        one.declared, (), brief.terms, words, brief.sitting.closed_at, others=name_non_members(one.declared, brief)
-    )
+    shown = [
+        conflict
+        for conflict in one.declared
+        if conflict.declared_by not in one.former_members or conflict.ruling is None or conflict.seat in one.recused
+    ]
+    declared = interests(shown, (), brief.terms, words, brief.sitting.closed_at, others=name_non_members(shown, brief))
     return f"{words.say('declared-label')} {words.listing(declared)}." if declared else ""

@@ -18,8 +18,10 @@ from bot.services.votes.statements import LackAuthority, lack_authority
 from bot.text import words
 from bot.views.console.screen import render_console
 from bot.views.votes.explanation import explanation
+from tests.model.life import Life
+from tests.model.reference import NO_PART
 from tests.services.meeting_world import LEAD, SEVEN, called
-from tests.services.meetings.test_show_of_hands import COUNCIL, Motion
+from tests.services.meetings.test_show_of_hands import COUNCIL, MATTER, Motion
 from tests.services.registers.a_year import tree
 from tests.services.registers.written import lines
 from tests.services.secrecy.months import accepted
@@ -63,3 +65,16 @@ def test_a_member_who_needs_authority_is_shown_as_that_until_they_have_it():
     for lacks in (True, False):
         motion.life.run(lack_authority, LackAuthority, COUNCIL, decision=motion.id, lacks=lacks)
         assert ("needs authority first." in read_screen(motion.life, motion.chair)) is lacks
+
+
+@pytest.mark.parametrize("has_left", [True, False])
+def test_a_former_member_is_not_told_to_withdraw(has_left):
+    life = Life("cluster")
+    assert life.add_item(MATTER)
+    assert life.declare(MATTER, "dental")
+    assert life.rule(MATTER, "dental", NO_PART)
+    if has_left:
+        assert life.replace_member("dental", "newcomer")
+    assert life.open_meeting([], [], [])
+    assert life.put_motion("motion", MATTER, None, False)
+    assert ("must withdraw" in read_screen(life, "lead")) is not has_left
