@@ -160,6 +160,9 @@ def answered(terms: Terms, record: Any, question: str, doubts: list[tuple[str, i
 def barred(record: Any, noes: tuple[tuple[str, int], ...]) -> Any:
     """Return the record with the people in `noes` barred by an interest, and all other rulings in favour."""
     ruled = {**record, "unruled": [], "recused": [*record["recused"], *(seat for seat, at in noes if at < 0)]}
+    deputies = {entry["seat"] for at, entry in enumerate(record["alternates"]) if ("alternates", at) in noes}
+    seconds = {second for second, first in record.get("unruled_seconds", ()) if (first, -1) in noes}
+    ruled["vacant"] = [*record["vacant"], *(seconds & deputies)]
     for name in ("alternates", "proxies"):
         ruled[name] = [
             {**entry, "unruled": False, "recused": entry["recused"] or (name, at) in noes}

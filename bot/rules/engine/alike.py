@@ -55,6 +55,7 @@ def make_seat_key(terms: Terms, record: Record) -> Callable[[str], Hashable]:
     seats_per_organisation = Counter(name for seat in terms.seats for name in seat.organisations)
     unique_seats = {record.presiding or terms.chair, get_own_seat(record.decided_by)}
     unique_seats |= {seat for proxy in record.proxies for seat in (proxy.grantor, proxy.holder)}
+    unique_seats |= {seat for pair in record.unruled_seconds for seat in pair}
     if terms.alternates is not None and terms.alternates.at_most is not None:
         unique_seats |= {alternate.seat for alternate in record.alternates}
     seat_sets = _list_seat_sets(terms, record)

@@ -24,7 +24,17 @@ from bot.rules.engine.alike import enumerate_distinct_subsets, make_seat_key
 from bot.rules.engine.ends import make_cached_decider
 from bot.rules.engine.unnamed import decide_count
 from bot.rules.facts.findings import OPEN_QUESTIONS, Finding, Outcome, Result, Waiting
-from bot.rules.facts.record import FOURTH_EDITION, THIRD_EDITION, Alternate, Ballot, CastingEnd, Entry, Proxy, Record, Weighed
+from bot.rules.facts.record import (
+    FOURTH_EDITION,
+    THIRD_EDITION,
+    Alternate,
+    Ballot,
+    CastingEnd,
+    Entry,
+    Proxy,
+    Record,
+    Weighed,
+)
 from bot.rules.schema.basics import Said
 from bot.rules.terms.editions import in_edition
 from bot.rules.terms.parts import Terms
@@ -290,8 +300,12 @@ def _list_unruled(record: Record) -> tuple[_Subject, ...]:
 
 def _apply_recusals(record: Record, barred: Collection[_Subject]) -> Record:
     """Return the record as if these were barred. An alternate's own interest bars only the alternate, not the seat."""
+    deputies = {subject.seat for subject in barred if isinstance(subject, Alternate)}
+    empty = {second for second, first in record.unruled_seconds if first in barred and second in deputies}
     return replace(
         record,
+        vacant=record.vacant | empty,
+        doubled=record.doubled | empty,
         unruled=frozenset(),
         recused=record.recused.union(subject for subject in barred if isinstance(subject, str)),
         alternates=tuple(

@@ -238,6 +238,8 @@ class Record:
     """The Chair was away, or the office was vacant, when the Vice Chair took chair's action."""
     officer_seats: tuple[tuple[str, str], ...] = ()
     """Each doubled seat whose office a rule counts, with the seat in which its holder counts instead."""
+    unruled_seconds: tuple[tuple[str, str], ...] = ()
+    """Each second seat in which a deputy acts, with its member's unruled seat. Barring both leaves it vacant."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -283,6 +285,8 @@ class MeetingVote:
     lapsed: tuple[tuple[str, str], ...] = ()
     """Each (seat, clause) among the vacant seats whose holder had missed too many meetings or votes."""
     officer_seats: tuple[tuple[str, str], ...] = ()
+    """As in `Record`."""
+    unruled_seconds: tuple[tuple[str, str], ...] = ()
     """As in `Record`."""
 
     @property

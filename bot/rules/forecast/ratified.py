@@ -101,6 +101,7 @@ def _build_record(decision_class: str, vote: MeetingVote) -> Record:
         vacant=frozenset(vote.vacant),
         doubled=frozenset(vote.doubled),
         officer_seats=vote.officer_seats,
+        unruled_seconds=vote.unruled_seconds,
         lapsed=dict(vote.lapsed),
         had_quorum=vote.had_quorum,
         present=frozenset(vote.present).difference(vote.acting),

@@ -47,6 +47,7 @@ from bot.services.people.ruling_requests import forward_meeting_requests
 from bot.services.people.stays import NOT_THERE, find_attenders, list_doubtful_stays
 from bot.services.record.displaced_votes import ask_freed_deputies, void_displaced_votes
 from bot.services.record.rules_input import load_facts
+from bot.services.record.second_votes import would_displace_vote
 from bot.services.record.voteless import find_seats_over_limit
 from storage.facts import Act, MandateKind, Presence, PresenceState, SittingState
 from storage.queries.inbox import service_result
@@ -119,8 +120,9 @@ def note_self(tx: Transaction, command: NoteSelf) -> Noted | Refusal:
     elif finding is None and command.state is not PresenceState.APOLOGIES:
         finding = _check_timing(meeting, tx.now())
     seat, state = own_place(tx, meeting, person, command.state)
-    if finding is None:
-        finding = _check_seat_free(meeting, seat, person)
+    finding = finding or _check_seat_free(meeting, seat, person)
+    if finding is None and command.state is PresenceState.PRESENT:
+        finding = _check_other_role(tx, meeting, seat, person)
     if finding is not None:
         return refuse_at(tx, "presence", finding, meeting)
 
@@ -219,6 +221,15 @@ def _check_seat_free(meeting: MeetingFacts, seat: str, person: str) -> Finding |
     return not_met(meeting.terms, "alternate-at-the-meeting", "alternates", seat=seat, alternate=acting)
 
 
+def _check_other_role(tx: Transaction, meeting: MeetingFacts, seat: str, person: str) -> Finding | None:
+    """Return a finding if a deputy has cast the member's vote on an open motion in their other role. It stands."""
+    has_other_role = len(meeting.seats_of(meeting.holders.get(seat) or "")) > 1
+    for vote in open_at(tx, meeting.meeting.id) if has_other_role else ():
+        if would_displace_vote(load_facts(tx, vote), seat, person):
+            return not_met(meeting.terms, "vote-still-open", "alternates", ref=vote.ref)
+    return None
+
+
 def guest_key(who: str) -> str:
     """Return the key that identifies a guest in a form. The guest may be only a name, with no Slack account."""
     return f"{GUEST}{crc32(who.encode()):08x}"
@@ -303,6 +314,8 @@ def _check_attendance_change(tx: Transaction, meeting: MeetingFacts, seat: str, 
     gone = state != PresenceState.PRESENT and seat == meeting.chair_seat
     if gone and (finding := _check_chair_idle(tx, meeting)) is not None:
         return finding
+    if state == PresenceState.PRESENT and (finding := _check_other_role(tx, meeting, seat, holder)) is not None:
+        return finding
     acting = meeting.there.get(seat, holder)
     open_votes = open_at(tx, meeting.meeting.id) if acting != holder else ()
     if state == PresenceState.EXPECTED:  # The deputy was never there, so only a vote of their own is in the way.
@@ -331,6 +344,7 @@ def note_acting(tx: Transaction, command: NoteActing) -> Noted | Refusal:
         return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "attendance", meeting, command.act.person)
     finding = finding or may_act_here(tx, meeting, command.seat, command.person)
+    finding = finding or _check_other_role(tx, meeting, command.seat, command.person)
     if finding is not None:
         return refuse_at(tx, "attendance", finding, meeting)
 

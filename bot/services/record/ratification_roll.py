@@ -174,6 +174,7 @@ def _convert_roll(tx: Transaction, roll: MeetingRoll, decision_class: str) -> Me
         vacant=in_order(record.vacant),
         doubled=in_order(record.doubled),
         officer_seats=record.officer_seats,
+        unruled_seconds=record.unruled_seconds,
         recused=in_order(build_roll(meeting.terms, record).recused),
         unruled=in_order(record.unruled),
         presiding=record.presiding or "",
@@ -206,8 +207,11 @@ def apply_later_rulings(recorded: MeetingVote, current: MeetingVote) -> MeetingV
     alternates = {alternate.seat: alternate for alternate in current.alternates}
     alternates |= {seat: Alternate(seat=seat, recused=True) for seat in current.doubled}  # Its member is ruled out.
     proxies = {proxy.grantor: proxy for proxy in current.proxies}
+    empty = [second for second, _ in recorded.unruled_seconds if second in {*current.doubled} - {*recorded.doubled}]
     return replace(
         recorded,
+        vacant=(*recorded.vacant, *empty),
+        doubled=(*recorded.doubled, *empty),
         recused=(*recorded.recused, *(seat for seat in recorded.unruled if seat in current.recused)),
         unruled=tuple(seat for seat in recorded.unruled if seat in current.unruled),
         alternates=tuple(

@@ -37,7 +37,7 @@ EVERYBODY = "everybody"
 THERE = frozenset({PresenceState.PRESENT, PresenceState.ACTING})
 _LATER_FIELDS = (
     "unruled", "terms", "stands_in", "proxies", "alternates", "voted", "not_voting", "needs_majority", "had_quorum",
-    "lapsed", "officer_seats",
+    "lapsed", "officer_seats", "unruled_seconds",
 )  # fmt: skip
 
 
@@ -156,6 +156,7 @@ def on_record(vote: MeetingVote | None) -> dict[str, object] | None:
     data = {name: list(value) if isinstance(value, tuple) else value for name, value in asdict(vote).items()}
     data["lapsed"] = dict(vote.lapsed)
     data["officer_seats"] = [list(pair) for pair in vote.officer_seats]
+    data["unruled_seconds"] = [list(pair) for pair in vote.unruled_seconds]
     for late in _LATER_FIELDS:
         if not data[late]:
             del data[late]  # Earlier releases logged answers without this field.

@@ -42,7 +42,7 @@ from bot.services.record.facts import (
     is_casting_vote_disowned,
 )
 from bot.services.record.presence_denials import fallen
-from bot.services.record.second_votes import find_second_votes, find_unruled_second_seats
+from bot.services.record.second_votes import find_second_votes, find_unruled_second_seats, list_unruled_seconds
 from storage.canonical import canonical
 from storage.facts import DecisionState, OfferState, Said, StepKind
 from storage.facts.around_meetings import Denies
@@ -212,6 +212,7 @@ def _convert_facts(facts: DecisionFacts, *, at_close: bool) -> Record:
         vacant=frozenset(seat for seat, person in seats.items() if person is None) | doubled,
         doubled=doubled,
         officer_seats=facts.officer_seats,
+        unruled_seconds=list_unruled_seconds(facts),
         seconds=facts.acted_in_second_seat - doubled,
         present=frozenset() if room is None else room.present(seats) - _find_deputising(room, decision),
         vouched=facts.vouched,
@@ -297,7 +298,7 @@ def build_positions(said: tuple[Statement, ...]) -> dict[str, Choice]:
 def serialize_record(record: Record) -> str:
     """Serialise a record canonically for the audit log, so that anyone who has it can recount the decision."""
     values = asdict(record)
-    for name in ("stand_in_unconfirmed", "lacks_cost", "chair_away", "officer_seats"):
+    for name in ("stand_in_unconfirmed", "lacks_cost", "chair_away", "officer_seats", "unruled_seconds"):
         if not values[name]:
             del values[name]  # Records from before these facts existed keep their hashes.
     return canonical(values).decode()

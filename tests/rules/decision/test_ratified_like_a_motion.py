@@ -45,6 +45,7 @@ def test_every_field_of_a_record_is_taken_or_excused(monkeypatch):
         vacant=(third, fourth),
         doubled=(third,),
         officer_seats=((third, second),),
+        unruled_seconds=((second, chair),),
         lapsed=((fourth, "6"),),
         recused=(third,),
         unruled=(chair,),

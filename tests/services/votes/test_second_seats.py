@@ -18,11 +18,11 @@ from tests.services.alternates.test_alternate_confirmations import answers
 from tests.services.conflicts.test_heading_interests import declare
 from tests.services.corrections.test_waiting_ties import cast as give_casting
 from tests.services.deciding import adopt, casting_terms
-from tests.services.meeting_world import LEAD, SEVEN, attended, called, close, gathered, look, matters, put
+from tests.services.meeting_world import LEAD, SEVEN, attended, called, close, gathered, here, look, matters, put
 from tests.services.meetings.proxy_world import start
 from tests.services.running.test_going_on import THREE, leave
 from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, FILL, PEOPLE, SECRETARY, Query, refused, terms_data
+from tests.services.world import COLLEAGUE, FILL, OTHER, PEOPLE, SECRETARY, Query, refused, terms_data
 from tests.services.write_up_world import audit, enter_motion, get_result
 
 BOTH, OTHERS = SEVEN[0], SEVEN[1:6]
@@ -39,8 +39,9 @@ async def meet_with_deputy(world, *, has_proxy=False):
     return meeting
 
 
-async def meet_with_bare_quorum(world):
+async def meet_with_bare_quorum(world, **conflicts):
     terms, fill = casting_terms()
+    terms["conflicts"] |= conflicts
     await adopt(world, terms, fill=fill, seats={**PEOPLE, "medicines": MEMBER})
     meeting = await gathered(world, OTHERS[:4])
     accepted(await acts(world, meeting, "medicines", by=SECRETARY))
@@ -139,8 +140,9 @@ async def test_that_chairs_meeting_can_ratify(world, tmp_path):
 
 
 @pytest.mark.parametrize(("ruling", "result"), [(Ruling.TAKE_PART, "carried"), (Ruling.WITHDRAW, "inquorate")])
-async def test_a_members_unruled_interest_puts_their_deputy_in_doubt(world, tmp_path, ruling, result):
-    meeting = await meet_with_bare_quorum(world)
+@pytest.mark.parametrize("is_present", [False, True])
+async def test_a_members_unruled_interest_puts_their_deputy_in_doubt(world, tmp_path, ruling, result, is_present):
+    meeting = await meet_with_bare_quorum(world, counts_as_present=is_present)
     decision = accepted(await put(world, meeting)).decision
     await world.votes(decision, ("lead", *OTHERS[:4], COLLEAGUE))
     await declare(world, (await matters(world, meeting))[0].id, MEMBER)
@@ -150,6 +152,32 @@ async def test_a_members_unruled_interest_puts_their_deputy_in_doubt(world, tmp_
     accepted(await world.do(rule_on_conflict, RuleOnConflict, LEAD, conflict=conflict.id, ruling=ruling))
     assert (await get_result(world, decision))[0] == result
     assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize("how", ["in person", "ticked", "another deputy"])
+async def test_a_deputys_vote_stands_if_someone_arrives_in_the_members_other_role(world, tmp_path, how):
+    meeting = await meet_with_deputy(world)
+    await answers(world, BOTH, sent=True)
+    decision = (await put(world, meeting)).decision
+    await world.votes(decision, ("lead", *OTHERS, COLLEAGUE))
+    arrive = {
+        "in person": lambda: here(world, meeting, BOTH),
+        "ticked": lambda: world.do(note_others, NoteOthers, SECRETARY, meeting=meeting, seats={BOTH: "present"}),
+        "another deputy": lambda: acts(world, meeting, BOTH, OTHER),
+    }[how]
+    response = await arrive()
+    await world.vote(decision, BOTH, Choice.AGAINST)
+    assert (await close(world, decision)).votes_for == 7
+    refused(response, "vote-still-open")
+    accepted(await arrive())
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_a_member_takes_over_an_open_vote_that_their_deputy_has_not_used(world):
+    meeting = await meet_with_deputy(world)
+    decision = (await put(world, meeting)).decision
+    accepted(await here(world, meeting, BOTH))
+    accepted(await world.vote(decision, BOTH))
 
 
 async def test_a_members_later_interest_puts_a_tie_with_their_deputys_vote_in_doubt(world):
@@ -183,8 +211,12 @@ async def test_a_chair_whose_vote_is_in_another_role_makes_the_first_quorum(worl
 
 
 @pytest.mark.parametrize("ruling", [Ruling.TAKE_PART, Ruling.WITHDRAW])
-async def test_a_ratification_that_needs_that_deputy_follows_the_ruling_on_their_member(world, tmp_path, ruling):
+@pytest.mark.parametrize("is_present", [False, True])
+async def test_a_ratification_that_needs_that_deputy_follows_the_ruling_on_their_member(
+    world, tmp_path, ruling, is_present
+):
     terms, fill = casting_terms()
+    terms["conflicts"]["counts_as_present"] = is_present
     await adopt(world, terms, fill=fill, seats={**PEOPLE, "medicines": MEMBER}, meetings=())
     meeting = await called(world, kind="ordinary")
     decision = await world.opened(decision_class="ordinary", amount="")
