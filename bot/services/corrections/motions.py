@@ -23,7 +23,7 @@ from bot.services.record.named_votes import was_agreed_without_count
 from bot.services.record.objection_endings import CORRECTED
 from bot.services.record.proxy_doubts import list_awaited_on_motion
 from bot.services.record.rules_input import build_record, load_facts, serialize_record
-from bot.services.record.ties import find_casting_voter, is_waiting_tie
+from bot.services.record.ties import find_casting_voter, is_tied_as_recorded, is_waiting_tie
 from bot.services.record.unnamed_counts import store_count
 from bot.services.votes.show_of_hands import store_hand
 from storage.facts import DecisionState, OfferState, ProxyVote, StepKind
@@ -52,7 +52,7 @@ class Poll:
     hands: tuple[Hand, ...]
     listed: frozenset[_Voter]
     casting_voter: Presider | None = None
-    """Who has the casting vote, if the stored result is a tie."""
+    """Who has the casting vote, if the vote was tied."""
 
 
 def take_poll(tx: Transaction, motion: Decision, correction: str, *, is_slip: bool = False) -> Poll:
@@ -60,12 +60,13 @@ def take_poll(tx: Transaction, motion: Decision, correction: str, *, is_slip: bo
     facts = load_facts(tx, replace(motion, outcome=None, hold=None, correction=correction, had_slip=is_slip or None))
     able, unvoted = list_voters(tx.terms_on(motion), facts, set())
     hands = list_hands(tx, facts, everyone=(able, unvoted))
+    is_tie = is_waiting_tie(motion.outcome) or (motion.casting_until is not None and is_tied_as_recorded(tx, facts))
     return Poll(
         facts=facts,
         able=frozenset((voter.seat, voter.person) for voter in able),
         hands=hands,
         listed=frozenset((voter.seat, voter.person) for hand in hands for voter in hand.voters),
-        casting_voter=find_casting_voter(tx, facts) if is_waiting_tie(motion.outcome) else None,
+        casting_voter=find_casting_voter(tx, facts) if is_tie else None,
     )
 
 
@@ -243,7 +244,7 @@ def _store_result(
     motion, record = facts.decision, build_record(facts, at_close=True)
     outcome = decide(tx.terms_on(motion), record, at=motion.closed_at)
     changes: dict[str, Any] = {"outcome": outcome, "correction": motion.correction, "agreed": motion.agreed}
-    is_still_waiting = has_same_voter and is_waiting_tie(outcome)
+    is_still_waiting = has_same_voter and (is_waiting_tie(outcome) or is_tied_as_recorded(tx, facts))
     if not (edits.is_slip or is_still_waiting):  # A correction neither revives a casting vote nor passes it on.
         changes["casting_until"] = None
     data = describe_result(facts, outcome)

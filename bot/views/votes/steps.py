@@ -218,7 +218,8 @@ def casting_request(brief: DecisionBrief, _data: Data, words: Words) -> Message 
         lead = words.say("casting-settled", choice=words.say(f"choice-{casting_step.choice}"))
         shown = compose_about(brief, words, lead, facts=facts)
         return Message(compose_about(brief, words, words.say("casting-recorded")).text, shown.blocks)
-    is_open = Waiting.CASTING_VOTE in outcome.waiting_for and brief.casting_by != "" and not in_dispute(brief)
+    is_tied = Waiting.CASTING_VOTE in outcome.waiting_for or bool(brief.casting_by)
+    is_open = is_tied and brief.casting_by != "" and not in_dispute(brief)
     if not is_open or reader not in (None, brief.casting_voter):
         return result(brief, words)
     if brief.is_casting_on_hold:
@@ -230,6 +231,7 @@ def casting_request(brief: DecisionBrief, _data: Data, words: Words) -> Message 
         Heading(words.say("casting-asked")),
         Quote(own_lines(brief.text, MAX_TEXT_LENGTH, words.say("cut-here-closed"))),
         words.say("casting-asked-how"),
+        words.say("casting-unconfirmed") if Waiting.MEMBER in outcome.waiting_for else "",
         describe_casting_deadline(brief, words),
         actions(
             "casting",

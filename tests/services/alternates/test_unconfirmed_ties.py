@@ -97,7 +97,7 @@ async def test_the_chair_is_asked_until_it_is_given(world):
         assert ("still tied" in str(render_console(console, words()))) is is_asked
         assert ("still tied" in str(casting_request(await world.brief(motion, LEAD), {}, words()))) is is_asked
         assert ("casting vote" in str(closing(await look(world, meeting), words()))) is is_asked
-        assert any(duty.name == "casting" for duty in owed) is is_asked
+        assert any(duty.name == "casting-vote" for duty in owed) is is_asked
         await cast(world, motion)
 
 
