@@ -58,7 +58,8 @@ def absent_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
         return render_about_meeting(brief, words, words.say("absent-comes"), notes, *rows)
     (lead, *notes), row = render_apologies(brief, seat, words)
     requests = (mandate for mandate in brief.around.absent[seat].mandates if mandate.state == "offered")
-    if request := next((mandate for mandate in requests if mandate.meeting), None):
+    request = next((mandate for mandate in requests if mandate.meeting), None)
+    if request is not None and brief.now < brief.meeting.held_at:
         cancel = button("away.cancel", words.say("button-cancel-request"), f"mandate:{request.id}")
         *arrange, views, come = row["elements"]
         row = actions("absent", cancel, *arrange, come, menu(views))
