@@ -102,6 +102,10 @@ class Transaction(
         message["meeting"] = meeting if meeting and isinstance(meeting, str) else None
         self._messages.append((message, share))
 
+    def posted_keys(self) -> set[str]:
+        """Return the keys of the messages that this transaction has queued so far."""
+        return {message["key"] for message, _ in self._messages}
+
     def posted_to(self, person: str) -> list[str]:
         """Return the keys of the messages that this transaction has queued for a person so far."""
         return [message["key"] for message, _ in self._messages if message["to"] == person]

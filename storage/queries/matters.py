@@ -101,3 +101,8 @@ class MatterQueries(MeetingQueries):
         """Make everything that belongs to the matter `source` belong to `target`."""
         for statement in _MERGES:
             self._link.change(statement, by_team=self.team, source=source, target=target)
+
+    def move_to_matter(self, row: AgendaItem | Decision | MatterRuling, matter: str) -> None:
+        for mapper in (ITEMS, DECISIONS, RULINGS):
+            if isinstance(row, mapper.fact):
+                mapper.update(self._link, self.team, row.id, {"matter": matter})

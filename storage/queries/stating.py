@@ -5,13 +5,13 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import bindparam, null, select, text, union_all, update
+from sqlalchemy import bindparam, delete, null, select, text, union_all, update
 
 from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts.guidance import Guidance
 from storage.facts.proposals import Proposal
-from storage.facts.stating import Comment, MoneyWord, RecordedVote, RuleAnswer, Statement, Step, StoredCount
+from storage.facts.stating import Comment, MoneyWord, RecordedVote, RuleAnswer, Statement, Step, StepKind, StoredCount
 from storage.queries.row_mapper import RowMapper
 from storage.queries.scope import TransactionScope
 
@@ -49,6 +49,11 @@ _SELECT_COMMENTS = Prepared(
     COMMENTS.select().where(COMMENTS.table.c.decision == bindparam("decision")).order_by(COMMENTS.table.c.number)
 )
 _SELECT_STEPS = Prepared(STEPS.select().where(_p.decision == bindparam("decision")).order_by(_p.at))
+_DELETE_HOLD = Prepared(
+    delete(STEPS.table).where(
+        _p.team == bindparam("by_team"), _p.decision == bindparam("by_decision"), _p.kind == StepKind.TO_CONFIRM
+    )
+)
 _SELECT_MONEY_WORDS = Prepared(MONEY.select().where(_m.decision == bindparam("decision")).order_by(_m.number))
 _SELECT_COUNTS = Prepared(
     COUNTS.select().where(COUNTS.table.c.decision == bindparam("decision")).order_by(COUNTS.table.c.number)
@@ -124,8 +129,12 @@ class StatementQueries(TransactionScope):
         return self._all(COMMENTS, _SELECT_COMMENTS, decision=decision)
 
     def add_step(self, step: Step) -> None:
-        """Store a procedural step. A decision can have only one step of each kind, and it is permanent."""
+        """Store a procedural step. A decision can have only one step of each kind."""
         self._add(STEPS, step)
+
+    def delete_hold(self, decision: str) -> None:
+        """Delete a motion's `TO_CONFIRM` step. The database allows that only while a slip is being applied."""
+        self._link.change(_DELETE_HOLD, by_team=self.team, by_decision=decision)
 
     def steps(self, decision: str) -> tuple[Step, ...]:
         return self._all(STEPS, _SELECT_STEPS, decision=decision)

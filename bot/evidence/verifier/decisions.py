@@ -142,6 +142,9 @@ class Decisions:
         elif kind == "slack:entry:confirmed":
             self.check_correction(closed, changes_result=True, set_aside=set(), changes_own_votes=False)
             return True
+        elif known and kind == "slack:entry:hold-lifted" and self.corrections.is_own_slip(ident):
+            self.authors.pop(ident, None)
+            known["is_unconfirmed"] = False
         elif known and kind == "slack:count:recorded":
             known["unnamed"] = [data.get(choice) for choice in FIGURES]
             return True

@@ -9,6 +9,7 @@ from bot.services.console.ways import HANDS
 from bot.services.corrections.business import list_own_votes
 from bot.services.corrections.slips import is_slip
 from bot.services.matters.shared_interests import list_item_interests
+from bot.services.meetings.joined_matters import list_joins
 from bot.services.meetings.tabling import AGREED, PutDecision
 from bot.services.people.at_meeting import load_meeting, open_at, unfit_at
 from bot.services.people.confidence import decision_told, is_item_hidden
@@ -63,7 +64,7 @@ def _describe(
     return EnteredMotion(
         meeting=item.meeting,
         decision=motion,
-        form=_rebuild_form(tx, meeting, motion, tabled),
+        form=_drop_joined(tx, item, motion, _rebuild_form(tx, meeting, motion, tabled)),
         way=AGREED if is_uncounted or (facts.room and facts.room.agreed) else HANDS,
         is_slip=can_remove,
         can_enter_again=can_remove and is_meeting_as_it_was(tx, meeting, item, motion),
@@ -108,6 +109,14 @@ def _rebuild_form(tx: Transaction, meeting: MeetingFacts, motion: Decision, tabl
         covers=tuple((tabled.covers or "").split()) if tabled.covers_chosen else None,
         can_ask=True,
     )
+
+
+def _drop_joined(tx: Transaction, item: AgendaItem, motion: Decision, form: PutDecision) -> PutDecision:
+    """Removing a motion separates the matters that it joined, so what it replaces there is asked again."""
+    for join in list_joins(tx, item, motion.id) if form.replaces else ():
+        if join.was_in.get(form.replaces) != join.was_in[item.id]:
+            return replace(form, replaces="", rescinds=False)
+    return form
 
 
 def move_form(form: PutDecision, item: AgendaItem) -> PutDecision:

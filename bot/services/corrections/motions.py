@@ -12,11 +12,12 @@ from bot.services.alternates.applied_mandates import list_ended_by_rulings, rene
 from bot.services.alternates.at_meetings import let_act
 from bot.services.corrections.agreement import counts_as_consensus, is_consensus
 from bot.services.corrections.business import Recount, can_restore, list_hands, list_own_votes, list_voters, map_choices
+from bot.services.corrections.slip_holds import hold_as_if_new
 from bot.services.decisions.closing import RECOUNTED, STRUCK_OUT, describe_result
 from bot.services.decisions.funding import store_funding
-from bot.services.people.at_meeting import JUST_AFTER, load_meeting
+from bot.services.people.at_meeting import JUST_AFTER
 from bot.services.people.recusals import recusals_on
-from bot.services.record.entries import ENTRY_EVENTS, add_entry_step, hold_if_unchecked
+from bot.services.record.entries import ENTRY_EVENTS, add_entry_step
 from bot.services.record.facts import is_casting_vote_disowned
 from bot.services.record.frozen import describe_cost, text_digest
 from bot.services.record.named_votes import was_agreed_without_count
@@ -107,7 +108,7 @@ def recount_motion(tx: Transaction, stored: Decision, before: Poll, edits: Edits
     is_changed = is_restored or motion != stored or _summarise(facts) != _summarise(before.facts)
     is_changed = is_changed or is_agreed is not was_agreed
     if is_changed:
-        facts = _hold_as_if_new(tx, facts) if edits.is_slip else facts
+        facts = hold_as_if_new(tx, before.facts, facts) if edits.is_slip else facts
         has_same_voter = before.casting_voter is not None and before.casting_voter == find_casting_voter(tx, facts)
         _store_result(tx, stored, facts, edits, has_same_voter=has_same_voter)
     was, now = _map_answers(before.facts), _map_answers(facts)
@@ -117,16 +118,6 @@ def recount_motion(tx: Transaction, stored: Decision, before: Poll, edits: Edits
     if not is_changed or facts.entry is Entry.UNCONFIRMED:
         return recount
     return replace(recount, givers=frozenset(list_awaited_on_motion(tx, facts).values()))
-
-
-def _hold_as_if_new(tx: Transaction, facts: DecisionFacts) -> DecisionFacts:
-    """Ask for a second person if the motion would have needed one, had it been entered as it now stands."""
-    motion = facts.decision
-    meeting = load_meeting(tx, facts.room.meeting) if facts.room else None
-    if meeting is None or motion.closed_at is None or any(step.kind is StepKind.TO_CONFIRM for step in facts.steps):
-        return facts
-    hold_if_unchecked(tx, meeting, motion, motion.closed_at)
-    return load_facts(tx, motion)
 
 
 def _add_agreeing(before: Poll, after: Poll, edits: Edits) -> Edits:

@@ -16,6 +16,7 @@ from bot.services.decisions.matter_interests import apply_interests
 from bot.services.decisions.presence_counted import tell_counted
 from bot.services.decisions.reopening import redraw_earlier
 from bot.services.decisions.signature import ask_signatories
+from bot.services.meetings.joined_matters import separate_item
 from bot.services.record.confirmation_requests import request_confirmations
 from bot.services.record.outcomes import list_motions
 from bot.services.record.rules_input import load_facts
@@ -47,14 +48,14 @@ def follow_slip(tx: Transaction, meeting: MeetingFacts, changes: Sequence[Change
         tx.discard_unclaimed_messages(decision.id, kept_kinds=() if decision.is_removed else HELD_WITHOUT_CARD)
         refresh_card(tx, decision)
         if decision.outcome is None:
-            _forget_motion(tx, decision, tabled)
+            _forget_motion(tx, meeting, decision, tabled)
         else:
             _queue_again(tx, decision, decision.outcome)
     request_confirmations(tx, meeting.meeting.id)
     update_agendas(tx, meeting.body.id)
 
 
-def _forget_motion(tx: Transaction, motion: Decision, tabled: Tabled) -> None:
+def _forget_motion(tx: Transaction, meeting: MeetingFacts, motion: Decision, tabled: Tabled) -> None:
     """An item with nothing left under it is still to be taken."""
     remove_from_batch(tx, tabled.meeting, motion.id)
     tx.changed(decision=motion.again_of or "")
@@ -65,6 +66,7 @@ def _forget_motion(tx: Transaction, motion: Decision, tabled: Tabled) -> None:
     if not list_motions(tx, item) and not (item.note and item.state is ItemState.DONE):
         tx.update_item(item.id, state=ItemState.ACCEPTED, settled_at=None, first_settled_at=None)
         pass_on_deferral(tx, item)
+    separate_item(tx, meeting, item, motion.id)
 
 
 def _queue_again(tx: Transaction, motion: Decision, outcome: Outcome) -> None:

@@ -11,14 +11,14 @@ from bot.services.common.write_ups import RECEIPT, SUMMARY
 from bot.services.corrections.business import list_own_votes
 from bot.services.corrections.own_entries import is_own_entry
 from bot.services.corrections.ratification_slips import is_consensus_barred, is_own_answer
-from bot.services.corrections.slip_limits import has_joined_matters, may_change_matter
+from bot.services.corrections.slip_holds import is_own_motion
+from bot.services.corrections.slip_limits import has_lasting_join, may_change_matter
 from bot.services.decisions import committed, rescinding
 from bot.services.matters.shared_interests import has_stake
 from bot.services.people.confidence import decision_told
 from bot.services.record.outcomes import list_versions
 from bot.services.record.restored import was_open_in_restore
 from bot.services.record.rules_input import load_facts
-from bot.services.record.second_person import list_recorders
 from storage.facts import DecisionState, SittingState, StepKind
 from storage.facts.record_corrections import (
     AttendanceChange,
@@ -80,7 +80,7 @@ def _is_own_change(tx: Transaction, meeting: MeetingFacts, change: Change) -> bo
 
 
 def _is_needed_on_record(tx: Transaction, meeting: MeetingFacts, ident: str) -> bool:
-    """A motion can't vanish if it has its own interest or link, or alone keeps its item's notes confidential."""
+    """A motion stays if it has its own interest or a lasting link, or alone keeps its item's notes confidential."""
     motion = tx.decision(ident)
     tabled = tx.tabled(ident)
     item = tx.item(tabled.item) if tabled else None
@@ -88,7 +88,7 @@ def _is_needed_on_record(tx: Transaction, meeting: MeetingFacts, ident: str) -> 
         return False
     if item.note and item.confidential is None and motion.confidential is not None:
         return True
-    return has_joined_matters(tx, motion) or any(conflict.interest is None for conflict in tx.conflicts(ident))
+    return has_lasting_join(tx, item, motion) or any(conflict.interest is None for conflict in tx.conflicts(ident))
 
 
 def _is_open_to_slip(tx: Transaction, meeting: MeetingFacts, decision: Decision, *, is_altered: bool) -> bool:
@@ -100,13 +100,9 @@ def _is_open_to_slip(tx: Transaction, meeting: MeetingFacts, decision: Decision,
     tabled = tx.tabled(decision.id)
     if tabled is None or tabled.meeting != meeting.meeting.id:
         return is_own_answer(tx, meeting, decision) and is_batch_unsent(tx, meeting.meeting.id, decision.id)
-    if is_altered and (not _is_own_motion(tx, decision) or _is_relied_on(tx, decision)):
+    if is_altered and (not is_own_motion(tx, load_facts(tx, decision)) or _is_relied_on(tx, decision)):
         return False
     return not _has_response(tx, decision) and _is_motion_unsent(tx, tabled.meeting, decision)
-
-
-def _is_own_motion(tx: Transaction, motion: Decision) -> bool:
-    return {motion.opened_by, *list_recorders(tx, load_facts(tx, motion))} == {tx.act.person}
 
 
 def _is_relied_on(tx: Transaction, motion: Decision) -> bool:

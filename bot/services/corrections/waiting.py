@@ -13,7 +13,7 @@ from bot.services.corrections.applying import apply_corrections, preview_correct
 from bot.services.corrections.confirmers import list_confirmers
 from bot.services.corrections.own_entries import follow_entries
 from bot.services.corrections.slip_effects import follow_slip
-from bot.services.corrections.slip_limits import leaves_wrong_hold
+from bot.services.corrections.slip_holds import leaves_wrong_hold
 from bot.services.corrections.slips import is_slip
 from bot.services.minutes.minutes import update_draft
 from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at

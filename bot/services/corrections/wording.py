@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from itertools import takewhile
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
@@ -15,11 +16,12 @@ from bot.services.corrections.drafts import load_for_correction, store_draft
 from bot.services.corrections.options import list_business
 from bot.services.decisions.amounts import MONEY, NONE, SOME, Before, class_and_amount, find_cost_doubt, lacks_cost
 from bot.services.decisions.cost_rule import choose_class
+from bot.services.decisions.form import collect_earlier_text
 from bot.services.decisions.funding import budget_named
 from bot.services.decisions.proposal import OpenDecision
 from bot.services.meetings.tabling import name_after_item, out_of_order
 from bot.services.people.meeting_dates import date_decision
-from storage.facts import Decision
+from storage.facts import Decision, SittingState
 from storage.facts.record_corrections import HowDecided, WordingChange
 
 if TYPE_CHECKING:
@@ -91,7 +93,8 @@ def _read_form(
         money=command.money or _recall_answer(motion, text, command.amount, terms.currency),
         agreed=business.how is HowDecided.AGREED,
     )
-    pence = class_and_amount(terms, form, Before(words=""), errors)
+    before = _read_context(tx, meeting, motion, form)
+    pence = class_and_amount(terms, form, before, errors)
     if "plan_line" in errors:  # The form has no field for it, and it is put right by choosing another type.
         errors["class"] = errors.pop("plan_line")
     kind = choose_class(terms, command.decision_class, pence, motion.replaced_pence)
@@ -99,7 +102,7 @@ def _read_form(
         errors |= _check_new_class(tx, meeting, business, kind)
     budget = "" if motion.amount_pence else budget_named(tx, meeting.body, form, pence, date_decision(tx, motion))
     errors |= {"budget": budget} if isinstance(budget, Finding) else {}
-    confirmed_by, named = _find_cost_answer(motion, form, pence, terms.currency)
+    confirmed_by, named = _find_cost_answer(motion, form, before, pence, terms.currency)
     return WordingChange(
         decision=motion.id,
         title=title,
@@ -111,6 +114,18 @@ def _read_form(
         named_pence=named,
         lacks_cost=lacks_cost(form) or None,
     )
+
+
+def _read_context(tx: Transaction, meeting: MeetingFacts, motion: Decision, form: OpenDecision) -> Before:
+    """No one checks a slip, so it is asked about a sum in the item or the previous motion, as a new motion is."""
+    tabled = tx.tabled(motion.id)
+    item = tx.item(tabled.item) if tabled else None
+    if item is None or meeting.sitting.state is not SittingState.SITTING:
+        return Before(words="")
+    earlier = takewhile(lambda other: other.id != motion.id, tx.matter_decisions(motion.matter))
+    previous = [other.id for other in earlier if other.channel is Channel.MEETING or other.id == item.decision]
+    after = motion.again_of or next(reversed(previous), "")
+    return collect_earlier_text(tx, meeting.body, replace(form, under=f"{item.title}\n{item.words}", after=after))
 
 
 def _choose_title(tx: Transaction, motion: Decision, typed: str) -> str:
@@ -130,12 +145,12 @@ def _recall_answer(motion: Decision, text: str, amount: str, currency: str) -> s
 
 
 def _find_cost_answer(
-    motion: Decision, form: OpenDecision, pence: int | None, currency: str
+    motion: Decision, form: OpenDecision, before: Before, pence: int | None, currency: str
 ) -> tuple[str | None, int | None]:
     """Return who confirms the corrected cost and the amount that the text names, or neither if it names no other."""
     if lacks_cost(form):
         return None, None
-    doubt = find_cost_doubt(form, Before(words=""), pence, currency)
+    doubt = find_cost_doubt(form, before, pence, currency)
     is_same = (pence or 0) == (motion.amount_pence or 0) and (doubt is None or doubt.pence == motion.named_pence)
     if is_same and motion.cost_confirmed_by and (doubt is not None or form.text == motion.text):
         return motion.cost_confirmed_by, motion.named_pence

@@ -152,7 +152,7 @@ def _read_amount(
     if form.rescinds:
         _add_error(errors, "amount", check_no_cost(form, tx.terms(body.terms).currency))
         return None, None
-    terms, before = tx.terms(body.terms), _collect_earlier_text(tx, body, form)
+    terms, before = tx.terms(body.terms), collect_earlier_text(tx, body, form)
     amount = class_and_amount(terms, form, before, errors)
     doubt = find_cost_doubt(form, before, amount, terms.currency)
     if form.channel is Channel.MEETING:  # What a motion replaces is checked when it is put.
@@ -187,7 +187,7 @@ def _read_optional_fields(form: OpenDecision, errors: dict[str, Finding]) -> dic
     return texts
 
 
-def _collect_earlier_text(tx: Transaction, body: Body, form: OpenDecision) -> Before:
+def collect_earlier_text(tx: Transaction, body: Body, form: OpenDecision) -> Before:
     """Collect earlier text that may name a sum: the agenda item, and the reopened decision with its amount.
 
     A member's spending flag counts on any occasion of the matter. If a meeting agrees without a vote, even a retracted
@@ -225,7 +225,7 @@ def has_doubtful_cost(tx: Transaction, body: Body, motion: Decision, item: Agend
         matter=motion.matter,
         agreed=True,
     )
-    return find_cost_doubt(form, _collect_earlier_text(tx, body, form), None, tx.terms(body.terms).currency) is not None
+    return find_cost_doubt(form, collect_earlier_text(tx, body, form), None, tx.terms(body.terms).currency) is not None
 
 
 def permitted(

@@ -17,7 +17,6 @@ from bot.services.agenda.declarations import note_asked, unasked
 from bot.services.agenda.drafts import forget_motions
 from bot.services.agenda.item_interests import apply_to_item
 from bot.services.agenda.next_attempts import attempt_now
-from bot.services.agenda.resuming import resume_matter
 from bot.services.agenda.summons import check_business_notified, check_motion_notice
 from bot.services.alternates.applied_mandates import carry_over
 from bot.services.alternates.at_meetings import let_those_there_act
@@ -28,7 +27,6 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.common.write_ups import was_entered_late
 from bot.services.decisions.cost_rule import apply_replaced_cost
 from bot.services.decisions.form import FIELD_OF, read_draft
-from bot.services.decisions.linking import join_linked
 from bot.services.decisions.matter_interests import apply_to_decision
 from bot.services.decisions.open_votes import check_no_open_vote
 from bot.services.decisions.opening import enter
@@ -43,6 +41,7 @@ from bot.services.meetings.covered_parts import choose_covered
 from bot.services.meetings.decided_since import check_not_decided_since, mark_later_business
 from bot.services.meetings.ending_votes import close_now
 from bot.services.meetings.hand_over import check_chair_is_free, check_chair_is_known
+from bot.services.meetings.joined_matters import join_item, separate_item
 from bot.services.meetings.quorum import inquorate
 from bot.services.meetings.replacing import (
     ask_if_replacing,
@@ -68,6 +67,7 @@ from bot.services.people.meeting_hours import before_its_time, dispersed
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.dispute_stage import check_item_not_in_dispute, check_motion_not_in_dispute
 from bot.services.record.matter_links import (
+    DIFFERENT,
     FIELD_PREFIX,
     RESCINDS,
     SAME,
@@ -167,6 +167,8 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
     finding = unfit_at(tx, "tabling", meeting, command.act.person) or _check_item(tx, meeting.at_item(item.id), item)
     if finding is not None:
         return refuse_at(tx, "decision", finding, meeting)
+    if command.same_matter.get(item.matter) == DIFFERENT and separate_item(tx, meeting, item):
+        item = tx.item(item.id) or item  # The form was refused after it had joined them, and the answer has changed.
     replaces = (command.replaces, *list_answers(command.same_matter))
     covers = choose_covered(tx, meeting.meeting, item, command.covers, can_ask=command.can_ask, replaces=replaces)
     if isinstance(covers, FieldErrors):
@@ -365,16 +367,10 @@ def _link_and_put(
     tx: Transaction, meeting: MeetingFacts, item: AgendaItem, links: Links, command: PutDecision
 ) -> DecisionPut | Refusal | FieldErrors:
     """Join the item to the earlier matter, then check the motion again, because rulings affect the chair and quorum."""
-    for earlier in links.same:
-        resume_matter(tx, item, earlier.id)
-    matter = join_linked(tx, links, item.matter)
-    if item.proposed_by:  # It takes the place of any item that was carried over, with the proxy votes on that.
-        update_agendas(tx, item.body)
+    matter = join_item(tx, item, links)
+    record_links(tx, meeting.body, replace(links, doubts=()), item, command.act.person)
     answers = {matter: SAME, **command.same_matter}
-    result = put_decision(tx, replace(command, same_matter=answers, replaces=command.replaces or links.replaces))
-    motion = result.decision if isinstance(result, DecisionPut) else ""
-    record_links(tx, meeting.body, replace(links, doubts=()), item, command.act.person, motion=motion)
-    return result
+    return put_decision(tx, replace(command, same_matter=answers, replaces=command.replaces or links.replaces))
 
 
 def _build_open_decision(

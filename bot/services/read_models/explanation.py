@@ -16,7 +16,7 @@ from bot.services.decisions.closing import RECOUNTED, STRUCK_OUT, check_early_cl
 from bot.services.decisions.extending import EXTENDED
 from bot.services.decisions.titles import RETITLED
 from bot.services.read_models.decision_for_reader import brief_of
-from bot.services.record.entries import ENTRY_EVENTS
+from bot.services.record.entries import ENTRY_EVENTS, HOLD_LIFTED
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.frozen import electorate_digest, text_digest
 from bot.services.record.outcomes import outcome_at_close, outcome_now
@@ -26,7 +26,7 @@ from bot.services.record.restored import DEADLINE_MOVED
 from bot.services.record.rules_input import load_facts
 from bot.services.record.unnamed_counts import COUNT_RECORDED, describe_count
 from bot.services.record.withdrawn_actions import WITHDRAWN
-from storage.facts import Act, DecisionState
+from storage.facts import Act, DecisionState, StepKind
 from storage.proof.going_through import GoingThrough
 from storage.queries.audit import verify_chain
 
@@ -36,7 +36,7 @@ if TYPE_CHECKING:
     from bot.rules.facts.findings import Outcome
     from bot.rules.terms.parts import Terms
     from bot.services.read_models.decision import DecisionBrief
-    from storage.facts import CastBallotFact, Decision, StepKind
+    from storage.facts import CastBallotFact, Decision
     from storage.transaction import Transaction
 
 ALL = 1_000_000
@@ -186,7 +186,7 @@ def _find_problems(tx: Transaction, decision: Decision, events: list[Mapping[str
         yield f"the log closes it {len(closings)} times"
     yield from _check_outcome(tx, facts, recounts[-1:] or closings)
     yield from _check_steps(facts, events, CASTING_EVENTS, "its casting vote is not what the log says")
-    yield from _check_steps(facts, events, ENTRY_EVENTS, "its confirmation is not what the log says")
+    yield from _check_steps(facts, _drop_lifted(events), ENTRY_EVENTS, "its confirmation is not what the log says")
     reworded = [index for index, event in enumerate(events) if event["type"] == RECOUNTED and "text" in event["data"]]
     since = events[reworded[-1] :] if reworded else events  # New words need a new signature.
     yield from _check_signature(tx, decision, [event["data"] for event in since if event["type"] in SIGNED])
@@ -196,6 +196,12 @@ def _find_problems(tx: Transaction, decision: Decision, events: list[Mapping[str
     if withdrawals != ([] if decision.withdrawn_at is None else [decision.withdrawn_by]):
         yield "its withdrawal is not what the log says"
     yield from _check_ratification(tx, facts, _list_ratification_events(events))
+
+
+def _drop_lifted(events: list[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
+    """Leave out each hold that was lifted when a slip was put right."""
+    last = max((index for index, event in enumerate(events) if event["type"] == HOLD_LIFTED), default=0)
+    return [event for event in events[:last] if event["type"] != ENTRY_EVENTS[StepKind.TO_CONFIRM]] + events[last:]
 
 
 def _check_extension(decision: Decision, events: list[Mapping[str, Any]]) -> Iterator[str]:

@@ -38,6 +38,8 @@ ENTRY_EVENTS = {
     StepKind.ENTRY_REFUSED: "slack:entry:refused",
 }
 """The audit log entry for each step."""
+HOLD_LIFTED = "slack:entry:hold-lifted"
+"""The entry that cancels `TO_CONFIRM`, because only a slip called for it."""
 
 
 def add_entry_step(

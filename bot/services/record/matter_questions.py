@@ -21,14 +21,11 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 
-def record_links(tx: Transaction, body: Body, links: Links, later: Occasion, person: str, *, motion: str = "") -> None:
-    """Log what `person` linked a new decision or item to, and tell the Chair of what they did not link it to.
-
-    `motion` is the ID of the motion whose form linked an item.
-    """
+def record_links(tx: Transaction, body: Body, links: Links, later: Occasion, person: str) -> None:
+    """Log what `person` linked a new decision or item to, and tell the Chair of what they did not link it to."""
     for earlier in links.same:
         data = {"earlier": earlier.occasion.id, "later": later.id, "by": person}
-        tx.log(body.id, "slack:matter:linked", data, decision=motion or _get_decision_id(later))
+        tx.log(body.id, "slack:matter:linked", data, decision=_get_decision_id(later))
     for doubt in links.doubts:
         if not doubt.needs_confirming and doubt.earlier.id != later.matter:
             raise_question(tx, body, doubt, person, later=later)

@@ -20,6 +20,7 @@ TO_REDO = {
     "interests": (
         *("conflict", "item-conflict", "interest", "disclosure", "confirmation"),
         *("matter:answered", "matter:confirmed", "matter:denied", "matter:linked", "matter:questioned"),
+        *("matter:joined", "matter:separated"),
     ),
     "cover": ("absence", "alternate", "authority", "cover", "nomination", "proxy", "return"),
     "decisions": ("chairs-action", "casting", "decision", "discussion", "petition", "proposal", "vote"),

@@ -21,7 +21,7 @@ from bot.views.emails import describe_news
 from bot.views.messages import render
 from storage.facts import ItemState
 from storage.facts.record_corrections import InterestChange, SeatVote
-from tests.services.corrections.correcting import LEAD, correct, draft, get_count, list_told, save, voted, was_there
+from tests.services.corrections.correcting import LEAD, correct, draft, get_count, list_told, voted, was_there
 from tests.services.corrections.test_own_entries import INTEREST, begin, record, remove
 from tests.services.corrections.test_ratification_slips import is_slip
 from tests.services.corrections.test_slips import enter_spending, never_put
@@ -32,7 +32,7 @@ from tests.services.meetings.test_ratification_interests import records
 from tests.services.meetings.test_ratification_roll import carry, convene
 from tests.services.secrecy.months import accepted
 from tests.services.world import PEOPLE, SECRETARY
-from tests.services.write_up_world import MEMBERS, SPENDING, audit, enter_motion, finish_meeting, start_write_up
+from tests.services.write_up_world import MEMBERS, SPENDING, enter_motion, finish_meeting, start_write_up
 from tests.views.reading import read
 
 MINIBUS = {"title": "Lease of the Aberaeron minibus", "text": "That we renew the lease of the Aberaeron minibus."}
@@ -44,32 +44,12 @@ async def reword(world, motion, **form):
     )
 
 
-async def test_a_change_that_leaves_a_needless_second_person_is_a_correction(world, tmp_path):
-    meeting = await start_write_up(world)
-    motion = await enter_motion(world, meeting, **SPENDING)
-    assert (await draft(world, meeting, voted(motion, gp="against"))).is_saved
-    assert not (await draft(world, meeting, voted(motion, **dict.fromkeys(MEMBERS, "against")))).is_saved
-    accepted(await save(world, meeting))
-    assert await audit(world, tmp_path) == ""
-
-
 async def test_new_wording_cannot_silently_avoid_the_question_about_earlier_business(world):
     meeting = await start_write_up(world)
     await enter_motion(world, meeting, **MINIBUS, **SPENDING)
     motion = await enter_motion(world, meeting, 1)
     assert (await reword(world, motion, title="", text="That we wait.")).is_saved
     assert not (await reword(world, motion, **MINIBUS)).is_saved
-
-
-async def test_a_motion_that_joined_two_matters_can_only_be_recounted_as_a_slip(either, tmp_path):
-    meeting = await start_write_up(either)
-    await enter_motion(either, meeting, against=MEMBERS, **MINIBUS)
-    matter = (await matters(either, meeting))[0].matter
-    motion = await enter_motion(either, meeting, 1, same_matter={matter: "same"}, **MINIBUS)
-    assert (await draft(either, meeting, voted(motion, gp="against"))).is_saved
-    assert not (await reword(either, motion, title="", text="That we wait.")).is_saved
-    assert not (await draft(either, meeting, never_put(motion))).is_saved
-    assert await audit(either, tmp_path) == ""
 
 
 @pytest.mark.parametrize("ending", ["removed", "closed", "abandoned"])

@@ -64,11 +64,14 @@ async def test_an_absent_member_cannot_be_the_only_check_on_spending(world):
     accepted(await lodge(world, meeting, {item: "for"}))
     motion = await enter_motion(world, meeting, against=OTHERS[:2], is_in_slack=False)
     assert await get_result(world, motion) == WAITING
-    assert not (await draft(world, meeting, voted(motion, **dict.fromkeys(OTHERS[:2], "for")))).is_saved
+    assert (await draft(world, meeting, voted(motion, **dict.fromkeys(OTHERS[:2], "for")))).is_saved
+    assert await get_result(world, motion) == ("carried",)  # The late proxy vote no longer decides it.
     wording = {"decision": motion, "title": "", "text": "That we buy a van.", **SPENDING}
-    drafted = accepted(await world.do(draft_wording, DraftWording, SECRETARY, **wording))
-    assert not drafted.is_saved
-    assert (await save(world, meeting)).is_waiting
+    assert (await world.do(draft_wording, DraftWording, SECRETARY, **wording)).is_saved
+    accepted(await answer(world, DENTIST, motion))
+    assert await get_result(world, motion) == WAITING
+    accepted(await answer(world, LEAD, motion))
+    assert await get_result(world, motion) == ("carried",)
 
 
 async def test_my_votes_leaves_out_a_removed_motion(world):

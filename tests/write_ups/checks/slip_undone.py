@@ -18,9 +18,11 @@ from bot.services.corrections.waiting import get_preview
 from bot.services.corrections.wording import DraftWording, draft_wording
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.running import TakeItem, take_item
+from bot.services.record.matter_links import SAME
 from bot.services.record.ratification_roll import load_as_held
 from storage.facts import PresenceState
 from storage.facts.record_corrections import AttendanceChange, HowDecided, ResultChange, SeatVote
+from tests.model.counting import PMG
 from tests.model.reference import SECRETARY
 from tests.write_ups.comparing import Differences, read_consequences
 from tests.write_ups.corrected import run_verifiers
@@ -43,6 +45,8 @@ class Typed:
     declared_in: str
     ruling: Ruling | None
     leaver: str = ""
+    same_as: str = ""
+    """The item that the motion is said to be the same matter as."""
 
 
 def describe_truth(story: Story) -> Typed:
@@ -68,6 +72,7 @@ def list_slips(story: Story, truth: Typed) -> dict[str, Typed]:
     slips = {
         "wording": replace(truth, motion=replace(motion, text="Something else approved.")),
         "wrong row": replace(truth, item=other_item),
+        "same matter": replace(truth, same_as=other_item),
         "ruling": replace(truth, ruling=Ruling.SPEAK),
     }
     if member != truth.declarer:
@@ -86,6 +91,9 @@ def list_slips(story: Story, truth: Typed) -> dict[str, Typed]:
     if motion.hands:
         side = "against" if motion.hands[meeting.committee.chair] == "for" else "for"
         slips["count"] = replace(truth, motion=replace(motion, hands=dict.fromkeys(motion.hands, side)))
+    voters = set(meeting.committee.voters).intersection(meeting.present) - {truth.declarer, story.business[0].withdrawn}
+    if meeting.committee is PMG and motion.hands and any(motion.hands[seat] == "against" for seat in voters):
+        slips["second person"] = replace(truth, motion=replace(motion, hands=dict.fromkeys(motion.hands, "for")))
     if motion.pounds:
         slips["cost"] = replace(truth, motion=replace(motion, pounds=motion.pounds * 10))
     if meeting.ratification and not meeting.ratification.ratified:  # A mistaken refusal is sent at once.
@@ -103,6 +111,7 @@ class SlipPlayer(Player):
         super().__init__(story)
         self.truth = truth
         self.typed = typed
+        self.answers: dict[str, str] = {}
 
     def enter_agenda(self) -> None:
         super().enter_agenda()
@@ -118,7 +127,9 @@ class SlipPlayer(Player):
             entry.require(note_others, NoteOthers, SECRETARY, meeting=entry.meeting, seats={typed.leaver: "left"})
         if typed.ruling:
             self.interest = entry.require(record_interest, RecordInterest, SECRETARY, **self._describe_interest(typed))
+        self.answers = {self.items[typed.same_as]: SAME} if typed.same_as else {}
         super().put_motion(self.items[typed.item], typed.motion)
+        self.answers = {}
         self._undo_attendance()
         self._undo_interest()
         self._undo_ratification()
@@ -130,6 +141,9 @@ class SlipPlayer(Player):
         else:
             self.break_tie(self.motions[motion.subject])
         entry.database.now = resumes_at
+
+    def submit(self, service, command_class, /, **form):
+        return super().submit(service, command_class, same_matter=self.answers, **form)
 
     def _describe_interest(self, typed: Typed) -> dict:
         return INTEREST | {"item": self.items[typed.declared_in], "person": typed.declarer, "ruling": typed.ruling}
@@ -159,7 +173,7 @@ class SlipPlayer(Player):
         right, wrong = self.truth.motion, self.typed.motion
         if (decision := self.motions.get(right.subject)) is None:
             return
-        if self.typed.item != self.truth.item:
+        if self.typed.item != self.truth.item or self.typed.same_as:
             self._change(ResultChange(decision=self.motions.pop(right.subject), how=HowDecided.NOT_PUT))
         elif wrong.hands != right.hands:
             tx = self.entry.database.read()

@@ -23,13 +23,21 @@ MORE = [
     (10, "wrong row"),
     (12, "wrongly present"),
     (2, "wording"),
+    (4, "second person"),
+    (22, "second person"),
 ]
 
 
 @pytest.mark.e2e
 @pytest.mark.parametrize(
     ("seed", "kind"),
-    [(2, "count"), (5, "wrongly left"), *(pytest.param(*case, marks=pytest.mark.long) for case in MORE)],
+    [
+        (2, "count"),
+        (5, "wrongly left"),
+        (13, "second person"),
+        (0, "same matter"),
+        *(pytest.param(*case, marks=pytest.mark.long) for case in MORE),
+    ],
 )
 def test_a_slip_that_is_undone_changes_nothing(seed, kind):
     assert compare(make_story(seed), kind) == {}
