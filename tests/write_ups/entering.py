@@ -158,7 +158,7 @@ def _give_confirmations(entry: Entry) -> None:
     tx = entry.database.read()
     motions = (tx.decision(tabled.decision) for tabled in tx.tabled_at(entry.meeting))
     entry.confirmers = {motion.stored_title: list_confirmers(tx, load_facts(tx, motion)) for motion in motions}
-    for tabled in entry.database.read().tabled_at(entry.meeting):
+    for tabled in sorted(tx.tabled_at(entry.meeting), key=lambda row: tx.decision(row.decision).opened_at):
         tx = entry.database.read()
         for person in list_confirmers(tx, load_facts(tx, tx.decision(tabled.decision)))[:1]:
             entry.require(answer_entries, AnswerEntries, person, decisions=(tabled.decision,), is_correct=True)

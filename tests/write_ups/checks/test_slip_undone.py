@@ -23,8 +23,8 @@ MORE = [
     (10, "wrong row"),
     (12, "wrongly present"),
     (2, "wording"),
-    (4, "second person"),
-    (22, "second person"),
+    (80, "second person"),
+    (131, "same matter"),
 ]
 
 
@@ -34,7 +34,7 @@ MORE = [
     [
         (2, "count"),
         (5, "wrongly left"),
-        (13, "second person"),
+        (131, "second person"),
         (0, "same matter"),
         *(pytest.param(*case, marks=pytest.mark.long) for case in MORE),
     ],
