@@ -40,7 +40,7 @@ def test_the_form_for_a_vote():
         "( ) A proxy – Another member casts your vote for you",
         "( ) No one",
         "Deputy",
-        "Choose a colleague who isn’t a member.",
+        "Choose a colleague who isn’t a voting member.",
         "Your views for the Lead",
         "These don’t count as a vote. All members can read them.",
     ]
