@@ -191,6 +191,16 @@ def funding_of(
     return replace(brief, after=after.left, coverage_after=after.coverage)
 
 
+def find_overspending(tx: Transaction, decision: Decision) -> FundingBrief | None:
+    """Return a decision's funding if anyone may know that it costs more than its budget had left."""
+    cost = decision.amount_pence or 0
+    stored = tx.funding(decision) if cost else None
+    if stored is None or stored.left_pence is None or cost <= stored.left_pence:
+        return None  # This saves reading every decision on the budget.
+    funding = funding_of(tx, decision)
+    return funding if funding and funding.left is not None and cost > funding.left else None
+
+
 def find_available(tx: Transaction, budget: Budget, decision: Decision, at: datetime) -> int:
     """Return the whole balance that a budget had for a decision at a moment. It is for storing, not for showing."""
     return _load_before(tx, budget, decision, at, THE_RECORD).left

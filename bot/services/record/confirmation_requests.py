@@ -8,8 +8,10 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Choice
+from bot.rules.parsing.motion_titles import MotionTitle
 from bot.services.common.write_ups import list_held_batches
 from bot.services.people.seats import map_departures
+from bot.services.record.budgets import FundingBrief, find_overspending
 from bot.services.record.confirmers import are_partners_unanimous, list_confirmers, list_entry_confirmers
 from bot.services.record.disputes import dispute_of, is_disputed
 from bot.services.record.first_asked import send_request
@@ -77,6 +79,9 @@ class WaitingEntry:
     """Who disputes it, each with a `Denial.kind`. That never says how they voted."""
     replaces: str = ""
     """The reference of the carried decision whose place it takes."""
+    item_title: str = ""
+    """Its agenda item, if it has no title of its own and its wording does not name the item."""
+    overspending: FundingBrief | None = None
 
 
 def list_action_request(tx: Transaction, facts: DecisionFacts) -> list[WaitingEntry]:
@@ -139,7 +144,16 @@ def _describe_motion(tx: Transaction, facts: DecisionFacts, room: Room, outcome:
         present=list_partners_present(terms, room.there),
         objections=_list_objections(tx, facts) if is_in_dispute else (),
         replaces=_find_replaced(tx, motion) if outcome.result is Result.CARRIED else "",
+        item_title=_find_item_title(tx, motion, room.item),
+        overspending=find_overspending(tx, motion) if outcome.result is Result.CARRIED else None,
     )
+
+
+def _find_item_title(tx: Transaction, motion: Decision, item_id: str) -> str:
+    item = tx.item(item_id) if isinstance(motion.title, MotionTitle) else None
+    if item is None or item.title.casefold() in motion.text.casefold():
+        return ""
+    return item.title if item.confidential is None or motion.confidential is not None else ""
 
 
 def _find_replaced(tx: Transaction, motion: Decision) -> str:

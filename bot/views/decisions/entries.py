@@ -9,6 +9,7 @@ from bot.text import own, own_lines, person, strong
 from bot.views.components.blocks import Block, Message, actions, asking_first, button, paragraph, primary, rich, section
 from bot.views.components.message_data import Data, text_of
 from bot.views.decisions import buttons
+from bot.views.decisions.funding import paid_from
 from bot.views.decisions.layout import MAX_NAME, MAX_TITLE, Heading, Part, Quote, compose, compose_about, join_facts
 from bot.views.decisions.tallies import describe_agreement
 from bot.views.decisions.titles import by_names
@@ -142,6 +143,7 @@ def _describe(entry: WaitingEntry, words: Words) -> str:
         figures = describe_agreement(outcome, words)
     result = words.say("outcome-is-disputed" if entry.is_disputed else f"ended-{outcome.result}")
     return join_facts(
+        own(entry.item_title, MAX_NAME),
         describe_cost(entry.decision, words),
         figures or words.say("figures-votes", **counts),
         words.say("entry-casting", choice=words.say(f"choice-{entry.casting}")) if entry.casting else "",
@@ -155,6 +157,7 @@ def _describe(entry: WaitingEntry, words: Words) -> str:
 def _list_cautions(entry: WaitingEntry, words: Words) -> list[str]:
     """Say what the confirmer can't tell from the result: what came before it, who it binds, and who disputes it."""
     lines = [words.say("entry-reopened") if entry.is_after_reopening else "", _describe_earlier(entry.earlier, words)]
+    lines += paid_from(entry.overspending, entry.decision.amount_pence, words)[:1]
     lines.append(describe_present(entry.present, words))
     for kind in dict.fromkeys(kind for _, kind in entry.objections):
         who = words.listing(person(objector) for objector, said in entry.objections if said == kind)
