@@ -24,7 +24,8 @@ from bot.services.decisions.successors import reseat_interests
 from bot.services.meetings.agreement_requests import forward_agreement_requests
 from bot.services.meetings.attendance import note, noted
 from bot.services.people.at_meeting import load_meeting, open_at
-from bot.services.people.meeting_hours import dispersed
+from bot.services.people.held_meetings import list_held
+from bot.services.people.meeting_hours import TOGETHER, dispersed
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.places import list_numbered_seats, list_ordinary_seats
 from bot.services.people.seats import BY_TERMS, find_start
@@ -135,11 +136,11 @@ def enrol(tx: Transaction, place: Place, person: str, term: Term, *, coming: boo
     return appointment
 
 
-def leave(tx: Transaction, appointment: Appointment, why: str) -> None:
-    """End a current appointment immediately, leaving its place vacant."""
+def leave(tx: Transaction, appointment: Appointment, why: str, *, at: datetime | None = None) -> None:
+    """End a current appointment immediately, leaving its place vacant. `at` dates its end earlier than now."""
     if why != BY_TERMS:  # New terms end the cover of the seats that they remove, and leave open votes as they were.
         end_leavers_cover(tx, appointment)
-    tx.end_appointment(appointment.id, by=tx.act.person, at=tx.now(), why=why)
+    tx.end_appointment(appointment.id, by=tx.act.person, at=at or tx.now(), why=why)
     match appointment.kind:
         case PlaceKind.SEAT:
             tx.appoint(appointment.body, appointment.place, None)
@@ -295,7 +296,7 @@ def settle_places(tx: Transaction, command: SettlePlaces) -> tuple[Appointment, 
     begun = []
     for entry in _due(tx, body, today(tx.now(), tx.terms(body.terms))):
         if entry.state is AppointmentState.CURRENT:
-            leave(tx, entry, entry.ended_why or "term-over")
+            leave(tx, entry, entry.ended_why or "term-over", at=_find_end(tx, body, entry))
             continue
         if (due := _find_room(tx, body, entry)) is None:
             continue
@@ -309,6 +310,21 @@ def settle_places(tx: Transaction, command: SettlePlaces) -> tuple[Appointment, 
         tx.log(body.id, "sweep:appointment:begun", data)
         begun.append(due)
     return tuple(begun)
+
+
+def _find_end(tx: Transaction, body: Body, post: Appointment) -> datetime:
+    """Return the time to record as the end of an appointment that has run out.
+
+    If Quorate was stopped from a member's last day until after a meeting, that meeting must not count them.
+    A meeting that is already recorded keeps its members.
+    """
+    if post.kind is not PlaceKind.SEAT:
+        return tx.now()
+    zone = ZoneInfo(tx.terms(body.terms).time_zone)
+    recorded = (meeting.held_at + TOGETHER for meeting in list_held(tx, body.id))
+    end = max(begins(date.fromisoformat(post.until) + DAY, zone), find_start(post, zone), *recorded)
+    has_met_since = any(end <= meeting.held_at < tx.now() for meeting in tx.meetings(body.id))
+    return end if has_met_since else tx.now()
 
 
 def _find_room(tx: Transaction, body: Body, post: Appointment) -> Appointment | None:
