@@ -150,5 +150,6 @@ _MEETING_OUTCOMES: Mapping[str, Callable[[Transaction, MeetingFacts, str], Ended
     "stand-down": lambda _tx, _facts, _: NOT_NEEDED,
     MINUTES: lambda _tx, facts, _: _done_if(facts.sitting.minutes is not MinutesState.NONE, NOT_NEEDED),
     ACCURACY: _find_accuracy_outcome,
+    "minutes-approval": lambda _tx, facts, _: _done_if(facts.sitting.has_approved_minutes),
 }
 """For each duty that ends with a meeting whether or not it was done, a function that gives its outcome."""

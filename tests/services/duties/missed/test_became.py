@@ -14,13 +14,14 @@ from bot.services.duties.settled import SayDutyDone, say_duty_done
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.meetings.standing_down import StandDown, stand_down
+from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
 from bot.services.reminders.became import Became, what_became
 from bot.services.reminders.own_messages import THE_SAME_HOURS, just_asked
 from tests.services.duties.owing import owed
 from tests.services.duty_acts import PLAN
-from tests.services.meeting_world import HELD, called
+from tests.services.meeting_world import HELD, attended, begun, called
 from tests.services.votes.test_urgent import URGENT, withdraws
-from tests.services.world import DEADLINE, PEOPLE, SECRETARY, SIGNATORY, START
+from tests.services.world import DEADLINE, MEETING, PEOPLE, SECRETARY, SIGNATORY, START
 
 LEAD, GP, DENTAL = PEOPLE["lead"], PEOPLE["gp"], PEOPLE["dental"]
 
@@ -118,3 +119,19 @@ async def test_what_was_asked_in_a_message_of_its_own_is_not_asked_again_within_
     moment = at + THE_SAME_HOURS + timedelta(seconds=later)
     assert await world.look(lambda tx: just_asked(tx, one, SIGNATORY, moment)) is same
     assert await world.look(lambda tx: just_asked(tx, one, LEAD, moment)) is False
+
+
+@pytest.mark.parametrize("is_approved", [False, True])
+async def test_approving_minutes_is_done_only_if_they_were_approved(world, is_approved):
+    meeting = await begun(world)
+    await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True)
+    await world.do(send_minutes, SendMinutes, SECRETARY, meeting=meeting)
+    told = await line(world, f"minutes-approval:{meeting}")
+    world.now = MEETING
+    (following,) = await world.look(lambda tx: tx.meetings(world.body, HELD))
+    await world.do(begin, Begin, LEAD, meeting=following.id)
+    await attended(world, following.id)
+    if is_approved:
+        await world.do(approve_minutes, ApproveMinutes, LEAD, meeting=meeting)
+    await world.do(close_meeting, CloseMeeting, LEAD, meeting=following.id, confirmed=True)
+    assert await became(world, told) == (Became.DONE if is_approved else Became.MEETING_PASSED, ())
