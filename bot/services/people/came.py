@@ -115,6 +115,20 @@ def seated_since(tx: Transaction, body: str, zone: ZoneInfo) -> dict[str, date]:
     return {post.place: get_first_day(post, zone) for post in now}
 
 
+def find_newcomers(tx: Transaction, meeting: Meeting) -> frozenset[tuple[str, str]]:
+    """Return the seat and person of each member who joined on a meeting's day, after it began.
+
+    They were not called to it, so they are not marked as absent.
+    """
+    day = day_of(meeting.held_at, ZoneInfo(meeting.zone)).isoformat()
+    return frozenset(
+        (post.place, post.person)
+        for post in tx.appointments(meeting.body)
+        if post.kind is PlaceKind.SEAT and (post.member_since or post.since) == day
+        if post.entered_at > meeting.held_at
+    )
+
+
 def get_first_day(post: Appointment, zone: ZoneInfo) -> date:
     """Return the first day of someone's membership, which a change of office does not interrupt."""
     since = post.member_since or post.since

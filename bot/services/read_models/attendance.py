@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.days.local_times import day_of
 from bot.rules.terms.labels import label_seats
 from bot.services.common.visibility import Shown, can_see
-from bot.services.people.came import Came, came_by_member, seated_since
+from bot.services.people.came import Came, came_by_member, find_newcomers, seated_since
 from bot.services.people.held_meetings import list_held
 from bot.services.people.in_body import bodies_for, body_asked
 from bot.services.people.places import roles_in
@@ -70,12 +70,21 @@ def attendance(tx: Transaction, query: AttendanceQuery) -> AttendanceBrief | Non
     zone = ZoneInfo(terms.time_zone)
     since = seated_since(tx, body.id, zone)
     labels = label_seats(terms)
+    newcomers = {meeting.id: find_newcomers(tx, meeting) for meeting in meetings}
+
+    def list_meetings(seat: str, holder: str) -> tuple[Meeting, ...]:
+        return tuple(
+            held
+            for held in meetings
+            if (seat, holder) not in newcomers[held.id] or noted[held.id].get(seat, Came.NEITHER) is not Came.NEITHER
+        )
+
     lines = tuple(
         AttendanceLine(
             seat=seat,
             title=labels[seat],
             person=holder,
-            came=_list_seat_attendance(seat, meetings, noted, since.get(seat, date.min), zone),
+            came=_list_seat_attendance(seat, list_meetings(seat, holder), noted, since.get(seat, date.min), zone),
         )
         for seat, holder in tx.holders(body.id).items()
         if holder is not None and seat in terms.seat_by_id and (everybody or holder == person)

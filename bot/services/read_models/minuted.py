@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 from bot.services.meetings.quorum import quorum_at
 from bot.services.minutes.action_numbers import find_confidential, number_actions, numbered
 from bot.services.minutes.arising import list_reported
+from bot.services.people.came import find_newcomers
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.proxy_instructions import Lodging, list_lodgings, load_instructions
 from bot.services.people.stays import ARRIVED, Attendance, Stay, load_attendance
@@ -49,6 +50,8 @@ class Minuted:
     attendance: Attendance | None = None
     secretaries: frozenset[str] = frozenset()
     """The committee's secretaries at the time."""
+    newcomers: frozenset[tuple[str, str]] = frozenset()
+    """The seat and person of each member who was appointed at the meeting."""
     taken_by: str = ""
     """Who took the minutes: a secretary who was there, or else the person who kept the attendance list."""
     proxies: Mapping[str, str] = field(default_factory=dict)
@@ -198,6 +201,7 @@ def record_attendance(tx: Transaction, meeting: MeetingFacts) -> Minuted:
         is_quorum_disputed=bool(denying) and _depends_on(tx, meeting, denying.keys()),
         attendance=Attendance(stays=stays, apologies=apologies),
         secretaries=secretaries,
+        newcomers=find_newcomers(tx, meeting.meeting),
         taken_by=next((who for who in candidates if who in present), ""),
         proxies={mandate.seat: mandate.person for mandate in proxies if mandate.person in present},
         lodgings=list_lodgings(tx, proxies, meeting.meeting.id),

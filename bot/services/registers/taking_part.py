@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.facts.record import Channel
 from bot.services.common.visibility import Shown
-from bot.services.people.came import Came, came, find_members_at, seated_since, share_between_roles
+from bot.services.people.came import Came, came, find_members_at, find_newcomers, seated_since, share_between_roles
 from bot.services.people.held_meetings import list_held
 from bot.services.people.moves import find_movers
 from bot.services.people.seats import map_departures
@@ -75,13 +75,17 @@ def part_lines(tx: Transaction, asked: Asked, decided: tuple[DecisionLine, ...])
     ]
     sat = [find_members_at(tx, meeting, asked.terms) for meeting in meetings] if last_seats else []
     since = seated_since(tx, asked.body.id, ZoneInfo(asked.terms.time_zone))
+    newcomers = [find_newcomers(tx, meeting) for meeting in meetings]
     votes, voted = _count_votes(tx, asked, decided, last_seats)
 
     def build_line(seat: str, person: str) -> PartLine:
         marks: list[tuple[date, Came | None]] = []
         for index, (day, how, past) in enumerate(noted):
             holder = past.get(seat) or (holders.get(seat) if day >= since.get(seat, date.min) else None)
-            marks.append((day, _find_mark(how, sat[index] if person in last_seats else {seat: holder}, person)))
+            mark = _find_mark(how, sat[index] if person in last_seats else {seat: holder}, person)
+            if mark is Came.NEITHER and (seat, person) in newcomers[index]:
+                mark = None
+            marks.append((day, mark))
         return PartLine(
             seat=seat,
             person=person,

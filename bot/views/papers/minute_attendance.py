@@ -286,7 +286,8 @@ def _find_absent(brief: MeetingBrief) -> list[str]:
     accounted_for = {*attendance.apologies, *(stay.person for stay in attendance.stays)}
     filled = {stay.seat for stay in attendance.stays}
     accounted_for.update(filter(None, map(brief.holders.get, filled)))
-    holders = ((brief.holders.get(seat.id), seat.id) for seat in brief.terms.seats if seat.id not in filled)
+    skipped = filled | {seat for seat, person in brief.minuted.newcomers if brief.holders.get(seat) == person}
+    holders = ((brief.holders.get(seat.id), seat.id) for seat in brief.terms.seats if seat.id not in skipped)
     return list({holder: seat for holder, seat in holders if holder and holder not in accounted_for}.values())
 
 

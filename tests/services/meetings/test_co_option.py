@@ -10,6 +10,7 @@ from bot.services.bodies.appointments import Appoint, appoint
 from bot.services.console.reading import read_console
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.read_models import attendance as summary
 from bot.text import words
 from bot.views.papers.minute_attendance import list_attendance
 from tests.services import past_meeting_world as past
@@ -90,6 +91,22 @@ async def test_a_later_appointment_counts_only_if_it_is_dated_by_the_meetings_da
     meeting = await start(world, LATER)
     await co_opt(world, DAY + timedelta(days=days))
     assert (await look(world, meeting)).holders[VACANT] == holder
+
+
+@pytest.mark.parametrize("delay", [LATER, LIVE], ids=["later", "live"])
+@pytest.mark.parametrize("takes_part", [False, True])
+async def test_no_one_is_absent_from_the_meeting_that_co_opts_them(world, delay, takes_part):
+    meeting = await start(world, delay)
+    await co_opt(world)
+    if takes_part:
+        accepted(await tick(world, meeting))
+    await finish_meeting(world, meeting)
+    brief = await look(world, meeting, SECRETARY)
+    lines = ("".join(run.words for run in part.runs) for part in list_attendance(brief, words()))
+    (absent,) = (line for line in lines if line.startswith("Absent"))
+    assert len(absent.split(", ")) == 5  # Six of the 11 earlier members came.
+    own = await world.ask(summary.attendance, summary.AttendanceQuery, COLLEAGUE, body=world.body)
+    assert [line.came for line in own.lines] == [("member",) if takes_part else ()]
 
 
 async def test_backdating_neither_unseats_a_member_nor_changes_a_closed_meeting(world):
