@@ -14,7 +14,7 @@ from bot.rules.terms.parts import Terms
 from bot.rules.terms.reading import TermsError, read_terms
 from bot.services.bodies.holders import cancel, leave, list_due_moves, pass_on_requests, tell_not_appointed, today
 from bot.services.bodies.moving import map_current_posts
-from bot.services.bodies.office_moves import build_terms, find_own_seat, move_office
+from bot.services.bodies.office_moves import OFFICE_PLACES, build_terms, find_own_seat, move_office
 from bot.services.bodies.seating import LEAVES
 from storage.facts import Appointment, AppointmentState, Body, Version
 from storage.transaction import Transaction
@@ -53,8 +53,8 @@ def _add_versions(tx: Transaction, body: Body, post: Appointment, sha: str) -> B
     terms, versions = tx.terms(body.terms), sorted(tx.versions(body.id), key=lambda row: (row.holds_from, row.version))
     at = max(at for at, row in enumerate(versions) if row.terms == body.terms and row.holds_from <= tx.now())
     start = max(begins(date.fromisoformat(today(tx.now(), terms)), ZoneInfo(terms.time_zone)), versions[at].holds_from)
-    confirmer = tx.act.person or post.entered_by
-    agreed = replace(versions[at], agreed=post.agreed, entered_by=post.entered_by, confirmed_by=confirmer)
+    author, confirmer = _find_author_and_confirmer(tx, post)
+    agreed = replace(versions[at], agreed=post.agreed, entered_by=author, confirmed_by=confirmer)
     version = _store(tx, replace(agreed, terms=sha, holds_from=start))
     tx.update_body(body.id, terms=sha)
     tx.log(body.id, "setup:terms:in-force", {"version": version.version, "terms": sha})
@@ -68,6 +68,19 @@ def _add_versions(tx: Transaction, body: Body, post: Appointment, sha: str) -> B
                 tx.update_draft(draft.id, terms=written[0], fill=written[1])
     tx.checkpoint(body.id)
     return replace(body, terms=sha)
+
+
+def _find_author_and_confirmer(tx: Transaction, post: Appointment) -> tuple[str, str]:
+    """Return who entered an election and who agreed it. The appointment itself names only the last of them."""
+    requests = [
+        request
+        for request in tx.agreed_handovers(post.body)
+        if OFFICE_PLACES.get(request.place) == post.place
+        and (request.person, request.answered_by) == (post.person, post.entered_by)
+    ]
+    latest = max(requests, key=lambda request: request.asked_at, default=None)
+    author = latest.asked_by if latest else post.entered_by
+    return author, post.entered_by
 
 
 def _carry_over(tx: Transaction, body: Body, later: Terms, sha: str) -> tuple[Any, Any] | None:

@@ -119,6 +119,16 @@ async def test_the_new_chair_presides_at_once_and_still_represents_their_organis
     assert await audit(world, tmp_path) == ""
 
 
+@pytest.mark.parametrize("days", [0, 2])
+async def test_the_new_version_names_who_entered_the_election_and_who_agreed_it(world, days):
+    await make_partnership(world)
+    request = await ask(world, CAT, CHAIR, since=(world.now + timedelta(days=days)).date().isoformat())
+    await agree(world, request)
+    await sweep(world, days=days)
+    _, version = await world.look(lambda tx: tx.versions(world.body))
+    assert (version.entered_by, version.confirmed_by) == (SECRETARY, request.asked[0])
+
+
 async def test_the_form_offers_the_office_apart_from_the_role_and_no_swap(world):
     await make_partnership(world)
     (brief,) = await world.ask(members, MembersQuery, SECRETARY, body=world.body)
