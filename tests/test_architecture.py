@@ -209,7 +209,7 @@ INTEREST_READERS = {
     *("conflicts/subjects", "matters/entries", "agenda/item_interests", "people/ruling_requests"),
     *("decisions/matter_interests", "decisions/ruling_effects", "decisions/successors", "decisions/urgent"),
     *("corrections/interests", "people/item_rulings", "agenda/separating", "record/ruling_notices"),
-    *("corrections/interest_changes", "corrections/own_entries", "corrections/slips"),
+    *("corrections/interest_changes", "corrections/own_entries", "corrections/slips", "meetings/joined_matters"),
     # They show or prefetch the record.
     *("interests/register", "interests/publication_notices", "duties/reading_ahead", "people/missed"),
     *("read_models/items", "read_models/minutes_editions", "read_models/outside", "read_models/minuted"),
