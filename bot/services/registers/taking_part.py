@@ -65,10 +65,12 @@ def part_lines(tx: Transaction, asked: Asked, decided: tuple[DecisionLine, ...])
     meetings = [meeting for meeting in list_held(tx, asked.body.id) if asked.holds(meeting.held_at)]
     tx.together("meetings", [meeting.id for meeting in meetings])
     last_seats = _find_last_seats(tx, asked.body.id)
+    # Anyone who has changed office is looked up by person, because their seat may then have been someone else's.
+    unmoved = {seat: person for seat, person in holders.items() if person not in last_seats}
     noted = [
         (
             asked.day(meeting.held_at),
-            share_between_roles(tx, meeting, came(tx, meeting.id), holders),
+            share_between_roles(tx, meeting, came(tx, meeting.id), unmoved),
             _find_past_holders(tx, asked, meeting),
         )
         for meeting in meetings
