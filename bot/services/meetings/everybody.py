@@ -69,7 +69,8 @@ def note_everybody(tx: Transaction, command: NoteEverybody) -> Noted | Refusal:
 def _list_unrecorded(tx: Transaction, meeting: MeetingFacts) -> Iterator[tuple[str, str, PresenceState]]:
     """Yield the seat, person and state for everyone whose attendance is not yet recorded, including the actor.
 
-    People who sent apologies, have left, or have a deputy for this meeting or period are skipped.
+    People who sent apologies, have left, or have a deputy for this meeting or period are skipped. So is a member
+    whose deputy is present in their other role.
     """
     attendance = load_attendance_list(tx, meeting.meeting.id, meeting.holders)
     known = attendance.present | attendance.absent
@@ -77,9 +78,10 @@ def _list_unrecorded(tx: Transaction, meeting: MeetingFacts) -> Iterator[tuple[s
     cover = list_meeting_cover(tx, meeting.meeting, MandateKind.ALTERNATE)
     deputised = {mandate.seat for mandate in cover if mandate.is_for_absence}
     skipped = {*recorded, *deputised, *meeting.unlisted_seats}
+    accounted_for = {*attendance.absent.values(), *(meeting.holders.get(seat) for seat in meeting.there)}
     for seat in meeting.terms.seats:
         person = meeting.holders.get(seat.id)
-        if person is not None and seat.id not in skipped and person not in attendance.absent.values():
+        if person is not None and seat.id not in skipped and person not in accounted_for:
             yield seat.id, person, PresenceState.PRESENT
     places = {place: who for place, who in tx.attendees(meeting.body.id).items() if recorded.isdisjoint((place, who))}
     for place, who in places.items():
