@@ -23,7 +23,7 @@ from bot.services.people.elected_officers import map_officers_for_vote
 from bot.services.people.meeting_hours import TOGETHER
 from bot.services.people.presiding import Presider, presides_there, rank_officers
 from bot.services.people.seats import as_in_vote, seated_under
-from bot.services.record.outcomes import ended, opened_again, outcome_now
+from bot.services.record.outcomes import ended, list_later_votes, opened_again, outcome_now
 from bot.services.record.rules_input import build_record, load_facts
 from storage.facts import DecisionState, SittingState, Step, StepKind
 
@@ -59,7 +59,8 @@ def is_tied_as_recorded(tx: Transaction, facts: DecisionFacts) -> bool:
 def _may_be_unconfirmed_tie(tx: Transaction, decision: Decision, outcome: Outcome | None) -> bool:
     if outcome is None or outcome.waiting_for != {Waiting.MEMBER}:
         return False
-    return decision.edition > FOURTH_EDITION and tx.terms_on(decision).tie.casting_vote
+    has_casting_vote = decision.edition > FOURTH_EDITION and tx.terms_on(decision).tie.casting_vote
+    return has_casting_vote and not list_later_votes(tx, decision)  # A tie gives way even to an unconfirmed result.
 
 
 def needs_casting_vote(tx: Transaction, decision: Decision, outcome: Outcome | None) -> bool:

@@ -119,3 +119,14 @@ async def test_an_earlier_edition_keeps_its_rule(world):
     _, motion = await enter_tie(world)
     await world.do(lambda tx, _: tx.update_decision(motion, edition=FOURTH_EDITION), Query, "U00")
     refused(await cast(world, motion), "no-tie-to-break")
+
+
+async def test_a_tie_that_was_put_again_has_no_casting_vote_while_the_new_result_is_unconfirmed(world, tmp_path):
+    meeting = await start_write_up(world, seats=SEVEN, chair_confirms=True)
+    accepted(await acts(world, meeting, SEAT, by=SECRETARY))
+    tie = await enter_motion(world, meeting, against=DEPUTY_FOR)
+    again = await enter_motion(world, meeting, replaces=tie)
+    assert await get_result(world, again) == ("undetermined", "confirmation")
+    await enter_motion(world, meeting, text="That we write to the practices.")
+    refused(await cast(world, tie), "no-tie-to-break")
+    assert await audit(world, tmp_path) == ""
