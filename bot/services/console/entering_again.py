@@ -17,6 +17,7 @@ from bot.services.console.steps import Stage, find_step
 from bot.services.corrections.business import map_choices
 from bot.services.corrections.drafts import build_draft, load_for_correction
 from bot.services.corrections.waiting import put_slip_right
+from bot.services.meetings.joined_matters import list_safeguarded_matters
 from bot.services.meetings.tabling import DecisionPut
 from bot.services.people.at_meeting import load_meeting
 from bot.services.record.matter_links import FIELD_PREFIX
@@ -110,6 +111,9 @@ def _replace(tx: Transaction, command: EnterAgain, under: str) -> DecisionPut | 
         return refuse_unknown("step-changed")
     facts = load_facts(tx, earlier)
     is_recorded = is_recorded_vote(tx, earlier)
+    if command.motion.item == item.id:  # A matter that is named with no answer is asked about, whatever the wording.
+        answers = {**dict.fromkeys(list_safeguarded_matters(tx, item, earlier.id), ""), **command.motion.same_matter}
+        command = replace(command, motion=replace(command.motion, same_matter=answers))
     if isinstance(removed := remove_motion(tx, RemoveMotion(act=command.act, decision=earlier.id)), Refusal):
         return removed
     if command.motion.item == item.id:  # It keeps its place in the order in which items were taken.

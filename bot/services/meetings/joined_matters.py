@@ -138,6 +138,16 @@ def list_joins(tx: Transaction, item: AgendaItem, motion: str = "") -> list[Join
     ]
 
 
+def list_safeguarded_matters(tx: Transaction, item: AgendaItem, motion: str) -> list[str]:
+    """Return the matters that a motion's form joined to its item, where that shared an interest or confidentiality."""
+    matters: set[str] = set()
+    for join in list_joins(tx, item, motion):
+        if join.brought or "confidential" in join.inherited:
+            rows: list[AgendaItem | Decision] = [*tx.matter_items(item.matter), *tx.matter_decisions(item.matter)]
+            matters |= {join.was_in[row.id] for row in rows if row.id in join.was_in} - {join.was_in[item.id]}
+    return sorted(matters)
+
+
 def can_separate(tx: Transaction, item: AgendaItem, joins: Sequence[Join], motion: str = "") -> bool:
     """Return whether no one has been told of these joins, and nothing but `motion` could have relied on them."""
     since = datetime.fromisoformat(joins[-1].at)

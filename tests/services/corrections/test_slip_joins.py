@@ -146,3 +146,21 @@ async def test_confidential_business_that_was_carried_over_comes_back_with_its_p
     if not added:
         assert await read_agenda(world, meeting) == before
         assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize(("answer", "ruled_out"), [("same", {"dental", "nursing"}), ("different", {"nursing"})])
+async def test_new_wording_does_not_drop_a_ruling_without_asking(world, answer, ruled_out):
+    meeting, first, _ = await start(world)
+    await enter_motion(world, meeting, **MINIBUS)
+    motion = await enter_motion(world, meeting, 1, same_matter={first.matter: "same"}, title="", text=MINIBUS["text"])
+    [entered] = await world.ask(list_entered, ItemQuery, SECRETARY, about=motion)
+
+    async def save(answers):
+        form = replace(entered.form, text="That we accept the offer.", consensus="agreed", same_matter=answers)
+        return await world.do(
+            enter_again, EnterAgain, SECRETARY, decision=motion, service=put_with_all_in_favour, motion=form
+        )
+
+    assert (await save({})).errors.keys() == {f"same.{first.matter}"}
+    again = accepted(await save({first.matter: answer})).decision
+    assert {conflict.seat for conflict in await world.look(lambda tx: tx.conflicts(again))} == ruled_out
