@@ -100,7 +100,7 @@ def _render_withdrawal(brief: DecisionBrief, data: Data, words: Words) -> Messag
     if answer == InError.AGREED and _is_barred_by_another(brief, text_of(data, "conflict")):
         parts.append(words.say("ruled-still-barred"))
     elif answer == InError.AGREED and running(brief) and not brief.is_being_recorded:
-        parts += [_ask_to_vote_again(brief, words), buttons.voting(brief, words)]
+        parts += _ask_to_vote_again(brief, words, [])
     return compose_about(brief, words, lead, *parts)
 
 
