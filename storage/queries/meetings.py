@@ -308,6 +308,7 @@ class MeetingQueries(OutcomeQueries):
         return self._find(TABLED, decision)
 
     def tabled_at(self, meeting: str) -> tuple[Tabled, ...]:
+        """Return a meeting's motions by their random IDs. That is the order for locks, not the order they were put."""
         return self._all(TABLED, _SELECT_TABLED, meeting=meeting)
 
     def add_meeting_entry(self, entry: MeetingEntry) -> None:

@@ -20,7 +20,7 @@ from bot.services.people.places import in_charge
 from bot.services.people.terms_days import days_of_terms
 from bot.services.record.matter_links import NO_LINKS
 from bot.services.record.matter_questions import record_links
-from bot.services.record.outcomes import A_WORD, SETTLED, ended
+from bot.services.record.outcomes import A_WORD, SETTLED, ended, list_motions
 from storage.facts import DecisionState, ItemState, SittingState
 from storage.facts.between import Asks, Became, SentUp
 from storage.facts.duties import DutyDone
@@ -108,8 +108,7 @@ def _report_outcome(tx: Transaction, parent: Body, sent: SentUp, item: AgendaIte
 
 def _find_last_motion(tx: Transaction, item: AgendaItem) -> Decision | None:
     """Return the last closed motion under an item, or None."""
-    motions = [tx.decision(tabled.decision) for tabled in tx.tabled_at(item.meeting) if tabled.item == item.id]
-    closed = [motion for motion in motions if motion is not None and motion.state is DecisionState.CLOSED]
+    closed = [motion for motion in list_motions(tx, item) if motion.state is DecisionState.CLOSED]
     return closed[-1] if closed else None
 
 

@@ -10,6 +10,7 @@ from bot.services.agenda.schedule import Schedule
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.proxy_vote_receipts import tell_proxy_voters
 from bot.services.record.dispute_stage import goes_to_dispute
+from bot.services.record.outcomes import list_motions
 from bot.services.record.referrals import PASSED_ON, list_referrals
 from storage.facts import ItemKind, ItemState
 
@@ -130,5 +131,5 @@ def stood_there(tx: Transaction, meeting: Meeting, item: AgendaItem) -> bool:
 
 def last_tried(tx: Transaction, item: AgendaItem) -> str:
     """Return the ID of the last motion under an item, or else of the decision that the item is about."""
-    tried = [tabled.decision for tabled in tx.tabled_at(item.meeting) if tabled.item == item.id]
-    return tried[-1] if tried else item.decision
+    tried = list_motions(tx, item)
+    return tried[-1].id if tried else item.decision

@@ -22,7 +22,7 @@ from bot.services.people.presiding import presider, presiding_over
 from bot.services.people.recusals import list_unanswered, list_unanswered_at
 from bot.services.record.dispute_stage import check_item_not_in_dispute
 from bot.services.record.disputes import disputed
-from bot.services.record.outcomes import ended, opened_again
+from bot.services.record.outcomes import ended, list_motions, opened_again
 from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.ratification_roll import asked_at
 from bot.services.record.ratification_votes import too_few
@@ -116,9 +116,8 @@ def _choose_step(tx: Transaction, meeting: MeetingFacts, item: AgendaItem | None
 
 def _find_last_motion(tx: Transaction, item: AgendaItem) -> Decision | None:
     """Return the item's latest motion, unless it was withdrawn."""
-    motions = (tx.decision(tabled.decision) for tabled in tx.tabled_at(item.meeting) if tabled.item == item.id)
-    last = max(filter(None, motions), key=lambda motion: (motion.opened_at, len(motion.ref), motion.ref), default=None)
-    return last if last is not None and last.state is DecisionState.CLOSED else None
+    motions = list_motions(tx, item)
+    return motions[-1] if motions and motions[-1].state is DecisionState.CLOSED else None
 
 
 def _find_vote_step(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, vote: Decision) -> MeetingStep:

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from datetime import UTC, date, datetime, timedelta
+from itertools import count
 
 import pytest
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
+from bot.services.agenda.leftovers import last_tried
 from bot.services.bodies.parent_naming import NamedParent, NameParent, name_parent
 from bot.services.common.fields import FieldErrors
 from bot.services.decisions.casting_vote import EndTie, GiveCastingVote, give_casting_vote
@@ -16,6 +18,7 @@ from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from storage.facts import ItemState
+from storage.transaction import Transaction
 from tests.services.duties.owing import owed
 from tests.services.duties.test_confirming import FILL as GROUP_FILL
 from tests.services.meeting_world import called, close, matters, put
@@ -102,6 +105,20 @@ async def test_without_a_decision_it_is_noted_or_only_discussed(two, asks, becam
     item = (await held(two))["Cwm Taf North Cluster: Update"]
     await two.do(settle_item, SettleItem, CHAIR, item=item.id, outcome=ItemState.DONE, note="Thank you.")
     assert (LEAD, "Update", became) in await over(two)
+
+
+@pytest.mark.parametrize("step", [1, -1], ids=["rising", "falling"])
+async def test_the_last_motion_is_the_answer_whatever_its_id(two, monkeypatch, step):
+    await send(two, duty="", title="Respiratory plan", asks="approve")
+    plan = (await held(two))["Cwm Taf North Cluster: Respiratory plan"]
+    ids = count(5_555_555_555, step)
+    monkeypatch.setattr(Transaction, "new_id", lambda _: str(next(ids)))
+    for text, choice in (("That it is sent back.", Choice.AGAINST), ("That it is approved.", Choice.FOR)):
+        motion = await put(two, two.meeting, by=CHAIR, item=plan.id, title=text, text=text)
+        await two.vote(motion.decision, PCPG["cluster-lead"], choice)
+        await close(two, motion.decision, CHAIR)
+    assert await two.look(lambda tx: last_tried(tx, plan)) == motion.decision
+    assert (LEAD, "Respiratory plan", "approved") in await over(two)
 
 
 async def tied_plan(two):
