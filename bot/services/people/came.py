@@ -67,14 +67,19 @@ def came(tx: Transaction, meeting: str) -> dict[str, Came]:
 
 
 def came_by_member(tx: Transaction, meeting: Meeting) -> dict[str, Came]:
-    """Return `came` under today's seats, so that someone who has taken or given up an office keeps their record."""
+    """Return `came` under today's seats, so that someone who has taken or given up an office keeps their record.
+
+    No one is absent from the meeting that appoints them, so their seat is then left out.
+    """
     filled, movers = came(tx, meeting.id), find_movers(tx, meeting.body)
     body = tx.body(meeting.body) if movers else None
     holders = tx.holders(meeting.body)
     if body is not None:
         best_last = dict(sorted(filled.items(), key=lambda entry: -list(Came).index(entry[1])))
         filled = rekey(best_last, find_members_at(tx, meeting, tx.terms(body.terms)), holders, movers)
-    return share_between_roles(tx, meeting, filled, holders)
+    shared = share_between_roles(tx, meeting, filled, holders)
+    new_seats = {seat for seat, _ in find_newcomers(tx, meeting)}
+    return {seat: how for seat, how in shared.items() if seat not in new_seats or how is not Came.NEITHER}
 
 
 def share_between_roles(

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from copy import deepcopy
 from datetime import timedelta
 
 import pytest
@@ -10,6 +11,7 @@ from bot.services.bodies.appointments import Appoint, appoint
 from bot.services.console.reading import read_console
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.people.missed import lapsed_by
 from bot.services.read_models import attendance as summary
 from bot.text import words
 from bot.views.papers.minute_attendance import list_attendance
@@ -28,9 +30,9 @@ PRESENT = [seat for seat in SEATS if seat not in ("lead", VACANT)][:5]
 """With the Lead, six: a majority of the 11 in post, but not of 12 (clause 3.2.4)."""
 
 
-async def start(world, delay):
+async def start(world, delay, terms=None):
     seats = {seat: person for seat, person in PEOPLE.items() if seat != VACANT}
-    await adopt(world, terms_data(), seats=seats, fill=FILL, meetings=())
+    await adopt(world, terms or terms_data(), seats=seats, fill=FILL, meetings=())
     meeting = await gathered(world, PRESENT)
     world.now = HELD + delay
     return meeting
@@ -107,6 +109,16 @@ async def test_no_one_is_absent_from_the_meeting_that_co_opts_them(world, delay,
     assert len(absent.split(", ")) == 5  # Six of the 11 earlier members came.
     own = await world.ask(summary.attendance, summary.AttendanceQuery, COLLEAGUE, body=world.body)
     assert [line.came for line in own.lines] == [("member",) if takes_part else ()]
+
+
+async def test_that_meeting_does_not_count_towards_losing_a_vote(world):
+    terms = deepcopy(terms_data())
+    terms["meetings"]["missed"] = [{"clause": "2.9", "words": "x", "meetings": 1, "then": "no-vote"}]
+    meeting = await start(world, LIVE, terms)
+    await co_opt(world)
+    await finish_meeting(world, meeting)
+    lapsed = await world.look(lambda tx: lapsed_by(tx, world.body, tx.terms(tx.body(world.body).terms), world.now))
+    assert set(lapsed.voteless) == set(SEATS) - {"lead", VACANT, *PRESENT}
 
 
 async def test_backdating_neither_unseats_a_member_nor_changes_a_closed_meeting(world):
