@@ -198,16 +198,16 @@ def _describe(number: int, entries: Sequence[Entry], item: ItemBrief, brief: Mee
     else:
         details = "none" if first.nature == NOT_DESCRIBED else "given"
         number_cited = brief.label(number).cited
-        key = "minute-interest-earlier" if _was_declared_elsewhere(first, brief) else "minute-interest"
+        key = "minute-interest-earlier" if _was_declared_elsewhere(entries[-1], item, brief) else "minute-interest"
         opening = words.say(key, kind=first.kind, number=number_cited, details=details, **facts)
     return " ".join([opening, *(_describe_ruling(entry, item, brief, words) for entry in entries)])
 
 
-def _was_declared_elsewhere(entry: Entry, brief: MeetingBrief) -> bool:
-    """Return whether an interest was carried over with its matter, for someone who was not at this meeting."""
-    if any(stay.person == entry.declared_by for stay in brief.attendance.stays):
+def _was_declared_elsewhere(entry: Entry, item: ItemBrief, brief: MeetingBrief) -> bool:
+    """Return whether an interest was carried over with its matter, and was not entered again for this meeting."""
+    if _is_as_happened(entry, item, brief):
         return False
-    return all(other.id != get_interest_id(entry) for item in brief.items for other in item.interests)
+    return all(other.id != get_interest_id(entry) for listed in brief.items for other in listed.interests)
 
 
 def _describe_ruling(entry: Entry, item: ItemBrief, brief: MeetingBrief, words: Words) -> str:

@@ -21,7 +21,7 @@ async def read_minutes(world, meeting):
 
 
 @pytest.mark.parametrize("is_present", [True, False])
-async def test_an_absent_member_is_not_minuted_as_declaring_again(world, is_present):
+async def test_a_member_is_not_minuted_as_declaring_again(world, is_present):
     meeting, item = await start(world)
     await record(world, item)
     await world.do(settle_item, SettleItem, LEAD, item=item, outcome=ItemState.DEFERRED)
@@ -31,8 +31,7 @@ async def test_an_absent_member_is_not_minuted_as_declaring_again(world, is_pres
     await world.do(begin, Begin, LEAD, meeting=later.id)
     await attended(world, later.id, SEATS if is_present else OTHERS)
     text = await read_minutes(world, later.id)
-    assert "declared a financial interest" in text
-    assert ("had previously declared" not in text) is is_present
+    assert "had previously declared a financial interest" in text
 
 
 async def test_an_absent_member_can_declare_for_this_meeting(world):
