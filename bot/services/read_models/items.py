@@ -16,7 +16,7 @@ from bot.services.matters.shared_interests import list_item_interests
 from bot.services.meetings.quorum import find_lost_quorum, out_of_reach_now, quorum_on, quorum_on_item
 from bot.services.people.at_meeting import list_notified_seats
 from bot.services.people.room import is_agreed
-from bot.services.people.stays import ARRIVED
+from bot.services.people.stays import load_attendance
 from bot.services.read_models.decision import Via
 from bot.services.read_models.seats import seat_briefs
 from bot.services.record.awaited_rulings import answered
@@ -441,7 +441,7 @@ def _find_former_members(tx: Transaction, meeting: MeetingFacts, people: set[str
     if not others or meeting.sitting.state is not SittingState.SITTING:
         return frozenset()
     others &= {post.person for post in tx.appointments(meeting.body.id) if post.kind is PlaceKind.SEAT}
-    others -= {entry.person for entry in tx.comings(meeting.meeting.id) if entry.state in ARRIVED}
+    others -= {stay.person for stay in load_attendance(tx, meeting.meeting.id).stays}
     others -= set(tx.attendees(meeting.body.id).values())
     return frozenset(person for person in others if not list_notified_seats(tx, meeting, person))
 
