@@ -14,11 +14,12 @@ from bot.services.common.fields import TEXT_LIMIT, FieldErrors, check_words, cle
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.write_ups import is_too_late_for_card
-from bot.services.console.steps import Stage, find_step
+from bot.services.console.steps import STOPS_MOTION, Stage, find_step
 from bot.services.decisions.amounts import is_not_stated
 from bot.services.decisions.casting_vote import Confirmed, ConfirmResult, confirm_result
 from bot.services.meetings.attendance import Noted, NoteOthers, note_others
 from bot.services.meetings.closing_checks import check_may_close
+from bot.services.meetings.joined_matters import separate_item
 from bot.services.meetings.running import ItemSettled, SettleItem, TakeItem, is_split, settle_item, take_item
 from bot.services.meetings.show_of_hands import record_count, record_show_of_hands
 from bot.services.meetings.tabling import DecisionPut, PutDecision, put_decision
@@ -218,7 +219,10 @@ def confirm_and_finish(tx: Transaction, command: ConfirmAndFinish) -> Confirmed 
 
 
 def change_progress(tx: Transaction, command: SetProgress) -> ProgressSet | Refusal | FieldErrors:
-    """Like `set_progress`, but if the result on the screen awaits the actor's confirmation, confirm it first."""
+    """Like `set_progress`, but if the result on the screen awaits the actor's confirmation, confirm it first.
+
+    Going back from a step that stopped a motion takes back the actor's answer that it was the same matter.
+    """
     item = tx.item(command.item)
     meeting = load_meeting(tx, item.meeting) if item else None
     step = find_step(tx, meeting) if meeting else None
@@ -235,7 +239,10 @@ def change_progress(tx: Transaction, command: SetProgress) -> ProgressSet | Refu
         taken = take_item(tx, TakeItem(act=command.act, item=item.id, reopen=True))
         if isinstance(taken, Refusal):
             return taken
-    return set_progress(tx, command)
+    result = set_progress(tx, command)
+    if isinstance(result, ProgressSet) and meeting and item and step and step.stage in STOPS_MOTION:
+        separate_item(tx, meeting, item)
+    return result
 
 
 def ask_to_declare(tx: Transaction, command: AskToDeclare) -> AskedToDeclare | Refusal:

@@ -13,10 +13,11 @@ from bot.services.common.permissions import PERMISSIONS
 from bot.services.console.elections import Incoming, find_unrecorded_election, list_incoming, may_carry
 from bot.services.console.note_drafts import TypedHands, find_draft, find_hands_draft, find_motion_draft
 from bot.services.console.starting import Expected, list_expected
-from bot.services.console.steps import MeetingStep, Stage, find_step
+from bot.services.console.steps import STOPS_MOTION, MeetingStep, Stage, find_step
 from bot.services.corrections.settling import check_settler, count_doubts
 from bot.services.meetings.beginning import can_hand_over
 from bot.services.meetings.closing_checks import Unheard, check_may_close, still_to_ask
+from bot.services.meetings.joined_matters import list_undoable_joins
 from bot.services.meetings.mistaken_hands import count_hands
 from bot.services.meetings.moving_items import list_moving
 from bot.services.meetings.quorum import count_uncounted_proxies
@@ -111,6 +112,8 @@ class Console:
     """The seat of the member in the chair, if it can be recorded that the Chair nominated them."""
     uncounted_proxies: int = 0
     """Without a quorum, how many absent members have a proxy that the terms do not count towards it."""
+    can_separate: bool = False
+    """The motion was stopped after the reader linked it to other business, and they can take that back."""
     can_appoint: bool = False
     can_close_vote: bool = False
     counted: Counter[Choice] | None = None
@@ -194,6 +197,8 @@ def read_console(tx: Transaction, query: MeetingQuery) -> Console | None:
         return console
     if step.stage is Stage.NOT_QUORATE and console.item is not None:
         console = replace(console, uncounted_proxies=count_uncounted_proxies(tx, meeting, console.item.item))
+    if step.stage in STOPS_MOTION and (stopped := tx.item(step.item)) is not None:
+        console = replace(console, can_separate=bool(list_undoable_joins(tx, meeting, stopped)))
     return _add_details(tx, query, meeting, console)
 
 

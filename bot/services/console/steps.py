@@ -59,6 +59,8 @@ class Stage(StrEnum):
     OVER = "over"
 
 
+STOPS_MOTION = frozenset({Stage.CHAIR, Stage.NOT_QUORATE})
+"""The stages that replace a motion's form if a link to other business rules out the chair, or too many members."""
 _COUNTS_THOSE_PRESENT = frozenset({Stage.DECLARATIONS, Stage.RATIFICATION, Stage.MOTION, Stage.VOTE})
 """The stages whose key depends on attendance. A show of hands is left out, as it checks its own list of voters."""
 

@@ -210,10 +210,16 @@ def _list_copies(item: AgendaItem, contents: _Contents, join: Join) -> list[Agen
     return [row for row in new if is_automatic(row) and row.kind is ItemKind.MATTER]
 
 
+def list_undoable_joins(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, removed: str = "") -> list[Join]:
+    """Return the joins that `separate_item` would undo."""
+    joins = [join for join in list_joins(tx, item) if removed not in join.was_in]
+    return joins if joins and meeting.sitting.reopened_at is None and can_separate(tx, item, joins, removed) else []
+
+
 def separate_item(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, removed: str = "") -> bool:
     """Undo the actor's joins that no motion now follows, if that is a slip. `removed` is the motion that did."""
-    joins = [join for join in list_joins(tx, item) if removed not in join.was_in]
-    if not joins or meeting.sitting.reopened_at is not None or not can_separate(tx, item, joins, removed):
+    joins = list_undoable_joins(tx, meeting, item, removed)
+    if not joins:
         return False
     for join in joins:
         _undo(tx, meeting, tx.item(item.id) or item, join)

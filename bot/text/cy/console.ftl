@@ -130,6 +130,7 @@ console-how-agreed = Cytunwyd drwy gonsensws
 console-how-all-for = Cytunwyd
     .gloss = Roedd pawb a oedd yn bresennol o blaid, heb gyfrif
 console-counted = Cofnodwyd: { $figures }
+console-not-same-matter = Nid yr un mater
 console-recount = Ailgofnodi’r cyfrif
 console-how-hands = Codi dwylo
 console-how-vote = Pleidlais yn Slack

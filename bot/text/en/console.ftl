@@ -133,6 +133,7 @@ console-how-agreed = Agreed by consensus
 console-how-all-for = Agreed
     .gloss = Everyone present was in favour, without a count
 console-counted = Recorded: { $figures }
+console-not-same-matter = Not the same matter
 console-recount = Enter count again
 console-how-hands = Show of hands
 console-how-vote = Vote in Slack

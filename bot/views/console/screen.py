@@ -173,7 +173,10 @@ def _render_middle(console: Console, entered: Entered, words: Words) -> Middle:
         wait = motions.describe_wait(console, words) if console.is_waiting else words.say("console-handed-over")
         middle = Middle(blocks=[section(strong(wait))], submit="console-save-notes")
     if stage in (Stage.CHAIR, Stage.RULING) and not is_voting:
-        return _offer_way_on(console, middle, words)
+        middle = _offer_way_on(console, middle, words)
+    if console.can_separate:
+        separate = button("console.discuss", words.say("console-not-same-matter"), console.step.key)
+        return replace(middle, buttons=[separate], menu=[*middle.buttons, *middle.menu])
     return middle
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from tests.clauses.room import Room
-from tests.stories.meetings.running import begun, workspace
+from tests.stories.meetings.running import THERE, begun, called, day, workspace
 from tests.stories.workspace import CHANNEL
 
 __all__ = ["workspace"]
@@ -65,6 +65,27 @@ async def test_a_motion_under_another_item_is_asked_about(room):
     card = await room.said("Bevan Motors")
     assert "0 of 6 have voted. Needs 6 in favour (more than half of the members who can vote)." in card
     assert "Huw Bevan has declared an interest and can’t vote." in card
+
+
+@pytest.mark.parametrize(("who", "by", "present"), [("DENTAL", "LEAD", 6), ("LEAD", "SECRETARY", 7)])
+async def test_a_mistaken_yes_that_leaves_no_quorum_or_no_chair_is_taken_back(room, who, by, present):
+    await rule_out(room, who, by)
+    await called(room.workspace)
+    await room.workspace.move(to=f"{day(room.workspace, 11)}T10:00:00+00:00")
+    secretary = room.console("SECRETARY")
+    await secretary.start("lead", *THERE[: present - 1])
+    await secretary.open_business()
+    text = "That we borrow a second dental van."
+    assert QUESTION in await secretary.put(text, "hands")
+    await answer(room, "SECRETARY", "Yes")
+    assert "must withdraw" in secretary.text
+    assert secretary.field("chair" if who == "LEAD" else "unfinished"), secretary.text
+    assert "Not the same matter" in str(secretary.view)
+    assert "must withdraw" not in await secretary.press("console.discuss")
+    assert secretary.field("text")["element"]["initial_value"] == text
+    assert QUESTION in await secretary.put(text, "hands")
+    await answer(room, "SECRETARY", "No")
+    assert f"{present} present can vote" in secretary.text
 
 
 async def test_chairs_action_on_a_similar_matter_waits_for_the_secretary(room):
