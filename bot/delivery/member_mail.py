@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections import deque
 from dataclasses import dataclass, field, replace
+from datetime import timedelta
 from functools import partial
 from hashlib import sha256
 from typing import TYPE_CHECKING
@@ -73,6 +74,8 @@ TROUBLES = {
     FULL: Trouble.REFUSED,
 }
 """The alert for each cause of failure. Any other is reported as a delay."""
+EARLY_PAUSE = timedelta(minutes=5)
+"""How often to check whether a meeting has announced the news that an email gives."""
 EMAILED_AFTER_CHANGE = views.ASKED_AGAIN | {"result-notice"}
 """The only kinds for which a redraw can be news: a request that is needed again, and a result that has changed."""
 
@@ -117,6 +120,9 @@ class MemberMail:
                 return
             await self._report(message, Trouble.NO_ADDRESS)
             await self.store.dead_letter(message, NO_ADDRESS)
+            return
+        if envelope.is_early:
+            await self.store.postpone(message, self.clock.now() + EARLY_PAUSE, "not yet announced", unsent=True)
             return
         try:
             if (draft := await self._draft(message, envelope, language)) is None:

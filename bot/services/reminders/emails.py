@@ -13,8 +13,12 @@ from bot.services.bodies.holders import today
 from bot.services.bodies.languages import gets_both_languages
 from bot.services.common.messages import notify_about_body
 from bot.services.common.outside_copies import list_outside, select_outside
+from bot.services.common.write_ups import find_held_batch
 from bot.services.people.in_body import bodies_of, has_part
 from bot.services.people.places import in_charge, tell_those_in_charge
+from bot.services.record.decision_status import SUPERSEDED
+from bot.services.record.outcomes import list_versions
+from bot.services.record.status_facts import read_status
 from bot.services.reminders.calendar_invitations import build_invitation
 from storage.facts import DecisionState
 
@@ -91,6 +95,8 @@ class Envelope:
     both_languages: bool = False
     is_in_welcome: bool = False
     """Whether this is an introduction to a committee that the welcome email has given."""
+    is_early: bool = False
+    """Whether this reports a replacement or rescission that its recorder may still remove as a slip."""
 
 
 def read_envelope(tx: Transaction, query: EmailQuery) -> Envelope | None:
@@ -118,7 +124,16 @@ def read_envelope(tx: Transaction, query: EmailQuery) -> Envelope | None:
         both_languages=gets_both_languages(tx, address, concerned),
         is_unasked=message.kind == "withdrawn" and not _has_heard_of_vote(tx, message),
         is_in_welcome=message.kind == INTRODUCTION and _has_introduced(tx, message.to, message.body),
+        is_early=message.kind == "result-notice" and _has_held_replacement(tx, message),
     )
+
+
+def _has_held_replacement(tx: Transaction, message: OutboxMessage) -> bool:
+    decision = tx.decision(message.decision) if message.decision else None
+    if decision is None:
+        return False
+    others = (version for version in list_versions(tx, decision) if version.id != decision.id)
+    return any(find_held_batch(tx, other) for other in others) and read_status(tx, decision).state in SUPERSEDED
 
 
 def _has_introduced(tx: Transaction, person: str, body: str) -> bool:
