@@ -232,4 +232,4 @@ def test_a_withdrawn_motion_is_not_said_to_be_withdrawn_by_a_vote():
 @pytest.mark.parametrize("is_announced", [True, False])
 def test_a_correction_reports_a_ratification_only_once_it_is_announced(is_announced):
     brief = dataclasses.replace(b.closed(ratification=b.ratification()), is_ratification_unannounced=not is_announced)
-    assert ("The meeting ratified it." in render_result(brief, {"stage": "held"}, SAY).text) is is_announced
+    assert ("The meeting ratified it." in render_result(brief, {"stage": "stands"}, SAY).text) is is_announced
