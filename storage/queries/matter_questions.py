@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import bindparam, func
+from sqlalchemy import bindparam, func, select
 
 from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts.matter_questions import MatterQuestion
-from storage.queries.decisions import DECISIONS
+from storage.queries.decisions import DECISIONS, IS_ON_RECORD
 from storage.queries.matters import MatterQueries
 from storage.queries.meetings import ITEMS
 from storage.queries.row_mapper import RowMapper
@@ -28,6 +28,7 @@ _SELECT_RECENT_DECISIONS = Prepared(
     DECISIONS.select().where(
         _decisions.body == bindparam("body"),
         func.coalesce(_decisions.closed_at, _decisions.closes_at, _decisions.opened_at) >= _since,
+        IS_ON_RECORD,
     )
 )
 _SELECT_RECENT_ITEMS = Prepared(
@@ -40,9 +41,14 @@ _SELECT_QUESTIONS = Prepared(
     .where(_questions.body == bindparam("body"), _questions.later == bindparam("later"))
     .order_by(_questions.typed_at, _questions.id)
 )
+_is_later_removed = (
+    select(_decisions.is_removed)
+    .where(_decisions.team == _questions.team, _decisions.id == _questions.later)
+    .scalar_subquery()
+)
 _SELECT_OPEN_QUESTIONS = Prepared(
     QUESTIONS.select()
-    .where(_questions.body == bindparam("body"), _questions.answered_at.is_(None))
+    .where(_questions.body == bindparam("body"), _questions.answered_at.is_(None), _is_later_removed.is_(None))
     .order_by(_questions.typed_at, _questions.id)
 )
 
@@ -69,7 +75,7 @@ class MatterQuestionQueries(MatterQueries):
         return self._all(QUESTIONS, _SELECT_QUESTIONS, body=body, later=later)
 
     def open_matter_questions(self, body: str) -> tuple[MatterQuestion, ...]:
-        """Return a body's unanswered questions, oldest first."""
+        """Return a body's unanswered questions, oldest first, except those about a motion that was removed."""
         return self._all(QUESTIONS, _SELECT_OPEN_QUESTIONS, body=body)
 
     def update_matter_question(self, question: str, **changes: Any) -> None:

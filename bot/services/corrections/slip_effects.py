@@ -18,6 +18,7 @@ from bot.services.decisions.reopening import redraw_earlier
 from bot.services.decisions.signature import ask_signatories
 from bot.services.meetings.joined_matters import separate_item
 from bot.services.record.confirmation_requests import request_confirmations
+from bot.services.record.matter_questions import withdraw_questions
 from bot.services.record.outcomes import list_motions
 from bot.services.record.rules_input import load_facts
 from storage.facts import ItemState
@@ -58,6 +59,7 @@ def follow_slip(tx: Transaction, meeting: MeetingFacts, changes: Sequence[Change
 def _forget_motion(tx: Transaction, meeting: MeetingFacts, motion: Decision, tabled: Tabled) -> None:
     """An item with nothing left under it is still to be taken."""
     remove_from_batch(tx, tabled.meeting, motion.id)
+    withdraw_questions(tx, meeting.body, motion)
     tx.changed(decision=motion.again_of or "")
     if (item := tx.item(tabled.item)) is None:
         return

@@ -16,7 +16,7 @@ from bot.services.decisions.proposal import as_typed
 from bot.services.record.matter_links import DIFFERENT
 from bot.services.record.matter_questions import list_reviewers, send_question
 from bot.services.record.similar_matters import find_occasion
-from storage.facts import Act, AgendaItem
+from storage.facts import Act, AgendaItem, Decision
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -48,6 +48,8 @@ def answer_matter_question(tx: Transaction, command: AnswerMatterQuestion) -> Ma
     if question is None or body is None or earlier is None:
         return refuse_unknown("no-such-offer")
     terms, person, later = tx.terms(body.terms), command.act.person, find_occasion(tx, question.later)
+    if isinstance(later, Decision) and later.is_removed:
+        return refuse_unknown("no-such-offer")
     if person not in list_reviewers(tx, body, earlier, later, besides=question.interested_person):
         return refuse_in(tx, "matter-answer", not_met(terms, "not-the-reviewer", "conflicts"), body=body.id)
     if question.answered_at is not None:

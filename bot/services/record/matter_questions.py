@@ -109,6 +109,14 @@ def send_question(tx: Transaction, body: Body, question: MatterQuestion, person:
         notify_about_body(tx, "matter-question", body, person, question.id, data=data, anew=is_answered)
 
 
+def withdraw_questions(tx: Transaction, body: Body, motion: Decision) -> None:
+    """Clear the unanswered questions about a motion that was removed as a slip. A new entry is asked about afresh."""
+    for question in tx.matter_questions(body.id, motion.id):
+        if question.asked and question.answered_at is None:
+            data = {"question": question.id, "is_withdrawn": True}
+            notify_about_body(tx, "matter-question", body, question.asked, question.id, data=data, anew=True)
+
+
 def describe_question(tx: Transaction, question: MatterQuestion, person: str) -> dict[str, object]:
     """Return the data for showing a question to a person. It is empty if the earlier matter no longer exists."""
     earlier, later = find_occasion(tx, question.earlier), find_occasion(tx, question.later)

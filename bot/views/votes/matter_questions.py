@@ -21,6 +21,9 @@ TEXT = 2900
 
 def render_question(_brief: object, data: Data, words: Words) -> Message:
     """Render the question with its buttons, or its answer. Titles may be confidential, so they come second."""
+    if data.get("is_withdrawn"):
+        lead = words.say("same-matter-withdrawn")
+        return message([lead], [rich(paragraph(lead))])
     lead = _describe_answer(data, words) if text_of(data, "by") else _describe_question(data, words)
     text = own_lines(text_of(data, "text"), TEXT)
     titles = rich(

@@ -14,6 +14,7 @@ from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_o
 from bot.services.console.commands import FinishItem, finish_item, put_with_all_in_favour
 from bot.services.console.entered_motions import list_entered
 from bot.services.console.entering_again import EnterAgain, enter_again
+from bot.services.decisions.matter_answers import AnswerMatterQuestion, answer_matter_question
 from bot.services.matters.interests import list_ruled_out
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
@@ -22,6 +23,8 @@ from storage.facts import ItemState
 from tests.services.corrections.correcting import LEAD, draft, get_count, voted
 from tests.services.corrections.test_slip_limits import MINIBUS, reword
 from tests.services.corrections.test_slips import never_put
+from tests.services.duties.owing import owed
+from tests.services.inbox import Inbox
 from tests.services.meeting_world import HELD, attended, called, matters, put
 from tests.services.meetings.proxy_world import write
 from tests.services.secrecy.months import accepted
@@ -81,6 +84,25 @@ async def test_the_answer_can_be_changed_on_a_form_that_was_refused(world):
     motion = await enter_motion(world, meeting, 1, same_matter={first.matter: "different"})
     assert await get_count(world, motion) == ("carried", 11, 0)
     assert len(await world.look(lambda tx: tx.open_matter_questions(world.body))) == 1
+
+
+async def test_only_the_new_entry_is_reviewed_after_a_motion_is_removed(either):
+    meeting, first, _ = await start(either)
+    await enter_motion(either, meeting, **MINIBUS)
+    form, inbox = {"same_matter": {first.matter: "different"}, **MINIBUS}, Inbox(either, "matter-question")
+    slip = await enter_motion(either, meeting, 1, **form)
+    [question] = await either.look(lambda tx: tx.open_matter_questions(either.body))
+    assert await inbox.actions(LEAD) == ["matter.same", "matter.different"]
+    assert (await draft(either, meeting, never_put(slip))).is_saved
+    assert await inbox.texts(LEAD) == ["This question needs no answer, because the entry was removed."]
+    answer = await either.do(answer_matter_question, AnswerMatterQuestion, LEAD, question=question.id, same=True)
+    assert answer.finding.code == "no-such-offer"
+    assert slip not in await either.look(lambda tx: [row.id for row in tx.decisions_since(either.body, HELD)])
+
+    motion = await enter_motion(either, meeting, 1, **form)
+    [question] = await either.look(lambda tx: tx.open_matter_questions(either.body))
+    assert question.later == motion
+    assert [key for key in await owed(either) if key.startswith("same-matter")] == [f"same-matter:{question.id}"]
 
 
 @pytest.mark.parametrize("event", ["asked to rule", "declared", "motion there", "motion here"])
