@@ -1,0 +1,15 @@
+"""A validator's own failure is reported as a problem with the terms."""
+
+from unittest.mock import Mock
+
+import pytest
+
+from bot.rules.schema.form import TermsForm
+from bot.rules.terms.reading import TermsError, form_of
+
+
+def test_a_type_error_in_a_validator_makes_the_terms_unreadable(monkeypatch):
+    # pydantic lets a validator's TypeError through. No known terms cause one, so it is injected.
+    monkeypatch.setattr(TermsForm, "model_validate_json", Mock(side_effect=TypeError("wrong type")))
+    with pytest.raises(TermsError, match="cannot be read: wrong type"):
+        form_of({"id": "hall"}, {})
