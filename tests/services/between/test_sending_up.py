@@ -8,7 +8,7 @@ from itertools import count
 import pytest
 
 from bot.rules.facts.findings import Refusal
-from bot.rules.facts.record import Choice
+from bot.rules.facts.record import THIRD_EDITION, Choice
 from bot.services.agenda.leftovers import last_tried
 from bot.services.bodies.parent_naming import NamedParent, NameParent, name_parent
 from bot.services.common.fields import FieldErrors
@@ -138,7 +138,8 @@ async def test_a_plan_whose_casting_vote_lapses_is_not_approved(two):
 
 async def test_a_tie_without_a_deadline_is_no_answer_before_the_casting_vote_is_given(two):
     tied = await tied_plan(two)
-    await two.do(lambda tx, _: tx.update_decision(tied.decision, casting_until=None), EndTie, "", decision="")
+    as_stored_then = {"casting_until": None, "edition": THIRD_EDITION}  # Only an old tie has no deadline.
+    await two.do(lambda tx, _: tx.update_decision(tied.decision, **as_stored_then), EndTie, "", decision="")
     assert await over(two) == []
     cast = {"decision": tied.decision, "choice": Choice.FOR}
     await two.do(give_casting_vote, GiveCastingVote, CHAIR, **cast)
