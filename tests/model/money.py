@@ -132,10 +132,13 @@ class Books:
         """Enter a rescission that has been carried. It needs no signature.
 
         Not settled: the rest of the commitment. Nothing that the decision replaced comes back, and a declined
-        replacement can no longer be signed. Rescinding a decision that is not in force ends only that decision.
+        replacement can no longer be signed. Rescinding a decision that is not in force leaves the earlier ones alone.
         """
         version = self.versions[key]
-        affected = version.commitment.carried if version is version.commitment.in_force else [version]
+        affected = carried = version.commitment.carried
+        if version is not version.commitment.in_force:
+            later = carried[carried.index(version) + 1 :]
+            affected = [version, *(other for other in later if other.signed is False)]
         for other in affected:
             other.ended = other.ended or RESCINDED
         version.commitment.update()

@@ -144,6 +144,15 @@ def test_rescinding_a_replacement_revives_nothing(books):
     assert read(books) == (0, [], False)
 
 
+def test_rescinding_a_declined_decision_ends_its_declined_replacement_but_not_the_one_in_force(books):
+    agree(books, "first", 6000)
+    agree(books, "second", 9000, signed=False, same_as="first")
+    agree(books, "third", 8000, signed=False, same_as="second")
+    books.rescind("second")
+    assert not books.sign("third")
+    assert read(books) == (6000, ["first"], False)
+
+
 def test_a_declined_replacement_cannot_be_signed_after_a_rescission(books):
     agree(books, "first", 6000)
     agree(books, "second", 9000, signed=False, same_as="first")
