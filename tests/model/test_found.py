@@ -236,6 +236,36 @@ def test_rescinding_a_declined_replacement_leaves_an_earlier_rescission_to_be_ra
     assert life.model.is_due_for_ratification(life.decisions["d2"])
 
 
+def test_rescinding_a_declined_decision_takes_its_declined_replacement_off_the_agenda():
+    steps = [
+        *(["start_vote", "d1", VAN, "planned", 1000, False], ["close_vote"]),
+        *(["start_again", "d2", "d1", 2500, False], ["close_vote"], ["sign", "d2", False]),
+        *(["start_again", "d3", "d2", 1000, False], ["close_vote"], ["sign", "d3", False]),
+        *(["rescind", "d4", "d2"], ["vote", "for", [*OTHERS, "dental"]], ["close_vote"]),
+    ]
+    life = replay("cluster", steps)
+    due = [label for label, decision in life.decisions.items() if life.model.is_due_for_ratification(decision)]
+    assert due == ["d1", "d4"]
+
+
+@pytest.mark.parametrize(("choice", "result"), [("for", "carried"), ("against", "lost")])
+def test_a_joint_post_in_the_chair_has_the_planning_groups_deciding_vote(choice, result):
+    steps = [
+        ["add_item", VAN],
+        ["open_meeting", ["chc-representative", "county-director", "executive-sponsor"], [], []],
+        ["put_motion", "d1", VAN, 2500, False],
+        ["declare", VAN, "director-of-public-health"],
+        ["rule", VAN, "director-of-public-health", "no-part"],
+        ["vote", "for", ["director-of-social-services", "cvc-chief-officer"]],
+        ["vote", "against", ["cluster-lead", "head-of-partnerships"]],
+        ["hand_over", VAN, "senior-ahp"],
+        ["close_vote"],
+        ["give_casting_vote", "d1", "senior-ahp", choice],
+    ]
+    life = replay("pcpg", steps)
+    assert life.model.get_result(life.decisions["d1"]) == result
+
+
 def test_whoever_chairs_the_item_can_record_a_ratification_that_left_the_agenda_and_came_back():
     carry = [["vote", "for", [*OTHERS, "dental"]], ["close_vote"]]
     steps = [

@@ -143,8 +143,13 @@ def _list_in_room(tx: Transaction, facts: DecisionFacts, room: Room) -> list[Pre
 
 
 def _can_break_ties(tx: Transaction, facts: DecisionFacts, voter: Presider) -> bool:
-    """Return whether the person has a vote or a presiding office. Standing in as chair gives no one a first vote."""
+    """Return whether the person has a vote or a presiding office. Standing in as chair gives no one a first vote.
+
+    Where votes belong to organisations, no member has one of their own, so anyone in the chair can break a tie.
+    """
     terms = tx.terms_on(facts.decision)
+    if terms.ballots.unit == "organisation":
+        return True
     seat = terms.seat_by_id.get(voter.seat)
     if seat is None or seat.votes or seat.id in terms.may_preside:
         return True
