@@ -122,7 +122,8 @@ def note_self(tx: Transaction, command: NoteSelf) -> Noted | Refusal:
     seat, state = own_place(tx, meeting, person, command.state)
     finding = finding or _check_seat_free(meeting, seat, person)
     if finding is None and command.state is PresenceState.PRESENT:
-        finding = _check_other_role(tx, meeting, seat, person)
+        covered = _find_seat_to_cover(tx, meeting, person) if state is PresenceState.PRESENT else ""
+        finding = _check_other_role(tx, meeting, covered or seat, person)
     if finding is not None:
         return refuse_at(tx, "presence", finding, meeting)
 

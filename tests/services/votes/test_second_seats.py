@@ -174,6 +174,25 @@ async def test_a_deputys_vote_stands_if_someone_arrives_in_the_members_other_rol
     assert await audit(world, tmp_path) == ""
 
 
+async def test_a_deputys_vote_stands_if_a_non_voting_member_arrives_to_cover_the_other_role(world):
+    terms = deepcopy(terms_data()) | {"organisations": [{"id": "practice", "title": "Practice"}]}
+    seats = {seat["id"]: seat for seat in terms["seats"]}
+    seats[BOTH]["organisations"] = ["practice"]
+    seats["senior-manager"] |= {"organisations": ["practice"], "votes": False}
+    await adopt(world, terms, fill=FILL, seats={**PEOPLE, "medicines": MEMBER})
+    cover = await name(world, PEOPLE["senior-manager"], by=BOTH, scope="period", last="2026-12-31")
+    accepted(await answer(world, cover, "senior-manager"))
+    meeting = await gathered(world, OTHERS)
+    accepted(await acts(world, meeting, "medicines", by=SECRETARY))
+    await answers(world, BOTH, sent=True)
+    decision = (await put(world, meeting)).decision
+    await world.votes(decision, ("lead", *OTHERS, COLLEAGUE))
+    response = await here(world, meeting, "senior-manager")
+    assert (await close(world, decision)).votes_for == 7
+    refused(response, "vote-still-open")
+    accepted(await here(world, meeting, "senior-manager"))
+
+
 async def test_a_member_takes_over_an_open_vote_that_their_deputy_has_not_used(world):
     meeting = await meet_with_deputy(world)
     decision = (await put(world, meeting)).decision
