@@ -315,16 +315,15 @@ def settle_places(tx: Transaction, command: SettlePlaces) -> tuple[Appointment, 
 def _find_end(tx: Transaction, body: Body, post: Appointment) -> datetime:
     """Return the time to record as the end of an appointment that has run out.
 
-    If Quorate was stopped from a member's last day until after a meeting, that meeting must not count them.
-    A meeting that is already recorded keeps its members.
+    If Quorate was stopped from a member's last day until after a meeting, that meeting must not count them, even if
+    it is entered later. A meeting that is already recorded keeps its members.
     """
     if post.kind is not PlaceKind.SEAT:
         return tx.now()
     zone = ZoneInfo(tx.terms(body.terms).time_zone)
     recorded = (meeting.held_at + TOGETHER for meeting in list_held(tx, body.id))
     end = max(begins(date.fromisoformat(post.until) + DAY, zone), find_start(post, zone), *recorded)
-    has_met_since = any(end <= meeting.held_at < tx.now() for meeting in tx.meetings(body.id))
-    return end if has_met_since else tx.now()
+    return min(end, tx.now())
 
 
 def _find_room(tx: Transaction, body: Body, post: Appointment) -> Appointment | None:
