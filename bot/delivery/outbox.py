@@ -31,6 +31,7 @@ from bot.services.minutes.copies import LETTER
 from bot.services.reminders.calendar_invitations import EMAILED
 from bot.services.reminders.digests import CarryOver, DigestBrief, carry_over, digest_query
 from bot.services.reminders.emails import TO_OLD_ADDRESS
+from bot.services.reminders.live_requests import is_confirmed_in_request
 from bot.services.reminders.notices import Way, WayQuery, put_off, way_of
 from bot.services.reminders.notification_policy import WEIGHT, Weight
 from bot.services.reminders.own_messages import (
@@ -387,13 +388,16 @@ class Delivery:
 
     async def _suppress(self, parcel: OutboxMessage) -> bool:
         """Mark a message as sent if it repeats a request or its recipient does not want it. Return whether it was."""
-        act = Act(team=parcel.team, person="", request="", via="delivery")
-        if is_scheduled_reminder(parcel) and await self.store.read(
-            repeats_request, RepeatQuery(act=act, message=parcel)
-        ):
+        if await self._repeats_request(parcel):
             await self.store.mark_sent(parcel, "", "")
             return True
         return await self._suppress_by_preference(parcel)
+
+    async def _repeats_request(self, parcel: OutboxMessage) -> bool:
+        query = RepeatQuery(act=Act(team=parcel.team, person="", request="", via="delivery"), message=parcel)
+        if parcel.kind == "proxy-receipt" and not parcel.sent_ts:
+            return await self.store.read(is_confirmed_in_request, query)
+        return is_scheduled_reminder(parcel) and await self.store.read(repeats_request, query)
 
     async def _suppress_by_preference(self, parcel: OutboxMessage) -> bool:
         """Return whether the recipient's notification preferences suppress this message.

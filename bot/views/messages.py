@@ -335,10 +335,11 @@ RENDER_DAILY: Mapping[str, Render] = {"digest": render_digest}
 """Messages that list a person's tasks for a day. The tasks are looked up when the message is sent."""
 
 RENDER_EXPIRED = dict.fromkeys(
-    ("reminder", "nudge", "card-direct", "proxy-reminder", "matter-told"), _require_decision(requests.spent)
+    ("reminder", "nudge", "card-direct", "matter-told"), _require_decision(requests.spent)
 ) | {
     "comment": _require_decision(comments.render_hidden),
-    "proxy-ballot": _require_decision(mandates.proxy_ballot),
+    "matter-question": render_repeated,
+    **dict.fromkeys(("proxy-ballot", "proxy-reminder"), _require_decision(mandates.proxy_ballot)),
     "meeting-tomorrow": _require_meeting(tomorrow.render_expired),
     "write-up-summary": _require_meeting(write_ups.render_summary_replaced),
     "write-up-request": _require_meeting(write_up_requests.render_answered),

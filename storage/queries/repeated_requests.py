@@ -61,6 +61,7 @@ _TASKS_BY_KIND: Mapping[str, tuple[str, ...]] = {
     "agenda-asked": ("agenda:{meeting}",),
     "confirmation-request": ("result-confirmation:{decision}",),
     "write-up-request": ("write-up-confirmation:{meeting}",),
+    "action-given": ("action:{action}",),
     "minutes-ready": ("minutes:{meeting}",),
 }
 """The keys of the tasks that a request asks for, if it can follow a digest that lists them."""
@@ -108,6 +109,8 @@ def retire_earlier_requests(link: DbConnection, posted: OutboxMessage, channel: 
     earlier = _find_digests(link, posted, channel)
     if request is not None:
         earlier += _find_requests(link, request, posted, channel)
+    if posted.kind == "digest":
+        earlier += _find_assignments(link, posted, channel)
     return [key for key in earlier if not retire_request(link, posted, key, can_wait=False)]
 
 
@@ -137,6 +140,19 @@ def _find_requests(link: DbConnection, request: _Request, posted: OutboxMessage,
         for key, kind, data in rows
         if key != posted.key and REPEATED not in data and _is_same_act(request, kind, data, posted.data)
     ]
+
+
+def _find_assignments(link: DbConnection, digest: OutboxMessage, channel: str) -> list[str]:
+    """Return the messages that assigned a digest's actions. Only these rows finish a task; the others open one."""
+    tasks = _list_tasks(digest)
+    reader = {"by_team": digest.team, "by_to": digest.to, "by_channel": channel}
+    keys = []
+    for body in sorted({task.partition(":action:")[0] for task in tasks if ":action:" in task}):
+        rows = link.rows(_SELECT_POSTED["body"], **reader, by_subject=body, by_kinds=listed(["action-given"]))
+        keys += [
+            key for key, _, data in rows if REPEATED not in data and f"{body}:action:{data.get('action')}" in tasks
+        ]
+    return keys
 
 
 def _find_digests(link: DbConnection, posted: OutboxMessage, channel: str) -> list[str]:

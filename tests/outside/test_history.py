@@ -339,7 +339,7 @@ async def test_a_deputy_for_a_period_is_confirmed_with_its_dates_and_then_the_ap
     await phone.press("Continue", {start: "2026-12-12", end: "2026-12-25"})
     await phone.press("Add someone by email")
     page = await phone.press("Ask deputy", {"Deputy (full name)": "Sian Rees", "Email address": "sian@dental.example"})
-    lines = ("Emails for Sian Rees go to sian@", "Request sent to Sian Rees", "12 Dec", "25 Dec", "sent apologies")
+    lines = ("Emails for Sian Rees go to sian@", "Request sent to Sian Rees", "12 Dec", "25 Dec", "Apologies sent for")
     assert [page.text.count(line) for line in lines] == [1] * 5, page.text
     assert sorted(lines, key=page.text.index) == list(lines)
 

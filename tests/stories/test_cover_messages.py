@@ -343,7 +343,7 @@ async def test_a_deputy_for_one_meeting_sees_only_that_meeting_and_its_date(away
 
 @pytest.mark.parametrize("has_member_voted", [False, True])
 async def test_the_receipt_for_a_holders_own_vote_offers_the_proxy_until_it_is_cast(away, has_member_voted):
-    prompt = "You also hold Siân Maddocks’s proxy, and haven’t cast it."
+    prompt = "You also hold Siân Maddocks’s proxy"
 
     def find_in_channel(text):
         return next((m for m in away.slack.messages(CHANNEL, HOLDER) if m["ephemeral"] and text in shown(m)), None)
@@ -356,18 +356,19 @@ async def test_the_receipt_for_a_holders_own_vote_offers_the_proxy_until_it_is_c
         element for block in receipt["blocks"] if block["type"] == "actions" for element in block["elements"]
     )
     assert (len(choices), [option["text"]["text"] for option in others["options"]]) == (
-        3,
+        1,
         ["Change vote", "Comment", "Details"],
     )
     await away.workspace.until(lambda: prompt in inbox(away, HOLDER)[0], "the receipt in Messages")
+    await away.slack.press(HOLDER, CHANNEL, receipt["ts"], "task.open")
     if has_member_voted:
         await away.workspace.tap(MEMBER, "vote.for")
-    await away.slack.press(HOLDER, CHANNEL, receipt["ts"], "proxyvote.against")
+    await away.slack.press_view(HOLDER, "proxyvote.against")
     if has_member_voted:
-        await away.workspace.until(lambda: find_in_channel("not recorded"), "the refusal")
+        await away.workspace.told(HOLDER, "not recorded")
     else:
         await away.workspace.until(lambda: "You voted Against as" in inbox(away, HOLDER)[0], "the proxy's receipt")
-        await away.workspace.until(lambda: not find_in_channel(prompt), "the updated receipt")
+        await away.workspace.until(lambda: "You voted Against as" in str(away.slack.view(HOLDER)), "the updated task")
         await wait_until_gone(away, [HOLDER], [prompt])
 
 
@@ -381,7 +382,9 @@ async def test_the_receipt_shows_both_votes_until_the_member_votes_in_person(awa
     await answer(away, HOLDER)
     await away.workspace.tap(HOLDER, "vote.for")
     receipt = await away.workspace.until(find_receipt, "the receipt in the channel")
-    await away.slack.press(HOLDER, CHANNEL, receipt["ts"], "proxyvote.against")
+    await away.slack.press(HOLDER, CHANNEL, receipt["ts"], "task.open")
+    await away.slack.press_view(HOLDER, "proxyvote.against")
+    await away.workspace.tap(HOLDER, "vote.for")
     await away.workspace.until(lambda: both in shown(find_receipt()), "both votes")
     assert "Against" not in find_receipt()["text"]
 

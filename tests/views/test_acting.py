@@ -116,7 +116,7 @@ def test_what_was_chosen_is_said_to_the_holder_and_after_the_close_nothing_is_as
     chosen = free(chosen={"P2": (Choice.AGAINST, "7Q3F-2K")})
     shown = read(RENDER["proxy-ballot"](chosen, {"proxy": "P2"}, SAY).blocks)
     assert "You voted Against as @U0AHP’s proxy." in shown
-    assert "7Q3F-2K" not in str(shown)
+    assert "Receipt 7Q3F-2K" in shown
     assert "Receipt 7Q3F-2K" in read(
         RENDER["proxy-receipt"](chosen, {"choice": "against", "vote": "7Q3F-2K"}, SAY).blocks
     )

@@ -116,9 +116,9 @@ async def end(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def choose(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Cast a vote as the holder of a proxy with no instruction. The receipt is sent as a direct message."""
+    """Cast a vote as the holder of a proxy with no instruction. The outbox confirms it."""
     result = await desk.run(cast_for_proxy, CastForProxy(act=tap.act, proxy=tap.value, choice=_CHOICES[tap.name]))
-    if tap.is_ephemeral:  # The outbox cannot update the receipt that is shown in the channel.
+    if tap.is_ephemeral:  # The outbox cannot update a temporary receipt, on which earlier versions put these buttons.
         show_outcome(desk, replace(tap, value=result.decision) if isinstance(result, ProxyVoteCast) else tap, result)
     return None
 

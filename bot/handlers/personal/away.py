@@ -52,7 +52,6 @@ from bot.views.meetings.proxy_votes import check_later_votes, read_votes
 from bot.views.people.away import (
     UNTIL_BACK,
     VIEWS_ONLY,
-    describe_uncovered_period,
     render_confirmation,
     render_form,
     render_naming_form,
@@ -188,8 +187,7 @@ async def _confirm(desk: HandlerContext, tap: Interaction, result: AbsenceRecord
     address = describe_typed_address(tap, words) if result.asked else ""
     if result.has_message:
         # The outcome would repeat that message, and go out of date.
-        lines = [address] if address else describe_uncovered_period(result, words)
-        return await desk.confirm(tap, note(lines)) if lines else {"response_action": "clear"}
+        return await desk.confirm(tap, note([address])) if address else {"response_action": "clear"}
     outcome = render_confirmation(result, words)
     if address:
         line = note([address])

@@ -126,7 +126,7 @@ async def _render_own_vote(desk: HandlerContext, tap: Interaction, *, changing: 
     decision, words = await _read_decision(desk, tap, outlook=False), await desk.words(tap)
     if decision is None:
         return note([words.say("page-not-found")])
-    return render_own_vote(read_in(decision, words), words, changing=changing)
+    return render_own_vote(read_in(decision, words), words, changing=changing, is_temporary=True)
 
 
 async def _show_privately(desk: HandlerContext, tap: Interaction, message: Message, *, replace: bool) -> None:

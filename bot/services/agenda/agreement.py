@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from itertools import pairwise
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_set_agenda, sets_agenda
@@ -45,8 +46,27 @@ def has_unanswered_request(tx: Transaction, meeting: MeetingFacts, person: str) 
     since = [row for row in tx.agreements(ident) if row.about is Consent.AGENDA and row.at >= changed_at]
     if any(row.person == person for row in since):
         return False
+    if has_late_request(tx, meeting, person):
+        return True
     moments = (changed_at, *(row.at for row in since))
     return any(tx.has_message(f"agenda-asked:{ident}:{at.isoformat()}:{person}") for at in moments)
+
+
+def has_late_request(tx: Transaction, meeting: MeetingFacts, person: str) -> bool:
+    """Return whether the last change is a late item, about which the person has an unanswered request.
+
+    A request from before their last agreement does not count. It is edited to ask again, which notifies no one.
+    """
+    ident, changed_at = meeting.meeting.id, find_last_change(tx, meeting)
+    late = sorted((item for item in tx.items(ident) if item.late), key=lambda item: (item.proposed_at, item.place))
+    newest = [item for item in late if item.state is ItemState.PROPOSED and item.proposed_at == changed_at]
+    if not newest:
+        return False
+    requests = {item.id: item.proposed_at for item in newest}
+    requests |= {f"{first.id}{SINCE}": second.proposed_at for first, second in pairwise(late)}
+    agreed = [row.at for row in tx.agreements(ident) if row.about is Consent.AGENDA and row.person == person]
+    unanswered = (about for about, asked_at in requests.items() if all(at < asked_at for at in agreed))
+    return any(tx.has_message(f"agenda-asked:{ident}:{about}:{person}") for about in unanswered)
 
 
 def setters(house: MeetingFacts) -> tuple[str, ...]:

@@ -45,7 +45,7 @@ def end_leavers_absences(tx: Transaction, body_id: str, person: str) -> None:
 
 
 def mark_report_ended(tx: Transaction, body: Body, member: str, report: str, *, has_left: bool = False) -> None:
-    """Take I'm back off the member's message about an absence that an officer recorded."""
+    """Make the member's message about an absence say that it has ended, without I'm back."""
     if (message := tx.parcel(f"absence-recorded:{report}:{member}")) is not None and message.data:
         facts = {**message.data, "has_ended": True, "has_left": has_left}
         notify_about_body(tx, "absence-recorded", body, member, report, data=facts, anew=True)
@@ -65,4 +65,5 @@ def mark_cover_ended(tx: Transaction, body: Body, cover: Mandate) -> None:
 def _end(tx: Transaction, body: Body, absence: Absence, why: str) -> None:
     tx.end_absence(absence.id)
     tx.log(body.id, "slack:absence:ended", {"absence": absence.id, "given_by": absence.person, "why": why})
-    mark_report_ended(tx, body, absence.person, absence.cover or absence.id, has_left=why == MEMBER_LEFT)
+    for report in filter(None, (absence.cover, absence.id)):
+        mark_report_ended(tx, body, absence.person, report, has_left=why == MEMBER_LEFT)

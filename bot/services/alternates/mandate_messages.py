@@ -17,6 +17,7 @@ from bot.services.common.cover import (
     list_past_cover,
 )
 from bot.services.people.at_meeting import load_meeting
+from bot.services.people.away import describe_missed_meetings, list_absences
 from bot.services.people.proxy_notices import update_proxy_notices
 from bot.services.people.proxy_vote_receipts import end_receipt
 from storage.facts import MandateKind, OfferState
@@ -193,10 +194,19 @@ def refresh_mandate_messages(tx: Transaction, body: Body, mandate: Mandate) -> N
             end_receipt(tx, meeting.id, mandate)
 
 
+def get_confirmation_kind(mandate: Mandate) -> str:
+    """Return the kind of message that confirms new cover to its member. A named deputy is not asked first."""
+    return "mandate-answered" if mandate.presumed else "cover-requested"
+
+
 def tell_mandate(
     tx: Transaction, kind: str, body: Body, mandate: Mandate, person: str, *, anew: bool = False, **more: object
 ) -> None:
     """Queue a message about a mandate to one person. With `anew`, update the existing message instead."""
+    if mandate.begins_at and not mandate.ended_at and kind == get_confirmation_kind(mandate):
+        absences = list_absences(tx, body.id, mandate.given_by)
+        if absence := next((away for away in absences if away.cover == mandate.id), None):
+            more |= describe_missed_meetings(tx, absence)
     tx.post(
         kind,
         body=body.id,

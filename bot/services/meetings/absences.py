@@ -11,7 +11,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.facts.findings import Refusal
 from bot.services.alternates.absent_holders import warn_of_absence, warn_of_missed_vote
 from bot.services.alternates.mandate_answers import end
-from bot.services.alternates.mandate_messages import tell_mandate
+from bot.services.alternates.mandate_messages import get_confirmation_kind, tell_mandate
 from bot.services.alternates.mandate_spans import MEETING, PERIOD, STANDING, UNTIL_BACK, Span, read_span
 from bot.services.alternates.mandates import (
     GiveStandingProxy,
@@ -25,14 +25,14 @@ from bot.services.alternates.standing_in import NameStandIn, StandInNamed, name_
 from bot.services.common.cover import lasts, list_current_cover, list_meeting_cover, list_register
 from bot.services.common.fields import FieldErrors
 from bot.services.common.looking import LIVE_OFFER_STATES
-from bot.services.common.messages import notify
+from bot.services.common.messages import notify, notify_about_body
 from bot.services.common.refusals import refuse_unknown
 from bot.services.decisions.proposals import warn_proposers
 from bot.services.meetings.apologies import ShareView, ViewGiven, sent_apologies, share_view
 from bot.services.meetings.attendance import NoteSelf, note_self
 from bot.services.meetings.proxy_votes import ProxyVotesLodged, check_items, find_proxy, lodge_own_votes
 from bot.services.people.at_meeting import load_meeting, unfit_at
-from bot.services.people.away import list_absences
+from bot.services.people.away import describe_missed_meetings, list_absences
 from bot.services.people.proxy_instructions import load_instructions
 from bot.services.people.proxy_vote_receipts import has_apologies_message
 from bot.services.record.awaited_rulings import forward_all_requests
@@ -159,12 +159,35 @@ def report_absence(tx: Transaction, command: ReportAbsence) -> AbsenceRecorded |
     if kind == MEETING:
         outcome = replace(outcome, keeps_cover=_replace_earlier_cover(tx, body, command, outcome.request))
     if absence is not None:
-        store_absence(tx, replace(absence, cover=deputy.id if deputy else outcome.request.partition(":")[2] or None))
+        absence = replace(absence, cover=deputy.id if deputy else outcome.request.partition(":")[2] or None)
+        store_absence(tx, absence)
+        outcome = replace(outcome, has_message=_confirm_period(tx, body, absence, outcome))
         outcome = replace(outcome, is_period=True, begins_at=absence.begins_at, ends_at=absence.ends_at)
     outcome = replace(outcome, has_warned_givers=_warn_proxy_givers(tx, body, command))
     names = {person: user.name for person, user in tx.people([outcome.asked, outcome.chair]).items()}
     outcome = replace(outcome, has_message=outcome.has_message or bool(outcome.request))
     return replace(outcome, asked_name=names.get(outcome.asked, ""), chair_name=names.get(outcome.chair, ""))
+
+
+def _confirm_period(tx: Transaction, body: Body, absence: Absence, outcome: AbsenceRecorded) -> bool:
+    """Confirm an absence's dates, cover and apologies in one message. Return False if it sent no apologies."""
+    if not absence.meeting_ids:
+        return False
+    member = absence.person
+    if outcome.request and (cover := tx.mandate(absence.cover or "")):
+        tell_mandate(tx, get_confirmation_kind(cover), body, cover, member, anew=True)
+        return True
+    data = {
+        **describe_period(absence),
+        **describe_missed_meetings(tx, absence),
+        "is_self_reported": True,
+        "person": outcome.asked,
+        "is_covered": outcome.is_covered,
+        "body": body.name,
+        "zone": outcome.zone,
+    }
+    notify_about_body(tx, "absence-recorded", body, member, absence.id, data=data)
+    return True
 
 
 def build_absence(tx: Transaction, body: Body, member: str, span: Span, meetings: list[MeetingFacts]) -> Absence | None:
@@ -279,7 +302,8 @@ def _run_meeting_steps(
         yield share_view(tx, ShareView(act=act, meeting=request.meeting, words=command.views, item=command.item))
     for meeting in meetings:
         if not sent_apologies(tx, meeting, act.person):
-            yield note_self(tx, NoteSelf(act=act, meeting=meeting.meeting.id, state=PresenceState.APOLOGIES))
+            apologies = NoteSelf(act=act, meeting=meeting.meeting.id, state=PresenceState.APOLOGIES)
+            yield note_self(tx, apologies, is_for_period=not request.meeting)
 
 
 def _run_proxy_steps(

@@ -8,7 +8,14 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
 from bot.services.agenda.agenda import AgreeAgenda, agenda_waits_for, agree_agenda, check_may_agree
-from bot.services.agenda.agreement import anything_on, find_last_change, get_change_time, has_unagreed_changes, setters
+from bot.services.agenda.agreement import (
+    anything_on,
+    find_last_change,
+    get_change_time,
+    has_late_request,
+    has_unagreed_changes,
+    setters,
+)
 from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.common.permissions import not_met
 from bot.services.meetings.agenda_editing import EDIT, load_editable
@@ -75,6 +82,8 @@ def is_with_others(tx: Transaction, query: MeetingQuery) -> bool:
     meeting = load_meeting(tx, query.meeting, lock=False)
     if meeting is None or _can_agree(tx, meeting, agenda_waits_for(tx, meeting), query.act.person):
         return False
+    if any(has_late_request(tx, meeting, person) for person in setters(meeting)):
+        return True
     changed_at = find_last_change(tx, meeting)
     moments = {
         *map(get_change_time, tx.items(query.meeting)),
@@ -101,6 +110,7 @@ def _ask_for_agreement(tx: Transaction, meeting: MeetingFacts, missing: tuple[st
     """Ask each person whose agreement is needed. They are asked again only if an item has been added or renamed."""
     changed_at = max(map(get_change_time, tx.items(meeting.meeting.id)))
     for person in setters(meeting):
-        if not missing or not set(missing).isdisjoint(meeting.rights_of(person)):
+        is_awaited = not missing or not set(missing).isdisjoint(meeting.rights_of(person))
+        if is_awaited and not has_late_request(tx, meeting, person):
             tell_at(tx, "agenda-asked", meeting, person, f"{meeting.meeting.id}:{changed_at.isoformat()}")
     tx.log(meeting.body.id, "slack:agenda:agreement-asked", {"meeting": meeting.meeting.id})

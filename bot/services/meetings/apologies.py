@@ -107,19 +107,31 @@ def is_cover_shown(mandate: Mandate, meeting: str, held_at: datetime, *, is_away
     return lasts(mandate, held_at, meeting) and (is_away or mandate.is_for_absence)
 
 
-def ask_absent(tx: Transaction, house: MeetingFacts, seat: str, person: str) -> None:
-    """Follow up a member's apologies by asking about cover. Warn officers if that leaves no chair, or no quorum."""
+def ask_absent(tx: Transaction, house: MeetingFacts, seat: str, person: str, *, is_for_period: bool = False) -> None:
+    """Follow up a member's apologies by asking about cover. Warn officers if that leaves no chair, or no quorum.
+
+    An absence for a period confirms all its apologies at once, so its member gets only the warning.
+    """
     if house.holders.get(seat) != person or house.sitting.state is not SittingState.CALLED:
         return
-    if not will_confirm_apologies(tx, house.meeting.id, person):
+    if not is_for_period and not will_confirm_apologies(tx, house.meeting.id, person):
         retell_at(tx, "absent-asked", house, person, seat=seat)
     chairs = map(house.holders.get, (*house.terms.may_preside[:1], house.stand_in))
     if person in chairs and not chair_is_covered(tx, house):
         tx.log(house.body.id, "slack:meeting:chair-absent", {"meeting": house.meeting.id, "of_seat": seat})
     elif seat not in find_needed_in_person(house.terms):
         return
+    if is_for_period and _needs_warning(tx, house, seat):
+        retell_at(tx, "absent-asked", house, person, seat=seat, is_warning=True)
     for officer in _find_officers_to_warn(tx, house, person):
         retell_at(tx, "chair-absent", house, officer, seat=seat)
+
+
+def _needs_warning(tx: Transaction, meeting: MeetingFacts, seat: str) -> bool:
+    """A Chair who has asked a deputy is not told to name one."""
+    if seat in find_needed_in_person(meeting.terms):
+        return True
+    return seat in meeting.terms.may_preside[:1] and not arranged(tx, meeting, seat).alternates
 
 
 def sent_apologies(tx: Transaction, house: MeetingFacts, person: str) -> bool:

@@ -108,8 +108,11 @@ class Noted:
     """The seats or guests just removed, who may have left or may have been marked present by mistake."""
 
 
-def note_self(tx: Transaction, command: NoteSelf) -> Noted | Refusal:
-    """Record that the acting user is present or has left, or, before the meeting, will attend or sends apologies."""
+def note_self(tx: Transaction, command: NoteSelf, *, is_for_period: bool = False) -> Noted | Refusal:
+    """Record that the acting user is present or has left, or, before the meeting, will attend or sends apologies.
+
+    `is_for_period` means that this is part of starting or ending an absence, which has its own confirmation.
+    """
     meeting = load_meeting(tx, command.meeting)
     if meeting is None:
         return refuse_unknown("no-such-meeting-here")
@@ -133,8 +136,8 @@ def note_self(tx: Transaction, command: NoteSelf) -> Noted | Refusal:
     with _offer_freed_places(tx, meeting):
         note(tx, meeting, seat, person, state, now)
     if seat and state is PresenceState.APOLOGIES:
-        ask_absent(tx, meeting, seat, person)
-    if seat and is_back:
+        ask_absent(tx, meeting, seat, person, is_for_period=is_for_period)
+    if seat and is_back and not is_for_period:
         welcome_back(tx, meeting, seat, person)
     _start_deputising(tx, meeting, seat, state, now)
     if state is PresenceState.EXPECTED and not is_back:

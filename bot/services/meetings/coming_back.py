@@ -97,7 +97,8 @@ def _list_present_absences(tx: Transaction, body: str, member: str) -> list[Abse
 def _withdraw_apologies(tx: Transaction, meetings: list[MeetingFacts], sent_for: Collection[str]) -> None:
     for meeting in meetings:
         if meeting.meeting.id in sent_for and _is_away_uncovered(tx, meeting):
-            note_self(tx, NoteSelf(act=tx.act, meeting=meeting.meeting.id, state=PresenceState.EXPECTED))
+            coming = NoteSelf(act=tx.act, meeting=meeting.meeting.id, state=PresenceState.EXPECTED)
+            note_self(tx, coming, is_for_period=True)
 
 
 def come_back(tx: Transaction, command: ComeBack) -> MandateEnded | ReturnAsked | Refusal:

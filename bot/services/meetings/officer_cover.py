@@ -24,6 +24,7 @@ from bot.services.meetings.attendance import note, noted
 from bot.services.meetings.coming_back import ask_for_returned_votes, lock_meetings_ahead, lock_running_meeting
 from bot.services.meetings.proxy_votes import has_begun
 from bot.services.people.at_meeting import change, load_meeting
+from bot.services.people.away import describe_missed_meetings
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import acting_for, seats_of
 from bot.services.people.places import in_charge
@@ -108,6 +109,7 @@ def record_absence(tx: Transaction, command: RecordAbsence) -> AbsenceRecorded |
     facts = {"given_by": command.member, "person": deputy.person if deputy else "", "mandate": cover}
     facts |= describe_period(absence)
     tx.log(body.id, "slack:absence:recorded", {**facts, "of_seat": seat, "reason": tx.text(reason)})
+    facts |= describe_missed_meetings(tx, absence)
     _tell(tx, "absence-recorded", body, cover or absence.id, {**facts, "reason": reason, "meetings": absence.meetings})
     return AbsenceRecorded(
         zone=terms.time_zone,
@@ -158,7 +160,7 @@ def _send_apologies(tx: Transaction, meeting: MeetingFacts, seat: str, member: s
     if not sent_apologies(tx, meeting, member):
         meeting = meeting if meeting.stored else change(tx, meeting, called_at=tx.now())
         note(tx, meeting, seat, member, PresenceState.APOLOGIES, tx.now())
-        ask_absent(tx, meeting, seat, member)
+        ask_absent(tx, meeting, seat, member, is_for_period=True)
         noted(tx, meeting)
 
 

@@ -34,6 +34,12 @@ def list_absences(tx: Transaction, body: str, member: str) -> list[Absence]:
     return [absence for absence in tx.absences(body) if absence.person == member and not absence.is_over(tx.now())]
 
 
+def describe_missed_meetings(tx: Transaction, absence: Absence) -> dict[str, str]:
+    """Return the message data that says which meetings an absence sent apologies for."""
+    times = sorted(meeting.held_at for meeting in map(tx.meeting, absence.meeting_ids) if meeting)
+    return {"apologies": " ".join(at.isoformat() for at in times)}
+
+
 def find_uncovered_absence(tx: Transaction, body: str, member: str) -> Absence | None:
     """Return the member's present absence that ends last, unless they have cover for it or are waiting for some."""
     present = [absence for absence in list_absences(tx, body, member) if absence.includes(tx.now())]

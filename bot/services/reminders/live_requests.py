@@ -21,6 +21,7 @@ from storage.queries.repeated_requests import PROXY_REQUESTS, VOTE_REQUESTS
 
 if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
+    from bot.services.reminders.own_messages import RepeatQuery
     from storage.facts import Act, OutboxMessage
     from storage.transaction import Transaction
 
@@ -56,6 +57,15 @@ def list_asked_elsewhere(tx: Transaction, query: LiveRequestQuery) -> tuple[str,
         elif other.kind in (*VOTE_REQUESTS, "matter-told") and other.data.get("slot") != "discussion":
             asked.append(decision)
     return tuple(asked)
+
+
+def is_confirmed_in_request(tx: Transaction, query: RepeatQuery) -> bool:
+    """Return whether a proxy vote needs no receipt, because its request is edited to show the vote and its code."""
+    receipt = query.message
+    return receipt.data.get("stands") is not False and any(
+        other.kind in PROXY_REQUESTS and other.data.get("proxy") == receipt.data.get("proxy")
+        for other in filter(_is_live, tx.messages_to(receipt.to, receipt.body, receipt.decision))
+    )
 
 
 def _list_requests_to_confirm(tx: Transaction, query: LiveRequestQuery) -> list[OutboxMessage]:

@@ -12,16 +12,16 @@ if TYPE_CHECKING:
     from bot.text import Words
     from bot.views.components.message_data import Data
 
-_KEPT = frozenset({"matter-told", "rule-changed", "meeting-notice", "meeting-moved", "agenda", "meeting-tomorrow"})
+_KEPT = frozenset(
+    {"matter-told", "rule-changed", "meeting-notice", "meeting-moved", "agenda", "meeting-tomorrow", "action-given"}
+)
 """These kinds also inform, so their views leave out only what the later message asks."""
 
 
 def is_repeated(kind: str, brief: object, data: Data) -> bool:
-    """Once a proxy vote is cast, its first request comes back, because that is where the vote is changed."""
     if kind == "confirmation-request" and isinstance(brief, DecisionBrief):
         return is_asked_elsewhere(brief)
-    is_cast = kind == "proxy-ballot" and isinstance(brief, DecisionBrief) and data.get("proxy") in brief.chosen
-    return REPEATED in data and kind not in _KEPT and not is_cast
+    return REPEATED in data and kind not in _KEPT
 
 
 def is_asked_elsewhere(brief: DecisionBrief) -> bool:

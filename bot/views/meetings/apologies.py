@@ -57,6 +57,8 @@ def absent_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
         rows = render_cover_rows(cover, brief.terms, brief.names, words)
         return render_about_meeting(brief, words, words.say("absent-comes"), notes, *rows)
     (lead, *notes), row = render_apologies(brief, seat, words)
+    if data.get("is_warning") and (warning := _warn_if_needed(brief, seat, words)):
+        return render_about_meeting(brief, words, warning, [], row)
     requests = (mandate for mandate in brief.around.absent[seat].mandates if mandate.state == "offered")
     request = next((mandate for mandate in requests if mandate.meeting), None)
     if request is not None and brief.now < brief.meeting.held_at:
@@ -71,13 +73,10 @@ def render_apologies(brief: MeetingBrief, seat: str, words: Words) -> tuple[list
     notes = _list_arrangements(brief, seat, words)
     absent = brief.around.absent[seat]
     has_stand_in = seat == brief.terms.chair and brief.stand_in
-    if brief.terms.alternates is not None and not (absent.alternates or absent.proxy or has_stand_in):
+    if warning := _warn_if_needed(brief, seat, words):
+        notes.append(warning)
+    elif brief.terms.alternates is not None and not (absent.alternates or absent.proxy or has_stand_in):
         notes.append(_describe_deputy_deadline(brief, words))
-    if brief.officers[:1] == (seat,) and not brief.around.chair_covered:
-        key = "chair-absent-yours" if brief.terms.stand_in is None else "chair-absent-name-member"
-        notes = [*_list_arrangements(brief, seat, words), words.say(key, **body_words(brief.terms))]
-    if seat in find_needed_in_person(brief.terms):
-        notes = [*_list_arrangements(brief, seat, words), words.say("in-person-yours")]
     can_be_covered = brief.terms.alternates is not None or brief.terms.proxies is not None
     row = actions(
         "absent",
@@ -88,6 +87,16 @@ def render_apologies(brief: MeetingBrief, seat: str, words: Words) -> tuple[list
         button("meeting.come", words.say("button-will-come"), brief.meeting.id),
     )
     return [_describe_apologies(brief, seat, words), *notes], row
+
+
+def _warn_if_needed(brief: MeetingBrief, seat: str, words: Words) -> str:
+    """Warn an absent member if the meeting has no quorum or no chair without them."""
+    if seat in find_needed_in_person(brief.terms):
+        return words.say("in-person-yours")
+    if brief.officers[:1] == (seat,) and not brief.around.chair_covered:
+        key = "chair-absent-yours" if brief.terms.stand_in is None else "chair-absent-name-member"
+        return words.say(key, **body_words(brief.terms))
+    return ""
 
 
 def _describe_apologies(brief: MeetingBrief, seat: str, words: Words) -> str:

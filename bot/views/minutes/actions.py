@@ -16,6 +16,7 @@ from bot.views.components.earlier import marked
 from bot.views.components.message_data import text_of
 from bot.views.meetings.meeting import render_message
 from storage.facts import EVERYONE
+from storage.facts.acts import REPEATED
 
 if TYPE_CHECKING:
     from bot.services.read_models.meeting import MeetingBrief
@@ -53,6 +54,8 @@ def action_given(brief: MeetingBrief, data: Data, words: Words) -> Message | Non
     headline = words.say("headline-action")
     if action.due:
         headline = words.say("headline-action-due", day=words.due(date.fromisoformat(action.due)))
+    if REPEATED in data:
+        return render_message(brief, words, headline, [*lines, words.say("digest-repeated")], title=title)
     done = button("action.done", words.say("button-done"), action.id)
     return render_message(brief, words, headline, lines, [done], title=title)
 

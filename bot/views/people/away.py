@@ -267,7 +267,7 @@ def _ask_views(away: AwayBrief, cover: str, words: Words) -> list[Block]:
 
 
 def describe_uncovered_period(outcome: AbsenceRecorded, words: Words) -> list[str]:
-    """Confirm the dates of an absence without cover, which no direct message gives."""
+    """Confirm the dates of an absence without cover."""
     if not outcome.is_period or outcome.asked:
         return []
     period = span(words, outcome.zone, None, outcome.begins_at, outcome.ends_at)

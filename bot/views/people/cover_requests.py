@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from datetime import datetime
 from typing import TYPE_CHECKING
 
-from bot.text import Words, own, plainly, stress, strong
+from bot.text import HOME_ZONE, Words, own, plainly, stress, strong
 from bot.views.components.blocks import Block, Message, actions, button, header, message, primary, section
 from bot.views.components.message_data import text_of
 from bot.views.decisions.conflicts import member_barred
@@ -71,6 +72,13 @@ def render_outcome(outcome: str, subject: Subject, notes: Sequence[str] = (), *r
     """Render what replaces a request once it has been answered or has ended."""
     blocks = [section(strong(outcome)), subject.block, *([section(*notes)] if notes else []), *rows]
     return message([outcome, *subject.lines, *notes], blocks)
+
+
+def describe_apologies(data: Data, words: Words) -> list[str]:
+    """Give the days of the meetings for which an absence sent apologies, if there are any."""
+    zone = text_of(data, "zone") or HOME_ZONE
+    days = [words.past(datetime.fromisoformat(at), zone) for at in text_of(data, "apologies").split()]
+    return [words.say("away-apologies-sent", days=words.listing(days))] if days else []
 
 
 def render_answers(prefix: str, request_id: str, words: Words) -> Block:

@@ -16,6 +16,7 @@ from bot.views.decisions.buttons import offer_papers
 from bot.views.decisions.wording import running
 from bot.views.people.cover_requests import (
     Subject,
+    describe_apologies,
     describe_proxy,
     describe_state,
     describe_vote,
@@ -106,10 +107,11 @@ def render_own_request(brief: DecisionBrief | None, data: Data, words: Words) ->
     lead = words.say("away-requested", who=name)
     if state != "offered":
         key = f"away-request-{state if state in ('accepted', 'declined') else 'ended'}"
-        return render_outcome(lead, subject, [words.say(key, first=first)])
+        return render_outcome(lead, subject, [words.say(key, first=first), *describe_apologies(data, words)])
     notes = _warn_of_gap("away-cuts-short", data, words) or [words.say("away-not-covered", first=first)]
     notes = [words.say("named-given.note")] if data.get("only_when_away") else notes
     notes += [words.say("away-signatory", first=first)] if data.get("signs") else []
+    notes += describe_apologies(data, words)
     cancel = button("away.cancel", words.say("button-cancel-request"), request)
     return render_outcome(lead, subject, notes, actions("away", cancel))
 
@@ -144,6 +146,7 @@ def answered(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
         key = "named-given" if data.get("only_when_away") else f"mandate-{kind}-accepted"
         notes = _describe_authority(data, words) or [words.say(f"{key}.note")]
         notes += [words.say("mandate-deputy-limit", count=data["limit"])] if data.get("limit") else []
+        notes += describe_apologies(data, words)
         rows = [_render_end_row(data, "given", words)] if state == "accepted" else []
         return render_outcome(words.say(key, **facts), subject, notes, *rows)
     return render_outcome(words.say("mandate-declined", **facts), subject, [], *_render_ask_another(data, words))
@@ -210,7 +213,7 @@ def render_proxy_request(brief: DecisionBrief, data: Data, words: Words) -> Mess
 
 
 def proxy_ballot(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
-    """Ask the holder of a free proxy to cast it. Their choice is never in the notification or the first block."""
+    """Ask the holder of a free proxy to cast it, then confirm it. The notification and first block omit the choice."""
     proxy = _find_proxy(brief, data)
     if proxy is None:
         return None
@@ -218,9 +221,10 @@ def proxy_ballot(brief: DecisionBrief, data: Data, words: Words) -> Message | No
     subject, chosen = describe_vote(brief, words), brief.chosen.get(proxy.id)
     lead = words.say("proxy-vote-for", member=member)
     status = [strong(_describe_choice(chosen[0], member, words))] if chosen else []
+    footer = words.say("proxy-vote-receipt", receipt=chosen[1]) if chosen else ""
     if why := _explain_no_proxy_vote(brief, proxy):
         blocks = [section(strong(lead)), subject.block, section(*status, words.say(why))]
-        return message([lead, *subject.lines, words.say(why)], blocks)
+        return message([lead, *subject.lines, words.say(why)], blocks, footer=footer)
     public = subject
     if brief.amount_pence:
         subject = replace(subject, details=[*subject.details, words.money(brief.amount_pence)])
@@ -233,7 +237,8 @@ def proxy_ballot(brief: DecisionBrief, data: Data, words: Words) -> Message | No
         actions("proxyvote", *proxy_choices(proxy.id, brief.ref, words, brief.names.get(proxy.lodged_by, ""))),
         actions("besides", button("decision.needed", words.say("button-details"), brief.id)),
     ]
-    return message([lead, *(subject if brief.confidential is None else public).lines], blocks)
+    recorded = [words.say("proxy-receipt-notified")] if chosen else []
+    return message([*recorded, lead, *(subject if brief.confidential is None else public).lines], blocks, footer=footer)
 
 
 def _explain_no_proxy_vote(brief: DecisionBrief, proxy: LodgedProxy) -> str:
@@ -261,7 +266,7 @@ def proxy_reminder(brief: DecisionBrief, data: Data, words: Words) -> Message | 
 
 
 def proxy_receipt(brief: DecisionBrief, data: Data, words: Words) -> Message:
-    """Confirm how a free proxy was cast."""
+    """Confirm how a free proxy was cast, to a holder who has no request in Slack that does so."""
     seat = text_of(data, "seat")
     grantor = next((proxy.lodged_by for proxy in reversed(brief.proxies) if proxy.grantor == seat), "")
     member = name_both_ways(grantor, brief.names.get(grantor, ""))[0] or words.say("somebody-new")

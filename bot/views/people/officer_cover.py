@@ -15,6 +15,7 @@ from bot.views.components.blocks import Block, Message, actions, button, context
 from bot.views.components.cover import back_button, describe_scope, identify_absence, span
 from bot.views.components.form import question
 from bot.views.components.message_data import Data, text_of
+from bot.views.people.cover_requests import describe_apologies
 from bot.views.people.names import name_both_ways
 
 RECORD, END = "absence.record", "cover.end"
@@ -69,15 +70,23 @@ def _describe_deputy(who: str, words: Words) -> str:
     return words.say("absence-covered", who=who) if who else words.say("absence-uncovered")
 
 
+def _describe_cover(data: Data, words: Words) -> str:
+    who = _read_names(data)["who"]
+    if data.get("person") and data.get("is_covered") is False:
+        return words.say("away-requested", who=who)
+    return _describe_deputy(who if data.get("mandate") or data.get("is_covered") else "", words)
+
+
 def absence_recorded(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
-    """Tell a member, or a second officer, that an officer has recorded the member as away."""
+    """Confirm a member's own absence, or tell them or a second officer that an officer has recorded it."""
     begins, ends = (
         datetime.fromisoformat(at) if (at := text_of(data, key)) else None for key in ("begins_at", "ends_at")
     )
     mandate = text_of(data, "mandate")
     notes = [
         span(words, text_of(data, "zone") or HOME_ZONE, None, begins, ends),
-        _describe_deputy(_read_names(data)["who"] if mandate else "", words),
+        _describe_cover(data, words),
+        *describe_apologies(data, words),
     ]
     if data.get("has_ended"):
         ended = words.say(
@@ -106,6 +115,8 @@ def _render_report(key: str, data: Data, words: Words, notes: list[str], for_mem
     """Render what an officer did. The reason may be personal, so it is left out of notifications and emails."""
     is_member = text_of(data, "to") == text_of(data, "given_by")
     lead = words.say(f"{key}.own" if is_member else key, **_read_names(data))
+    if data.get("is_self_reported"):
+        lead = words.say("absence-done")
     notes, reason = (
         [own(text_of(data, "body"), MAX_COMMITTEE), *notes],
         own_lines(text_of(data, "reason"), REASON_LIMIT),

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.text import Words, own, strong
-from bot.views.components.blocks import Block, Message, actions, menu, message, section
+from bot.views.components.blocks import Block, Message, actions, button, menu, message, section
 from bot.views.components.cover import proxy_choices
 from bot.views.components.message_data import Data, text_of
 from bot.views.decisions import buttons
@@ -28,13 +28,16 @@ from bot.views.decisions.readers import (
 from bot.views.decisions.titles import by_names
 from bot.views.decisions.vote_blocks import render_notice, render_title, summarise
 from bot.views.decisions.wording import running
+from bot.views.duties.buttons import OPEN_TASK
 from bot.views.votes.recorded_votes import recorded_receipt
 
 if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
 
 
-def receipt(brief: DecisionBrief, data: Data, words: Words, *, changing: bool = False) -> Message:
+def receipt(
+    brief: DecisionBrief, data: Data, words: Words, *, changing: bool = False, is_temporary: bool = False
+) -> Message:
     """Render the receipt for one ballot. With `changing`, the three vote buttons replace Change vote."""
     seat, ballot = text_of(data, "seat"), text_of(data, "ballot")
     acting_for = seat if text_of(data, "capacity") == "alternate" else ""
@@ -51,7 +54,7 @@ def receipt(brief: DecisionBrief, data: Data, words: Words, *, changing: bool = 
     if brief.reader is not None and (cast_at := brief.reader.voted_at) is not None:
         day, time = words.past(cast_at, brief.zone), words.clock(cast_at, brief.zone)
         recorded = words.say("receipt-recorded", day=day, time=time)
-    proxy = [] if changing else _render_next_proxy(brief, words)
+    proxy = [] if changing else _render_next_proxy(brief, words, is_temporary=is_temporary)
     blocks = [
         *render_title(brief, words),
         section(strong(voted), *_describe_proxies_cast(brief, words), *lines),
@@ -61,7 +64,9 @@ def receipt(brief: DecisionBrief, data: Data, words: Words, *, changing: bool = 
     return message([text], blocks, footer=join_facts(recorded, brief.ref))
 
 
-def render_own_vote(brief: DecisionBrief, words: Words, *, changing: bool = False) -> Message:
+def render_own_vote(
+    brief: DecisionBrief, words: Words, *, changing: bool = False, is_temporary: bool = False
+) -> Message:
     """Render the receipt for the vote that counts now, or else the reader's position."""
     words = words.naming(brief.held).in_currency(brief.terms.currency)
     reader = brief.reader
@@ -71,7 +76,7 @@ def render_own_vote(brief: DecisionBrief, words: Words, *, changing: bool = Fals
         capacity = "alternate" if reader.voted_for else "self"
         data = {"ballot": ballot, "choice": choice.value, "seat": seat, "capacity": capacity}
         recorded = recorded_receipt(brief, data, words, changing=changing)
-        return recorded or receipt(brief, data, words, changing=changing)
+        return recorded or receipt(brief, data, words, changing=changing, is_temporary=is_temporary)
     if can_vote(brief):
         rows = [*render_choices(brief, words), actions("receipt", buttons.needed(brief, words))]
     else:
@@ -88,17 +93,24 @@ def _describe_proxies_cast(brief: DecisionBrief, words: Words) -> list[str]:
     return lines
 
 
-def _render_next_proxy(brief: DecisionBrief, words: Words) -> list[Block]:
-    """Offer the reader's first uncast proxy, with the receipt's own buttons in a menu, or point to its request."""
+def _render_next_proxy(brief: DecisionBrief, words: Words, *, is_temporary: bool) -> list[Block]:
+    """Offer the reader's first uncast proxy, with the receipt's own buttons in a menu, or point to its request.
+
+    A temporary receipt cannot be updated when the proxy is cast, so it only opens the request.
+    """
     if brief.reader is None or not brief.reader.proxies_to_cast or not running(brief):
         return []
     proxy, name = brief.reader.proxies_to_cast[0]
-    prompt = strong(words.say("receipt-proxy-uncast", member=own(name, 60) or words.say("somebody-new")))
+    member = own(name, 60) or words.say("somebody-new")
+    prompt = strong(words.say("receipt-proxy-uncast", member=member))
     if proxy in brief.reader.asked_elsewhere:
         own_buttons = _render_buttons(brief, words, can_change=is_vote_changeable(brief), changing=False)
         return [section(prompt, words.say("request-elsewhere")), *own_buttons]
     change = buttons.change(brief, words) if is_vote_changeable(brief) else None
     others = menu(change, *offer_comment(brief, words), buttons.needed(brief, words))
+    if is_temporary:
+        opening = button(OPEN_TASK, words.say("button-cast-proxy"), f"{brief.body.id}:vote-proxy:{brief.id}:{proxy}")
+        return [section(strong(words.say("receipt-proxy-held", member=member))), actions("receipt", opening, others)]
     return [
         section(prompt),
         actions(f"proxyvote.{proxy}", *proxy_choices(proxy, brief.ref, words, name), others),

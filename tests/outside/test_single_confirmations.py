@@ -1,0 +1,156 @@
+"""An action, a proxy vote, an absence and a late item each have one live message."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from bot.delivery import outbox
+from bot.rules.facts.record import Choice
+from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
+from bot.services.duties.single_task import TaskQuery, find_task
+from bot.services.meetings.absences import ReportAbsence, report_absence
+from bot.services.meetings.coming_back import ComeBack, come_back
+from bot.services.meetings.naming_deputies import NameDeputy, name_deputy
+from bot.services.meetings.officer_cover import RecordAbsence, record_absence
+from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
+from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
+from bot.text import words
+from bot.views.votes.receipts import render_own_vote
+from tests.outside.post_room import open_post_room
+from tests.outside.test_repeated_requests import list_with, queue_reminder
+from tests.services.agenda.test_editing import send
+from tests.services.decisions.test_vote_papers import COLLEAGUE
+from tests.services.meeting_world import DEVELOPMENT_MANAGER, LEAD, add, agree, called, gathered, here
+from tests.services.meetings.proxy_world import GP
+from tests.services.meetings.test_proxy_holders import HOLDER, put_one_vote_short
+from tests.services.minutes.test_action_log import add as add_action
+from tests.services.minutes.test_action_log import change as change_action
+from tests.services.reminded import goes_to, london
+from tests.services.secrecy.months import accepted
+from tests.services.world import PEOPLE, SECRETARY
+
+
+@pytest.fixture
+async def room(tmp_path, monkeypatch):
+    monkeypatch.setattr(outbox, "CHANNEL_PACE_SECONDS", 0)
+    async with open_post_room(tmp_path) as room:
+        yield room
+
+
+async def test_an_action_hands_its_button_to_the_digest_that_lists_it(room):
+    world = room.world
+    meeting = await gathered(world)
+    soon, later = [
+        (await add_action(world, meeting, due, owner=GP, due=due)).action for due in ("2026-12-10", "2027-02-10")
+    ]
+    await room.deliver()
+    await goes_to(world, london(12, 9))
+    await room.deliver(minutes=1)
+    accepted(await change_action(world, soon, "Book the hall", owner=GP, due="2026-12-10"))
+    await room.deliver()
+    live = [shown for shown in room.slack.list_contents(GP) if "action.done" in shown]
+    assert [(soon in shown, later in shown) for shown in live] == [(False, True), (True, False)]
+
+
+@pytest.mark.parametrize("asked", ["once", "twice", "never", "by email"])
+async def test_a_proxy_vote_is_confirmed_in_its_latest_request_or_else_by_a_receipt(room, asked):
+    world = room.world
+    if asked == "by email":
+        await room.move_outside(GP)
+    decision = await world.opened()
+    facts = {"decision": decision, "holder_person": GP, "instruction": None}
+    proxy = accepted(await world.do(give_proxy, GiveProxy, PEOPLE["dental"], **facts)).proxy
+    await world.do(answer_proxy, AnswerProxy, GP, proxy=proxy, accept=True)
+    while asked == "never" and (messages := await world.store.claim(50, world.now, 30, 0)):
+        for message in messages:
+            await world.store.mark_sent(message, "", "")
+    if asked == "twice":
+        await queue_reminder(room, decision)
+    await room.deliver()
+    requests = list_with(room, GP, "proxyvote.for")
+    code = accepted(await world.do(cast_for_proxy, CastForProxy, GP, proxy=proxy, choice=Choice.FOR)).vote
+    subjects = await room.subjects(minutes=10)
+    if asked == "by email":
+        assert ["Proxy vote recorded" in subject for subject in subjects] == [True]
+    else:
+        assert list_with(room, GP, "You voted For as") == list_with(room, GP, code) == (requests or [True])
+
+
+async def test_a_temporary_receipt_only_opens_the_request_to_cast_a_proxy_at_a_meeting(room):
+    world, holder = room.world, PEOPLE[HOLDER]
+    meeting, decision = await put_one_vote_short(world)
+    await here(world, meeting, HOLDER)
+    await world.vote(decision, holder, Choice.FOR)
+    blocks = render_own_vote(await world.brief(decision, holder), words(), is_temporary=True).blocks
+    opening, _menu = next(block["elements"] for block in blocks if block["type"] == "actions")
+    body, _, key = opening["value"].partition(":")
+    assert (await world.ask(find_task, TaskQuery, holder, body=body, key=key)).line.owed.act == "vote-proxy"
+
+
+async def accept_cover(world):
+    (offer,) = await world.parcels("mandate-offer")
+    accepted(await world.do(answer_mandate, AnswerMandate, offer["to"], mandate=offer["data"]["mandate"], accept=True))
+    return offer["data"]["mandate"]
+
+
+@pytest.mark.parametrize("way", ["deputy", "named", "proxy", "none", "officer"])
+async def test_an_absence_for_a_period_is_confirmed_once_with_all_its_apologies(room, way):
+    world, apologies = room.world, "Apologies sent for 3 Dec and 10 Dec."
+    await called(world)
+    if way == "named":
+        accepted(await world.do(name_deputy, NameDeputy, GP, body=world.body, person=COLLEAGUE))
+        await accept_cover(world)
+    await room.deliver()
+    before, period = len(room.slack.list_contents(GP)), {"body": world.body, "last": "2026-12-20"}
+    if way == "officer":
+        accepted(await world.do(record_absence, RecordAbsence, SECRETARY, member=GP, reason="Unwell", **period))
+    else:
+        cover = {"cover": "deputy" if way == "named" else way, "person": LEAD if way == "proxy" else COLLEAGUE}
+        accepted(await world.do(report_absence, ReportAbsence, GP, target="period", **cover, **period))
+    await room.deliver()
+    (shown,) = room.slack.list_contents(GP)[before:]
+    assert apologies in shown
+    assert "20 Dec" in shown
+    if way == "deputy":
+        mandate = await accept_cover(world)
+        await room.deliver()
+        assert sum(list_with(room, GP, apologies)) == 1
+        accepted(await world.do(come_back, ComeBack, GP, mandate=mandate))
+        await room.deliver()
+        assert not any(list_with(room, GP, "pologies")[before:])
+
+
+@pytest.mark.parametrize(("cover", "warnings"), [("none", 2), ("deputy", 0)])
+async def test_an_absent_chair_is_asked_to_fill_the_chair_unless_she_has_asked_a_deputy(room, cover, warnings):
+    world = room.world
+    await called(world)
+    await room.deliver()
+    before = len(room.slack.list_contents(LEAD))
+    period = {"body": world.body, "target": "period", "last": "2026-12-20"}
+    accepted(await world.do(report_absence, ReportAbsence, LEAD, cover=cover, person=COLLEAGUE, **period))
+    await room.deliver()
+    lines = ("Apologies sent", "sent apologies", "No one is named to chair")
+    assert [sum(list_with(room, LEAD, line)[before:]) for line in lines] == [1, 0, warnings]
+
+
+@pytest.mark.parametrize(("count", "has_agreed_earlier"), [(1, False), (3, False), (3, True)])
+async def test_agreeing_a_late_item_does_not_repeat_an_unanswered_request(room, count, has_agreed_earlier):
+    world = room.world
+    meeting = await called(world)
+    for person in (LEAD, DEVELOPMENT_MANAGER):
+        await agree(world, meeting, person)
+    for number in range(count):
+        if has_agreed_earlier and number == 2:  # The last item then only edits a request, which notifies no one.
+            await agree(world, meeting, DEVELOPMENT_MANAGER)
+        world.now += timedelta(minutes=1)
+        await add(world, meeting, title=f"Item {number}")
+    await room.deliver(minutes=1)
+    before = len(room.slack.list_contents(DEVELOPMENT_MANAGER))
+    accepted(await agree(world, meeting, LEAD))
+    if not has_agreed_earlier:
+        await send(world, meeting)
+    await room.deliver()
+    offered = list_with(room, DEVELOPMENT_MANAGER, "agenda.agree")
+    assert (len(offered) - before, offered[-1]) == (has_agreed_earlier, True)
