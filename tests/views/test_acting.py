@@ -122,7 +122,8 @@ def test_what_was_chosen_is_said_to_the_holder_and_after_the_close_nothing_is_as
     )
     assert "Against" not in RENDER["proxy-ballot"](chosen, {"proxy": "P2"}, SAY).text
     over = b.closed(proxies=chosen.proxies, free_proxies=chosen.free_proxies)
-    assert buttons(RENDER_EXPIRED["proxy-ballot"](over, {"proxy": "P2"}, SAY).blocks) == []
+    for kind in ("proxy-ballot", "proxy-reminder"):
+        assert buttons(RENDER_EXPIRED[kind](over, {"proxy": "P2"}, SAY).blocks) == []
     ended = free(proxies=(b.proxy(id="P2", state=OfferState.ENDED),))
     assert buttons(RENDER["proxy-ballot"](ended, {"proxy": "P2"}, SAY).blocks) == []
 

@@ -83,12 +83,13 @@ async def test_one_tap_ends_an_absence_that_was_recorded_twice(world, order):
         assert [len(offers) for offers in await list_offers(world, LEAD)] == [1, 1]
     await proposes(world, is_urgent=True)
     assert await list_warnings(world) == [True]
-    (message,) = await world.parcels("absence-recorded")
+    (message,) = [sent for sent in await world.parcels("absence-recorded") if sent["data"].get("by") == SECRETARY]
     (value,) = find_back_buttons(render("absence-recorded", None, message["data"], (words(),)).blocks)
     assert await who_misses(world, meeting) == {LEAD}
     await press_back(world, LEAD, value)
     assert await who_is_away(world) == await who_misses(world, meeting) == set()
     assert await told(world, "absence-ended") == [SECRETARY]
+    assert [sent["data"]["has_ended"] for sent in await world.parcels("absence-recorded")] == [True, True]
 
 
 async def test_an_absence_with_no_end_counts_for_a_meeting_but_withdrawn_apologies_do_not(world):

@@ -208,7 +208,15 @@ def test_a_reminder_that_is_no_longer_owed_is_not_sent():
     assert RENDER["reminder"](b.closed(), {"seat": "dental"}, SAY) is None
 
 
-NOT_VOTE_REQUESTS = {"comment", "matter-told", "proxy-ballot", "quorum-warning", "ratification-notice"}
+NOT_VOTE_REQUESTS = {
+    "comment",
+    "matter-told",
+    "proxy-ballot",
+    "proxy-reminder",
+    "matter-question",
+    "quorum-warning",
+    "ratification-notice",
+}
 """These have their own words once they expire, and their own tests."""
 
 
@@ -220,7 +228,7 @@ def test_what_was_sent_and_asks_for_nothing_more_says_so_without_a_voting_button
     told = render(kind, over, {}, tongue, again=True)
     assert told.text == "Voting has closed: Wound-care clinic, £12,500."
     assert [one["action_id"] for one in buttons(told.blocks)] == ["decision.explain"]
-    if kind not in {"nudge", "proxy-reminder"}:
+    if kind != "nudge":
         told = render(kind, answered, {}, tongue, again=True)
         assert told.text.startswith("Nothing more is needed from you: Wound-care clinic")
         assert [one["action_id"] for one in buttons(told.blocks)] == ["decision.needed"]
