@@ -204,10 +204,10 @@ def _elect(tx: Transaction, body: Body, command: Appoint, place: Place) -> Appoi
     tx.log(body.id, "slack:appointment:made", data | ({"motion": command.decision} if command.decision else {}))
     if since > today(tx.now(), terms):
         tell_appointed(tx, body, terms, post)
-    is_now = any(begun.id == post.id for begun in _change_offices(tx, body))
+    begun = next((other for other in _change_offices(tx, body) if other.id == post.id), None)
     set_aside = follow_appointment(tx, post)
     succession = succession and replace(succession, set_aside=set_aside)
-    return Appointed(**about, appointment=post.id, since=since, now=is_now, succession=succession)
+    return Appointed(**about, appointment=post.id, since=(begun or post).since, now=bool(begun), succession=succession)
 
 
 def is_unchanged_office(tx: Transaction, command: Appoint, succession: Succession | None) -> bool:
@@ -604,7 +604,10 @@ def _describe_appointment(body: Body, terms: Terms, appointment: Appointment) ->
 def tell_appointed(
     tx: Transaction, body: Body, terms: Terms, one: Appointment, *, began: bool = False, is_newcomer: bool = True
 ) -> None:
-    """Announce an appointment to the appointee and the channel. A new member also gets the open votes."""
+    """Announce an appointment to the appointee and the channel. A new member also gets the open votes.
+
+    One that was announced in advance is announced again only if its details have changed. A new member is welcomed.
+    """
     data = {
         **_describe_appointment(body, terms, one),
         "by": one.entered_by,
@@ -614,13 +617,21 @@ def tell_appointed(
     about = f"{one.id}:{'begun' if began else 'made'}"
     seated = one.kind is PlaceKind.SEAT and not data["coming"] and is_newcomer
     waits = what_waits(tx, body, one.person) if seated else {}
-    notify_about_body(tx, "appointed", body, one.person, about, data={**data, **waits})
+    is_known = began and _has_announced(tx, f"appointed:{one.id}:made:{one.person}", data, ("since", "until"))
+    if seated or not is_known:
+        notify_about_body(tx, "appointed", body, one.person, about, data={**data, **waits, "is_known": is_known})
     by_email = (profile := tx.person(one.person)) is not None and profile.kind is PersonKind.OUTSIDE
     data |= _describe_two_roles(tx, terms, one)
-    notify_channel(tx, "members-changed", body, about, {**data, "ended": False, "by_email": by_email})
+    if not (began and _has_announced(tx, f"members-changed:{one.id}:made", data, ("since", "counts_as"))):
+        notify_channel(tx, "members-changed", body, about, {**data, "ended": False, "by_email": by_email})
     if not data["coming"] and is_newcomer:
         tell_newcomer(tx, body, one.person)
     request_address_checks(tx, body.id)
+
+
+def _has_announced(tx: Transaction, key: str, data: Mapping[str, object], details: Collection[str]) -> bool:
+    earlier = tx.parcel(key)
+    return earlier is not None and all(earlier.data.get(name) == data.get(name) for name in details)
 
 
 def _describe_two_roles(tx: Transaction, terms: Terms, post: Appointment) -> dict[str, object]:

@@ -141,7 +141,7 @@ def describe_request(tx: Transaction, body: Body, handover: Handover) -> dict[st
         if final in list_ordinary_seats(terms):  # Another election fills the office that they would have taken.
             succession = replace(succession, stays_as=get_title(terms, final), is_stopgap=False)
     succession = replace(succession, waits=is_awaited(tx, handover.decision))
-    return data | {"succession": asdict(succession), "is_later": day > today}
+    return data | {"succession": asdict(succession), "is_later": day > today, "moves_office": bool(office)}
 
 
 def describe_handover(body: Body, terms: Terms, handover: Handover, leaving: tuple[str, ...]) -> dict[str, object]:

@@ -35,6 +35,7 @@ office-not-yet = Nid yw { $who } wedi dechrau fel { $office } eto, felly nid yw�
 office-unrecorded = A etholwyd swyddog newydd gan { $ref }? Os felly, rhaid gwneud y penodiad yn gyntaf, oherwydd efallai mai’r swyddog hwnnw sydd â’r bleidlais fwrw.
 office-cannot-preside = Ni all { $who } gymryd y gadair eto, felly nid yw wedi newid dwylo yn y cyfarfod hwn.
 office-from = Daw hyn i rym o { MEDDAL($day) }.
+    .dated = Y dyddiad a roddwyd yw { $day }, ond dim ond ar ôl cytuno y mae’r swydd yn newid dwylo.
 office-agreed-later = Mae { $who } wedi cytuno.
 handover-fell = Nid oes angen i chi ateb mwyach, gan nad yw’r cynnig yn sefyll.
 office-over = Nid chi yw { $title } { $body_name } mwyach

@@ -35,6 +35,7 @@ office-not-yet = { $who } has not yet taken office as { $office }, so does not h
 office-unrecorded = Did { $ref } elect a new officer? If so, the appointment must be made first, because the casting vote may be theirs.
 office-cannot-preside = { $who } can’t take the chair yet, so it has not changed hands at this meeting.
 office-from = This applies from { $day }.
+    .dated = This is dated { $day }, but the office changes only once agreed.
 office-agreed-later = { $who } agreed.
 handover-fell = You no longer need to answer, because the motion does not stand.
 office-over = You’re no longer { $title } of { $body_name }

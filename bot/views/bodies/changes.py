@@ -189,17 +189,20 @@ def appointed(_brief: DecisionBrief | None, data: Data, words: Words) -> Message
             "told-appointed-until" if dates["until"] else "told-appointed-from", place=_get_role(data, words), **dates
         )
     ]
+    if data.get("is_known"):  # They were told in advance, and this is their first day.
+        title = words.say("joined-title", body=_get_body_name(data))
+        lines = []
     zone, votes = text_of(data, "zone") or HOME_ZONE, list_open_votes(data, words)
     if meeting := text_of(data, "meeting"):
         lines.append(words.say("told-appointed-meeting", moment=words.deadline(datetime.fromisoformat(meeting), zone)))
     entries = [Entry(title, lines), *votes]
     agreed = words.say("told-appointed-agreed", agreed=own(text_of(data, "agreed"), 300))
-    agreed = _add_whom_to_tell(agreed, data, words)
-    blocks = [*render_entries(entries), section(agreed)]
+    ending = words.say("joined-declare") if data.get("is_known") else _add_whom_to_tell(agreed, data, words)
+    blocks = [*render_entries(entries), section(ending)]
     if "votes" in data:
         tasks = button("home.duties", words.say("button-joined-votes"), text_of(data, "body_id")) if votes else None
         blocks.append(actions("joined", tasks, _render_declare(data, words)))
-    return message([*(line for entry in entries for line in (entry.label, *entry.lines)), agreed], blocks)
+    return message([*(line for entry in entries for line in (entry.label, *entry.lines)), ending], blocks)
 
 
 def list_open_votes(data: Data, words: Words) -> list[Entry]:

@@ -66,7 +66,8 @@ def _list_changes(data: Data, words: Words) -> list[str]:
     if (succession := _get_succession(data)) is not None:
         takes, *rest = describe_succession(succession, person(text_of(data, "person")), place, words)
         if (since := text_of(data, "since")) and (not succession.waits or data.get("is_later")):
-            rest.append(words.say("office-from", day=words.due(date.fromisoformat(since))))
+            key = "office-from.dated" if data.get("moves_office") and not data.get("is_later") else "office-from"
+            rest.append(words.say(key, day=words.due(date.fromisoformat(since))))
         return [takes, *rest, *describe_chair(succession, person(text_of(data, "person")), words)]
     left = data.get("leaving")
     lines = [words.say("handover-ends", who=person(str(holder)), place=place) for holder in left or ()]  # type: ignore[attr-defined]

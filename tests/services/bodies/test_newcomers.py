@@ -46,6 +46,9 @@ async def test_whoever_begins_later_reads_it_on_their_first_day(world):
     await settled(world)
     _, begun = await world.parcels("appointed")
     assert "A fridge" in drawn(begun).text
+    assert drawn(begun).text.startswith("Welcome to")
+    assert "appointed" not in drawn(begun).text
+    assert len([post for post in await world.parcels("members-changed") if not post["data"]["ended"]]) == 1
 
 
 async def test_an_officer_is_asked_for_no_vote(world):

@@ -247,3 +247,23 @@ async def test_the_chair_is_offered_to_an_officer_who_arrives_but_not_to_one_who
     for seat in ("parish", "trust"):
         await world.do(preside, Preside, SECRETARY, meeting=meeting, seat=seat)
         assert not await is_offered()
+
+
+@pytest.mark.parametrize(("days", "announcements"), [(2, 1), (4, 2)])
+async def test_a_future_election_is_announced_again_only_if_it_starts_on_another_day(world, days, announcements):
+    await make_partnership(world)
+    await elect(world, CAT, CHAIR, since=day(world, 2))
+    await sweep(world, days=days)
+    assert await read_officers(world) == (CAT, BOB)
+    assert await list_told(world, "appointed") == [CAT] * announcements
+    assert len(await list_told(world, "members-changed")) == announcements
+
+
+@pytest.mark.parametrize("days", [-1, 2])
+async def test_an_office_is_not_said_to_move_before_it_is_agreed(world, days):
+    await make_partnership(world)
+    await elect(world, CAT, CHAIR, since=day(world, days))
+    (answer,), (notice,) = await world.parcels("handover-answered"), await world.parcels("appointed")
+    text = asked(None, answer["data"], words()).text
+    assert notice["data"]["since"] == day(world, max(days, 0))
+    assert ("applies from" in text, "changes only once agreed" in text) == (days > 0, days < 0)
