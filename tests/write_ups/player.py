@@ -154,7 +154,8 @@ class Player:
     def review_answers(self) -> None:
         """Have a reviewer agree that the matters are different, wherever one was asked."""
         entry = self.entry
-        for question in entry.database.read().open_matter_questions(entry.body):
+        while questions := entry.database.read().open_matter_questions(entry.body):
+            question = questions[0]
             tx = entry.database.read()
             occasions = find_occasion(tx, question.earlier), find_occasion(tx, question.later)
             reviewer = list_reviewers(tx, tx.body(entry.body), *occasions)[0]

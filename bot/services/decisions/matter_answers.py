@@ -14,9 +14,9 @@ from bot.services.decisions.matter_interests import join_matters
 from bot.services.decisions.opening import Ready, open_ready, ready_to_open
 from bot.services.decisions.proposal import as_typed
 from bot.services.record.matter_links import DIFFERENT
-from bot.services.record.matter_questions import list_reviewers, send_question
+from bot.services.record.matter_questions import list_covered, list_reviewers, send_question
 from bot.services.record.similar_matters import find_occasion
-from storage.facts import Act, AgendaItem, Decision
+from storage.facts import Act, Decision
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -50,28 +50,37 @@ def answer_matter_question(tx: Transaction, command: AnswerMatterQuestion) -> Ma
     terms, person, later = tx.terms(body.terms), command.act.person, find_occasion(tx, question.later)
     if isinstance(later, Decision) and later.is_removed:
         return refuse_unknown("no-such-offer")
-    if person not in list_reviewers(tx, body, earlier, later, besides=question.interested_person):
+    if not _can_review(tx, body, question, person):
         return refuse_in(tx, "matter-answer", not_met(terms, "not-the-reviewer", "conflicts"), body=body.id)
     if question.answered_at is not None:
         return refuse_in(tx, "matter-answer", not_met(terms, "matter-answered", "conflicts"), body=body.id)
 
     is_linked = later is not None and later.matter == earlier.matter
     question = replace(question, same=command.same or is_linked, answered_by=person, answered_at=tx.now())
-    tx.update_matter_question(question.id, same=question.same, answered_by=person, answered_at=question.answered_at)
-    tx.log(body.id, "slack:matter:answered", {"question": question.id, "same": question.same})
+    covered = [other for other in list_covered(tx, question) if _can_review(tx, body, other, person)]
+    for answered in (question, *covered):
+        tx.update_matter_question(answered.id, same=question.same, answered_by=person, answered_at=question.answered_at)
+        tx.log(body.id, "slack:matter:answered", {"question": answered.id, "same": question.same})
     outcome = ""
     if question.form is not None:
         outcome = "refused" if question.same else _take_action(tx, body, question, earlier.matter)
         send_question(tx, body, question, question.typed_by, outcome=outcome)
     elif later is not None and question.same and not is_linked:
-        if isinstance(later, AgendaItem):
-            resume_matter(tx, later, earlier.matter)
+        for item in filter(None, map(tx.item, dict.fromkeys(other.later for other in (question, *covered)))):
+            resume_matter(tx, item, earlier.matter)
         join_matters(tx, later.matter, earlier.matter)
         update_agendas(tx, body.id)
     if question.conflicted and later is not None:
         tx.changed(decision=later.id)
     send_question(tx, body, question, question.asked, outcome=outcome)
     return MatterQuestionAnswered(question=question.id)
+
+
+def _can_review(tx: Transaction, body: Body, question: MatterQuestion, person: str) -> bool:
+    earlier, later = find_occasion(tx, question.earlier), find_occasion(tx, question.later)
+    if earlier is None:
+        return False
+    return person in list_reviewers(tx, body, earlier, later, besides=question.interested_person)
 
 
 def _take_action(tx: Transaction, body: Body, question: MatterQuestion, matter: str) -> str:

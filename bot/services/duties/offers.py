@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from datetime import datetime
 from typing import TYPE_CHECKING
 
@@ -24,7 +25,8 @@ from bot.services.people.presiding import list_item_rulers
 from bot.services.people.recusals import list_unanswered_at
 from bot.services.people.unconfirmed_alternates import doubted
 from bot.services.petitions.single_requests import list_answerers
-from bot.services.record.matter_questions import list_possible_reviewers, select_reviewers
+from bot.services.record.matter_questions import list_covered, list_possible_reviewers, select_reviewers
+from bot.services.record.similar_matters import find_occasion
 from bot.services.setup.checks import others, terms_of
 from storage.facts import DraftState, ItemState, MandateKind, SittingState
 from storage.facts.proposals import BY_MEETING, BY_URGENT_VOTE
@@ -35,6 +37,7 @@ if TYPE_CHECKING:
     from bot.services.duties.body_that_day import BodyThatDay
     from bot.services.duties.duty import Duty, DutyFields
     from storage.facts import Meeting
+    from storage.facts.matter_questions import MatterQuestion
 
 OPEN = frozenset({SittingState.CALLED, SittingState.SITTING})
 
@@ -55,11 +58,11 @@ def on_offers(here: BodyThatDay) -> Iterator[Duty]:
 
 
 def _list_matter_questions(here: BodyThatDay) -> Iterator[Duty]:
-    """Yield the task of saying whether two matters are the same. It has no title, as either may be confidential."""
+    """Yield the task of saying whether two matters are the same. A motion's task includes its agenda item's."""
     questions = here.tx.open_matter_questions(here.body.id)
     if not questions or here.can_skip(people := list_possible_reviewers(here.tx, here.body)):
         return
-    matters, free = {}, {}
+    matters, free, owners = {}, {}, {}
     for ident in list_occasion_ids(questions):
         matter, occasion = find_matter(here.tx, ident)
         if matter:
@@ -70,11 +73,31 @@ def _list_matter_questions(here: BodyThatDay) -> Iterator[Duty]:
         reviewers = [person for person in free[question.earlier] if person in free.get(question.later, people)]
         reviewers = [person for person in reviewers if person != question.interested_person]
         if reviewers:
-            owner = question.asked if question.asked in reviewers else reviewers[0]
-            fields: DutyFields = {"subject": question.id, "since": question.typed_at}
-            yield here.owed(
-                "same-matter", question.id, here.within(question.typed_at), (owner,), "same-matter", **fields
-            )
+            owners[question.id] = question.asked if question.asked in reviewers else reviewers[0]
+    asked = [question for question in questions if question.id in owners and not here.can_skip([owners[question.id]])]
+    per_matter = Counter(matters.get(question.later) for question in asked)
+    covered = {
+        other.id
+        for question in asked
+        if per_matter[matters.get(question.later)] > 1
+        for other in list_covered(here.tx, question)
+        if owners.get(other.id) == owners[question.id]
+    }
+    for question in asked:
+        if question.id not in covered:
+            due, title = here.within(question.typed_at), _name_new_business(here, question)
+            fields: DutyFields = {"subject": question.id, "since": question.typed_at, "title": title}
+            yield here.owed("same-matter", question.id, due, (owners[question.id],), "same-matter", **fields)
+
+
+def _name_new_business(here: BodyThatDay, question: MatterQuestion) -> str:
+    """Others can see an overdue task, and a title would also hint at a confidential matter that it resembles."""
+    _, earlier = find_matter(here.tx, question.earlier)
+    later = find_occasion(here.tx, question.later)
+    form = question.form or {}
+    if form.get("confidential") or any(occasion.confidential is not None for occasion in (earlier, later) if occasion):
+        return WITHHELD
+    return later.title if later else str(form.get("title", ""))
 
 
 def _list_address_checks(here: BodyThatDay) -> Iterator[Duty]:

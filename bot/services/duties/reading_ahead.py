@@ -73,8 +73,11 @@ def _read_matters(tx: Transaction, bodies: Collection[Body], unsettled: Collecti
     ids = list_occasion_ids(questions)
     tx.together("decisions", ids)
     others = [ident for ident in ids if tx.matter_of_unrestricted(ident) is None]
-    for table in ("decisions", "agendaitems"):
-        tx.together(table, others)
+    tx.together("agendaitems", others)
+    named = [question.later for question in questions if question.later]  # Their titles are in the tasks.
+    tx.together("decisions", [*others, *named])
+    for ident in named:
+        find_occasion(tx, ident)
     matters = [matter for ident in ids if (matter := find_matter(tx, ident)[0])]
     tx.together("matters", [*matters, *(decision.matter for decision in unsettled)])
 

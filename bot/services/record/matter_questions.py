@@ -61,7 +61,27 @@ def raise_question(
     event = "slack:matter:denied" if doubt.denied else "slack:matter:questioned"
     tx.log(body.id, event, {**data, "asked": question.asked}, decision=_get_decision_id(later))
     send_question(tx, body, question, question.asked)
+    for covered in list_covered(tx, question):
+        replaced = {"question": covered.id, "is_replaced": True}
+        notify_about_body(tx, "matter-question", body, covered.asked, covered.id, data=replaced, anew=True)
     return question
+
+
+def list_covered(tx: Transaction, question: MatterQuestion) -> list[MatterQuestion]:
+    """Return the open questions about a motion's agenda item that the question about the motion asks again.
+
+    One request and one answer serve for both. An answer about the item never covers a motion, whose wording may differ.
+    """
+    motion, earlier = tx.decision(question.later), find_occasion(tx, question.earlier)
+    if motion is None or earlier is None or not question.asked:
+        return []
+    items = {item.id for item in tx.matter_items(motion.matter)}
+    return [
+        other
+        for other in tx.open_matter_questions(question.body)
+        if other.later in items and other.asked == question.asked and other.typed_at <= question.typed_at
+        if (about := find_occasion(tx, other.earlier)) is not None and about.matter == earlier.matter
+    ]
 
 
 def list_possible_matters(tx: Transaction, decision: Decision) -> set[str]:
@@ -105,8 +125,7 @@ def list_possible_reviewers(tx: Transaction, body: Body) -> list[str]:
 def send_question(tx: Transaction, body: Body, question: MatterQuestion, person: str, *, outcome: str = "") -> None:
     """Send or refresh a person's message about a question. `outcome` says what became of a chair's action."""
     if person and (data := describe_question(tx, question, person)):
-        data, is_answered = {**data, "outcome": outcome}, question.answered_at is not None
-        notify_about_body(tx, "matter-question", body, person, question.id, data=data, anew=is_answered)
+        notify_about_body(tx, "matter-question", body, person, question.id, data=data | {"outcome": outcome}, anew=True)
 
 
 def withdraw_questions(tx: Transaction, body: Body, motion: Decision) -> None:
@@ -115,6 +134,9 @@ def withdraw_questions(tx: Transaction, body: Body, motion: Decision) -> None:
         if question.asked and question.answered_at is None:
             data = {"question": question.id, "is_withdrawn": True}
             notify_about_body(tx, "matter-question", body, question.asked, question.id, data=data, anew=True)
+            for covered in list_covered(tx, question):
+                if not any(covered in list_covered(tx, other) for other in tx.open_matter_questions(body.id)):
+                    send_question(tx, body, covered, covered.asked)
 
 
 def describe_question(tx: Transaction, question: MatterQuestion, person: str) -> dict[str, object]:
@@ -124,10 +146,12 @@ def describe_question(tx: Transaction, question: MatterQuestion, person: str) ->
         return {}
     form = question.form or {}
     body = tx.body(question.body) if form else None
+    items = filter(None, map(tx.item, dict.fromkeys(other.later for other in list_covered(tx, question))))
     return {
         "question": question.id,
         "earlier": describe_with_number(tx, earlier, person),
         "later": describe_with_number(tx, later, person) if later else {"title": form.get("title", "")},
+        "items": [describe_with_number(tx, item, person) for item in items],
         "text": form.get("text", ""),
         "person": question.typed_by,
         "denied": question.denied,

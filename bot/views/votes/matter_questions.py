@@ -19,15 +19,20 @@ if TYPE_CHECKING:
 TEXT = 2900
 
 
-def render_question(_brief: object, data: Data, words: Words) -> Message:
+def render_question(_brief: object, data: Data, words: Words) -> Message | None:
     """Render the question with its buttons, or its answer. Titles may be confidential, so they come second."""
+    if data.get("is_replaced"):
+        return None
     if data.get("is_withdrawn"):
         lead = words.say("same-matter-withdrawn")
         return message([lead], [rich(paragraph(lead))])
     lead = _describe_answer(data, words) if text_of(data, "by") else _describe_question(data, words)
     text = own_lines(text_of(data, "text"), TEXT)
+    items = data.get("items")
+    names = [_format_occasion(item, words) for item in items] if isinstance(items, list) else []
     titles = rich(
         label_and(words.say("same-matter-label-earlier"), _format_occasion(data["earlier"], words)),
+        *(label_and(words.say("same-matter-label-new"), name) for name in names),
         label_and(words.say("same-matter-label-new"), _format_occasion(data["later"], words), last=True),
         quote(text) if text else None,
     )

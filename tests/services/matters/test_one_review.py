@@ -1,0 +1,89 @@
+"""A reviewer has one request for an agenda item and its motion, and no motion passes on its item's review."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.common.visibility import WITHHELD
+from bot.services.decisions.matter_answers import AnswerMatterQuestion, answer_matter_question
+from tests.services import meeting_world as m
+from tests.services.corrections.correcting import LEAD, draft, get_count
+from tests.services.corrections.test_slip_joins import start
+from tests.services.corrections.test_slips import never_put
+from tests.services.duties.owing import owed
+from tests.services.inbox import Inbox
+from tests.services.secrecy.months import accepted
+from tests.services.world import SECRETARY
+from tests.services.write_up_world import record_hands
+
+ITEM, MOTION = "Equipment", "That we borrow a scanner"
+REPLACED = "This request has been replaced by a later message."
+
+
+async def add_item(world):
+    """Return an item in which someone is ruled out, and a new one that the secretary says is a different matter."""
+    meeting, first, _ = await start(world)
+    added = accepted(await m.add(world, meeting, SECRETARY, ITEM, same_matter={first.matter: "different"}))
+    return first, added.item
+
+
+async def enter(world, first, item, title=MOTION):
+    form = {"title": title, "text": f"{title}.", "same_matter": {first.matter: "different"}}
+    motion = accepted(await m.put(world, first.meeting, SECRETARY, item, **form)).decision
+    await record_hands(world, motion)
+    return motion
+
+
+async def map_tasks(world):
+    return {task.title: task.subject for task in (await owed(world)).values() if task.name == "same-matter"}
+
+
+async def review(world, question, *, same=False):
+    accepted(await world.do(answer_matter_question, AnswerMatterQuestion, LEAD, question=question, same=same))
+
+
+@pytest.mark.parametrize("same", [False, True])
+async def test_the_review_of_a_motion_includes_that_of_its_item(either, same):
+    first, item = await add_item(either)
+    inbox = Inbox(either, "matter-question")
+    await inbox.deliver()
+    motion = await enter(either, first, item)
+    earlier, request = await inbox.texts(LEAD)
+    assert earlier == REPLACED
+    assert all(title in request for title in (first.title, ITEM, MOTION))
+    tasks, count = await map_tasks(either), await get_count(either, motion)
+    assert list(tasks) == [MOTION]
+    await review(either, tasks[MOTION], same=same)
+    assert not await either.look(lambda tx: tx.open_matter_questions(either.body))
+    assert await either.look(lambda tx: tx.item(item).matter == first.matter) is same
+    assert await get_count(either, motion) == count
+
+
+async def test_no_answer_covers_a_motion_that_it_did_not_show(world):
+    first, item = await add_item(world)
+    question = (await map_tasks(world))[ITEM]
+    await enter(world, first, item)
+    await enter(world, first, item, "That we hire a van")
+    await review(world, question)
+    await review(world, (await map_tasks(world))["That we hire a van"])
+    assert list(await map_tasks(world)) == [MOTION]
+
+
+async def test_the_item_is_asked_about_again_if_its_motion_is_removed(world):
+    first, item = await add_item(world)
+    inbox = Inbox(world, "matter-question")
+    motion = await enter(world, first, item)
+    assert len(await inbox.texts(LEAD)) == 1
+    assert (await draft(world, first.meeting, never_put(motion))).is_saved
+    assert list(await map_tasks(world)) == [ITEM]
+    assert await inbox.actions(LEAD) == ["matter.same", "matter.different"]
+
+
+@pytest.mark.parametrize("is_earlier", [False, True])
+async def test_the_task_names_nothing_if_either_matter_is_confidential(world, is_earlier):
+    first, item = await add_item(world)
+    accepted(
+        await world.do(keep_confidential, KeepConfidential, LEAD, item=first.id if is_earlier else item, reason="Pay")
+    )
+    assert list(await map_tasks(world)) == [WITHHELD]
