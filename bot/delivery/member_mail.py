@@ -75,7 +75,7 @@ TROUBLES = {
 }
 """The alert for each cause of failure. Any other is reported as a delay."""
 EARLY_PAUSE = timedelta(minutes=5)
-"""How often to check whether a meeting has announced the news that an email gives."""
+"""How often to check whether a result that is early can be emailed."""
 EMAILED_AFTER_CHANGE = views.ASKED_AGAIN | {"result-notice"}
 """The only kinds for which a redraw can be news: a request that is needed again, and a result that has changed."""
 
@@ -89,6 +89,16 @@ def _is_still_asking(message: OutboxMessage) -> bool:
     """Return whether this is a redraw of a request that was open when last rendered. New wording is not news."""
     was_open = not message.sent_channel.endswith(f":{_hash('')}")
     return bool(message.redraw) and message.kind in views.ASKED_AGAIN and was_open
+
+
+def _follow_corrections(message: OutboxMessage, envelope: Envelope) -> OutboxMessage:
+    """Count a later email of a correction as this result's last email, because it gave the result as it then stood."""
+    for correction in envelope.corrections:
+        news = correction.sent_channel.rpartition(":")[2]
+        gave_result = correction.sent_channel.startswith(EMAILED) and news != _hash("")
+        if gave_result and float(correction.sent_ts) > float(message.sent_ts or 0):
+            message = replace(message, sent_channel=f"{EMAILED}{message.id}:{news}", sent_ts=correction.sent_ts)
+    return message
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -144,6 +154,7 @@ class MemberMail:
     async def _draft(self, message: OutboxMessage, envelope: Envelope, language: str) -> Draft | None:
         """Write the text. If there is no news, mark the message as sent and return None."""
         about, _ = await load_message_data(self.store, message, language=language)
+        message = _follow_corrections(message, envelope)
         is_first, kind = is_first_send(message), message.kind
         if isinstance(about, DigestBrief) and about.overtaken and is_first:
             if about.lines:
@@ -154,7 +165,7 @@ class MemberMail:
         data = {name: value for name, value in message.data.items() if name != AFTER_ERASURE}
         news = views.describe_news(kind, about, data)
         location = f"{EMAILED}{message.id}:{_hash(news)}"
-        if news and _is_still_asking(message):
+        if (news and _is_still_asking(message)) or (kind == "result-corrected" and not is_first):
             location = message.sent_channel
         # An erasure's flag stays on the row, and a result must still be followed to its end.
         is_erasure = AFTER_ERASURE in message.data and (kind != "result-notice" or EMAILED not in message.sent_channel)

@@ -123,7 +123,7 @@ class Email:
 
 def describe_news(kind: str, about: Subject, data: Data) -> str:
     """Return what an update must change before it is emailed, or "" if this update is never emailed."""
-    if kind == "result-notice" and isinstance(about, DecisionBrief) and about.outcome is not None:
+    if isinstance(about, DecisionBrief) and about.outcome is not None and _gives_result(kind, about, data):
         return _summarise_result(about, about.outcome)
     if kind == "person-alert":
         return Trouble.RESUMED.value if data.get("trouble") == Trouble.RESUMED else ""
@@ -135,6 +135,13 @@ def describe_news(kind: str, about: Subject, data: Data) -> str:
     is_over |= kind == "casting-request" and isinstance(about, DecisionBrief) and about.casting_voter is None
     is_asking = not is_over and any(block["type"] == "actions" for block in message.blocks)
     return re.split(r": |\n", message.text)[0] if is_asking else ""
+
+
+def _gives_result(kind: str, brief: DecisionBrief, data: Data) -> bool:
+    """The notice of a hold that has already ended says only that."""
+    if kind == "result-corrected":
+        return data.get("stage") != "held" or brief.hold is not None
+    return kind == "result-notice"
 
 
 def list_told_already(kind: str, about: Subject) -> list[str]:

@@ -19,7 +19,7 @@ from storage.store import Store
 from storage.transaction import Transaction
 from tests.faults.slack_requests import rows
 from tests.simulation.status_words import Standing
-from tests.simulation.surfaces import Statement, Surfaces, read_email, read_message, read_summary
+from tests.simulation.surfaces import Statement, Surfaces, read_correction_email, read_email, read_message, read_summary
 from tests.stories.workspace import text_of
 from tests.views.reading import read
 
@@ -29,6 +29,7 @@ _OTHER_WORDS = {
 }
 """By the start of a card's headline, the words that people must not be given instead."""
 _AWAITS_ROUTINE_STEP = re.compile(r"(?s)Carried, not yet final.*(until this is signed|ratif)")
+RESULT_EMAILS = ("result-notice", "urgent-decided", "result-corrected")
 _AWAITS_SIGNATURE = re.compile(r"to sign by|can still sign|can sign or veto")
 _DISPUTED_AND_PUT_AGAIN = re.compile(r"(?s)\W*Result disputed.*This decision has been replaced by")
 _COUNTED = {
@@ -116,11 +117,20 @@ class AgreementCheck:
             elif blocks and row["kind"] == "meeting-over":
                 if (number := surfaces.find_item(decision, row["data"]["meeting"])) is not None:
                     yield from read_summary("a sent summary", read(blocks), decision, number)
-            elif row["decision"] == decision.id and row["kind"] in ("result-notice", "urgent-decided"):
-                letters = [letter for letter in self.letters if row["id"] in letter["Message-ID"]]
-                if letters:
-                    emails[row["to"]] = letters[-1]
-        yield from (read_email("the last email", text_of(letter)) for letter in emails.values())
+            elif row["decision"] == decision.id and row["kind"] in RESULT_EMAILS:
+                emails.setdefault(row["to"], []).append(row)
+        for messages in emails.values():
+            if any(row["kind"] != "result-corrected" for row in messages):
+                yield from self._read_last_email(messages)
+
+    def _read_last_email(self, messages: Sequence[Mapping[str, Any]]) -> Iterator[Statement]:
+        """A correction's email stands in for the result's, unless it says only that a hold has ended."""
+        for letter in reversed(self.letters):
+            kind = next((row["kind"] for row in messages if row["id"] in letter["Message-ID"]), None)
+            if kind and "has been settled" not in letter["Subject"]:
+                reader = read_correction_email if kind == "result-corrected" else read_email
+                yield reader("the last email", text_of(letter))
+                return
 
 
 def _compare(card: Statement, card_text: str, other: Statement) -> Iterator[str]:

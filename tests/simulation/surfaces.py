@@ -257,6 +257,13 @@ def read_email(surface: str, text: str) -> Statement:
     return quote(surface, f"{headline[0]}. {_pick_instruction(text.splitlines())}")
 
 
+def read_correction_email(surface: str, text: str) -> Statement:
+    """Its headline names the correction, so the status is the first line after it that gives one."""
+    lines = text.strip().splitlines()[1:]
+    status = next((line for line in lines if read_status(line).standing is not None), "")
+    return quote(surface, f"{status} {_pick_instruction(lines)}")
+
+
 def _pick_instruction(lines: Iterable[str]) -> str:
     return next((line for line in lines if read_instruction(line) is not None), "")
 

@@ -203,6 +203,13 @@ def refresh_result(tx: Transaction, decision: Decision, *, is_announced: bool = 
         _post_to_channel(tx, "result", decision, decision.id, share=True)
 
 
+def update_result(tx: Transaction, decision: Decision) -> None:
+    """Redraw and email a changed result that the caller announces in the channel, even if it is confidential."""
+    tx.changed(decision=decision.id)
+    if find_held_batch(tx, decision) is None:
+        _send_result_outside(tx, decision)
+
+
 def _post_to_channel(
     tx: Transaction,
     kind: str,

@@ -8,7 +8,8 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding, Refusal, Waiting
 from bot.services.agenda.coming import update_agendas
 from bot.services.alternates.at_meetings import only_to_attend, put_out
-from bot.services.common.messages import refresh_result
+from bot.services.common.messages import refresh_result, update_result
+from bot.services.common.outside_copies import list_outside, select_outside
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Role
@@ -32,12 +33,14 @@ from bot.services.record.awaited_rulings import ask_to_rule
 from bot.services.record.confirmation_requests import request_confirmations
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.rules_input import load_facts
+from bot.services.record.status_facts import read_status
 from bot.services.record.ties import is_tied_as_recorded
 from storage.facts import Act, DecisionState, PresenceState
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.services.people.meeting_facts import MeetingFacts
+    from bot.services.record.decision_status import DecisionStatus
     from storage.facts import Decision
     from storage.facts.around_meetings import Sending
     from storage.transaction import Transaction
@@ -77,6 +80,8 @@ def answer_sending(tx: Transaction, command: AnswerSending) -> SendingAnswered |
     if finding is not None:
         return refuse_at(tx, "alternate-confirmation", finding, meeting)
 
+    motions = filter(None, (tx.decision(tabled.decision) for tabled in tx.tabled_at(meeting.meeting.id)))
+    before = {motion.id: read_status(tx, motion) for motion in motions}
     at = after_votes(tx, meeting.meeting.id, tx.now())
     attends = command.sent and command.attends and not sending.stand_in
     answer = replace(sending, id=tx.new_id(), said_by=command.act.person, sent=command.sent, attends=attends, at=at)
@@ -90,7 +95,7 @@ def answer_sending(tx: Transaction, command: AnswerSending) -> SendingAnswered |
         only_to_attend(tx, meeting, answer.seat, answer.person)
     decided = _lock_closed_votes(tx, meeting)
     recipients = {decision.ref: _list_told_of_result(tx, decision) for decision in decided}
-    settled = [decision.ref for decision in decided if _settle_result(tx, decision)]
+    settled = [decision.ref for decision in decided if _settle_result(tx, decision, before[decision.id])]
     update_agendas(tx, meeting.body.id)
     if answer.sent:
         _prompt_ratifications(tx, meeting)
@@ -136,20 +141,28 @@ def _lock_closed_votes(tx: Transaction, meeting: MeetingFacts) -> list[Decision]
 
 
 def _list_told_of_result(tx: Transaction, decision: Decision) -> frozenset[str]:
-    """Return who has a direct message that gives a decision's result."""
+    """Return who has a direct message that gives a result, except those who are emailed when it changes."""
     if decision.outcome is None:
         return frozenset()
-    return frozenset(find_result_recipients(tx, load_facts(tx, decision), decision.outcome))
+    told = find_result_recipients(tx, load_facts(tx, decision), decision.outcome)
+    emailed = select_outside(tx, (message.to for message in tx.status_messages(decision.id, "result-notice")))
+    return frozenset(told).difference(emailed, list_outside(tx, decision.body))
 
 
-def _settle_result(tx: Transaction, decision: Decision) -> bool:
+def _settle_result(tx: Transaction, decision: Decision, was: DecisionStatus) -> bool:
     """Refresh a result's messages, and return whether the latest answer was the last one that it waited for."""
     facts = load_facts(tx, decision)
     before, outcome = outcome_now(tx, replace(facts, sendings=facts.sendings[:-1])), outcome_now(tx, facts)
     if before is None or outcome is None:
         return False
-    refresh_result(tx, decision)
-    redraw_earlier(tx, decision)
+    if Waiting.MEMBER in before.waiting_for - outcome.waiting_for:
+        update_result(tx, decision)  # The announcement of the answer gives it.
+        redraw_earlier(tx, decision)
+    elif read_status(tx, decision) != was:
+        refresh_result(tx, decision)
+        redraw_earlier(tx, decision)
+    else:
+        tx.changed(decision=decision.id)
     ask_signatories(tx, facts)  # an alternate who was not sent took no part, so may sign
     if Waiting.MEMBER not in before.waiting_for:
         return False

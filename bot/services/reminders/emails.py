@@ -96,7 +96,9 @@ class Envelope:
     is_in_welcome: bool = False
     """Whether this is an introduction to a committee that the welcome email has given."""
     is_early: bool = False
-    """Whether this reports a replacement or rescission that its recorder may still remove as a slip."""
+    """Whether this result waits for a correction's email, or for a replacement that may still be removed as a slip."""
+    corrections: tuple[OutboxMessage, ...] = ()
+    """For a result, the reader's notices of corrections to it."""
 
 
 def read_envelope(tx: Transaction, query: EmailQuery) -> Envelope | None:
@@ -111,6 +113,9 @@ def read_envelope(tx: Transaction, query: EmailQuery) -> Envelope | None:
     officers = tx.people(sorted(secretaries - {message.to} or chairs - {message.to}))
     replies = tx.contacts(body.id, REPLIES) if body else ()
     bodies = [message.body] if message.body else [other.id for other in tx.bodies()]
+    is_result = message.kind == "result-notice"
+    others = tx.messages_to(message.to, message.body, message.decision) if is_result else ()
+    corrections = tuple(other for other in others if other.kind == "result-corrected")
     return Envelope(
         address=address,
         body=body,
@@ -124,8 +129,14 @@ def read_envelope(tx: Transaction, query: EmailQuery) -> Envelope | None:
         both_languages=gets_both_languages(tx, address, concerned),
         is_unasked=message.kind == "withdrawn" and not _has_heard_of_vote(tx, message),
         is_in_welcome=message.kind == INTRODUCTION and _has_introduced(tx, message.to, message.body),
-        is_early=message.kind == "result-notice" and _has_held_replacement(tx, message),
+        is_early=is_result and (_has_held_replacement(tx, message) or any(_is_waiting(tx, row) for row in corrections)),
+        corrections=corrections,
     )
+
+
+def _is_waiting(tx: Transaction, message: OutboxMessage) -> bool:
+    queued = tx.summarise_messages(message.body, [message.to], [message.kind])
+    return any(other.key == message.key and other.is_waiting for other in queued)
 
 
 def _has_held_replacement(tx: Transaction, message: OutboxMessage) -> bool:

@@ -1,0 +1,96 @@
+"""After a meeting, a result is posted and emailed once for each change, and never if it is unchanged."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.delivery import mail_rate_limit, outbox
+from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.common.messages import refresh_result
+from bot.services.corrections.notices import tell_result
+from storage.facts.record_corrections import Hold
+from tests.outside.post_room import NIA, open_post_room, text_of
+from tests.services.alternates.test_acting_here import acts
+from tests.services.alternates.test_alternate_confirmations import answers, voted
+from tests.services.corrections.correcting import confirm, correct, hold_meeting, never_there
+from tests.services.meeting_world import LEAD, SEVEN, gathered, matters
+from tests.services.meetings.proxy_world import write
+from tests.services.secrecy.months import accepted
+from tests.services.world import CHANNEL, COLLEAGUE, SECRETARY
+from tests.services.write_up_world import enter_motion, finish_meeting
+from tests.simulation.status_words import Standing
+from tests.simulation.surfaces import read_correction_email
+
+
+@pytest.fixture
+async def room(tmp_path, monkeypatch):
+    monkeypatch.setattr(outbox, "CHANNEL_PACE_SECONDS", 0)
+    monkeypatch.setattr(mail_rate_limit, "WINDOW_SECONDS", 0)
+    async with open_post_room(tmp_path) as room:
+        await room.move_outside(NIA)
+        yield room
+
+
+async def read_news(room):
+    """Return the new posts in the channel and the new emails, including any email that waits for another."""
+    posted = len(room.slack.posted)
+    emails = [*await room.deliver(minutes=1), *await room.deliver(minutes=6)]
+    posts = [text for to, text in room.slack.posted[posted:] if to == CHANNEL]
+    return posts, [text_of(email) for email in emails if "minutes" not in email["Subject"]]
+
+
+@pytest.mark.parametrize("is_confidential", [False, True])
+@pytest.mark.parametrize("sent", [True, False])
+async def test_an_answer_about_a_deputy_gives_only_the_result_that_it_changes(room, sent, is_confidential):
+    world = room.world
+    meeting = await gathered(world, SEVEN[:6])
+    await acts(world, meeting, "medicines")
+    items = await matters(world, meeting)
+    for item in items if is_confidential else ():
+        accepted(await world.do(keep_confidential, KeepConfidential, LEAD, item=item.id, reason="Staffing"))
+    await enter_motion(world, meeting, by=LEAD)
+    close = await enter_motion(world, meeting, 1, against=("gp",), by=LEAD)
+    await finish_meeting(world, meeting)
+    await read_news(room)
+    accepted(await answers(world, "medicines", sent=sent))
+    [post], [email] = await read_news(room)
+    brief = await world.brief(close)
+    result = "Carried" if sent else "Not carried"
+    assert f"({brief.ref}): {result}" in post
+    assert (brief.ref if is_confidential else result) in email
+    assert (items[1].title.lower() in (post + email).lower()) is not is_confidential
+
+
+@pytest.mark.parametrize("person", [SECRETARY, COLLEAGUE])
+async def test_someone_who_is_emailed_the_result_is_not_also_emailed_the_answer(room, person):
+    await room.move_outside(person)
+    await voted(room.world)
+    await read_news(room)
+    accepted(await answers(room.world, "medicines"))
+    [subject] = [email["Subject"] for email in await room.deliver(minutes=1) if person in email["To"].upper()]
+    assert subject.startswith("Carried")
+
+
+@pytest.mark.parametrize("is_signed", [True, False])
+async def test_a_corrected_result_is_emailed_once(room, is_signed):
+    meeting, _ = await hold_meeting(room.world, is_signed=is_signed)
+    await read_news(room)
+    assert await correct(room.world, meeting, never_there("medicines"))
+    await read_news(room)
+    accepted(await confirm(room.world, meeting))
+    _, [email] = await read_news(room)
+    assert email.startswith("Decision corrected")
+    assert read_correction_email("", email).reading == (Standing.ENDED, False)
+
+
+async def test_a_result_that_is_queued_before_its_correction_waits_and_later_changes_are_still_emailed(room):
+    _, motion = await hold_meeting(room.world, is_signed=False)
+    await read_news(room)
+    await write(room.world, lambda tx: refresh_result(tx, tx.decision(motion)))
+    await write(room.world, lambda tx: tell_result(tx, tx.decision(motion), "corrected"))
+    _, [email] = await read_news(room)
+    assert email.startswith("Decision corrected")
+    for hold, headline in ((Hold.CORRECTION, "To be confirmed"), (None, "Carried")):
+        await write(room.world, lambda tx, hold=hold: tx.update_decision(motion, hold=hold))
+        _, [email] = await read_news(room)
+        assert email.startswith(headline)
