@@ -154,3 +154,12 @@ async def test_agreeing_a_late_item_does_not_repeat_an_unanswered_request(room, 
     await room.deliver()
     offered = list_with(room, DEVELOPMENT_MANAGER, "agenda.agree")
     assert (len(offered) - before, offered[-1]) == (has_agreed_earlier, True)
+
+
+async def test_a_late_item_does_not_stop_a_new_agenda_being_sent_for_agreement(room, monkeypatch):
+    monkeypatch.setattr("bot.services.agenda.agenda.is_late", lambda *_: True)
+    meeting = await called(room.world)
+    assert (await add(room.world, meeting)).late
+    await send(room.world, meeting)
+    await room.deliver()
+    assert list_with(room, LEAD, "Agree the agenda")[-1]

@@ -82,7 +82,7 @@ def is_with_others(tx: Transaction, query: MeetingQuery) -> bool:
     meeting = load_meeting(tx, query.meeting, lock=False)
     if meeting is None or _can_agree(tx, meeting, agenda_waits_for(tx, meeting), query.act.person):
         return False
-    if any(has_late_request(tx, meeting, person) for person in setters(meeting)):
+    if any(_is_already_asked(tx, meeting, person) for person in setters(meeting)):
         return True
     changed_at = find_last_change(tx, meeting)
     moments = {
@@ -95,6 +95,11 @@ def is_with_others(tx: Transaction, query: MeetingQuery) -> bool:
         if changed_at is None or moment >= changed_at
         for person in setters(meeting)
     )
+
+
+def _is_already_asked(tx: Transaction, meeting: MeetingFacts, person: str) -> bool:
+    """Until an agenda is first agreed, a request about a late item does not say that the rest is ready."""
+    return meeting.sitting.agenda_agreed_at is not None and has_late_request(tx, meeting, person)
 
 
 def _send_update(tx: Transaction, meeting: MeetingFacts) -> AgendaSent | Refusal:
@@ -111,6 +116,6 @@ def _ask_for_agreement(tx: Transaction, meeting: MeetingFacts, missing: tuple[st
     changed_at = max(map(get_change_time, tx.items(meeting.meeting.id)))
     for person in setters(meeting):
         is_awaited = not missing or not set(missing).isdisjoint(meeting.rights_of(person))
-        if is_awaited and not has_late_request(tx, meeting, person):
+        if is_awaited and not _is_already_asked(tx, meeting, person):
             tell_at(tx, "agenda-asked", meeting, person, f"{meeting.meeting.id}:{changed_at.isoformat()}")
     tx.log(meeting.body.id, "slack:agenda:agreement-asked", {"meeting": meeting.meeting.id})
