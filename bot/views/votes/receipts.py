@@ -28,7 +28,6 @@ from bot.views.decisions.readers import (
 from bot.views.decisions.titles import by_names
 from bot.views.decisions.vote_blocks import render_notice, render_title, summarise
 from bot.views.decisions.wording import running
-from bot.views.duties.buttons import OPEN_TASK
 from bot.views.votes.recorded_votes import recorded_receipt
 
 if TYPE_CHECKING:
@@ -109,7 +108,7 @@ def _render_next_proxy(brief: DecisionBrief, words: Words, *, is_temporary: bool
     change = buttons.change(brief, words) if is_vote_changeable(brief) else None
     others = menu(change, *offer_comment(brief, words), buttons.needed(brief, words))
     if is_temporary:
-        opening = button(OPEN_TASK, words.say("button-cast-proxy"), f"{brief.body.id}:vote-proxy:{brief.id}:{proxy}")
+        opening = button("task.open", words.say("button-cast-proxy"), f"{brief.body.id}:vote-proxy:{brief.id}:{proxy}")
         return [section(strong(words.say("receipt-proxy-held", member=member))), actions("receipt", opening, others)]
     return [
         section(prompt),
