@@ -4,13 +4,20 @@ from __future__ import annotations
 
 import pytest
 
+from bot.delivery import outbox
+from bot.rules.facts.record import Choice
 from bot.services.bodies.paper_erasure import ErasePaper, erase_paper
 from bot.services.record.changed_papers import list_changed_papers
+from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
+from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from tests.databases import new_database
 from tests.operating.restoring import Database
 from tests.operating.test_restore_changes import open_world, read_notices
+from tests.outside.post_room import PostRoom
+from tests.outside.test_repeated_requests import list_with, queue_reminder
 from tests.services.conflicts.test_received_interests import NATURE, record
 from tests.services.decisions.test_vote_papers import DENTIST, GP, LEAD, QUOTE, list_papers
+from tests.services.minutes.smtp_server import open_post_box
 from tests.services.secrecy.months import accepted
 from tests.services.world import SECRETARY, World
 
@@ -41,3 +48,35 @@ async def test_an_erased_paper_is_still_a_change_and_a_lost_interest_is_reported
     finally:
         await restored.store.stop()
     assert [(change.by, change.voted, change.title) for change in changes] == [(LEAD, 2, "")]
+
+
+@pytest.mark.parametrize("is_reminded", [False, True])
+async def test_no_request_still_confirms_a_lost_proxy_vote(tmp_path, monkeypatch, is_reminded):
+    monkeypatch.setattr(outbox, "CHANNEL_PACE_SECONDS", 0)
+    database = Database(new_database("sqlite", tmp_path), tmp_path)
+    async with open_post_box() as box:
+        async with open_world(database) as world:
+            room = PostRoom(world, box)
+            room.restart()
+            world.body = (await world.adopt()).body
+            decision = await world.opened(confidential="Staffing")
+            facts = {"decision": decision, "holder_person": GP, "instruction": None}
+            proxy = accepted(await world.do(give_proxy, GiveProxy, DENTIST, **facts)).proxy
+            accepted(await world.do(answer_proxy, AnswerProxy, GP, proxy=proxy, accept=True))
+            await room.deliver()
+            await database.back_up()
+            if is_reminded:
+                await queue_reminder(room, decision)
+                await room.deliver()
+            code = accepted(await world.do(cast_for_proxy, CastForProxy, GP, proxy=proxy, choice=Choice.FOR)).vote
+            await room.deliver()
+            assert sum(list_with(room, GP, code)) == 1
+
+        await database.restore()
+
+        async with open_world(database) as room.world:
+            room.world.now = max(row["ready_at"] for row in database.rows("outbox", "ready_at"))
+            room.restart()
+            await room.deliver()
+    assert not any(list_with(room, GP, code))
+    assert any(list_with(room, GP, "Check your votes"))

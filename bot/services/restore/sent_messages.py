@@ -11,6 +11,7 @@ from bot.services.bodies.channels import ALERTS
 from bot.services.common.files import FILE
 from bot.services.minutes.copies import LETTER
 from storage.facts import Act
+from storage.queries.repeated_requests import PROXY_REQUESTS
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -59,6 +60,7 @@ def compare_messages(
     }
     owners = {_get_place(row): row for row in (known | changed).values() if row["sent_ts"]}
     outdated = _find_outdated_notices(act.team, histories, replaced)
+    proxy_voters = _find_lost_proxy_voters(act.team, restored, replaced)
     lost = []
     for row in (row for row in later if row["key"] not in known and row["sent_ts"]):
         if (owner := owners.get(_get_place(row))) is not None:
@@ -67,6 +69,8 @@ def compare_messages(
             lost.append({**row, "data": {"what": "notice"}})
         elif row["kind"] == LOST_MESSAGE:
             lost += replaced.rows("outbox", *_COLUMNS, "data", team=act.team, key=row["key"])
+        elif row["kind"] in PROXY_REQUESTS and (row["decision"], row["to"]) in proxy_voters:
+            lost.append({**row, "data": {**name_decision(decisions[row["decision"]]), "what": "vote"}})
         elif row["kind"] not in _NOT_EDITABLE | _STILL_TRUE and not (
             row["reminder"] and row["decision"] in kept_decisions
         ):
@@ -74,6 +78,13 @@ def compare_messages(
             is_gone = bool(row["decision"]) and row["decision"] not in kept_decisions
             lost.append({**row, "data": {**subject, "what": _classify(row["kind"], is_gone=is_gone)}})
     return CorrectMessages(act=act, changed=tuple(changed.values()), lost=tuple(lost))
+
+
+def _find_lost_proxy_voters(team: str, restored: Snapshot, replaced: Snapshot) -> set[tuple[str, str]]:
+    """Return the decision and holder of each lost proxy vote. Its request, even a reminder, had become its receipt."""
+    kept = {row["id"] for row in restored.rows("proxyvotes", "id", team=team)}
+    votes = replaced.rows("proxyvotes", "id", "decision", "cast_by", team=team)
+    return {(row["decision"], row["cast_by"]) for row in votes if row["id"] not in kept}
 
 
 def _find_outdated_notices(team: str, histories: Mapping[str, History], replaced: Snapshot) -> set[str]:
