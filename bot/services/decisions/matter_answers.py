@@ -14,7 +14,7 @@ from bot.services.decisions.matter_interests import join_matters
 from bot.services.decisions.opening import Ready, open_ready, ready_to_open
 from bot.services.decisions.proposal import as_typed
 from bot.services.record.matter_links import DIFFERENT
-from bot.services.record.matter_questions import list_covered, list_reviewers, send_question
+from bot.services.record.matter_questions import list_covered, list_reviewers, restore_item_questions, send_question
 from bot.services.record.similar_matters import find_occasion
 from storage.facts import Act, Decision
 from storage.queries.inbox import service_result
@@ -61,6 +61,7 @@ def answer_matter_question(tx: Transaction, command: AnswerMatterQuestion) -> Ma
     for answered in (question, *covered):
         tx.update_matter_question(answered.id, same=question.same, answered_by=person, answered_at=question.answered_at)
         tx.log(body.id, "slack:matter:answered", {"question": answered.id, "same": question.same})
+    restore_item_questions(tx, body, question)
     outcome = ""
     if question.form is not None:
         outcome = "refused" if question.same else _take_action(tx, body, question, earlier.matter)

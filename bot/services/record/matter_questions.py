@@ -134,9 +134,14 @@ def withdraw_questions(tx: Transaction, body: Body, motion: Decision) -> None:
         if question.asked and question.answered_at is None:
             data = {"question": question.id, "is_withdrawn": True}
             notify_about_body(tx, "matter-question", body, question.asked, question.id, data=data, anew=True)
-            for covered in list_covered(tx, question):
-                if not any(covered in list_covered(tx, other) for other in tx.open_matter_questions(body.id)):
-                    send_question(tx, body, covered, covered.asked)
+            restore_item_questions(tx, body, question)
+
+
+def restore_item_questions(tx: Transaction, body: Body, ended: MatterQuestion) -> None:
+    """Bring back the requests that a motion's question replaced, if it has ended without answering them."""
+    for covered in list_covered(tx, ended):
+        if not any(covered in list_covered(tx, other) for other in tx.open_matter_questions(body.id)):
+            send_question(tx, body, covered, covered.asked)
 
 
 def describe_question(tx: Transaction, question: MatterQuestion, person: str) -> dict[str, object]:

@@ -7,14 +7,16 @@ import pytest
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.common.visibility import WITHHELD
 from bot.services.decisions.matter_answers import AnswerMatterQuestion, answer_matter_question
+from bot.services.people.on_decision import SECRETARIAT
 from tests.services import meeting_world as m
 from tests.services.corrections.correcting import LEAD, draft, get_count
 from tests.services.corrections.test_slip_joins import start
 from tests.services.corrections.test_slips import never_put
 from tests.services.duties.owing import owed
 from tests.services.inbox import Inbox
+from tests.services.meetings.proxy_world import write
 from tests.services.secrecy.months import accepted
-from tests.services.world import SECRETARY
+from tests.services.world import COLLEAGUE, SECRETARY
 from tests.services.write_up_world import record_hands
 
 ITEM, MOTION = "Equipment", "That we borrow a scanner"
@@ -87,3 +89,16 @@ async def test_the_task_names_nothing_if_either_matter_is_confidential(world, is
         await world.do(keep_confidential, KeepConfidential, LEAD, item=first.id if is_earlier else item, reason="Pay")
     )
     assert list(await map_tasks(world)) == [WITHHELD]
+
+
+async def test_no_one_reviews_their_own_answer_about_an_item_by_reviewing_its_motion(world):
+    first, item = await add_item(world)
+    inbox = Inbox(world, "matter-question")
+    await inbox.deliver()
+    await write(world, lambda tx: tx.name_officer(world.body, SECRETARIAT, COLLEAGUE))
+    form = {"title": MOTION, "text": f"{MOTION}.", "same_matter": {first.matter: "different"}}
+    accepted(await m.put(world, first.meeting, COLLEAGUE, item, **form))
+    question = (await map_tasks(world))[MOTION]
+    accepted(await world.do(answer_matter_question, AnswerMatterQuestion, SECRETARY, question=question, same=False))
+    assert list(await map_tasks(world)) == [ITEM]
+    assert ["matter.same" in str(message.blocks) for message in await inbox.messages(LEAD)] == [True, False]
