@@ -233,6 +233,12 @@ class Transaction(
             if message.to == to:
                 outbox.replace_data(self._link, self.team, message.key, {**message.data, **data})
 
+    def amend_message(self, key: str, data: Mapping[str, object]) -> None:
+        """Add to the data of an earlier message, if there is one, and redraw it."""
+        if (message := self.parcel(key)) is not None and message.data:
+            outbox.replace_data(self._link, self.team, key, {**message.data, **data})
+            self.redraw(key=key)
+
     def meeting_messages(self, meeting: str) -> list[outbox.StatusMessage]:
         """Return the queued and sent messages about a meeting."""
         return outbox.list_meeting_messages(self._link, self.team, meeting)

@@ -31,7 +31,7 @@ from bot.services.minutes.copies import LETTER
 from bot.services.reminders.calendar_invitations import EMAILED
 from bot.services.reminders.digests import CarryOver, DigestBrief, carry_over, digest_query
 from bot.services.reminders.emails import TO_OLD_ADDRESS
-from bot.services.reminders.live_requests import is_confirmed_in_request
+from bot.services.reminders.live_requests import find_proxy_request
 from bot.services.reminders.notices import Way, WayQuery, put_off, way_of
 from bot.services.reminders.notification_policy import WEIGHT, Weight
 from bot.services.reminders.own_messages import (
@@ -222,10 +222,28 @@ class Delivery:
             elif (pause := await self.gate.check_pause(parcel.team)) is not None:
                 later = self.clock.now() + timedelta(seconds=pause[0])
                 await self.store.postpone(parcel, later, pause[1], unsent=True)
+            elif await self._confirm_in_request(parcel, audience):
+                await self.store.mark_sent(parcel, "", "")
             elif not await self._suppress(parcel):
                 await self._render_and_send(await self._place_receipt(parcel), until, audience)
         except Exception as error:  # noqa: BLE001  e.g. the database is down; it is retried when the lease expires
             log.warning("parcel left", kind=parcel.kind, parcel=parcel.id, trouble=type(error).__name__)
+
+    async def _confirm_in_request(self, parcel: OutboxMessage, audience: Audience) -> bool:
+        """Show a proxy vote in its request, and return whether that worked. Only an edit reveals a deleted request."""
+        if parcel.kind != "proxy-receipt" or parcel.sent_ts or parcel.data.get("stands") is False:
+            return False
+        act = Act(team=parcel.team, person="", request="", via="delivery")
+        request = await self.store.read(find_proxy_request, RepeatQuery(act=act, message=parcel))
+        if request is None:
+            return False
+        try:
+            if (rendered := await self._render(request, audience)) is None:
+                return False
+            return await self._sender.update(request.sent_channel, request.sent_ts, rendered.message)
+        except Exception as error:  # noqa: BLE001  a second confirmation is better than none
+            log.warning("request not updated", parcel=request.id, trouble=type(error).__name__)
+            return False
 
     async def _place_receipt(self, parcel: OutboxMessage) -> OutboxMessage:
         """Let a receipt replace its request or the last receipt. Here it adds no work to casting the ballot."""
@@ -388,16 +406,13 @@ class Delivery:
 
     async def _suppress(self, parcel: OutboxMessage) -> bool:
         """Mark a message as sent if it repeats a request or its recipient does not want it. Return whether it was."""
-        if await self._repeats_request(parcel):
+        act = Act(team=parcel.team, person="", request="", via="delivery")
+        if is_scheduled_reminder(parcel) and await self.store.read(
+            repeats_request, RepeatQuery(act=act, message=parcel)
+        ):
             await self.store.mark_sent(parcel, "", "")
             return True
         return await self._suppress_by_preference(parcel)
-
-    async def _repeats_request(self, parcel: OutboxMessage) -> bool:
-        query = RepeatQuery(act=Act(team=parcel.team, person="", request="", via="delivery"), message=parcel)
-        if parcel.kind == "proxy-receipt" and not parcel.sent_ts:
-            return await self.store.read(is_confirmed_in_request, query)
-        return is_scheduled_reminder(parcel) and await self.store.read(repeats_request, query)
 
     async def _suppress_by_preference(self, parcel: OutboxMessage) -> bool:
         """Return whether the recipient's notification preferences suppress this message.

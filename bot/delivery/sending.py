@@ -122,11 +122,11 @@ class Sender:
         Raises TooLateError, SlackApiError, a network error, or whatever the SDK raises for a truncated response.
         """
         if parcel.sent_ts:
-            updated = await self._update(parcel.sent_channel, parcel.sent_ts, message)
+            updated = await self.update(parcel.sent_channel, parcel.sent_ts, message)
             if updated or not _may_post_again(parcel):
                 return parcel.sent_channel, parcel.sent_ts
         if parcel.tried_at is not None and (earlier := await self._find_earlier_send(parcel, lease, thread)):
-            await self._update(*earlier, message)  # the earlier attempt's content may be out of date
+            await self.update(*earlier, message)  # the earlier attempt's content may be out of date
             return earlier
         await lease.ensure_held()
         post = partial(
@@ -146,7 +146,7 @@ class Sender:
             response = await post()
         return str(response["channel"]), str(response["ts"])
 
-    async def _update(self, channel: str, ts: str, message: Message) -> bool:
+    async def update(self, channel: str, ts: str, message: Message) -> bool:
         """Update a message. Returns False if it was deleted or can no longer be edited."""
         try:
             await _call_shortening_if_needed(self.client.chat_update, message, channel=channel, ts=ts)

@@ -12,12 +12,12 @@ from storage.facts.record_corrections import Hold
 from tests.outside.post_room import NIA, open_post_room, text_of
 from tests.services.alternates.test_acting_here import acts
 from tests.services.alternates.test_alternate_confirmations import answers, voted
-from tests.services.corrections.correcting import confirm, correct, hold_meeting, never_there
+from tests.services.corrections.correcting import TEN, confirm, correct, hold_meeting, never_there
 from tests.services.meeting_world import LEAD, SEVEN, gathered, matters
 from tests.services.meetings.proxy_world import write
 from tests.services.secrecy.months import accepted
 from tests.services.world import CHANNEL, COLLEAGUE, SECRETARY
-from tests.services.write_up_world import enter_motion, finish_meeting
+from tests.services.write_up_world import SPENDING, enter_motion, finish_meeting
 from tests.simulation.status_words import Standing
 from tests.simulation.surfaces import read_correction_email
 
@@ -94,3 +94,21 @@ async def test_a_result_that_is_queued_before_its_correction_waits_and_later_cha
         await write(room.world, lambda tx, hold=hold: tx.update_decision(motion, hold=hold))
         _, [email] = await read_news(room)
         assert email.startswith(headline)
+
+
+async def test_each_stage_of_a_confidential_correction_is_emailed_once_without_its_title(room):
+    world = room.world
+    meeting = await gathered(world, TEN)
+    item, *_ = await matters(world, meeting)
+    accepted(await world.do(keep_confidential, KeepConfidential, LEAD, item=item.id, reason="Staffing"))
+    motion = await enter_motion(world, meeting, against=("gp",), **SPENDING)
+    await finish_meeting(world, meeting)
+    await read_news(room)
+    assert await correct(world, meeting, never_there("medicines"))
+    _, [held] = await read_news(room)
+    accepted(await confirm(world, meeting))
+    _, [corrected] = await read_news(room)
+    ref = (await world.brief(motion)).ref
+    for email in (held, corrected):
+        assert email.startswith(f"Needs your urgent attention: {ref}")
+        assert item.title.lower() not in email.lower()

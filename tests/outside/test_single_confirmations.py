@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from copy import deepcopy
 from datetime import timedelta
 
 import pytest
@@ -9,18 +10,24 @@ import pytest
 from bot.delivery import outbox
 from bot.rules.facts.record import Choice
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
+from bot.services.alternates.mandates import NameAlternate, name_alternate
 from bot.services.duties.single_task import TaskQuery, find_task
 from bot.services.meetings.absences import ReportAbsence, report_absence
+from bot.services.meetings.attendance import NoteSelf, note_self
 from bot.services.meetings.coming_back import ComeBack, come_back
+from bot.services.meetings.moving import MoveMeeting, move_meeting
 from bot.services.meetings.naming_deputies import NameDeputy, name_deputy
 from bot.services.meetings.officer_cover import RecordAbsence, record_absence
+from bot.services.minutes.actions import FinishAction, ReopenAction, finish_action, reopen_action
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from bot.text import words
 from bot.views.votes.receipts import render_own_vote
+from storage.facts import PresenceState
 from tests.outside.post_room import open_post_room
 from tests.outside.test_repeated_requests import list_with, queue_reminder
 from tests.services.agenda.test_editing import send
+from tests.services.deciding import adopt
 from tests.services.decisions.test_vote_papers import COLLEAGUE
 from tests.services.meeting_world import DEVELOPMENT_MANAGER, LEAD, add, agree, called, gathered, here
 from tests.services.meetings.proxy_world import GP
@@ -29,7 +36,7 @@ from tests.services.minutes.test_action_log import add as add_action
 from tests.services.minutes.test_action_log import change as change_action
 from tests.services.reminded import goes_to, london
 from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SECRETARY
+from tests.services.world import FILL, PEOPLE, SECRETARY, terms_data
 
 
 @pytest.fixture
@@ -52,9 +59,17 @@ async def test_an_action_hands_its_button_to_the_digest_that_lists_it(room):
     await room.deliver()
     live = [shown for shown in room.slack.list_contents(GP) if "action.done" in shown]
     assert [(soon in shown, later in shown) for shown in live] == [(False, True), (True, False)]
+    for service, command, buttons in ((finish_action, FinishAction, 0), (reopen_action, ReopenAction, 1)):
+        accepted(await world.do(service, command, GP, action=soon))
+        await goes_to(world, world.now + timedelta(minutes=10))
+        await room.deliver()
+        assert sum(soon in shown and "action.done" in shown for shown in room.slack.list_contents(GP)) == buttons
+    accepted(await world.do(finish_action, FinishAction, GP, action=later))
+    await room.deliver()
+    assert not any(list_with(room, GP, later))
 
 
-@pytest.mark.parametrize("asked", ["once", "twice", "never", "by email"])
+@pytest.mark.parametrize("asked", ["once", "twice", "never", "deleted", "by email", "before leaving Slack"])
 async def test_a_proxy_vote_is_confirmed_in_its_latest_request_or_else_by_a_receipt(room, asked):
     world = room.world
     if asked == "by email":
@@ -70,10 +85,16 @@ async def test_a_proxy_vote_is_confirmed_in_its_latest_request_or_else_by_a_rece
         await queue_reminder(room, decision)
     await room.deliver()
     requests = list_with(room, GP, "proxyvote.for")
+    if asked == "deleted":
+        room.slack.deleted.add(GP)
+        requests = [False] * len(requests) + [True]
+    if asked == "before leaving Slack":
+        await room.move_outside(GP)
+        room.restart()
     code = accepted(await world.do(cast_for_proxy, CastForProxy, GP, proxy=proxy, choice=Choice.FOR)).vote
     subjects = await room.subjects(minutes=10)
-    if asked == "by email":
-        assert ["Proxy vote recorded" in subject for subject in subjects] == [True]
+    if asked in ("by email", "before leaving Slack"):
+        assert [subject for subject in subjects if "Welcome" not in subject] == ["Proxy vote recorded"]
     else:
         assert list_with(room, GP, "You voted For as") == list_with(room, GP, code) == (requests or [True])
 
@@ -98,7 +119,7 @@ async def accept_cover(world):
 @pytest.mark.parametrize("way", ["deputy", "named", "proxy", "none", "officer"])
 async def test_an_absence_for_a_period_is_confirmed_once_with_all_its_apologies(room, way):
     world, apologies = room.world, "Apologies sent for 3 Dec and 10 Dec."
-    await called(world)
+    meeting = await called(world)
     if way == "named":
         accepted(await world.do(name_deputy, NameDeputy, GP, body=world.body, person=COLLEAGUE))
         await accept_cover(world)
@@ -113,13 +134,73 @@ async def test_an_absence_for_a_period_is_confirmed_once_with_all_its_apologies(
     (shown,) = room.slack.list_contents(GP)[before:]
     assert apologies in shown
     assert "20 Dec" in shown
+    accepted(await world.do(move_meeting, MoveMeeting, LEAD, meeting=meeting, date="2026-12-08", time="10:00"))
+    await room.deliver()
+    apologies = "Apologies sent for 8 Dec and 10 Dec."
+    assert list_with(room, GP, apologies)[before]
     if way == "deputy":
         mandate = await accept_cover(world)
         await room.deliver()
         assert sum(list_with(room, GP, apologies)) == 1
         accepted(await world.do(come_back, ComeBack, GP, mandate=mandate))
         await room.deliver()
-        assert not any(list_with(room, GP, "pologies")[before:])
+        assert list_with(room, GP, "pologies")[before:] == list_with(room, GP, "Meeting rescheduled")[before:]
+
+
+async def go_away(room, **cover):
+    """Report an absence, and return the position of the first message that follows."""
+    await room.deliver()
+    before, period = len(room.slack.list_contents(GP)), {"body": room.world.body, "last": "2026-12-20"}
+    accepted(await room.world.do(report_absence, ReportAbsence, GP, target="period", **period, **cover))
+    await room.deliver()
+    return before
+
+
+async def ask_standing_deputy(world):
+    asked = await world.do(name_alternate, NameAlternate, GP, body=world.body, person=COLLEAGUE, scope="standing")
+    return accepted(asked).mandate
+
+
+@pytest.mark.parametrize("accept", [True, False])
+async def test_an_absence_follows_the_answer_of_a_deputy_who_was_already_asked(room, accept):
+    mandate = await ask_standing_deputy(room.world)
+    position = await go_away(room, cover="deputy", person=COLLEAGUE)
+    assert list_with(room, GP, "Request sent")[position]
+    accepted(await room.world.do(answer_mandate, AnswerMandate, COLLEAGUE, mandate=mandate, accept=accept))
+    await room.deliver()
+    assert list_with(room, GP, "will deputise")[position]
+    assert list_with(room, GP, "No one will deputise")[position] is not accept
+
+
+@pytest.mark.parametrize("is_asked_first", [True, False])
+async def test_an_absence_does_not_deny_a_deputy_who_was_arranged_separately(room, is_asked_first):
+    if not is_asked_first:
+        await go_away(room, cover="none")
+    await ask_standing_deputy(room.world)
+    await accept_cover(room.world)
+    if is_asked_first:
+        await go_away(room, cover="none")
+    await room.deliver()
+    assert not any(list_with(room, GP, "No one will deputise"))
+
+
+async def test_an_absent_member_is_warned_that_their_standing_deputy_will_miss_a_meeting(room):
+    meeting = await called(room.world)
+    await ask_standing_deputy(room.world)
+    await accept_cover(room.world)
+    accepted(await room.world.do(note_self, NoteSelf, COLLEAGUE, meeting=meeting, state=PresenceState.APOLOGIES))
+    await go_away(room, cover="deputy", person=COLLEAGUE)
+    assert sum(list_with(room, GP, "has sent apologies")) == 1
+
+
+@pytest.mark.parametrize(("cover", "warnings"), [("none", 1), ("deputy", 0)])
+async def test_an_absent_member_without_cover_is_given_the_deadline_for_naming_a_deputy(room, cover, warnings):
+    terms = deepcopy(terms_data())
+    terms["alternates"]["hours_before"] = 24
+    await adopt(room.world, terms, seats=PEOPLE, fill=FILL, meetings=())
+    await called(room.world)
+    position = await go_away(room, cover=cover, person=COLLEAGUE)
+    assert sum(list_with(room, GP, "Name any deputy by Wed 2 Dec")[position:]) == warnings
 
 
 @pytest.mark.parametrize(("cover", "warnings"), [("none", 2), ("deputy", 0)])
@@ -154,6 +235,22 @@ async def test_agreeing_a_late_item_does_not_repeat_an_unanswered_request(room, 
     await room.deliver()
     offered = list_with(room, DEVELOPMENT_MANAGER, "agenda.agree")
     assert (len(offered) - before, offered[-1]) == (has_agreed_earlier, True)
+    accepted(await agree(world, meeting, DEVELOPMENT_MANAGER))
+    await room.deliver()
+    assert not any(list_with(room, DEVELOPMENT_MANAGER, "agenda.agree"))
+
+
+async def test_one_answer_ends_both_requests_about_late_items_while_the_other_officer_has_yet_to_agree(room):
+    world = room.world
+    meeting = await called(world)
+    for person in (LEAD, DEVELOPMENT_MANAGER):
+        await agree(world, meeting, person)
+    for title in ("Parking", "Signs"):
+        await add(world, meeting, title=title)
+        await room.deliver(minutes=1)
+    accepted(await agree(world, meeting, LEAD))
+    await room.deliver()
+    assert not any(list_with(room, LEAD, "agenda.agree"))
 
 
 async def test_a_late_item_does_not_stop_a_new_agenda_being_sent_for_agreement(room, monkeypatch):

@@ -6,6 +6,8 @@ from datetime import date, timedelta
 
 import pytest
 
+from bot.handlers.votes import own_vote
+from bot.views.votes.receipts import render_own_vote
 from tests.stories.deciding.talks import opens
 from tests.stories.test_away import CHAIR, DEPUTY, HOLDER, MEMBER, TASKS, away
 from tests.stories.workspace import CHANNEL, shown
@@ -372,19 +374,19 @@ async def test_the_receipt_for_a_holders_own_vote_offers_the_proxy_until_it_is_c
         await wait_until_gone(away, [HOLDER], [prompt])
 
 
-async def test_the_receipt_shows_both_votes_until_the_member_votes_in_person(away):
+async def test_an_older_receipt_casts_the_proxy_and_shows_both_votes_until_the_member_votes(away, monkeypatch):
     def find_receipt():
         messages = reversed(away.slack.messages(CHANNEL, HOLDER))
         return next((message for message in messages if "You voted For" in shown(message)), None)
 
+    # Earlier versions gave a temporary receipt the buttons of a lasting one.
+    monkeypatch.setattr(own_vote, "render_own_vote", lambda brief, words, **_: render_own_vote(brief, words))
     both = "You voted Against as Siân Maddocks’s proxy."
     await ask(away, "vote", "proxy", instruction="free")
     await answer(away, HOLDER)
     await away.workspace.tap(HOLDER, "vote.for")
     receipt = await away.workspace.until(find_receipt, "the receipt in the channel")
-    await away.slack.press(HOLDER, CHANNEL, receipt["ts"], "task.open")
-    await away.slack.press_view(HOLDER, "proxyvote.against")
-    await away.workspace.tap(HOLDER, "vote.for")
+    await away.slack.press(HOLDER, CHANNEL, receipt["ts"], "proxyvote.against")
     await away.workspace.until(lambda: both in shown(find_receipt()), "both votes")
     assert "Against" not in find_receipt()["text"]
 

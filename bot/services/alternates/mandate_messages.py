@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import are_deputies_voteless, get_deputy_limit
 from bot.rules.terms.by_class import has_secret_ballots
+from bot.services.alternates.absence_messages import follow_cover
 from bot.services.alternates.mandate_spans import is_cut_short, meet, span_of
 from bot.services.common.cover import (
     has_lapsed,
@@ -183,6 +184,7 @@ def refresh_mandate_messages(tx: Transaction, body: Body, mandate: Mandate) -> N
     """Update the member's copy of their request, and the messages about any apologies that it covers."""
     if tx.posted_at(f"cover-requested:{mandate.id}:{mandate.given_by}") is not None:
         tell_mandate(tx, "cover-requested", body, mandate, mandate.given_by, anew=True)
+    follow_cover(tx, body.id, mandate.given_by)
     for meeting in tx.meetings_at_hand(body.id):
         if not lasts(mandate, meeting.held_at, meeting.id):
             continue

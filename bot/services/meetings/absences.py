@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.facts.findings import Refusal
+from bot.services.alternates.absence_messages import describe_deputy
 from bot.services.alternates.absent_holders import warn_of_absence, warn_of_missed_vote
 from bot.services.alternates.mandate_answers import end
 from bot.services.alternates.mandate_messages import get_confirmation_kind, tell_mandate
@@ -180,9 +181,8 @@ def _confirm_period(tx: Transaction, body: Body, absence: Absence, outcome: Abse
     data = {
         **describe_period(absence),
         **describe_missed_meetings(tx, absence),
+        **describe_deputy(tx, absence),
         "is_self_reported": True,
-        "person": outcome.asked,
-        "is_covered": outcome.is_covered,
         "body": body.name,
         "zone": outcome.zone,
     }

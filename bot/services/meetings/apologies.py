@@ -116,22 +116,29 @@ def ask_absent(tx: Transaction, house: MeetingFacts, seat: str, person: str, *, 
         return
     if not is_for_period and not will_confirm_apologies(tx, house.meeting.id, person):
         retell_at(tx, "absent-asked", house, person, seat=seat)
+    if is_for_period and _needs_warning(tx, house, seat):
+        retell_at(tx, "absent-asked", house, person, seat=seat, is_warning=True)
     chairs = map(house.holders.get, (*house.terms.may_preside[:1], house.stand_in))
     if person in chairs and not chair_is_covered(tx, house):
         tx.log(house.body.id, "slack:meeting:chair-absent", {"meeting": house.meeting.id, "of_seat": seat})
     elif seat not in find_needed_in_person(house.terms):
         return
-    if is_for_period and _needs_warning(tx, house, seat):
-        retell_at(tx, "absent-asked", house, person, seat=seat, is_warning=True)
     for officer in _find_officers_to_warn(tx, house, person):
         retell_at(tx, "chair-absent", house, officer, seat=seat)
 
 
 def _needs_warning(tx: Transaction, meeting: MeetingFacts, seat: str) -> bool:
-    """A Chair who has asked a deputy is not told to name one."""
+    """Return whether an absent member must hear more about a meeting than that their apologies were sent."""
     if seat in find_needed_in_person(meeting.terms):
         return True
-    return seat in meeting.terms.may_preside[:1] and not arranged(tx, meeting, seat).alternates
+    absent = arranged(tx, meeting, seat)
+    if absent.alternates:
+        return False
+    if seat in meeting.terms.may_preside[:1] and not chair_is_covered(tx, meeting):
+        return True
+    # A deputy for a period has a warning of their own.
+    is_deputy_away = any(cover.is_standing and cover.person in absent.absent_deputies for cover in absent.mandates)
+    return not absent.proxy and (is_deputy_away or meeting.named_until is not None)
 
 
 def sent_apologies(tx: Transaction, house: MeetingFacts, person: str) -> bool:

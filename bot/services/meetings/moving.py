@@ -10,6 +10,7 @@ from bot.rules.calendar.notice import check_notice, earliest
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.parsing.links import PLACE_LIMIT, links_typed
 from bot.services.agenda.coming import update_agendas
+from bot.services.alternates.absence_messages import follow_move
 from bot.services.alternates.mandate_messages import restore_cover_messages
 from bot.services.common.fields import REASON_LIMIT, Deadline, FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.common.permissions import not_met
@@ -278,6 +279,7 @@ def _apply_move(  # noqa: PLR0917 - the fields of one form
     data = {"meeting": meeting.meeting.id, "was": moved.was.isoformat(), "held_at": held_at.isoformat()}
     tx.log(meeting.body.id, "slack:meeting:moved", {**data, "reason": tx.text(reason)})
     restore_cover_messages(tx, meeting.body, meeting.meeting.id)
+    follow_move(tx, meeting.meeting)
     announce_at(tx, "meeting-moved", meeting, move_id, moving=move_id)
     for person in list_told_of_changes(tx, meeting):
         tell_at(tx, "meeting-moved", meeting, person, move_id, moving=move_id)

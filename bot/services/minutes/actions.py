@@ -202,7 +202,6 @@ def finish_action(tx: Transaction, command: FinishAction) -> ActionFinished | Re
     if action.done_at is not None:
         return refuse_at(tx, "action-done", not_met(meeting.terms, "action-done", "meeting"), meeting)
     _close(tx, action)
-    _update_message(tx, meeting, action)
     return ActionFinished(action=action.id)
 
 

@@ -59,13 +59,12 @@ def list_asked_elsewhere(tx: Transaction, query: LiveRequestQuery) -> tuple[str,
     return tuple(asked)
 
 
-def is_confirmed_in_request(tx: Transaction, query: RepeatQuery) -> bool:
-    """Return whether a proxy vote needs no receipt, because its request is edited to show the vote and its code."""
+def find_proxy_request(tx: Transaction, query: RepeatQuery) -> OutboxMessage | None:
+    """Return the live request for the proxy vote that a receipt confirms."""
     receipt = query.message
-    return receipt.data.get("stands") is not False and any(
-        other.kind in PROXY_REQUESTS and other.data.get("proxy") == receipt.data.get("proxy")
-        for other in filter(_is_live, tx.messages_to(receipt.to, receipt.body, receipt.decision))
-    )
+    live = filter(_is_live, tx.messages_to(receipt.to, receipt.body, receipt.decision))
+    requests = (other for other in live if other.kind in PROXY_REQUESTS)
+    return next((other for other in requests if other.data.get("proxy") == receipt.data.get("proxy")), None)
 
 
 def _list_requests_to_confirm(tx: Transaction, query: LiveRequestQuery) -> list[OutboxMessage]:

@@ -179,14 +179,19 @@ def agenda_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
     if late is not None and late.item.state != "proposed":
         facts.append(item_now(late.item, brief, words))
         return render_message(brief, words, words.say("headline-late-settled"), facts, title=title)
-    is_awaited = brief.reader is None or brief.reader.sets_agenda
-    if not (is_awaited if brief.agenda_waits else needs_agreement(brief)):
+    if not _is_reader_awaited(brief):
         return render_message(brief, words, words.say("agenda-agreed-by-you"), facts, title=title)
     renamed = [item for item in brief.items if item.item.proposed_title and item.item.state == "accepted"]
     facts += [line for item in renamed for line in (strong(item_title(item, words)), describe_new_title(item, words))]
     buttons = [*_render_agenda_buttons(brief, words), *([_render_leave_out(late, brief, words)] if late else [])]
     headline = words.say("headline-late-items", count=1) if late else words.say("headline-agree-agenda")
     return render_message(brief, words, headline, facts, buttons, title=title)
+
+
+def _is_reader_awaited(brief: MeetingBrief) -> bool:
+    if brief.agenda_waits:
+        return brief.reader is None or brief.reader.sets_agenda
+    return needs_agreement(brief)
 
 
 def _name_proposer(late: ItemBrief, words: Words) -> str:
@@ -215,6 +220,9 @@ def _ask_about_late_items(brief: MeetingBrief, first: str, words: Words) -> Mess
             for item in late[:MAX_LATE_ITEMS]
         ]
         return render_message(brief, words, words.say("headline-late-settled"), outcomes)
+    if not _is_reader_awaited(brief):
+        titles = [item_title(item, words) for item in waiting[:MAX_LATE_ITEMS]]
+        return render_message(brief, words, words.say("agenda-agreed-by-you"), titles)
     headline, shown = words.say("headline-late-items", count=len(waiting)), waiting[:MAX_LATE_ITEMS]
     blocks = render_message(brief, words, headline).blocks
     blocks += [

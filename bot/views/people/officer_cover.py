@@ -85,7 +85,7 @@ def absence_recorded(_brief: DecisionBrief | None, data: Data, words: Words) -> 
     mandate = text_of(data, "mandate")
     notes = [
         span(words, text_of(data, "zone") or HOME_ZONE, None, begins, ends),
-        _describe_cover(data, words),
+        *([] if data.get("has_other_deputy") else [_describe_cover(data, words)]),
         *describe_apologies(data, words),
     ]
     if data.get("has_ended"):
