@@ -31,7 +31,7 @@ from bot.views.messages import AT_MEETINGS, RENDER, RENDER_DAILY, render
 from bot.views.votes.receipts import render_own_vote
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Container, Sequence
 
     from bot.delivery.facts import About
     from bot.services.read_models.decision import DecisionBrief
@@ -174,7 +174,13 @@ class Reader:
         if linked is not None and linked.kind == "refusal":
             return _join(notes, await self.render_message(linked))
         parts, messages = [], await self.store.read(list_own_messages, query)
+        proxies = await self._render_open_proxies(messages, about)
+        if linked is not None and _is_shown_by(linked, proxies):
+            linked = None
         for message in messages:
+            if _is_shown_by(message, proxies):
+                parts.append(proxies[message.data.get("proxy")])
+                break
             if message.kind not in REFUSALS and (latest := await self.render_message(message, about)):
                 parts.append(latest)
                 linked = None if linked and linked.kind == message.kind and _is_same_seat(linked, message) else linked
@@ -185,7 +191,15 @@ class Reader:
             parts.append(waiting)
         if linked is not None:
             parts.insert(0, await self.render_message(linked, about))
-        return _join(notes, *parts)
+        return _join(notes, *parts, *proxies.values())
+
+    async def _render_open_proxies(self, messages: Sequence[OutboxMessage], about: About) -> dict[object, list[Block]]:
+        """Render the request for each proxy that the reader can still cast or change, by the proxy's ID."""
+        requests = {}
+        for message in messages:
+            if message.kind == "proxy-ballot" and _list_offers(blocks := await self.render_message(message, about)):
+                requests[message.data.get("proxy")] = blocks
+        return requests
 
     async def render_message(self, message: OutboxMessage, loaded: About | None = None) -> list[Block]:
         """Render one of the reader's messages from current data. It is empty if it no longer has anything to say."""
@@ -239,6 +253,12 @@ def _may_press_vote(decision: DecisionBrief) -> bool:
     if reader is None or reader.owes or can_vote(decision):
         return True
     return decision.room is not None and reader.my_ballot is None and not reader.recused
+
+
+def _is_shown_by(message: OutboxMessage, proxies: Container[object]) -> bool:
+    """Return whether a message is the receipt for one of these proxies, whose request shows the vote and its code."""
+    is_counted = message.kind == "proxy-receipt" and message.data.get("stands") is not False
+    return is_counted and message.data.get("proxy") in proxies
 
 
 def _is_same_seat(first: OutboxMessage, second: OutboxMessage) -> bool:

@@ -277,7 +277,8 @@ def _say_something_waits(kind: str, about: Subject, data: Data, words: Words) ->
     elif urgency := describe_urgency(kind, about, data, words):
         lead = urgency
     elif about.confidential is not None and is_open and kind in VOTE_REQUESTS:
-        return f"{words.say('card-confidential-title')}: {matter} · {as_text(by_when(about, words))}"
+        lead = words.say("duty-vote-proxy" if kind.startswith("proxy-") else "card-confidential-title")
+        return f"{lead}: {matter} · {as_text(by_when(about, words))}"
     elif about.confidential is not None and about.outcome is not None and kind in {"result-notice", "matter-told"}:
         lead = words.say("email-confidential-result")
     return f"{words.say('colon', label=lead, said=matter)}\n{deadline}".strip()

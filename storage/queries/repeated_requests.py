@@ -43,6 +43,7 @@ _REQUESTS = (
     _Request(
         ("agenda", "meeting-tomorrow"), "meeting", notices=("meeting-notice", "meeting-moved"), unless="is_warning"
     ),
+    _Request(("meeting-moved",), "meeting", ("moving",), notices=("meeting-notice",)),
     _Request(("signature-request",), "decision"),
     _Request(("ratification-notice", "ratification-prompt"), "meeting", ("change",)),
     _Request(("agenda-asked",), "meeting", ("item", "after")),

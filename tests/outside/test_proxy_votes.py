@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from bot.services.agenda.items import set_title
 from bot.services.people.at_meeting import load_meeting, tell_at
+from bot.services.votes.proxies import GiveProxy, give_proxy
 from bot.text import words
-from tests.outside.pages import find_huw, run
+from tests.outside.pages import act_of, find_decision, find_huw, run
 from tests.outside.phone import HUW, Phone
 from tests.stories.console import Console
 from tests.stories.workspace import CHANNEL, open_prepared_workspace, text_of
@@ -49,3 +50,21 @@ async def test_a_meetings_page_opens_for_a_member_who_was_asked_about_a_correcti
 
         page = await Phone(workspace).sign_in(f"meeting/{await run(workspace, ask)}")
         assert words().say("correct-request-over") in page.text
+
+
+async def test_a_holder_can_change_each_proxy_vote_on_the_page(tmp_path):
+    async with open_prepared_workspace(tmp_path, with_email=True) as workspace:
+        facts = {"decision": await find_decision(workspace), "holder_person": await find_huw(workspace)}
+        command = GiveProxy(act=act_of(workspace, "U0PHARMACY"), instruction=None, **facts)
+        await workspace.demo.bot.store.run(give_proxy, command)
+        phone, path = Phone(workspace), f"decision/{workspace.demo.opened}"
+        await phone.sign_in(path)
+        await phone.press("Accept")
+        for choice in ("Against", "For"):
+            page = await phone.press(f"{choice} by proxy")
+            assert page.text.count("You voted") == page.text.count(f"You voted {choice} as Anita") == 1
+        await phone.press("For")
+        await phone.open(path)
+        page = await phone.press("Against by proxy")
+        assert "You voted Against as Anita" in page.text
+        assert "You voted For as Anita" not in page.text

@@ -38,6 +38,7 @@ from tests.services.decisions.test_vote_papers import COLLEAGUE, declare
 from tests.services.meeting_world import DEVELOPMENT_MANAGER, LEAD, agree, called, matters
 from tests.services.meetings.proxy_world import GP, write
 from tests.services.meetings.test_following import carried, prompted
+from tests.services.meetings.test_moving import move
 from tests.services.reminded import day, give, goes_to, london
 from tests.services.secrecy.months import accepted
 from tests.services.world import CHANNEL, MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY
@@ -408,3 +409,22 @@ async def test_a_corrected_result_is_given_once(room):
         texts = room.slack.list_texts(reader)
         notices = [text for text in texts if "been settled" in text or "Decision corrected" in text]
         assert ["not put to the meeting" in text for text in notices] == [False, True]
+
+
+async def test_a_new_date_takes_over_the_questions_on_the_notice(room):
+    meeting = await called(room.world)
+    await room.deliver()
+    accepted(await move(room.world, meeting))
+    await room.deliver()
+    assert list_with(room, GP, "away.open") == list_with(room, GP, "meeting.nothing-to-declare") == [False, True]
+
+
+async def test_a_confidential_proxy_has_a_different_email_from_the_holders_own_vote(room):
+    world = room.world
+    await room.move_outside(GP)
+    facts = {"decision": await world.opened(confidential="Staffing"), "holder_person": GP, "instruction": None}
+    proxy = accepted(await world.do(give_proxy, GiveProxy, PEOPLE["dental"], **facts)).proxy
+    await room.deliver()
+    await world.do(answer_proxy, AnswerProxy, GP, proxy=proxy, accept=True)
+    (subject,) = await room.subjects(minutes=10)
+    assert "Cast a proxy vote" in subject

@@ -58,7 +58,7 @@ def apply_to_item(tx: Transaction, item: AgendaItem, *, announce: bool = True) -
             tx.add_item_conflict(entry)
             data = {"conflict": entry.id, "item": item.id, "of_seat": seat, "interest": interest.id}
             tx.log(item.body, "slack:item-conflict:brought", data)
-            if announce and not _comes_from_open_meeting(tx, item):
+            if announce and not _comes_from_open_meeting(tx, item) and not _awaits_write_up(tx, item, entry):
                 _announce(tx, item, entry)
         elif (
             entry
@@ -81,8 +81,20 @@ def _comes_from_open_meeting(tx: Transaction, item: AgendaItem) -> bool:
     return current != item.meeting and any(other.meeting == current for other in tx.matter_items(item.matter))
 
 
+def _awaits_write_up(tx: Transaction, item: AgendaItem, entry: ItemConflict) -> bool:
+    """Return whether a past meeting with no record yet had this matter and interest. It may have decided the matter."""
+    for other in tx.matter_items(item.matter):
+        sitting = tx.sitting(other.meeting) if other.meeting != item.meeting else None
+        if sitting is None or sitting.state is not SittingState.CALLED:
+            continue
+        meeting, interests = tx.meeting(other.meeting), map(get_interest_id, tx.item_conflicts(other.meeting, other.id))
+        if meeting is not None and meeting.held_at <= tx.now() and get_interest_id(entry) in interests:
+            return True
+    return False
+
+
 def announce_carried_rulings(tx: Transaction, meeting: str) -> None:
-    """When a meeting closes, tell people of the rulings that went with its business to another agenda."""
+    """When a meeting is closed or cancelled, announce the rulings that went with its business to another agenda."""
     declared = {entry.item for entry in tx.item_conflicts(meeting)}
     matters = dict.fromkeys(item.matter for item in tx.items(meeting) if item.id in declared)
     carried = (item for matter in matters for item in tx.matter_items(matter) if item.meeting != meeting)

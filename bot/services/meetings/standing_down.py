@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.meetings import may_stand_down, stands_down
 from bot.rules.facts.findings import Refusal
 from bot.services.agenda.coming import update_agendas
+from bot.services.agenda.item_interests import announce_carried_rulings
 from bot.services.alternates.mandate_messages import retire_past_cover
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.refusals import refuse_unknown
@@ -105,6 +106,7 @@ def _cancel_meeting(tx: Transaction, meeting: MeetingFacts, required: tuple[str,
         if (holder := meeting.in_post.get(seat)) is not None:
             retell_at(tx, "stand-down-asked", meeting, holder)
     update_agendas(tx, meeting.body.id)
+    announce_carried_rulings(tx, meeting.meeting.id)
     name_next_meeting(tx, meeting.body.id)
 
 
