@@ -202,4 +202,14 @@ def retire_request(link: DbConnection, posted: OutboxMessage, key: str, *, can_w
 def _is_same_act(request: _Request, kind: str, earlier: Mapping[str, object], later: Mapping[str, object]) -> bool:
     if kind in request.notices:
         return True
+    if kind == "agenda-asked" and _replaces_late_request(earlier, later):
+        return True
     return request.unless not in earlier and all(earlier.get(name) == later.get(name) for name in request.fields)
+
+
+def _replaces_late_request(earlier: Mapping[str, object], later: Mapping[str, object]) -> bool:
+    """A list of late items replaces the request for its first, and gives way to one that starts with a newer item."""
+    if "item" in earlier:
+        return earlier["item"] == later.get("after")
+    first = later.get("item") or later.get("after")
+    return "after" in earlier and first not in (None, earlier["after"])

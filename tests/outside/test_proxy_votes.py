@@ -52,7 +52,7 @@ async def test_a_meetings_page_opens_for_a_member_who_was_asked_about_a_correcti
         assert words().say("correct-request-over") in page.text
 
 
-async def test_a_holder_can_change_each_proxy_vote_on_the_page(tmp_path):
+async def test_a_holder_can_change_a_proxy_vote_on_the_page(tmp_path):
     async with open_prepared_workspace(tmp_path, with_email=True) as workspace:
         facts = {"decision": await find_decision(workspace), "holder_person": await find_huw(workspace)}
         command = GiveProxy(act=act_of(workspace, "U0PHARMACY"), instruction=None, **facts)

@@ -20,6 +20,7 @@ from bot.services.decisions.signature import Sign, sign
 from bot.services.decisions.vote_reminders import Remind, remind, reminder_times, repeat_requests
 from bot.services.duties.single_task import RemindOwners, remind_owners
 from bot.services.meetings.absences import ReportAbsence, report_absence
+from bot.services.meetings.agenda_editing import AddItems, add_items
 from bot.services.meetings.naming_deputies import NameDeputy, name_deputy
 from bot.services.people.at_meeting import load_meeting, tell_at
 from bot.services.record.confirmation_requests import REQUEST, request_confirmations
@@ -428,3 +429,23 @@ async def test_a_confidential_proxy_has_a_different_email_from_the_holders_own_v
     await world.do(answer_proxy, AnswerProxy, GP, proxy=proxy, accept=True)
     (subject,) = await room.subjects(minutes=10)
     assert "Cast a proxy vote" in subject
+
+
+@pytest.mark.parametrize("pastes", [["Parking\nSigns\nLifts"], ["Parking", "Signs", "Lifts"]])
+async def test_one_live_request_names_every_late_item_that_it_would_agree(room, pastes):
+    meeting = await called(room.world)
+    for person in (LEAD, DEVELOPMENT_MANAGER):
+        await agree(room.world, meeting, person)
+    await room.deliver(minutes=1)
+    for titles in pastes:
+        accepted(await room.world.do(add_items, AddItems, SECRETARY, meeting=meeting, titles=titles))
+        await room.deliver(minutes=1)
+    (request,) = (content for content in room.slack.list_contents(LEAD) if "agenda.agree" in content)
+    assert all(title in request for title in ("Parking", "Signs", "Lifts"))
+    assert any(list_with(room, LEAD, REPLACED)) == (len(pastes) > 1)
+    for person in (LEAD, DEVELOPMENT_MANAGER):
+        await agree(room.world, meeting, person)
+    await room.deliver(minutes=1)
+    accepted(await room.world.do(add_items, AddItems, SECRETARY, meeting=meeting, titles="Bins"))
+    await room.deliver(minutes=1)
+    assert sum(list_with(room, LEAD, "agenda.agree")) == 1

@@ -19,13 +19,13 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 SINCE = ":since"
-"""The key suffix of the message about late items that arrived while an earlier one was still unanswered."""
+"""The key suffix of the message that lists an unanswered late item and all those that have arrived since."""
 
 
 def ask_setters(tx: Transaction, house: MeetingFacts, about: str) -> None:
     """Ask those who set the agenda to agree to its current version.
 
-    While one late item awaits their answer, all later ones share a single message, which is updated.
+    While one late item awaits their answer, the next brings a message that lists them all, which is then updated.
     """
     for person in setters(house):
         ask_setter(tx, house, about, person)

@@ -140,10 +140,9 @@ def add_items(tx: Transaction, command: AddItems) -> AgendaEdited | Refusal | Fi
     for item in added:
         data = {"item": item.id, "late": item.late, "title": tx.text(item.title)}
         tx.log(meeting.body.id, "slack:agenda:item-added", data)
-    # The first late item has a message of its own, and the rest share one.
     late = [item.id for item in added if item.late]
-    for item_id in dict.fromkeys((*late[:1], *late[-1:])):
-        ask_setters(tx, meeting, item_id)
+    if late:
+        ask_setters(tx, meeting, late[-1])
     if len(added) < len(check.lines) and tx.items(command.meeting) != before:
         note_edit(tx, meeting)
     update_agendas(tx, meeting.body.id, revived=meeting.meeting.id)

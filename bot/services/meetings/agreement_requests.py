@@ -57,7 +57,6 @@ def _ask_about_agenda(tx: Transaction, meeting: MeetingFacts, already_asked: set
         if missing and set(missing).isdisjoint(meeting.rights_of(person)):
             continue
         if late and not must_confirm:
-            for item in late:
-                ask_setter(tx, meeting, item.id, person)
+            ask_setter(tx, meeting, late[-1].id, person)
         elif must_confirm or person not in already_asked:
             tell_at(tx, "agenda-asked", meeting, person, f"{meeting.meeting.id}:{changed_at.isoformat()}")

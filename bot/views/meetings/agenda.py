@@ -181,8 +181,7 @@ def agenda_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
         return render_message(brief, words, words.say("headline-late-settled"), facts, title=title)
     if not _is_reader_awaited(brief):
         return render_message(brief, words, words.say("agenda-agreed-by-you"), facts, title=title)
-    renamed = [item for item in brief.items if item.item.proposed_title and item.item.state == "accepted"]
-    facts += [line for item in renamed for line in (strong(item_title(item, words)), describe_new_title(item, words))]
+    facts += _list_new_titles(brief, words)
     buttons = [*_render_agenda_buttons(brief, words), *([_render_leave_out(late, brief, words)] if late else [])]
     headline = words.say("headline-late-items", count=1) if late else words.say("headline-agree-agenda")
     return render_message(brief, words, headline, facts, buttons, title=title)
@@ -192,6 +191,11 @@ def _is_reader_awaited(brief: MeetingBrief) -> bool:
     if brief.agenda_waits:
         return brief.reader is None or brief.reader.sets_agenda
     return needs_agreement(brief)
+
+
+def _list_new_titles(brief: MeetingBrief, words: Words) -> list[str]:
+    renamed = [item for item in brief.items if item.item.proposed_title and item.item.state == "accepted"]
+    return [line for item in renamed for line in (strong(item_title(item, words)), describe_new_title(item, words))]
 
 
 def _name_proposer(late: ItemBrief, words: Words) -> str:
@@ -209,9 +213,9 @@ def _render_leave_out(late: ItemBrief, brief: MeetingBrief, words: Words) -> Blo
 
 
 def _ask_about_late_items(brief: MeetingBrief, first: str, words: Words) -> Message:
-    """Ask in one message about all the late items after `first`. Each can be left out, or all agreed at once."""
+    """Ask in one message about `first` and all later late items. Each can be left out, or all agreed at once."""
     in_order = sorted(brief.items, key=lambda item: (item.item.proposed_at, item.item.place))
-    start = next((index for index, item in enumerate(in_order, 1) if item.item.id == first), 0)
+    start = next((index for index, item in enumerate(in_order) if item.item.id == first), 0)
     late = [item for item in in_order[start:] if item.item.late]
     waiting = [item for item in late if item.item.state == "proposed"]
     if not waiting:
@@ -224,7 +228,7 @@ def _ask_about_late_items(brief: MeetingBrief, first: str, words: Words) -> Mess
         titles = [item_title(item, words) for item in waiting[:MAX_LATE_ITEMS]]
         return render_message(brief, words, words.say("agenda-agreed-by-you"), titles)
     headline, shown = words.say("headline-late-items", count=len(waiting)), waiting[:MAX_LATE_ITEMS]
-    blocks = render_message(brief, words, headline).blocks
+    blocks = render_message(brief, words, headline, _list_new_titles(brief, words)).blocks
     blocks += [
         section(
             strong(item_title(item, words)),

@@ -81,7 +81,7 @@ async def test_thirty_late_items_are_two_messages_to_each_who_sets_the_agenda(ei
     assert len(await either.parcels("agenda-asked")) == before + 4
     asked = agenda_asked(await look(either, meeting, LEAD), {"after": items[0]}, words("en"))
     offered = [button["value"] for button in buttons(asked.blocks)]
-    assert offered == [*items[1:11], meeting, meeting]
+    assert offered == [*items[:10], meeting, meeting]
     await either.do(leave_out, LeaveOut, LEAD, item=items[5])
     for seat in ("lead", "development-manager"):
         either.now += timedelta(minutes=1)

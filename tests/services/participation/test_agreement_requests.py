@@ -36,7 +36,7 @@ async def test_a_late_item_is_put_to_the_new_chair(world):
     await add(world, meeting, title="Car parking")
     await agree(world, meeting, DEVELOPMENT_MANAGER)
     await seat_person(world, "lead")
-    assert [await Inbox(world, person, ("agenda-asked",)).count(AGREE) for person in (LEAD, OTHER)] == [0, 2]
+    assert [await Inbox(world, person, ("agenda-asked",)).count(AGREE) for person in (LEAD, OTHER)] == [0, 1]
     assert (await agree(world, meeting, OTHER)).missing == ()
     assert not await find_offered(world, "agenda-asked", AGREE)
 
