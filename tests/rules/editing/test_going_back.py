@@ -53,6 +53,10 @@ def check_single(name, changes):
     assert tried > len(changes) // 3
 
 
+def has_larger(history):
+    return show(history, "spending")["larger"] != NO
+
+
 def check_pair(history, one, other, random):
     """Make two changes, and take back the first and then the second. Return whether both could be made."""
     if not (first := make(history, one, random)) or not (second := make(first[0], other, random)):
@@ -63,7 +67,9 @@ def check_pair(history, one, other, random):
     forms = [{k: v for k, v in show(state, topic).items() if k not in ignored} for state in (history, after_one)]
     is_switched_off = one[0] == topic and NO in (others.get("carries"), others.get("taker"))
     is_apart = forms[0] == forms[1] and not ignored.keys() & others.keys() and not is_switched_off
-    alone = complete(history, topic, others, random) if is_apart else None
+    # Once every decision needs the majority that spending does, there is no larger one to take back.
+    is_absorbed = topic == "majority" and "larger" in answers and has_larger(after_one) and not has_larger(after_both)
+    alone = complete(history, topic, others, random) if is_apart and not is_absorbed else None
     if alone is None or alone[1] != others:  # The second change rests on the first, so it is taken back first.
         assert undo_other(after_both).current == after_one.current, (one, other)
         assert undo_one(undo_other(after_both)).current == history.current, (one, other)
@@ -109,6 +115,14 @@ def test_swapped_officers_can_be_changed_back_after_both_were_given_a_power():
     power = {"carries": "same", "starters": "chair,vice-chair,secretariat"}
     restored = submit(submit(swapped, "remote", power), "members", {"chair": "chair", "vice-chair": "vice-chair"})
     assert restored.current == submit(start("school"), "remote", power).current
+
+
+def test_spending_keeps_its_majority_if_the_ordinary_one_is_raised_to_it_and_changed_back():
+    share = {"share": "other", "share-typed": "80%"}
+    larger = submit(start("company"), "spending", share | {"larger": "always"})
+    level = submit(larger, "majority", share)
+    assert not has_larger(level)
+    assert go_back(level, "majority", share, show(larger, "majority")).current == larger.current
 
 
 def test_a_number_from_a_blank_is_left_alone_when_only_the_base_is_changed():
