@@ -391,7 +391,8 @@ def _record_requests(parts: Parts, stack: ExitStack) -> None:
 
     async def run_and_record(store: Store, service: Any, command: Any) -> Any:
         reply = await run(store, service, command)
-        if not isinstance(reply, Refusal | FieldErrors):
+        is_rehearsal = getattr(service, "__name__", "") == "rehearse"
+        if not is_rehearsal and not isinstance(reply, Refusal | FieldErrors):
             parts.record(command, reply)
         return reply
 

@@ -10,6 +10,7 @@ from unittest.mock import AsyncMock, patch
 import pytest
 
 from bot.handlers import ACTIONS
+from bot.services.common.rehearsal import make_rehearsal
 from bot.services.console.commands import FinishItem, finish_item
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.decisions.budgets import BudgetsQuery
@@ -234,3 +235,13 @@ async def test_spending_that_starts_on_one_persons_acts_is_reported(steps):
     assert await agree(items[0]) == []
     with patch.object(entries, "find_motion_doubt", return_value=None):
         assert await agree(items[1]) == ["spending starts on one person's acts"]
+
+
+@with_steps
+async def test_a_rehearsed_request_is_not_taken_for_a_real_one(steps):
+    body, store = steps.parts.bodies["pmg"], steps.desk.store
+    act = Act(team=steps.slack.world.team_id, person="U0SECRETARY", request="", via="story")
+    day = str(steps.now().date() + timedelta(days=1))
+    call = CallMeeting(act=act, body=body, kind="ordinary", matters="Falls", date=day, time="10:00", place="Town hall")
+    assert (await store.run(make_rehearsal(call_meeting), call)).meeting not in steps.parts.meetings
+    assert (await store.run(call_meeting, call)).meeting in steps.parts.meetings
