@@ -24,7 +24,9 @@ from tests.write_ups.entering import Entry
 _NOT_RENDERED = ("file", "meeting-notice")
 _COPIED = ("write-up-summary", "meeting-over")
 """Rendering is slow, so only the recipients of notices, and of copies of the channel's posts, are compared."""
-_VARIES = re.compile(r"\b(?:cluster|pcpg|pmg)-\d{4}-\d+|[Vv]erification code.*|\b[0-9a-f]{16,}\b")
+_VARIES = re.compile(
+    r"\b(?:cluster|pcpg|pmg)-\d{4}-\d+|[Vv]erification code.*|\b[0-9a-f]{16,}\b|(?<=Receipt )\w{4}-\w{2}\b"
+)
 
 
 @dataclass
