@@ -36,7 +36,17 @@ WAITING = {
     "a proposal": "proposals WHERE answered_at IS NULL",
 }
 """Stored requests, which are missed even if no one was sent a message."""
-ONLY_READS = (".show", ".get", ".pack", ".needed", ".explain", ".publication", "practice.begin", "practice.for")
+ONLY_READS = (
+    ".show",
+    ".get",
+    ".pack",
+    ".papers",
+    ".needed",
+    ".explain",
+    ".publication",
+    "practice.begin",
+    "practice.for",
+)
 """Buttons that ask for nothing to be recorded."""
 UNDO_ABSTENTION = "abstain"
 """The block whose button withdraws a request to abstain. It has a ruling's action ID, but no one is waiting for it."""

@@ -250,7 +250,15 @@ class Parts:
             if (post.body, post.place) == (command.body, command.place) and is_affected and post.begins <= since:
                 post.ends = min(post.ends, since)
         if not is_leaving:
-            self._posts.append(Post(command.body, command.place, command.person, since, _read_last_day(command.until)))
+            ends = min(_read_last_day(command.until), self._find_successors_start(command.body, command.place, since))
+            self._posts.append(Post(command.body, command.place, command.person, since, ends))
+
+    def _find_successors_start(self, body: str, place: str, since: datetime) -> datetime:
+        """An interim member gives way to someone who was already appointed. Numbered seats have room for both."""
+        if not place.startswith("seat:") or self._numbered.get(body):
+            return NEVER
+        starts = (post.begins for post in self._posts if (post.body, post.place) == (body, place))
+        return min((begins for begins in starts if begins > since), default=NEVER)
 
     def _list_seated(self, body: str, moment: datetime) -> list[Post]:
         seats = (post for post in self._posts if post.body == body and post.place.startswith("seat:"))
