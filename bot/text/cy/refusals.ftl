@@ -565,7 +565,7 @@ finding-casting-given = Mae’r bleidlais fwrw eisoes wedi’i rhoi: { $choice }
     .next = Ni ellir ei newid, ond gall y cynnig fynd i bleidlais newydd.
 finding-casting-ended = { $why ->
     [declined] Gwrthodwyd rhoi’r bleidlais fwrw
-    [lapsed] Mae’r bleidlais fwrw wedi dod i ben
+    [lapsed] Nid oes modd defnyddio’r bleidlais fwrw mwyach
    *[other] Nid oes neb ar ôl a all roi’r bleidlais fwrw
  }
     .next = Nid yw’r cynnig wedi’i dderbyn. Gall fynd i bleidlais newydd.
@@ -1244,7 +1244,7 @@ finding-casting-vote = { $met ->
  }
 finding-casting-not-given = { $why ->
     [declined] Gwrthodwyd rhoi’r bleidlais fwrw
-    [lapsed] Ni roddwyd y bleidlais fwrw mewn pryd, a daeth i ben
+    [lapsed] Ni ddefnyddiwyd y bleidlais fwrw
    *[other] Ni allai neb roi’r bleidlais fwrw, sydd angen cadeirydd sy’n bresennol, heb ei eithrio ac â phleidlais ar ôl
  }
 finding-casting-not-counted = Rhoddwyd pleidlais fwrw ond nid yw’n cyfrif: { $why ->

@@ -605,7 +605,7 @@ finding-casting-given = The casting vote has already been given: { $choice }
     .next = It can’t be changed, but the proposal can go to a new vote.
 finding-casting-ended = { $why ->
     [declined] The casting vote was declined
-    [lapsed] The casting vote has lapsed
+    [lapsed] The casting vote can no longer be used
    *[other] No one is left who can give the casting vote
  }
     .next = The proposal is not carried. It can go to a new vote.
@@ -1417,9 +1417,10 @@ finding-casting-vote = { $met ->
     [unknown] { $presiding }, in the chair, abstained. An abstention is not a casting vote, so it did not break the tie
    *[other] { $presiding }, in the chair, gave the casting vote: { $choice }
  }
+# "lapsed" is also stored when the secretary records that there was no casting vote.
 finding-casting-not-given = { $why ->
     [declined] The casting vote was declined
-    [lapsed] The casting vote was not given in time, and lapsed
+    [lapsed] The casting vote was not used
    *[other] No one could give the casting vote, which needs someone in the chair who is present, is not ruled out and has a vote left
  }
 finding-casting-not-counted = A casting vote was given but does not count, because { $why ->

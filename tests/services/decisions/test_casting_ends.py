@@ -15,6 +15,7 @@ from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_o
 from bot.services.decisions import casting_vote
 from bot.services.decisions.casting_vote import DeclineCastingVote, decline_casting_vote
 from bot.services.duties.home import HomeQuery, home_of
+from bot.services.meetings.recorded_casting import RecordCastingVote, record_casting_vote
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import words
@@ -65,7 +66,8 @@ async def assert_ended(world, decision, why):
     brief = await world.brief(decision)
     assert (brief.outcome.result, brief.outcome.waiting_for) == ("lost", frozenset())
     assert [finding.facts["why"] for finding in brief.outcome.findings if finding.code == "casting-not-given"] == [why]
-    assert {"no-voter": "o one could give the casting vote"}.get(why, why) in str(explanation(brief, ENGLISH))
+    reasons = {"no-voter": "o one could give the casting vote", "lapsed": "The casting vote was not used"}
+    assert reasons.get(why, why) in str(explanation(brief, ENGLISH))
     assert ("No one was able to use" if why == "no-voter" else "did not use") in result(brief, ENGLISH).text
     for screen in (card(brief, ENGLISH), result(brief, ENGLISH), explanation(brief, ENGLISH)):
         assert "Tied, so not carried" in str(screen)
@@ -203,6 +205,17 @@ async def test_a_casting_vote_that_was_given_cannot_be_declined_and_does_not_lap
     assert (await world.brief(decision)).outcome.result == "carried"
 
 
+async def test_a_casting_vote_that_is_recorded_as_unused_is_not_said_to_have_lapsed(world):
+    meeting = await planning_group(world)
+    decision = await tied(world, meeting)
+    await world.do(record_casting_vote, RecordCastingVote, SECRETARY, decision=decision, choice=None)
+    await assert_ended(world, decision, "lapsed")
+    await closes_meeting(world, meeting)
+    text = shown(minutes(await look(world, meeting), ENGLISH))
+    assert "The casting vote was not used" in text
+    assert "lapsed" not in text + str(explanation(await world.brief(decision), ENGLISH))
+
+
 async def test_closing_the_meeting_warns_first_and_then_it_lapses(world):
     meeting = await planning_group(world)
     assert "lapses" not in str(closing(await look(world, meeting), ENGLISH))
@@ -212,7 +225,7 @@ async def test_closing_the_meeting_warns_first_and_then_it_lapses(world):
     await assert_ended(world, decision, "lapsed")
     refused(await gives(world, decision, CHAIR), "casting-ended", "6")
     assert (await matters(world, meeting))[0].state == "done"
-    assert "The casting vote was not given in time, and lapsed" in shown(minutes(await look(world, meeting), ENGLISH))
+    assert "The casting vote was not used" in shown(minutes(await look(world, meeting), ENGLISH))
 
 
 async def test_it_lapses_at_a_meeting_that_no_one_closes(world):
