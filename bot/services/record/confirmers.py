@@ -14,10 +14,11 @@ from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.presiding import presides_there
 from bot.services.people.seats import as_at_meeting, seated_under, terms_on
 from bot.services.record.disputes import is_disputed
-from bot.services.record.facts import ENTRY_STEPS, get_entry
+from bot.services.record.facts import ENTRY_STEPS
 from bot.services.record.meeting_entries import is_waiting, read_held_answer
 from bot.services.record.outcomes import is_unconfirmed, opened_again
 from bot.services.record.proxy_doubts import list_awaited_on_answer, list_awaited_on_motion
+from bot.services.record.rules_input import load_facts
 from bot.services.record.second_person import (
     has_avoided_rule,
     has_personal_votes,
@@ -79,7 +80,7 @@ def list_withdrawers(tx: Transaction, facts: DecisionFacts) -> tuple[str, ...]:
 
 def is_answerable(tx: Transaction, decision: Decision) -> bool:
     """Return whether the record of a result can be confirmed or refused now. Unchecked rules come after that."""
-    is_entry = is_unconfirmed(tx, decision) and get_entry(tx.steps(decision.id)) is Entry.UNCONFIRMED
+    is_entry = is_unconfirmed(tx, decision) and load_facts(tx, decision).entry is Entry.UNCONFIRMED
     return decision.withdrawn_at is None and is_entry and not opened_again(tx, decision)
 
 

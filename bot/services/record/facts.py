@@ -54,9 +54,12 @@ ENTRY_STEPS = frozenset({StepKind.TO_CONFIRM, StepKind.CASTING_RECORDED})
 """The steps that a second person has to confirm."""
 
 
-def get_entry(steps: Iterable[Step]) -> Entry | None:
-    """Return whether a result is still to be confirmed, or was refused. Refusing only a casting vote leaves a tie."""
-    kinds = {step.kind for step in steps}
+def get_entry(steps: Iterable[Step], *, with_casting: bool = True) -> Entry | None:
+    """Return whether a result is still to be confirmed, or was refused. Refusing only a casting vote leaves a tie.
+
+    `with_casting` is False if the result does not rest on a casting vote, so a recorded one needs no confirmation.
+    """
+    kinds = {step.kind for step in steps if with_casting or step.kind is not StepKind.CASTING_RECORDED}
     if StepKind.ENTRY_REFUSED in kinds and StepKind.ENTRY_CONFIRMED not in kinds:  # A correction can confirm it later.
         return Entry.REFUSED if StepKind.TO_CONFIRM in kinds else None
     return None if StepKind.ENTRY_CONFIRMED in kinds or kinds.isdisjoint(ENTRY_STEPS) else Entry.UNCONFIRMED
@@ -134,6 +137,8 @@ class DecisionFacts:
     """The terms' other unchecked rules, whether or not they apply."""
     assumed_rules: frozenset[str] = frozenset()
     """The rules that `as_confirmed` takes to be met."""
+    is_recorded_casting_void: bool = False
+    """A correction has removed the tie, or the right to break it, before a recorded casting vote was confirmed."""
 
     @property
     def consenting(self) -> bool:
@@ -163,13 +168,13 @@ class DecisionFacts:
 
     @property
     def entry(self) -> Entry | None:
-        return get_entry(self.steps)
+        return get_entry(self.steps, with_casting=not self.is_recorded_casting_void)
 
     @property
     def recorded_casting(self) -> Step | None:
-        """The casting vote that someone else recorded, until it is confirmed or refused."""
+        """The casting vote that someone else recorded, until it is confirmed, refused or void."""
         recorded = (step for step in self.steps if step.kind is StepKind.CASTING_RECORDED)
-        return next(recorded, None) if self.entry is Entry.UNCONFIRMED else None
+        return next(recorded, None) if self.entry is Entry.UNCONFIRMED and not self.is_recorded_casting_void else None
 
     @property
     def without_hold(self) -> DecisionFacts:

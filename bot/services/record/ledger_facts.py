@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import OPEN_QUESTIONS, Result, Waiting
 from bot.rules.ledger import Signing, State, Stop, Sum, Version
 from bot.services.record.chosen_budget import find_budget
+from bot.services.record.decision_status import has_casting_vote
 from bot.services.record.disputes import has_objection, list_successors
 from bot.services.record.facts import get_entry
 from bot.services.record.outcomes import get_closing_order, list_replacements, outcome_now, would_end
@@ -125,7 +126,8 @@ def _list_corrections(tx: Transaction, decision: Decision) -> Iterator[Sum]:
             continue
         pence = before.pence or (with_cost(tx, decision).amount_pence if decision.said_money else None)
         is_allowed = before.outcome.result is Result.CARRIED and Waiting.SIGNATURE not in before.outcome.waiting_for
-        if pence and is_allowed and get_entry(step for step in tx.steps(decision.id) if step.at < at) is None:
+        steps = (step for step in tx.steps(decision.id) if step.at < at)
+        if pence and is_allowed and get_entry(steps, with_casting=has_casting_vote(before.outcome)) is None:
             yield Sum(at, pence)
 
 

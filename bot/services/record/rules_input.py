@@ -10,6 +10,7 @@ from bot.rules.decision.entitled import list_entitled, set_aside_lost_votes
 from bot.rules.decision.missed import exclude_lapsed
 from bot.rules.decision.stages import find_objectors
 from bot.rules.engine.decide import MAX_MISSING_ANSWERS, decide
+from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import (
     THIRD_EDITION,
     Alternate,
@@ -109,7 +110,20 @@ def _load_facts(tx: Transaction, decision: Decision) -> DecisionFacts:
     )
     facts = _load_rule_answers(tx, facts, terms) if terms.unchecked else facts
     facts = _load_deputy_order(tx, _load_hand_over(tx, facts), terms)
-    return replace(facts, denials=tx.denials(decision.id)) if facts.presence_unsure else facts
+    facts = replace(facts, denials=tx.denials(decision.id)) if facts.presence_unsure else facts
+    return replace(facts, is_recorded_casting_void=True) if _is_recorded_casting_void(terms, facts) else facts
+
+
+def _is_recorded_casting_void(terms: Terms, facts: DecisionFacts) -> bool:
+    """Return whether a recorded casting vote would not count on the corrected record, even if it were confirmed."""
+    if facts.decision.correction is None or facts.recorded_casting is None:
+        return False
+    confirmed = facts.as_confirmed
+    if is_casting_vote_disowned(confirmed):
+        return True
+    outcome = decide(terms, replace(build_record(confirmed), entry=None))
+    is_certain = outcome.waiting_for.isdisjoint({Waiting.MEMBER, Waiting.RULING})
+    return is_certain and all(finding.code != "casting-vote" for finding in outcome.findings)
 
 
 def _load_hand_over(tx: Transaction, facts: DecisionFacts) -> DecisionFacts:
@@ -255,7 +269,7 @@ def _find_entry(facts: DecisionFacts, *, at_close: bool) -> Entry | None:
     """Return why the recorded votes give no result, if they don't. A correction's hold comes after the close."""
     if facts.room is not None and facts.room.lacks_notice:
         return Entry.WITHOUT_NOTICE
-    entry = get_entry(step for step in facts.steps if not at_close or step.kind is StepKind.TO_CONFIRM)
+    entry = get_entry(step for step in facts.steps if step.kind is StepKind.TO_CONFIRM) if at_close else facts.entry
     if entry is not None or facts.decision.hold is None or at_close:
         return entry
     return Entry.REFUSED if facts.decision.hold is Hold.REFUSED else Entry.UNCONFIRMED

@@ -109,9 +109,11 @@ def wants_confirmation(terms: Terms, outcome: Outcome | None) -> bool:
 
 def is_awaiting_chair(terms: Terms, announced: Outcome | None, steps: Collection[Step]) -> bool:
     """Return whether the Chair's confirmation of a vote is required, and is due. An unconfirmed record comes first."""
-    if not wants_confirmation(terms, announced):
+    if announced is None or not wants_confirmation(terms, announced):
         return False
-    return get_entry(steps) is None and all(step.kind is not StepKind.CONFIRMED for step in steps)
+    may_be_tie = not announced.waiting_for.isdisjoint({Waiting.CASTING_VOTE, Waiting.MEMBER, Waiting.RULING})
+    entry = get_entry(steps, with_casting=may_be_tie)
+    return entry is None and all(step.kind is not StepKind.CONFIRMED for step in steps)
 
 
 def loses_ties(terms: Terms) -> bool:

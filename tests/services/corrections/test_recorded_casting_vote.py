@@ -1,0 +1,97 @@
+"""A meeting is corrected while a casting vote that the secretary recorded is still to be confirmed."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.rules.facts.record import Choice, Ruling
+from bot.services.meetings.recorded_casting import RecordCastingVote, record_casting_vote
+from bot.text import words
+from storage.facts.record_corrections import ChairChange, HowDecided, InterestChange, ResultChange
+from tests.services.corrections.correcting import LEAD, TEN, confirm, correct, never_there, read, voted
+from tests.services.meeting_world import look, matters
+from tests.services.minutes.test_each_decision import minutes, shown
+from tests.services.secrecy.months import accepted
+from tests.services.world import SECRETARY, refused
+from tests.services.write_up_world import (
+    answer,
+    audit,
+    enter_motion,
+    finish_meeting,
+    get_result,
+    start_write_up,
+)
+
+WAITING, NO_DECISION = ("undetermined", "confirmation"), ("undetermined",)
+OTHER_CHAIR = ChairChange(seat="gp")
+
+
+async def write_up_tie(world, *, chair_confirms=False):
+    meeting = await start_write_up(world, seats=TEN, chair_confirms=chair_confirms)
+    motion = await enter_motion(world, meeting, against=TEN[:5])
+    accepted(await world.do(record_casting_vote, RecordCastingVote, SECRETARY, decision=motion, choice=Choice.FOR))
+    await finish_meeting(world, meeting)
+    return meeting, motion
+
+
+async def apply(world, meeting, *changes):
+    assert await correct(world, meeting, *changes)
+    accepted(await confirm(world, meeting, by=(await read(world, meeting)).waiting.confirmers[0]))
+
+
+@pytest.mark.parametrize(
+    ("case", "expected"),
+    [
+        ("other chair", NO_DECISION),
+        ("chair absent", NO_DECISION),
+        ("chair ruled out", NO_DECISION),
+        ("more for", ("carried",)),
+        ("more against", ("lost",)),
+        ("agreed", ("carried",)),
+    ],
+)
+async def test_a_casting_vote_that_can_no_longer_count_is_not_awaited(world, tmp_path, case, expected):
+    meeting, motion = await write_up_tie(world)
+    item, still_tied = (await matters(world, meeting))[0].id, voted(motion, gp="abstain")
+    changes = {
+        "other chair": [OTHER_CHAIR],
+        "chair absent": [OTHER_CHAIR, never_there("lead"), still_tied],
+        "chair ruled out": [
+            InterestChange(
+                item=item, person=LEAD, interest_kind="financial", nature="A partner.", ruling=Ruling.WITHDRAW
+            ),
+            still_tied,
+        ],
+        "more for": [voted(motion, gp="for")],
+        "more against": [voted(motion, medicines="against")],
+        "agreed": [ResultChange(decision=motion, how=HowDecided.AGREED)],
+    }
+    await apply(world, meeting, *changes[case])
+    assert await get_result(world, motion) == expected
+    refused(await answer(world, "lead", motion), "nothing-to-confirm")
+    text = shown(minutes(await look(world, meeting), words()))
+    assert "decided by casting vote" not in text
+    assert "TO BE CONFIRMED" not in text
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_a_count_that_needed_a_second_person_still_does_once_the_tie_is_gone(world, tmp_path):
+    meeting, motion = await write_up_tie(world, chair_confirms=True)
+    await apply(world, meeting, voted(motion, gp="for"))
+    assert await get_result(world, motion) == WAITING
+    accepted(await answer(world, "lead", motion))
+    assert await get_result(world, motion) == ("carried",)
+    assert all(step.kind != "casting" for step in (await world.brief(motion)).steps)
+    assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize("chair_confirms", [False, True])
+async def test_the_casting_vote_is_to_be_confirmed_again_if_the_chair_is_changed_back(world, tmp_path, chair_confirms):
+    meeting, motion = await write_up_tie(world, chair_confirms=chair_confirms)
+    await apply(world, meeting, OTHER_CHAIR)
+    assert await get_result(world, motion) == NO_DECISION
+    await apply(world, meeting, ChairChange(seat="lead"))
+    assert await get_result(world, motion) == WAITING
+    accepted(await answer(world, "lead", motion))
+    assert await get_result(world, motion) == ("carried",)
+    assert await audit(world, tmp_path) == ""
