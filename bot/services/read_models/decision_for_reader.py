@@ -319,6 +319,7 @@ def _describe_entry(tx: Transaction, facts: DecisionFacts, reader: str | None) -
     own = (request for request in requests if any(entry.decision.id == facts.decision.id for entry in request))
     return {
         "entry": facts.entry,
+        "hold": facts.decision.hold,
         "is_unannounced": is_unannounced(tx, facts.decision),
         "entered_by": list_authors(facts),
         "confirmers": confirmers,

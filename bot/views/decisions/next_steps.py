@@ -237,7 +237,7 @@ class NextSteps:
 
     def _describe_confirmation(self) -> str:
         brief, words = self.brief, self.words
-        if brief.hold is not None:
+        if brief.hold is not None and not brief.confirmers:
             return words.say(f"step-confirm-{brief.hold}")
         if not brief.confirmers:
             return words.say("step-confirm-entry-none")

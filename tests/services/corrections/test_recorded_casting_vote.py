@@ -5,10 +5,12 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
+from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.meetings.recorded_casting import RecordCastingVote, record_casting_vote
 from bot.text import words
 from storage.facts.record_corrections import ChairChange, HowDecided, InterestChange, ResultChange
-from tests.services.corrections.correcting import LEAD, TEN, confirm, correct, never_there, read, voted
+from tests.services.corrections.correcting import LEAD, TEN, confirm, correct, list_told, never_there, read, voted
+from tests.services.inbox import Inbox
 from tests.services.meeting_world import look, matters
 from tests.services.minutes.test_each_decision import minutes, shown
 from tests.services.secrecy.months import accepted
@@ -26,8 +28,11 @@ WAITING, NO_DECISION = ("undetermined", "confirmation"), ("undetermined",)
 OTHER_CHAIR = ChairChange(seat="gp")
 
 
-async def write_up_tie(world, *, chair_confirms=False):
+async def write_up_tie(world, *, chair_confirms=False, is_confidential=False):
     meeting = await start_write_up(world, seats=TEN, chair_confirms=chair_confirms)
+    if is_confidential:
+        item = (await matters(world, meeting))[0].id
+        accepted(await world.do(keep_confidential, KeepConfidential, LEAD, item=item, reason="It names staff"))
     motion = await enter_motion(world, meeting, against=TEN[:5])
     accepted(await world.do(record_casting_vote, RecordCastingVote, SECRETARY, decision=motion, choice=Choice.FOR))
     await finish_meeting(world, meeting)
@@ -95,3 +100,14 @@ async def test_the_casting_vote_is_to_be_confirmed_again_if_the_chair_is_changed
     accepted(await answer(world, "lead", motion))
     assert await get_result(world, motion) == ("carried",)
     assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize("is_confidential", [False, True])
+async def test_a_correction_to_an_unconfirmed_result_is_not_called_settled_while_it_waits(world, is_confidential):
+    meeting, motion = await write_up_tie(world, is_confidential=is_confidential)
+    assert await correct(world, meeting, OTHER_CHAIR)
+    told = await list_told(world, "result-corrected")
+    (notice,) = await Inbox(world, "result-corrected").texts(told[0])
+    assert "A correction to the minutes is waiting" in notice
+    accepted(await confirm(world, meeting))
+    assert await get_result(world, motion) == NO_DECISION
