@@ -20,11 +20,13 @@ from bot.services.people.proxy_instructions import find_motion_vote, map_instruc
 from bot.services.people.unconfirmed_alternates import unsent
 from bot.services.record.confirmers import list_awaited_givers
 from bot.services.record.disputes import matters
+from bot.services.record.facts import is_casting_vote_disowned
 from bot.services.record.objection_endings import is_minuted
 from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.ratification_roll import asked_at, load_as_held
 from bot.services.record.ratification_votes import find_ratification_item
 from bot.services.record.rules_input import apply_denials, load_facts
+from bot.services.record.voteless import find_voteless_present
 from storage.facts import DecisionState, OfferState, PresenceState, StepKind
 from storage.facts.around_meetings import VOTE_CLAIMS, Claim, Denial, Denies
 
@@ -83,7 +85,7 @@ class Counted:
     answer: str = ""
     """For a ratification, how the member voted, or `refused` if it was refused with no votes recorded.
 
-    For a proxy vote, the `origin` of its `AppliedVote`.
+    For a proxy vote, the `origin` of its `AppliedVote`. For `silent`, `casting` if they gave the casting vote.
     """
     about: str = ""
     """The deduplication key for a notice that covers several decisions. If empty, it covers only this one."""
@@ -164,13 +166,21 @@ def _list_possible_votes(tx: Transaction, facts: DecisionFacts, counted: Counted
         if not (vote.is_counted or answer.ratified):  # A refusal without a count records no one as for or against.
             return (Claim.FOR, Claim.NONE) if counted.how.is_left_out else (Claim.FOR,)
         is_counted = vote.is_counted
-    elif counted.seat in facts.recused:
+    elif counted.seat in facts.recused or _lacks_ordinary_vote(tx, facts, counted.seat):
         return (Claim.NONE,) if counted.how.is_left_out else ()
     else:
         is_counted = facts.room is not None and not facts.room.agreed
     if not is_counted:
         return Claim.FOR, Denies.AGREEING, Claim.ABSTAIN
     return (Claim.OTHER, Claim.NONE) if tx.terms_on(facts.decision).ballots.shown == "never" else VOTE_CLAIMS
+
+
+def _lacks_ordinary_vote(tx: Transaction, facts: DecisionFacts, seat: str) -> bool:
+    """Return whether a motion was put to a vote in which this seat could at most break a tie."""
+    if facts.room is None or facts.room.agreed:
+        return False
+    terms = tx.terms_on(facts.decision)
+    return seat not in terms.voters or seat in find_voteless_present(terms, facts)
 
 
 def list_counted_at(tx: Transaction, facts: DecisionFacts, meeting: str, person: str) -> list[Counted]:
@@ -285,7 +295,8 @@ def _list_counted(tx: Transaction, facts: DecisionFacts) -> Iterator[Counted]:
             yield build(seat=seat, person=person, by=count.recorded_by, how=Counts.UNNAMED)
         elif (by := no_hand.get(seat) or room.vouched.get(seat)) and person not in voted:
             how = Counts.PROXIED if seat in facts.presence_unsure else Counts.SILENT
-            yield build(seat=seat, person=person, by=by, how=how)
+            answer = "casting" if how is Counts.SILENT and _gave_casting_vote(facts, seat) else ""
+            yield build(seat=seat, person=person, by=by, how=how, answer=answer)
     yield from (leaver for leaver in _list_departed(tx, meeting, decision.closed_at) if leaver.person not in voted)
     for proxy in list_absent_proxies(facts):
         how = Counts.SET_ASIDE if proxy.set_aside_by else Counts.BY_PROXY
@@ -293,6 +304,11 @@ def _list_counted(tx: Transaction, facts: DecisionFacts) -> Iterator[Counted]:
         yield build(
             seat=proxy.grantor, person=proxy.lodged_by, by=by, how=how, answer=find_motion_vote(tx, proxy).origin
         )
+
+
+def _gave_casting_vote(facts: DecisionFacts, seat: str) -> bool:
+    casting = facts.casting or facts.recorded_casting
+    return casting is not None and casting.seat == seat and not is_casting_vote_disowned(facts)
 
 
 def list_absent_proxies(facts: DecisionFacts) -> Iterator[LodgedProxy]:

@@ -665,7 +665,10 @@ counted-ratified = Yn ôl y cofnod, { $answer ->
     [agreed] roeddech yn bresennol ac yn cytuno i gadarnhau hyn
    *[none] roeddech yn bresennol ar gyfer y cadarnhau
  }.
-counted-silent = Yn ôl y cofnod, roeddech yn bresennol ond heb bleidleisio.
+counted-silent = { $answer ->
+    [casting] Yn ôl y cofnod, rhoesoch y bleidlais fwrw, a dim pleidlais arall.
+   *[none] Yn ôl y cofnod, roeddech yn bresennol ond heb bleidleisio.
+ }
 counted-proxied = Roeddech wedi rhoi procsi. Yn ôl y cofnod, roeddech yn bresennol ond heb bleidleisio.
 counted-gone = Yn ôl y cofnod, nid oeddech yn bresennol adeg y penderfyniad.
 counted-no-longer = Cywirwyd y cofnodion, ac nid ydynt yn eich cyfrif yn y cadarnhad hwn mwyach.

@@ -696,7 +696,10 @@ counted-ratified = You’re recorded as { $answer ->
     [agreed] present and agreeing to ratify this
    *[none] present for the ratification
  }.
-counted-silent = You’re recorded as present but not voting.
+counted-silent = { $answer ->
+    [casting] You’re recorded as giving the casting vote, and no other vote.
+   *[none] You’re recorded as present but not voting.
+ }
 counted-proxied = You had given a proxy, and you’re recorded as present but not voting.
 counted-gone = You’re recorded as not present when this was decided.
 counted-no-longer = The minutes were corrected, and no longer count you in this ratification.

@@ -35,6 +35,8 @@ def counted(brief: DecisionBrief, data: Data, words: Words) -> Message:
         return compose_about(brief, words, words.say("counted-no-longer"))
     meeting, reader = text_of(data, "meeting"), brief.reader.person.id if brief.reader else ""
     how, answer = text_of(data, "how") or _infer_how_counted(brief, meeting), text_of(data, "answer") or "none"
+    if how == "silent" and brief.reader and (now := brief.reader.counted) and now.how == how:
+        answer = now.answer or "none"  # A casting vote comes after this notice is queued.
     held_at = datetime.fromisoformat(written) if (written := text_of(data, "held_at")) else brief.opened_at
     lead = words.say("counted-by", who=by_name(brief, text_of(data, "by")), date=words.past(held_at, brief.zone))
     denial = next(
