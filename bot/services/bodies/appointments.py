@@ -9,7 +9,9 @@ import re
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from typing import TYPE_CHECKING, Any, TypeVar
+from zoneinfo import ZoneInfo
 
+from bot.rules.days.local_times import begins
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.terms.counting_seats import list_own_seats, map_rival_seats
 from bot.rules.terms.labels import label_seats
@@ -414,13 +416,15 @@ def _end_from(tx: Transaction, body: Body, appointment: Appointment, since: str,
 
 def _leave_from(tx: Transaction, terms: Terms, post: Appointment, since: str, why: str) -> None:
     """End an appointment now. If a member left on an earlier day, keep that for the meetings still to be entered."""
+    left_at = None
     if post.kind is PlaceKind.SEAT and since < today(tx.now(), terms):
         last_day = _add_days(since, -1)
         # The appointment must still cover every meeting that has already been recorded with them as a member.
         until = max([last_day, *(today(meeting.held_at, terms) for meeting in list_held(tx, post.body))])
         tx.update_appointment(post.id, member_until=last_day, until=min(until, post.until or until))
         tx.log(post.body, "slack:appointment:limited", {"appointment": post.id, "until": last_day})
-    leave(tx, post, why)
+        left_at = begins(date.fromisoformat(since), ZoneInfo(terms.time_zone))
+    leave(tx, post, why, cover_until=left_at)
 
 
 def wrong_in(tx: Transaction, command: Appoint | EndAppointment) -> FieldErrors | Refusal | None:

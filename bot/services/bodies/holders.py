@@ -136,10 +136,20 @@ def enrol(tx: Transaction, place: Place, person: str, term: Term, *, coming: boo
     return appointment
 
 
-def leave(tx: Transaction, appointment: Appointment, why: str, *, at: datetime | None = None) -> None:
-    """End a current appointment immediately, leaving its place vacant. `at` dates its end earlier than now."""
+def leave(
+    tx: Transaction,
+    appointment: Appointment,
+    why: str,
+    *,
+    at: datetime | None = None,
+    cover_until: datetime | None = None,
+) -> None:
+    """End a current appointment immediately, leaving its place vacant. `at` dates its end earlier than now.
+
+    `cover_until` does that only for the cover that the person gave or held at meetings.
+    """
     if why != BY_TERMS:  # New terms end the cover of the seats that they remove, and leave open votes as they were.
-        end_leavers_cover(tx, appointment)
+        end_leavers_cover(tx, appointment, cover_until or at)
     tx.end_appointment(appointment.id, by=tx.act.person, at=at or tx.now(), why=why)
     match appointment.kind:
         case PlaceKind.SEAT:
@@ -302,8 +312,9 @@ def settle_places(tx: Transaction, command: SettlePlaces) -> tuple[Appointment, 
             continue
         place = Place(body=due.body, kind=due.kind, name=due.place)
         if due.kind is not PlaceKind.OFFICE:
+            start = find_start(due, ZoneInfo(tx.terms(body.terms).time_zone))
             for before in current(tx, place):
-                leave(tx, before, "succeeded")
+                leave(tx, before, "succeeded", cover_until=start if due.kind is PlaceKind.SEAT else None)
         tx.begin_appointment(due.id)
         _take_place(tx, due)
         data = {"appointment": due.id, "kind": due.kind.value, "place": due.place, "person": due.person}

@@ -4,14 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import replace
+from datetime import datetime
 
 from bot.rules.facts.record import Channel
 from bot.services.alternates.applied_mandates import LIMIT
 from bot.services.alternates.mandate_messages import refresh_mandate_messages, tell_mandate
 from bot.services.alternates.offers import end_choices_of, end_nomination, end_proxy
-from bot.services.common.cover import HOLDER_LEFT, MEMBER_LEFT, is_current
+from bot.services.common.cover import HOLDER_LEFT, MEMBER_LEFT, is_current, list_meeting_cover
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify
+from bot.services.people.held_meetings import list_held
 from bot.services.people.moves import find_seat
 from storage.facts import (
     Appointment,
@@ -23,18 +25,21 @@ from storage.facts import (
     MandateKind,
     OfferState,
     PlaceKind,
+    SittingState,
 )
 from storage.transaction import Transaction
 
 
-def end_leavers_cover(tx: Transaction, post: Appointment) -> None:
+def end_leavers_cover(tx: Transaction, post: Appointment, left_at: datetime | None = None) -> None:
     """End the cover that goes with a role. Call this while the person still has its seat.
 
-    Someone who keeps another role in the body goes on deputising.
+    Someone who keeps another role in the body goes on deputising. `left_at` is given if the role ended before now.
     """
     others = (other for other in tx.appointments(post.body) if other.person == post.person and other.id != post.id)
     is_staying = any(other.state is AppointmentState.CURRENT for other in others)
     seats = {post.place} if post.kind is PlaceKind.SEAT else set()
+    if left_at is not None:
+        _end_missed_cover(tx, post, seats, left_at, as_deputy=not is_staying)
     _end_cover(tx, post.body, post.person, seats, as_deputy=not is_staying)
 
 
@@ -66,18 +71,45 @@ def _end_mandates(tx: Transaction, body_id: str, person: str, seats: set[str], *
         body = tx.body(body_id) if mandate.body == body_id else None
         if body is None or not is_current(tx, replace(mandate, state=OfferState.ACCEPTED)):
             continue
-        if mandate.given_by == person and mandate.seat in seats:
-            _end_mandate(tx, body, mandate, MEMBER_LEFT)
-        elif mandate.person == person and (mandate.holder in seats if mandate.kind is MandateKind.PROXY else as_deputy):
-            _end_mandate(tx, body, mandate, HOLDER_LEFT)
+        if why := _find_reason(mandate, person, seats, as_deputy=as_deputy):
+            _end_mandate(tx, body, mandate, why, tx.now())
 
 
-def _end_mandate(tx: Transaction, body: Body, mandate: Mandate, why: str) -> None:
+def _end_missed_cover(
+    tx: Transaction, post: Appointment, seats: set[str], left_at: datetime, *, as_deputy: bool
+) -> None:
+    """End the cover for meetings that were held after someone left, and have yet to be written up."""
+    recorded = {meeting.id for meeting in list_held(tx, post.body)}
+    missed = [
+        meeting
+        for meeting, state in tx.unfinished_meetings(post.body)
+        if state is SittingState.CALLED and meeting.id not in recorded and left_at <= meeting.held_at < tx.now()
+    ]
+    if not missed or (body := tx.body(post.body)) is None:
+        return
+    tx.lock_mandates(body.id)
+    for meeting in missed:
+        for mandate in list_meeting_cover(tx, meeting):
+            if why := _find_reason(mandate, post.person, seats, as_deputy=as_deputy):
+                # Cover for a period may have been used on a vote since, and that vote stands.
+                at = max(left_at, mandate.answered_at or left_at) if mandate.meeting else tx.now()
+                _end_mandate(tx, body, mandate, why, at)
+
+
+def _find_reason(mandate: Mandate, person: str, seats: set[str], *, as_deputy: bool) -> str:
+    """Return why cover ends when a person leaves these seats, or "" if it continues."""
+    if mandate.given_by == person and mandate.seat in seats:
+        return MEMBER_LEFT
+    goes_with_role = mandate.holder in seats if mandate.kind is MandateKind.PROXY else as_deputy
+    return HOLDER_LEFT if mandate.person == person and goes_with_role else ""
+
+
+def _end_mandate(tx: Transaction, body: Body, mandate: Mandate, why: str, at: datetime) -> None:
     """End cover and tell the other person."""
     is_accepted = mandate.state is OfferState.ACCEPTED
-    tx.update_mandate(mandate.id, state=OfferState.ENDED, ended_at=tx.now(), why=why)
+    tx.update_mandate(mandate.id, state=OfferState.ENDED, ended_at=at, why=why)
     tx.log(body.id, f"slack:{mandate.kind.value}:ended", {"mandate": mandate.id, "of_seat": mandate.seat, "why": why})
-    ended = replace(mandate, state=OfferState.ENDED, ended_at=tx.now(), why=why)
+    ended = replace(mandate, state=OfferState.ENDED, ended_at=at, why=why)
     if is_accepted or why == HOLDER_LEFT:  # Otherwise the request itself says that it has ended.
         other = mandate.person if why == MEMBER_LEFT else mandate.given_by
         tell_mandate(tx, "mandate-ended", body, ended, other, why=why, was=mandate.state.value)

@@ -6,13 +6,16 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.bodies.appointments import EndAppointment, end_appointment
+from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
+from bot.services.people.at_meeting import load_meeting
+from bot.services.record.roll import list_mandates
 from tests.services.bodies.boards import sweep
 from tests.services.deciding import adopt
 from tests.services.meeting_world import HELD, called, gathered, look
+from tests.services.meetings.proxy_world import DENTIST, instruct, plan
 from tests.services.past_meeting_world import enter
 from tests.services.secrecy.months import accepted
-from tests.services.world import FILL, PEOPLE, SECRETARY, terms_data
+from tests.services.world import FILL, OTHER, PEOPLE, SECRETARY, terms_data
 from tests.services.write_up_world import audit
 
 
@@ -43,4 +46,26 @@ async def test_so_does_a_meeting_that_is_entered_after_quorate_restarts(world, t
     await sweep(world, days=3)
     meeting = accepted(await enter(world)).meeting
     assert (await look(world, meeting)).holders["dental"] == holder
+    assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize("route", ["notice", "successor", "backdated"])
+@pytest.mark.parametrize("days_before", [1, 0])
+async def test_a_member_is_told_if_their_proxys_holder_left_before_the_meeting(world, tmp_path, route, days_before):
+    meeting, item, _ = await plan(world)
+    accepted(await instruct(world, meeting, {item: "for"}))
+    since = str(HELD.date() + timedelta(days=1 - days_before))
+    facts = {"body": world.body, "place": "seat:gp", "agreed": "Resigned", "since": since}
+    if route == "backdated":
+        world.now = HELD + timedelta(days=3)
+    if route == "successor":
+        accepted(await world.do(appoint, Appoint, SECRETARY, person=OTHER, **facts))
+    else:
+        accepted(await world.do(end_appointment, EndAppointment, SECRETARY, **facts))
+    world.now = HELD
+    await sweep(world, days=3)
+    assert [message["to"] for message in await world.parcels("mandate-ended")] == [DENTIST] * days_before
+    (receipt,) = await world.parcels("proxy-votes")
+    assert receipt["data"].get("state") == ("ended" if days_before else None)
+    assert len(await world.look(lambda tx: list_mandates(tx, load_meeting(tx, meeting, lock=False)))) == 1 - days_before
     assert await audit(world, tmp_path) == ""
