@@ -180,7 +180,8 @@ def record_attendance(tx: Transaction, meeting: MeetingFacts) -> Minuted:
     listed |= {entry.person for entry in during if entry.recorded_by == entry.person}
     unlisted = [who for who in dict.fromkeys(recorders) if who in secretaries and who not in listed]
     stays = (*attendance.stays, *(Stay(seat="", person=who) for who in unlisted))
-    apologies = {who: seat for who, seat in attendance.apologies.items() if who not in unlisted}
+    omitted = {*unlisted, *_find_former_members(tx, meeting, attendance.apologies)}
+    apologies = {who: seat for who, seat in attendance.apologies.items() if who not in omitted}
     present = [*came, *unlisted]
     # Ticking the list from the chair is not taking the minutes, if the committee has a secretary to do that.
     chairs = {stay.person for stay in stays if stay.seat == meeting.sitting.presiding} if secretaries else set()
@@ -206,6 +207,14 @@ def record_attendance(tx: Transaction, meeting: MeetingFacts) -> Minuted:
         proxies={mandate.seat: mandate.person for mandate in proxies if mandate.person in present},
         lodgings=list_lodgings(tx, proxies, meeting.meeting.id),
     )
+
+
+def _find_former_members(tx: Transaction, meeting: MeetingFacts, apologies: Mapping[str, str]) -> set[str]:
+    """Return those who sent apologies as members, and then left before the meeting."""
+    members = set(meeting.holders.values())
+    others = {(seat, who) for who, seat in apologies.items() if seat in meeting.holders and who not in members}
+    posts = tx.appointments(meeting.body.id) if others else ()
+    return {post.person for post in posts if post.ended_at and (post.place, post.person) in others}
 
 
 def _find_secretaries(tx: Transaction, meeting: MeetingFacts) -> frozenset[str]:

@@ -268,6 +268,7 @@ return-answered-no = Nid yw { $by } wedi cytuno, felly mae { $who } yn dal i ddi
 
 absent-sent = Rydych wedi anfon ymddiheuriadau.
 absent-comes = Rydych wedi tynnu eich ymddiheuriadau yn ôl.
+absent-role-ended = Nid yw eich ymddiheuriadau’n berthnasol mwyach, gan eich bod wedi gadael y rôl honno.
 absent-cover-remains = Bydd y trefniant yn parhau nes i chi ddod ag ef i ben.
 absent-uncovered = Nid oes neb yn eich lle.
 absent-deputy-by = Gallwch enwi { $alternate } cyn { $moment }.

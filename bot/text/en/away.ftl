@@ -268,6 +268,7 @@ return-answered-no = { $by } did not agree, so { $who } is still deputising.
 
 absent-sent = You’ve sent apologies.
 absent-comes = You’ve withdrawn your apologies.
+absent-role-ended = Your apologies no longer apply, because you’ve left that role.
 absent-cover-remains = Your cover stays in place until you end it.
 absent-uncovered = No one is covering for you.
 absent-deputy-by = Name any { $alternate } by { $moment }.

@@ -50,6 +50,8 @@ def absent_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
     seat = text_of(data, "seat")
     if brief.sitting.state != "called":
         return render_about_meeting(brief, words, words.say("absent-sent"), [_describe_state(brief, words)])
+    if brief.reader is not None and brief.holders.get(seat) != brief.reader.person:
+        return render_about_meeting(brief, words, words.say("absent-role-ended"), [])
     if seat not in brief.around.absent:
         # Withdrawing apologies does not end cover, so show what is left.
         cover = brief.around.own_cover.mandates if brief.around.own_cover else ()

@@ -8,15 +8,20 @@ import pytest
 
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
 from bot.services.people.at_meeting import load_meeting
+from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.read_models.meeting import meeting_brief
 from bot.services.record.roll import list_mandates
+from bot.text import words
+from bot.views.meetings.apologies import absent_asked
+from storage.facts import PresenceState
 from tests.services.bodies.boards import sweep
 from tests.services.deciding import adopt
-from tests.services.meeting_world import HELD, called, gathered, look
-from tests.services.meetings.proxy_world import DENTIST, instruct, plan
+from tests.services.meeting_world import HELD, called, gathered, here, look
+from tests.services.meetings.proxy_world import DENTIST, instruct, plan, start
 from tests.services.past_meeting_world import enter
 from tests.services.secrecy.months import accepted
 from tests.services.world import FILL, OTHER, PEOPLE, SECRETARY, terms_data
-from tests.services.write_up_world import audit
+from tests.services.write_up_world import audit, finish_meeting
 
 
 async def give_notice(world, days_before):
@@ -69,3 +74,18 @@ async def test_a_member_is_told_if_their_proxys_holder_left_before_the_meeting(w
     assert receipt["data"].get("state") == ("ended" if days_before else None)
     assert len(await world.look(lambda tx: list_mandates(tx, load_meeting(tx, meeting, lock=False)))) == 1 - days_before
     assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize("has_left", [True, False])
+async def test_apologies_lapse_if_the_member_leaves_before_the_meeting(world, has_left):
+    await give_notice(world, int(has_left))
+    meeting = await called(world)
+    accepted(await here(world, meeting, DENTIST, PresenceState.APOLOGIES))
+    world.now = HELD
+    await sweep(world, days=3)
+    brief = await world.ask(meeting_brief, MeetingQuery, DENTIST, meeting=meeting, reader=DENTIST, owed=True)
+    receipt = absent_asked(brief, {"seat": "dental"}, words()).text
+    assert receipt.startswith("Your apologies no longer apply" if has_left else "You’ve sent apologies")
+    await start(world, meeting, 8, late=timedelta(days=3))
+    await finish_meeting(world, meeting)
+    assert (DENTIST in (await look(world, meeting)).attendance.apologies) is not has_left
