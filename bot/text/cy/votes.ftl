@@ -227,6 +227,7 @@ you-voted-for = Mae { $who } eisoes wedi pleidleisio.
 you-lodged = Mae { $who } yn dal eich procsi.
 you-lodged-asked = Nid yw { $who } wedi derbyn eich procsi eto.
 you-instructed = Eich cyfarwyddyd: { $choice }. Os pleidleisiwch eich hun, hynny sy’n cyfrif.
+you-hold-proxy = Rydych yn dal procsi ar ran { $seats }.
 you-carry = Rydych yn dal procsi ar ran { $seats }, gyda chyfarwyddyd pleidleisio.
 you-carry-free = Rydych yn dal procsi ar ran { $seats }. Pleidleisiwch yn y tab Home.
     .away = Rydych yn dal procsi ar ran { $seats }. Pleidleisiwch ar yr Hafan.

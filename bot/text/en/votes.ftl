@@ -248,6 +248,7 @@ you-voted-for = { $who } has already voted.
 you-lodged = { $who } holds your proxy.
 you-lodged-asked = { $who } has not yet accepted your proxy.
 you-instructed = Your instruction: { $choice }. If you vote yourself, that counts instead.
+you-hold-proxy = You hold a proxy for { $seats }.
 you-carry = You hold a proxy for { $seats }, with a voting instruction.
 you-carry-free = You hold a proxy for { $seats }. Cast it from your Home tab.
     .away = You hold a proxy for { $seats }. Cast it from Home.

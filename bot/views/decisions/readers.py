@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import find_casting_only
-from bot.text import Words, body_words, holder_of
+from bot.text import Words, body_words, holder_of, own
 from bot.text.readings import is_silent_on_voters
 from bot.views.decisions.presence import spoken_for
 from bot.views.decisions.titles import by_names, sitting
@@ -26,13 +26,32 @@ def what_you_can_do(brief: DecisionBrief, words: Words) -> list[str]:
     if reader is None:
         return []
     lines = your_vote(brief, words) or [_explain_no_vote(brief, reader, words)]
-    free = {proxy.grantor for proxy in brief.proxies if proxy.id in brief.free_proxies and proxy.state == "accepted"}
-    for key, is_free in (("you-carry", False), ("you-carry-free", True)):
-        if names := [holder_of(brief.terms, seat, words) for seat in reader.proxies_held if (seat in free) == is_free]:
-            lines.append(words.say(key, seats=words.listing(names)))
+    lines += [*describe_proxies_cast(brief, words), *_describe_proxies_held(brief, reader, words)]
     if pending := sum(conflict.asked == reader.person.id for conflict in brief.conflicts):
         lines.append(words.say("you-rule", count=pending))
     return lines + signing(brief, words)
+
+
+def describe_proxies_cast(brief: DecisionBrief, words: Words) -> list[str]:
+    lines = []
+    for name, choice in brief.reader.proxies_cast if brief.reader else ():
+        member = own(name, 60) or words.say("somebody-new")
+        lines.append(words.say("proxy-vote-cast", choice=words.say(f"choice-{choice.value}"), member=member))
+    return lines
+
+
+def _describe_proxies_held(brief: DecisionBrief, reader: ReaderBrief, words: Words) -> list[str]:
+    """Describe the proxies that the reader has not cast. They are told to cast only those that they can cast now."""
+    free = {proxy.grantor for proxy in brief.proxies if proxy.id in brief.free_proxies and proxy.state == "accepted"}
+    due = {proxy.grantor for proxy in brief.proxies if proxy.id in dict(reader.proxies_to_cast)}
+    groups = {"you-carry": set(reader.proxies_held) - free, "you-carry-free": due}
+    if not reader.proxies_cast:
+        groups["you-hold-proxy"] = free - due
+    lines = []
+    for key, seats in groups.items():
+        if names := [holder_of(brief.terms, seat, words) for seat in reader.proxies_held if seat in seats]:
+            lines.append(words.say(key, seats=words.listing(names)))
+    return lines
 
 
 def _explain_no_vote(brief: DecisionBrief, reader: ReaderBrief, words: Words) -> str:

@@ -18,6 +18,7 @@ from bot.views.decisions.readers import (
     can_vote,
     describe_ballot,
     describe_deputy_vote,
+    describe_proxies_cast,
     explain_voteless_deputy,
     is_vote_changeable,
     may_fall,
@@ -56,7 +57,7 @@ def receipt(
     proxy = [] if changing else _render_next_proxy(brief, words, is_temporary=is_temporary)
     blocks = [
         *render_title(brief, words),
-        section(strong(voted), *_describe_proxies_cast(brief, words), *lines),
+        section(strong(voted), *map(strong, describe_proxies_cast(brief, words)), *lines),
         *(proxy or _render_buttons(brief, words, can_change=is_vote_changeable(brief), changing=changing)),
     ]
     text = summarise(brief, words, words.say("receipt-notified"), *lines)
@@ -82,14 +83,6 @@ def render_own_vote(
         rows = _render_buttons(brief, words, can_change=can_change_vote(brief), changing=changing)
     lines = what_you_can_do(brief, words) or [words.say("you-need-not")]
     return render_notice(brief, words, lines, *rows, summary=[words.say("receipt-checked")])
-
-
-def _describe_proxies_cast(brief: DecisionBrief, words: Words) -> list[str]:
-    lines = []
-    for name, choice in brief.reader.proxies_cast if brief.reader else ():
-        member = own(name, 60) or words.say("somebody-new")
-        lines.append(strong(words.say("proxy-vote-cast", choice=words.say(f"choice-{choice.value}"), member=member)))
-    return lines
 
 
 def _render_next_proxy(brief: DecisionBrief, words: Words, *, is_temporary: bool) -> list[Block]:

@@ -1,5 +1,7 @@
 from __future__ import annotations
 
+import pytest
+
 from bot.rules.facts.record import Choice, Ruling
 from bot.rules.terms.reading import read_terms
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
@@ -7,6 +9,8 @@ from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, RevokeProxy, answer_proxy, give_proxy, revoke_proxy
 from bot.services.votes.proxy_votes import CastForProxy, ProxyVoteCast, cast_for_proxy
+from bot.text import words
+from bot.views.votes.vote_details import render_details
 from tests.services import meeting_world as meetings
 from tests.services.alternates.naming import answer as answer_mandate
 from tests.services.alternates.naming import lodge
@@ -204,3 +208,16 @@ async def test_what_the_holder_chose_or_was_told_stands_when_they_leave(world):
     assert await world.parcels("proxy-void") == []
     await world.votes(decision, ("lead", "pharmacy"))
     assert (await world.close(decision)).votes_for == 4
+
+
+@pytest.mark.parametrize("is_cast", [True, False], ids=["cast", "member-voted"])
+async def test_details_ask_for_a_proxy_only_while_it_is_to_be_cast(world, is_cast):
+    async def read_details():
+        return str(render_details(await world.brief(decision, PEOPLE["gp"]), words()))
+
+    decision = await world.opened()
+    proxy = await give(world, decision)
+    assert "Cast it from" in await read_details()
+    await (choose(world, proxy) if is_cast else world.votes(decision, ("dental",)))
+    assert "Cast it from" not in await read_details()
+    assert ("You voted For as" in await read_details()) is is_cast
