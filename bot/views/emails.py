@@ -127,6 +127,8 @@ def describe_news(kind: str, about: Subject, data: Data) -> str:
         return _summarise_result(about, about.outcome)
     if kind == "person-alert":
         return Trouble.RESUMED.value if data.get("trouble") == Trouble.RESUMED else ""
+    if kind == "proxy-votes" and "revision" in data and not data.get("state"):
+        return f"{data['mandate']} {data['revision']}"
     if kind not in ASKED_AGAIN | TOLD_AGAIN or (message := render(kind, about, data, (words(),))) is None:
         return ""
     if kind in TOLD_AGAIN:

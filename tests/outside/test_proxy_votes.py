@@ -68,3 +68,24 @@ async def test_a_holder_can_change_a_proxy_vote_on_the_page(tmp_path):
         page = await phone.press("Against by proxy")
         assert "You voted Against as Anita" in page.text
         assert "You voted For as Anita" not in page.text
+
+
+async def test_each_change_to_a_lodged_vote_is_emailed_without_the_vote(tmp_path):
+    async with open_prepared_workspace(tmp_path, with_email=True) as workspace:
+        await workspace.slack.command("U0SECRETARY", CHANNEL, "/quorate agenda")
+        await workspace.until(lambda: workspace.slack.view("U0SECRETARY"), "the agenda")
+        await Console(workspace.slack, "U0SECRETARY", CHANNEL).fill_in("agenda.add", title="Physio")
+        meeting = await run(workspace, lambda tx: tx.meetings_at_hand(tx.body_by_key("cluster").id)[0].id)
+        phone = Phone(workspace)
+        await phone.sign_in(f"meeting/{meeting}")
+        await phone.press("I’m away")
+        for choice, count in (("Against", 1), ("Abstain", 2), ("Abstain", 2), ("Against", 3)):
+            await phone.press("Continue")
+            await phone.press("Continue", {"Who will cover": "A proxy"})
+            await phone.press("Ask proxy", {"Proxy": "Anita Desai", "Physio": choice})
+            await workspace.move(seconds=600, settle=True)
+            sent = [letter for letter in workspace.demo.mailbox.letters if "votes are lodged" in text_of(letter)]
+            assert len(sent) == len({letter["Message-ID"] for letter in sent}) == count
+            assert choice not in text_of(sent[-1])
+            assert "Physio" not in text_of(sent[-1])
+            await phone.press("Change proxy votes")

@@ -35,6 +35,7 @@ def send_receipt(
         _post(tx, meeting, mandate.given_by, len(sent) - 1, {**sent[-1].data, "state": "replaced"})
     data: dict[str, object] = {"mandate": mandate.id, "holder": mandate.person, "rest": instructions.rest}
     data["is_agenda_changed"] = is_agenda_changed
+    data["revision"] = len(instructions.rows)
     if separated:
         data["separated"] = separated
     if (last := max(recorded, key=lambda row: row.at, default=None)) is not None:
