@@ -12,7 +12,7 @@ from bot.services.common.fields import parse_amount
 from bot.services.common.permissions import PERMISSIONS
 from bot.services.console.elections import Incoming, find_unrecorded_election, list_incoming, may_carry
 from bot.services.console.note_drafts import TypedHands, find_draft, find_hands_draft, find_motion_draft
-from bot.services.console.starting import Expected, list_expected
+from bot.services.console.starting import Expected, list_expected, list_once
 from bot.services.console.steps import STOPS_MOTION, MeetingStep, Stage, find_step
 from bot.services.corrections.settling import check_settler, count_doubts
 from bot.services.meetings.beginning import can_hand_over
@@ -242,7 +242,8 @@ def _add_details(tx: Transaction, query: MeetingQuery, meeting: MeetingFacts, co
     if step.stage is Stage.START:
         draft = find_draft(tx, reader, meeting.meeting.id, "")
         console = replace(console, incoming=list_incoming(tx, meeting))
-        return replace(console, expected=list_expected(tx, meeting, reader), welcome_draft=draft.typed if draft else "")
+        expected = list_once(meeting, list_expected(tx, meeting, reader))
+        return replace(console, expected=expected, welcome_draft=draft.typed if draft else "")
     if entry is not None and (entry.item.kind == "minutes" or entry.item.standing == StandingItem.MATTERS_ARISING):
         waits = step.stage is Stage.MINUTES and will_approval_wait(tx, meeting, reader)
         return _add_matters_arising(tx, replace(console, approval_waits=waits), meeting, entry.item)

@@ -92,6 +92,14 @@ def list_expected(tx: Transaction, meeting: MeetingFacts, reader: str) -> tuple[
     )
 
 
+def list_once(meeting: MeetingFacts, expected: Sequence[Expected]) -> tuple[Expected, ...]:
+    """Leave out a member's second line as an attendee or guest, unless they are already recorded under it."""
+    members = set(meeting.holders.values())
+    return tuple(
+        entry for entry in expected if entry.seat in meeting.holders or entry.person not in members or entry.is_recorded
+    )
+
+
 def _list_deputies(tx: Transaction, meeting: MeetingFacts, away: set[str], reader: str) -> Iterator[Mandate]:
     """Yield who can be ticked. A standing deputy is listed only if their member is away, or they start the meeting."""
     for mandate in list_mandates(tx, meeting):

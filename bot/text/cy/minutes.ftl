@@ -45,6 +45,7 @@ minute-person = { $name } ({ $details })
 minute-as-chair = { CAP($chair) }
 minute-in-chair = yn y gadair
 minute-as-secretary = Ysgrifennydd
+minute-as-attendee = hefyd yn bresennol fel { $role }
 minute-as-deputy = { $alternate } ar ran { $member }
 minute-attendance-disputed = Mae anghydfod am y presenoldeb: efallai nad oedd { $names } yn bresennol.
 minute-quorum-disputed = Hebddynt, ni fyddai cworwm wedi bod yn y cyfarfod.

@@ -54,6 +54,7 @@ minute-person = { $name } ({ $details })
 minute-as-chair = { CAP($chair) }
 minute-in-chair = in the chair
 minute-as-secretary = Secretary
+minute-as-attendee = in attendance as { $role }
 minute-as-deputy = { $alternate } for { $member }
 minute-attendance-disputed = The attendance is disputed: { $names } may have been absent.
 minute-quorum-disputed = Without them, the meeting would not have been quorate.

@@ -141,7 +141,20 @@ def _describe_member(stays: Sequence[Stay], brief: MeetingBrief, words: Words) -
         details += [] if any(role.endswith(office) for role in details) else [office]
     if stays[0].is_deputy and is_named(who, brief):
         details.append(words.say("minute-as-deputy", member=name_member(seat, brief, words), **own_words))
-    return _add_details(name_person(who, brief, words), [*details, *_describe_times(stays, brief, words)], words)
+    times = _describe_times(stays, brief, words)
+    places = (stay for stay in brief.attendance.stays if stay.person == who and _is_attendee(stay, brief))
+    others = []
+    for group in _group_stays(places, ()):
+        role, other_times = words.called(title_of(brief.terms, group[0].seat)), _describe_times(group, brief, words)
+        if other_times == times:
+            details.append(role)
+        else:
+            others.append(", ".join([words.say("minute-as-attendee", role=role), *other_times]))
+    return _add_details(name_person(who, brief, words), [*details, *times, *others], words)
+
+
+def _is_attendee(stay: Stay, brief: MeetingBrief) -> bool:
+    return bool(stay.seat) and stay.seat not in brief.terms.seat_ids
 
 
 def _describe_roles(place: str, who: str, brief: MeetingBrief, words: Words) -> list[str]:
@@ -188,6 +201,8 @@ def _name_with_role(place: str, who: str, brief: MeetingBrief, words: Words) -> 
 def _list_attending(brief: MeetingBrief, words: Words) -> list[str]:
     """List the people who attended without being members. Guests who cannot be named are counted."""
     stays = (stay for stay in brief.attendance.stays if stay.seat not in brief.terms.seat_ids)
+    present = {group[0].person for group in _group_present(brief)}
+    stays = (stay for stay in stays if not (stay.seat and stay.person in present))
     lines, guests = [], 0
     groups = _group_stays(stays, [place.id for place in brief.terms.attendees])
     for group in sorted(

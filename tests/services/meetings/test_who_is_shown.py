@@ -8,6 +8,7 @@ from datetime import timedelta
 import pytest
 
 from bot.services.bodies.appointments import Appoint, appoint
+from bot.services.console.commands import FinishItem, finish_item
 from bot.services.console.reading import read_console
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.meetings.attendance import NoteOthers, note_others
@@ -20,12 +21,12 @@ from bot.views.console.screen import render_console
 from bot.views.votes.explanation import explanation
 from tests.model.life import Life
 from tests.model.reference import NO_PART
-from tests.services.meeting_world import LEAD, SEVEN, called
+from tests.services.meeting_world import HELD, LEAD, SEVEN, called, matters
 from tests.services.meetings.test_show_of_hands import COUNCIL, MATTER, Motion
 from tests.services.registers.a_year import tree
 from tests.services.registers.written import lines
 from tests.services.secrecy.months import accepted
-from tests.services.world import SECRETARY
+from tests.services.world import PEOPLE, SECRETARY
 from tests.views.reading import read
 
 
@@ -78,3 +79,24 @@ def test_a_former_member_is_not_told_to_withdraw(has_left):
     assert life.open_meeting([], [], [])
     assert life.put_motion("motion", MATTER, None, False)
     assert ("must withdraw" in read_screen(life, "lead")) is not has_left
+
+
+@pytest.mark.parametrize("is_late", [True, False])
+async def test_a_member_who_is_also_an_attendee_has_one_line(world, is_late):
+    place = {"place": "attendee:finance", "person": PEOPLE["dental"], "agreed": "By the cluster"}
+    accepted(await world.do(appoint, Appoint, LEAD, body=world.body, **place))
+    meeting = await called(world)
+    world.now = HELD
+    console = await world.ask(read_console, MeetingQuery, SECRETARY, meeting=meeting)
+    assert [entry.key for entry in console.expected if entry.person == PEOPLE["dental"]] == ["dental"]
+    present = ("lead", "gp", "finance") if is_late else ("lead", "gp", "finance", "dental")
+    accepted(await world.do(start_meeting, StartMeeting, SECRETARY, meeting=meeting, present=present))
+    for item in await matters(world, meeting):
+        world.now += timedelta(minutes=5)
+        accepted(await world.do(finish_item, FinishItem, SECRETARY, item=item.id))
+        world.now += timedelta(minutes=5)
+        accepted(await world.do(note_others, NoteOthers, SECRETARY, meeting=meeting, seats={"dental": "present"}))
+    accepted(await world.do(close_meeting, CloseMeeting, SECRETARY, meeting=meeting, confirmed=True))
+    (line,) = (line for line in lines(await tree(world, "minutes", about=meeting)) if "Finance" in line)
+    assert line.startswith("Present:")
+    assert ("; in attendance as Finance)" if is_late else "(Dental Collaborative Lead; Finance)") in line
