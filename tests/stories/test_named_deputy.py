@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from tests.databases import sqlite_url
 from tests.outside.phone import Phone
+from tests.stories.console import Console
 from tests.stories.test_away import CHAIR, DEPUTY, HOLDER, MEMBER, away
 from tests.stories.workspace import CHANNEL, open_workspace, shown
 
@@ -150,3 +151,48 @@ async def test_a_member_by_email_does_the_same_on_the_page(tmp_path):
         assert "Ann Lee is covering for you" in (await phone.open()).text
         await phone.press("I’m back")
         assert "is covering for you" not in (await phone.open()).text
+
+
+async def open_with_shared_deputy(away):
+    for member, name in ((MEMBER, "Siân Maddocks"), ("U0DENTAL", "Huw Bevan")):
+        await away.enter(member, "/alternate")
+        await away.send(member, person=DEPUTY)
+        await away.workspace.answer(DEPUTY, f"Will you be {name}’s deputy?", "mandate.accept")
+        await away.workspace.told(member, "is your named deputy")
+    await away.workspace.move(to=away.meeting.held_at.isoformat())
+    screen = Console(away.slack, SECRETARY, CHANNEL)
+    await screen.open()
+    return screen
+
+
+async def test_a_deputy_who_is_ticked_for_two_members_is_queried_before_the_meeting_starts(away):
+    screen = await open_with_shared_deputy(away)
+    await screen.choose("present.0", ["lead", f"dental:{DEPUTY}", f"optometry:{DEPUTY}"])
+    assert "Choose 1 member for Dr Ffion Morris" in await screen.try_submit()
+    assert await away.query(lambda tx: tx.sitting_now(away.body.id)) is None
+
+
+async def test_a_refused_deputy_does_not_hide_that_the_meeting_started(away):
+    screen = await open_with_shared_deputy(away)
+    await screen.press("console.others")
+    await screen.choose("present.0", ["lead", "gp"])
+    text = await screen.submit(deputy="U0GP", absent="dental")
+    assert "The meeting has started, but not everyone" in text
+    assert "Nothing was recorded" not in text
+
+
+async def test_a_refused_deputy_does_not_hide_that_other_attendance_was_saved(away):
+    await away.enter(MEMBER, "/apologies")
+    await away.choose(MEMBER, cover="deputy")
+    await away.send(MEMBER, person=DEPUTY)
+    await away.workspace.answer(DEPUTY, "Siân Maddocks", "mandate.accept")
+    await away.workspace.move(to=away.meeting.held_at.isoformat())
+    screen, chair = (Console(away.slack, user, CHANNEL) for user in (SECRETARY, CHAIR))
+    await screen.start("lead", "gp")
+    await screen.press("meeting.attendance")
+    await away.enter(CHAIR, "meeting.acting MEETING")
+    await chair.submit(seat="dental", person=DEPUTY)
+    ticked = [option["value"] for option in screen.field("present")["element"]["initial_options"]]
+    text = await screen.submit(present=[*ticked, "nursing", "Ffion"])
+    assert "Attendance saved, but not everyone" in text
+    assert "Dr Ffion Morris is already deputising for Huw Bevan" in text

@@ -136,6 +136,13 @@ async def respond_to_meeting_form(
     return await desk.confirm(tap, note([text]))
 
 
+async def explain_partial_save(desk: HandlerContext, tap: Interaction, refusal: Refusal, key: str) -> str:
+    """Say what a form did record, with the message `key`, and then why the rest was refused."""
+    brief = await read_meeting_brief(desk, tap)
+    words = knowing(await desk.words(tap), brief)
+    return words.say("pair", first=words.say(key), second=words.why(refusal.finding, brief.terms if brief else None))
+
+
 def has_joined_notes(result: object) -> bool:
     """Return whether a service combined the user's notes with someone else's."""
     return isinstance(result, NotesAmended | CorrectionAnswered | ItemSettled) and result.has_joined_notes

@@ -9,6 +9,7 @@ from typing import Any
 from bot.handlers.core.context import Answer, Handler, HandlerContext
 from bot.handlers.core.interactions import Interaction, Payload
 from bot.handlers.core.meeting_answers import (
+    explain_partial_save,
     refresh_parent_modal,
     refresh_run_modal,
     refuse_if_forbidden,
@@ -17,6 +18,7 @@ from bot.handlers.core.meeting_answers import (
 from bot.handlers.core.stored_minutes import backdate_arrivals_and_store
 from bot.handlers.core.typed_people import describe_typed_address, run_for_person
 from bot.handlers.meetings.correcting import open_entry, respond_to_draft
+from bot.rules.facts.findings import Refusal
 from bot.services.common.refusals import refuse_unknown
 from bot.services.console.reading import read_console
 from bot.services.console.steps import Stage
@@ -78,12 +80,16 @@ async def note_attendance(desk: HandlerContext, tap: Interaction) -> Answer:
     departed = tuple(seat.removeprefix(DEPUTY) for seat in sorted(gone) if tap.entered(views.WHY) == views.HAS_MOVED)
     result = await desk.run(save_attendance, NoteOthers(act=tap.act, meeting=tap.value, seats=seats, departed=departed))
     doubts = result.doubts if isinstance(result, Noted) and not departed else ()
-    for value in sorted(arriving):
+    for number, value in enumerate(sorted(arriving)):
         if not isinstance(result, Noted):
             break
         seat, _, person = value.removeprefix(ARRIVING).partition(":")
         act = replace(tap.act, request=f"{tap.act.request}:{seat}")
         result = await desk.run(note_acting, NoteActing(act=act, meeting=tap.value, seat=seat, person=person))
+        if isinstance(result, Refusal) and (seats or number):
+            text = await explain_partial_save(desk, tap, result, "attendance-done.partly")
+            await refresh_parent_modal(desk, tap, text)
+            return {"response_action": "update", "view": pages.page(await desk.words(tap), "attendance", [text])}
     done = "attendance-done"
     if from_start and isinstance(result, Noted):
         act = replace(tap.act, request=f"{tap.act.request}:{FROM_START}")

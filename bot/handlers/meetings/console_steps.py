@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 from bot.handlers.core.answers import read_matter_answers
 from bot.handlers.core.console_answers import read_entered, render_current
 from bot.handlers.core.context import mark_origin
+from bot.handlers.core.meeting_answers import explain_partial_save
 from bot.handlers.core.motion_services import choose_service
 from bot.handlers.core.stored_minutes import approve_and_store, send_and_store
 from bot.handlers.core.typed_people import describe_typed_address, read_typed_person, run_for_person
@@ -160,11 +161,26 @@ async def submit_step(desk: HandlerContext, tap: Interaction, *, has_saved_notes
     result = await desk.run(take_step, step)
     if isinstance(result, FieldErrors):
         return _show_field_errors(tap, console, result, words, has_saved_notes=has_saved_notes)
-    if "guest" in tap.all_entered and not isinstance(result, Refusal):
-        result = await _add_others(desk, tap)
+    if plan.service is start_meeting:
+        return _update(await _finish_start(desk, tap, result))
     if isinstance(result, ProgressSet) and tap.entered("next") in (motions.AGREED, motions.HANDS):
         return await _put_at_once(desk, tap, result.item)
     return _update(await _render_next(desk, tap, result))
+
+
+async def _finish_start(desk: HandlerContext, tap: Interaction, result: object) -> Block:
+    """Add those who were typed in, and render the next step. A meeting starts even if a deputy is refused."""
+    if isinstance(result, Refusal):
+        console = await desk.read(read_console, _build_query(tap))
+        if console is None or console.step.stage is Stage.START or result.finding.code == "step-changed":
+            return await _render_next(desk, tap, result)
+    added = await _add_others(desk, tap)
+    refusal = result if isinstance(result, Refusal) else added
+    if not isinstance(refusal, Refusal):
+        return await _render_next(desk, tap, None)
+    return await render_current(
+        desk, tap, done=await explain_partial_save(desk, tap, refusal, "console-started-partly")
+    )
 
 
 async def _put_at_once(desk: HandlerContext, tap: Interaction, item: str) -> Answer:
@@ -294,6 +310,10 @@ def _plan_start(console: Console, tap: Interaction, words: Words) -> Plan:
     if (both := next((entry for entry in came if not entry.is_deputy and entry.seat in covered), None)) is not None:
         field = next(name for name, value in tap.all_entered.items() if both.key in value.split(","))
         return Mistake(field, plainly(words.say("console-member-and-deputy", name=own(both.name), **own_words)))
+    deputies = [tap.entered("deputy"), *(entry.person for entry in came if entry.is_deputy)]
+    if twice := next((entry for entry in came if entry.is_deputy and deputies.count(entry.person) > 1), None):
+        field = next(name for name, value in tap.all_entered.items() if twice.key in value.split(","))
+        return Mistake(field, plainly(words.say("console-deputy-twice", name=own(twice.name))))
     apologies = tuple(list_apologies(read_entered(tap)))
     if names := [own(entry.name) for entry in came if entry.key in apologies]:
         return Mistake(APOLOGIES, plainly(words.say("attendance-both", names=words.listing(names))))

@@ -43,6 +43,8 @@ console-guest = Hefyd yn bresennol
     .long = Cadwch bob llinell i { $limit } nod.
 console-tick-someone = Ticiwch bawb sy’n bresennol.
 console-member-and-deputy = Dewiswch naill ai { $name } neu’r sawl sy’n dirprwyo ({ $alternate }).
+console-deputy-twice = Dewiswch 1 aelod yn unig i { $name } ddirprwyo ar ei ran.
+console-started-partly = Mae’r cyfarfod wedi dechrau, ond ni chofnodwyd pawb yn bresennol. Gwiriwch Presenoldeb.
 console-deputy-and-member = Dewiswch { Y($alternate) } a’r aelod sy’n absennol.
 
 ## The chair, declarations and rulings

@@ -284,6 +284,7 @@ attendance-missed-reason = Gadawyd aelod oddi ar y rhestr bresenoldeb.
 departure-intro = A wnaethant adael, neu a oeddent heb fod yno o gwbl? Dim ond os gadawsant y mae’r cofnodion yn eu rhestru’n bresennol.
 departure-left = Yno, ac yna wedi gadael
 attendance-done = Mae’r rhestr bresenoldeb wedi’i chadw.
+    .partly = Presenoldeb wedi’i gadw, ond ni chofnodwyd pawb yn bresennol. Gwiriwch y rhestr.
     .from-now = Presenoldeb wedi’i gadw, ond maent yn cyfrif o hyn ymlaen yn unig. Ychwanegwch nhw at eitemau cynharach gyda Newid cofnod cynharach, yn Presenoldeb.
 attendance-list-present = Yn bresennol: { $names }
 attendance-list-acting = Yn bresennol fel { $alternate }: { $names }

@@ -46,6 +46,8 @@ console-guest = Also attending
     .long = Keep each line to { $limit } characters.
 console-tick-someone = Tick everyone who is present.
 console-member-and-deputy = Choose either { $name } or their { $alternate }.
+console-deputy-twice = Choose 1 member for { $name } to cover.
+console-started-partly = The meeting has started, but not everyone was recorded as present. Check Attendance.
 console-deputy-and-member = Choose both the { $alternate } and the absent member.
 
 ## The chair, declarations and rulings

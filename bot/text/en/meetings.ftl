@@ -288,6 +288,7 @@ attendance-missed-reason = A member was left off the attendance list.
 departure-intro = Did they leave, or were they never there? The minutes list them as present only if they left.
 departure-left = Was there, then left
 attendance-done = Attendance saved.
+    .partly = Attendance saved, but not everyone was recorded as present. Check the list.
     .from-now = Attendance saved, but they count only from now. Add them to earlier items with Change an earlier entry, in Attendance.
 attendance-list-present = Present: { $names }
 attendance-list-acting = Present as { $alternate }: { $names }
