@@ -13,15 +13,15 @@ from bot.services.common.visibility import Shown
 from bot.services.people.came import Came, came, find_members_at, find_newcomers, seated_since, share_between_roles
 from bot.services.people.held_meetings import list_held
 from bot.services.people.moves import find_movers
-from bot.services.people.seats import map_departures
+from bot.services.people.seats import find_start, map_departures
 from storage.facts import AppointmentState, DecisionState, OfferState, PlaceKind
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Iterable, Mapping
 
     from bot.services.registers.asked import Asked
     from bot.services.registers.decisions import DecisionLine
-    from storage.facts import Meeting
+    from storage.facts import Appointment, Meeting
     from storage.transaction import Transaction
 
 
@@ -121,16 +121,28 @@ def _find_past_holders(tx: Transaction, asked: Asked, meeting: Meeting) -> dict[
     """Return, by seat, who held it at a meeting under an appointment that has since ended."""
     day = asked.day(meeting.held_at).isoformat()
     departed = {post.id for post in map_departures(tx, meeting, asked.terms, asked.now).values()}
+    posts, zone = tx.appointments(asked.body.id), ZoneInfo(asked.terms.time_zone)
     return {
         post.place: post.person
-        for post in reversed(tx.appointments(asked.body.id))
+        for post in reversed(posts)
         if post.kind is PlaceKind.SEAT
         and post.state is AppointmentState.ENDED
         and post.id not in departed
         and post.ended_at is not None
         and (post.began_at or meeting.held_at) <= meeting.held_at < post.ended_at
         and (post.since or asked.day(post.entered_at).isoformat()) <= day <= (post.until or day)
+        and not _was_succeeded(post, posts, meeting, zone)
     }
+
+
+def _was_succeeded(post: Appointment, posts: Iterable[Appointment], meeting: Meeting, zone: ZoneInfo) -> bool:
+    """Return whether a successor had started by a meeting. If Quorate was stopped, the post's end is dated later."""
+    return any(
+        find_start(post, zone) < find_start(other, zone) <= meeting.held_at
+        for other in posts
+        if other.place == post.place and other.kind is post.kind and other.state is not AppointmentState.COMING
+        if other.ended_at is None or meeting.held_at < other.ended_at
+    )
 
 
 def _count_votes(

@@ -9,6 +9,7 @@ import pytest
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.services.read_models.meeting import meeting_brief
 from bot.services.record.roll import list_mandates
 from bot.text import words
@@ -89,3 +90,18 @@ async def test_apologies_lapse_if_the_member_leaves_before_the_meeting(world, ha
     await start(world, meeting, 8, late=timedelta(days=3))
     await finish_meeting(world, meeting)
     assert (DENTIST in (await look(world, meeting)).attendance.apologies) is not has_left
+
+
+@pytest.mark.parametrize(("days_after", "member"), [(0, OTHER), (1, PEOPLE["gp"])])
+async def test_the_register_credits_a_meeting_to_the_member_in_its_minutes(world, days_after, member):
+    meeting = await called(world)
+    facts = {"place": "seat:gp", "agreed": "Elected", "since": str(HELD.date() + timedelta(days=days_after))}
+    accepted(await world.do(appoint, Appoint, SECRETARY, body=world.body, person=OTHER, **facts))
+    world.now = HELD
+    await sweep(world, days=3)
+    await start(world, meeting, 8, late=timedelta(days=3))
+    await finish_meeting(world, meeting)
+    assert (await look(world, meeting)).holders["gp"] == member
+    registers = await world.ask(document, DocumentQuery, SECRETARY, document=Document.REGISTERS, body=world.body)
+    lines = (line for line in registers.about.attendance if line.seat == "gp")
+    assert [line.person for line in lines if line.came.get("member")] == [member]
