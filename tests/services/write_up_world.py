@@ -24,9 +24,11 @@ SPENDING = {"decision_class": "financial", "amount": "£6,000"}
 LATER = timedelta(days=2)
 
 
-async def start_write_up(world, delay=LATER, seats=MEMBERS, *, chair_confirms=False):
+async def start_write_up(world, delay=LATER, seats=MEMBERS, *, chair_confirms=False, unchecked=()):
     """Return the ID of a meeting that the Lead chaired. The GP is the Vice Chair."""
     terms, fill = casting_terms()
+    if unchecked:
+        terms["unchecked"] = list(unchecked)
     if not chair_confirms:
         del terms["confirmation"]
     for kind in terms["classes"]:

@@ -2,16 +2,21 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
+
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
+from bot.rules.ledger import build_ledger
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.decisions.casting_vote import ConfirmResult, confirm_result
 from bot.services.meetings.recorded_casting import RecordCastingVote, record_casting_vote
+from bot.services.record.ledger_facts import read_versions
 from bot.text import words
 from storage.facts.record_corrections import ChairChange, HowDecided, InterestChange, ResultChange
 from tests.services.corrections.correcting import LEAD, TEN, confirm, correct, list_told, never_there, read, voted
 from tests.services.inbox import Inbox
-from tests.services.meeting_world import look, matters
+from tests.services.meeting_world import close, look, matters, put
 from tests.services.minutes.test_each_decision import minutes, shown
 from tests.services.secrecy.months import accepted
 from tests.services.world import SECRETARY, refused
@@ -111,3 +116,45 @@ async def test_a_correction_to_an_unconfirmed_result_is_not_called_settled_while
     assert "A correction to the minutes is waiting" in notice
     accepted(await confirm(world, meeting))
     assert await get_result(world, motion) == NO_DECISION
+
+
+async def remove_tie_in_slack(world, *, chair_confirms=False, **details):
+    """Members tie with their own votes, so only the casting vote is to be confirmed. A missed vote then carries it."""
+    meeting = await start_write_up(world, timedelta(), (*TEN, "senior-manager"), chair_confirms=chair_confirms)
+    item = (await matters(world, meeting))[0].id
+    motion = accepted(await put(world, meeting, SECRETARY, item, **details)).decision
+    await world.votes(motion, ("lead", *TEN[5:]))
+    await world.votes(motion, TEN[:5], Choice.AGAINST)
+    accepted(await close(world, motion))
+    accepted(await world.do(record_casting_vote, RecordCastingVote, SECRETARY, decision=motion, choice=Choice.FOR))
+    await finish_meeting(world, meeting)
+    world.now += timedelta(hours=1)
+    await apply(world, meeting, voted(motion, **{"senior-manager": "for"}))
+    return meeting, motion
+
+
+async def test_the_chair_still_confirms_the_vote_if_the_terms_say_so(world):
+    _, motion = await remove_tie_in_slack(world, chair_confirms=True)
+    assert (await world.brief(motion)).conditions.awaits_chair
+    accepted(await world.do(confirm_result, ConfirmResult, LEAD, decision=motion))
+    assert not (await world.brief(motion)).conditions.awaits_chair
+
+
+async def test_money_that_could_be_spent_once_the_tie_was_gone_is_held_if_the_motion_then_fails(world):
+    meeting, motion = await remove_tie_in_slack(world, decision_class="planned", amount="£600", plan_line="Priority 2")
+    assert await get_result(world, motion) == ("carried",)
+    world.now += timedelta(days=1)
+    await apply(world, meeting, voted(motion, **{"senior-manager": "against"}))
+    accounts = await world.look(lambda tx: build_ledger(read_versions(tx, [tx.decision(motion)], None)))
+    assert [account.question.held for account in accounts] == [60_000]
+
+
+async def test_an_unchecked_rule_does_not_revive_the_request_to_confirm_a_casting_vote(world):
+    rule = {"id": "landlord", "words": "Decisions need the landlord’s consent.", "clause": "9"}
+    meeting = await start_write_up(world, seats=TEN, unchecked=[rule])
+    motion = await enter_motion(world, meeting, against=TEN[:5])
+    accepted(await world.do(record_casting_vote, RecordCastingVote, SECRETARY, decision=motion, choice=Choice.FOR))
+    await finish_meeting(world, meeting)
+    await apply(world, meeting, voted(motion, gp="for"))
+    refused(await answer(world, "lead", motion), "nothing-to-confirm")
+    assert await get_result(world, motion) == WAITING
