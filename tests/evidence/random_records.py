@@ -20,7 +20,7 @@ def some(draw, items, share):
 def record(draw, terms):
     """Return a random decision record. Most of its facts are valid, so that every kind of result occurs."""
     seats = [seat.id for seat in terms.seats]
-    places = [*seats, *terms.attendee_ids]
+    places = [*seats, *sorted(terms.attendee_ids)]
     channel = draw.choice([Channel.MEETING, Channel.MEETING, Channel.REMOTE, Channel.REMOTE, Channel.URGENT])
     kind = draw.choice([*terms.classes])
     acting = sorted(some(draw, seats, draw.choice([0, 0.1, 0.3])))

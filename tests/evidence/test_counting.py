@@ -6,7 +6,7 @@ import json
 import random
 from collections import Counter
 from dataclasses import replace
-from itertools import combinations_with_replacement, product
+from itertools import combinations_with_replacement, cycle, product
 
 import pytest
 
@@ -153,8 +153,16 @@ def test_a_schools_vice_chair_acts_alone_only_without_the_chair(by, chair, resul
 
 @pytest.mark.parametrize(
     ("against", "doubt", "result"),
-    [(2, {"entry": Entry.UNCONFIRMED}, "undetermined"), (3, {"unruled": frozenset({"s6"})}, "lost")],
-    ids=["a revealed tie is not confirmed", "a tie that needs a ruling is not yet revealed"],
+    [
+        (2, {"entry": Entry.UNCONFIRMED}, "undetermined"),
+        (3, {"unruled": frozenset({"s6"})}, "lost"),
+        (2, {"unruled": frozenset({"s3", "s6"})}, "undetermined"),
+    ],
+    ids=[
+        "a revealed tie is not confirmed",
+        "a tie that needs a ruling is not yet revealed",
+        "an interest on each side",
+    ],
 )
 def test_a_correction_reveals_a_tie_only_in_the_record_as_it_stands(against, doubt, result):
     terms = read_terms(body(6) | {"tie": {"casting_vote": True}, "quorum": {"none": {"clause": "1"}}})
@@ -163,6 +171,23 @@ def test_a_correction_reveals_a_tie_only_in_the_record_as_it_stands(against, dou
     facts = Record(decision_class="ordinary", ballots=ballots, casting_ended=CastingEnd.CORRECTED, **doubt)
     product, auditor = decide(terms, facts), decided(Terms(json.loads(canonical(terms))), written(facts))
     assert (auditor.result, auditor.waiting) == (product.result, product.waiting_for) == (result, frozenset())
+
+
+@pytest.mark.e2e
+@pytest.mark.parametrize("name", ["casting-vote", "pcpg"])
+def test_both_agree_on_a_revealed_tie_with_open_questions(name):
+    terms, draw = read_terms(*BODIES[name]), random.Random(name)
+    own, waited_for = Terms(json.loads(canonical(terms))), set()
+    for _ in range(1_500):
+        tie = replace(record(draw, terms), casting=None, casting_ended=CastingEnd.CORRECTED, channel=Channel.MEETING)
+        split = zip(tie.ballots, cycle([Choice.FOR, Choice.AGAINST]))
+        tie = replace(tie, ballots=tuple(replace(ballot, choice=choice) for ballot, choice in split))
+        if any(finding.code == "tie-revealed" for finding in decide(terms, tie).findings):
+            for facts in (in_doubt(draw, tie) for _ in range(4)):
+                product, auditor = decide(terms, facts), decided(own, written(facts))
+                assert (auditor.result, auditor.waiting) == (product.result, product.waiting_for), facts
+                waited_for |= auditor.waiting
+    assert waited_for == {"member", "ruling"}
 
 
 @pytest.mark.parametrize(("edition", "result"), [(EDITION, "undetermined"), (FOURTH_EDITION, "carried")])

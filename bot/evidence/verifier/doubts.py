@@ -73,10 +73,31 @@ def with_names(terms: Terms, record: Any) -> Ended:
         if "member" in uncast.waiting:
             return uncast  # A casting vote counts only once the tie is certain.
     ended = whatever(terms, record, QUESTIONS)
-    is_suspect = record.get("casting_ended") == "corrected" and ended.result == "lost"
-    if is_suspect and certain(terms, {**as_it_stands(terms, record), "casting_ended": None}).result != "lost":
+    is_suspect = record.get("casting_ended") == "corrected" and _is_tied(terms, as_it_stands(terms, record))
+    if is_suspect and _stays_tied(terms, record, QUESTIONS):
         return ended._replace(result=REVEALED, waiting=frozenset())
     return ended
+
+
+def _is_tied(terms: Terms, record: Any) -> bool:
+    """Return whether a record with no open questions is lost only because no casting vote can be given."""
+    uncast = {**record, "casting_ended": None}
+    return certain(terms, record).result == "lost" and certain(terms, uncast).result != "lost"
+
+
+def _stays_tied(terms: Terms, record: Any, questions: tuple[str, ...]) -> bool:
+    """Return whether a vote is tied if every answer is yes and, for a question that matters, if every answer is no."""
+    if not questions:
+        return _is_tied(terms, record)
+    question, rest = questions[0], questions[1:]
+    ways = list(answered(terms, record, question, unanswered(record, question)))
+    outcomes = [whatever(terms, way, rest) for way in ways]
+    if len({(outcome.result, outcome.waiting) for outcome in outcomes}) == 1:
+        return _stays_tied(terms, ways[0], rest)
+    # Where alternates need authority to vote, "no" means that they were all sent, but only to attend.
+    with_everyone = [way for way in ways[1:] if len(way["alternates"]) == len(record["alternates"])]
+    all_no = (with_everyone or ways)[-1]
+    return _stays_tied(terms, ways[0], rest) and _stays_tied(terms, all_no, rest)
 
 
 def as_it_stands(terms: Terms, record: Any) -> Any:
