@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.rules.terms.interests import concerns
 from bot.services.common.messages import notify
-from bot.services.interests.form import day_in, stands
+from bot.services.interests.matches import list_texts, match_entries
 from bot.services.people.on_decision import get_seat_holders
 from bot.services.people.recusals import has_declared
 from storage.facts import DecisionState, OfferState
@@ -48,16 +47,7 @@ def suggest_to_alternate(tx: Transaction, decision: Decision, person: str, now: 
 
 def bearing(interests: Iterable[Interest], tx: Transaction, decision: Decision, now: datetime) -> tuple[Interest, ...]:
     """Return the current interests whose organisation the decision names."""
-    terms = tx.terms_on(decision)
-    today = day_in(terms, now)
-    texts = (decision.stored_title, decision.text, decision.plan_line, decision.reason)
-    return tuple(
-        interest
-        for interest in interests
-        if interest.organisation
-        and stands(interest, today)
-        and concerns(interest.organisation, texts, terms.organisations)
-    )
+    return match_entries(interests, tx.terms_on(decision), list_texts(tx, decision), now, now)
 
 
 def _suggest_all(tx: Transaction, decision: Decision, interests: tuple[Interest, ...], *, only: str = "") -> int:

@@ -1,0 +1,65 @@
+"""Find the entries in the register of interests whose organisation a decision or an agenda item names."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.record import Channel
+from bot.rules.terms.interests import concerns
+from bot.services.interests.form import day_in
+from bot.services.matters.headings import find_motion_scope
+from bot.services.people.meeting_dates import date_decision
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Sequence
+    from datetime import datetime
+
+    from bot.rules.terms.parts import Terms
+    from bot.services.matters.headings import Scope
+    from storage.facts import Decision, Interest
+    from storage.transaction import Transaction
+
+
+def match_decision(tx: Transaction, decision: Decision) -> tuple[Interest, ...]:
+    """Return the matching entries that applied while a decision was open or, for a motion, at its meeting."""
+    entries = tx.all_interests(decision.body)
+    if not entries:
+        return ()
+    start = date_decision(tx, decision, decision.opened_at)
+    end = date_decision(tx, decision, decision.closed_at or tx.now())
+    return match_entries(entries, tx.terms_on(decision), list_texts(tx, decision), start, end)
+
+
+def match_entries(
+    entries: Iterable[Interest], terms: Terms, texts: Sequence[str], start: datetime, end: datetime
+) -> tuple[Interest, ...]:
+    """Return the entries that applied at any time from `start` to `end`, and whose organisation a text names."""
+    return tuple(
+        entry
+        for entry in entries
+        if entry.organisation and _is_in_period(entry, terms, start, end)
+        if concerns(entry.organisation, texts, terms.organisations)
+    )
+
+
+def _is_in_period(entry: Interest, terms: Terms, start: datetime, end: datetime) -> bool:
+    """An entry that was made afterwards counts, unless it says that the interest began afterwards too."""
+    if entry.ended_at is not None and entry.ended_at <= start:
+        return False
+    if entry.ends_on is not None and entry.ends_on < day_in(terms, start):
+        return False
+    began = entry.changed_on or entry.starts_on
+    return entry.declared_at <= end or began is None or began <= day_in(terms, end)
+
+
+def list_texts(tx: Transaction, decision: Decision) -> list[str]:
+    """Return the words that say what a decision is about. A motion's include those of its item."""
+    texts = [decision.stored_title, decision.text, decision.plan_line, decision.reason]
+    tabled = tx.tabled(decision.id) if decision.channel is Channel.MEETING else None
+    return [*texts, *_list_item_texts(find_motion_scope(tx, tabled))] if tabled else texts
+
+
+def _list_item_texts(scope: Scope) -> list[str]:
+    """Leave out a heading's summary, which may describe its other parts."""
+    own = [text for item in (scope.item, *scope.parts) for text in (item.title, item.words)]
+    return [*own, *(heading.title for heading in scope.headings)]
