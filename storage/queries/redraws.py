@@ -37,8 +37,8 @@ SUMMARY = "write-up-summary"
 """A meeting's results so far. Spending waits for it, so what said so is redrawn once it is sent."""
 MAX_RECEIPTS = 300
 """If more people than this have receipts for a vote, a change to the whole vote leaves their receipts alone."""
-COMMITTEE_TABLES = frozenset({"absences", "appointments", "bodies", "mandates"})
-"""The tables that say who takes part. A change to one reaches all the committee's unfinished business."""
+COMMITTEE_TABLES = frozenset({"absences", "appointments", "bodies", "budgets", "interests", "mandates"})
+"""The tables of a committee's people, register and budgets. A change to one reaches all its unfinished business."""
 PARTY_COLUMNS = ("person", "given_by", "holder_person", "lodged_by", "nominated_by", "declared_by", "member", "owner")
 """The columns that name the people whom a row is about."""
 
@@ -80,6 +80,20 @@ _to_party = among(_o.to, "by_people")
 _OWN: Any = literal_column(str(Redraw.OWN.value))
 
 
+def _select_unsigned() -> Any:
+    """Select the unsigned decisions of each committee in which a result has changed, and so perhaps a balance."""
+    changed, signatures = t.table_of(t.Decisions).alias("changed").c, t.table_of(t.Signatures).c
+    bodies = select(changed.body).where(
+        changed.team == _team, among(changed.id, "by_decisions"), changed.closed_at.is_not(None)
+    )
+    signed = select(signatures.decision).where(
+        signatures.team == _team, signatures.decision == _decisions.id, signatures.signed.is_(True)
+    )
+    return select(_decisions.id).where(
+        _decisions.team == _team, _decisions.body.in_(bodies), text("unsettled"), ~signed.exists()
+    )
+
+
 def _prepare_mark_all() -> Prepared:
     numbers = select(_o.number).where(_o.team == _team).correlate(None)
     crowded = (
@@ -94,6 +108,7 @@ def _prepare_mark_all() -> Prepared:
         of_decisions.where(or_(~_is_receipt, _to_party, _o.decision.not_in(crowded))),
         numbers.where(among(_o.meeting, "by_meetings"), _follows),
         numbers.where(among(_o.key, "by_keys")),
+        numbers.where(_o.decision.in_(_select_unsigned()), _o.kind == literal_column("'signature-request'")),
     )
     to_channel = text("""substr("to", 1, 1) IN ('C', 'G')""")
     others: Any = literal_column(str(Redraw.OTHERS.value))

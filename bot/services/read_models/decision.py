@@ -42,6 +42,7 @@ if TYPE_CHECKING:
     from bot.services.people.room import Room
     from bot.services.read_models.readers import ReaderBrief
     from bot.services.record.awaited_rulings import Answered
+    from bot.services.record.balances import SigningBalances
     from bot.services.record.budgets import FundingBrief
     from bot.services.record.confirmation_requests import WaitingEntry
     from bot.services.record.disputes import Dispute
@@ -241,6 +242,8 @@ class DecisionBrief:
     """For a closed decision, the statements that an organisation's approval is needed and is still missing."""
     funding: FundingBrief | None = None
     """The funding details other than the amount."""
+    balances: SigningBalances | None = None
+    """What would be left in the budget today. Only filled in for a reader who is asked to sign."""
     confidential: str | None = None
     """The reason that it is confidential, or None if it is not."""
     consulted: str | None = None

@@ -28,6 +28,7 @@ from bot.services.read_models.seats import seat_briefs
 from bot.services.read_models.withheld import decision_shown
 from bot.services.record.approvals import approvals_missing
 from bot.services.record.awaited_rulings import answered, awaited
+from bot.services.record.balances import read_signing_balances
 from bot.services.record.budgets import funding_of
 from bot.services.record.checkpoints import words_at_close
 from bot.services.record.chosen_budget import find_report_options
@@ -112,6 +113,7 @@ def brief_of(
     brief = DecisionBrief(
         **_describe_opening(tx, decision, terms),
         funding=funding_of(tx, decision, reader=viewer),
+        balances=read_signing_balances(tx, decision, viewer) if reader in signing.get("signatories", ()) else None,
         outlook=_build_outlook(facts, terms, reader, now, certainty=certainty) if has_outlook else None,
         outcome=outcome,
         announced=decision.outcome,

@@ -6,3 +6,5 @@ balances-partial = Nid yw’r ffigurau hyn yn cynnwys unrhyw wariant cyfrinachol
 balances-confidential = Mae’r ffigurau hyn yn cynnwys gwariant cyfrinachol.
 budget-unconfirmed = { $budget }: mae hyd at { $amount } o’r cyfarfod hwn yn aros i gael ei gadarnhau, ac nid yw wedi’i ddidynnu.
 balances-no-budget = Nid yw gwariant o { $amount } mewn unrhyw gyllideb, ac nid yw yn y ffigurau hyn.
+balance-overspent = { $budget }: { $over } dros y gyllideb wedi hyn.
+balance-no-budget = Nid yw’r gwariant hwn mewn unrhyw gyllideb.

@@ -6,3 +6,5 @@ balances-partial = These figures leave out any confidential spending.
 balances-confidential = These figures include confidential spending.
 budget-unconfirmed = { $budget }: up to { $amount } from this meeting is waiting to be confirmed, and has not been deducted.
 balances-no-budget = Spending of { $amount } is in no budget, and is left out of these figures.
+balance-overspent = { $budget }: { $over } over budget after this.
+balance-no-budget = This spending is in no budget.

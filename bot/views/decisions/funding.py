@@ -19,6 +19,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence
 
     from bot.services.read_models.decision import DecisionBrief
+    from bot.services.record.balances import Balance
     from bot.services.record.budgets import BudgetBrief, FundingBrief
     from bot.services.record.spending import SpendingStatus
     from bot.text import Words
@@ -60,6 +61,15 @@ def left_after(brief: DecisionBrief, words: Words) -> str:
         return ""
     balance = words.say("result-budget", budget=own(funding.name, NAME), left=_format_balance(funding.after, words))
     return qualify(balance, funding.coverage_after, words)
+
+
+def describe_balance(balance: Balance | None, words: Words) -> str:
+    """Say what a decision would leave in its budget, or how far the budget would be overspent."""
+    if balance is None:
+        return ""
+    amount = words.in_currency(balance.currency).money(abs(balance.left))
+    key = "balance-overspent" if balance.left < 0 else "result-budget"
+    return qualify(words.say(key, budget=own(balance.name, NAME), left=amount, over=amount), balance.coverage, words)
 
 
 def left_of(budgets: Iterable[BudgetBrief], words: Words) -> list[str]:

@@ -42,7 +42,15 @@ class Quote:
     text: str
 
 
-Part = str | Quote | Block | Links
+@dataclass(frozen=True, slots=True)
+class Private:
+    """A line that is kept out of notifications and emails, which have `public` in its place."""
+
+    text: str
+    public: str = ""
+
+
+Part = str | Quote | Block | Links | Private
 """A line, a quotation or a finished block. Adjacent lines share a section, and empty ones are dropped."""
 
 
@@ -109,6 +117,8 @@ def _to_text(part: Part) -> str:
         return own_lines(part.text, MAX_QUOTE)
     if isinstance(part, Links):
         return part.text
+    if isinstance(part, Private):
+        return part.public
     return part if isinstance(part, str) else ""
 
 
@@ -120,7 +130,7 @@ def _to_blocks(parts: Iterable[Part]) -> Iterator[Block]:
         for part in group:
             if isinstance(part, dict):
                 yield part
-            elif isinstance(part, Links) and part.text:
+            elif isinstance(part, Links | Private) and part.text:
                 yield rich(paragraph(part.text))
             elif isinstance(part, Quote) and part.text:
                 yield rich(quote(own_lines(part.text, MAX_QUOTE)))

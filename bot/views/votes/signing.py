@@ -14,9 +14,10 @@ from bot.views.components.blocks import Block, Message, actions, asking_first, b
 from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.details import to_read
+from bot.views.decisions.funding import describe_balance
 from bot.views.decisions.hindrances import has_waiting_refusal, in_dispute, is_stopped, nobody_signs, objections
 from bot.views.decisions.how_reached import list_for_signatory
-from bot.views.decisions.layout import MAX_NAME, Heading, Links, Part, Quote, compose_about, get_cost
+from bot.views.decisions.layout import MAX_NAME, Heading, Links, Part, Private, Quote, compose_about, get_cost
 from bot.views.decisions.money import how_much, said_by
 from bot.views.decisions.next_steps import NextSteps, compute_signature_due
 from bot.views.decisions.periods import is_veto
@@ -55,6 +56,7 @@ def signature_request(brief: DecisionBrief, _data: Data, words: Words) -> Messag
         words,
         Heading(_describe_deadline(brief, text_of(_data, "asked_at"), words)),
         *list_for_signatory(brief, words),
+        _describe_budget(brief, words),
         Quote(own_lines(brief.text, NATURE, words.say("cut-here-closed"))),
         Links(to_read(brief, words)),
         *buttons.offer_papers(brief, words),
@@ -89,6 +91,14 @@ def _describe_origin(brief: DecisionBrief, words: Words) -> str:
     return words.say("signature-carried-by", body=own(brief.body.name, MAX_NAME))
 
 
+def _describe_budget(brief: DecisionBrief, words: Words) -> Part:
+    if brief.balances is None:
+        return ""
+    if brief.balances.is_unbudgeted:
+        return words.say("balance-no-budget")
+    return Private(describe_balance(brief.balances.own, words), describe_balance(brief.balances.public, words))
+
+
 def _list_warnings(brief: DecisionBrief, words: Words) -> list[str]:
     """List anything unusual that a signatory should know before signing."""
     warnings = [objections(brief, words), on_word(brief, words, can_object=False), *describe_denied_links(brief, words)]
@@ -110,8 +120,8 @@ def _render_answer(brief: DecisionBrief, signature: Signature, words: Words) -> 
     is_mine = brief.reader is not None and brief.reader.person.id == signature.person
     facts = {"who": by_names(brief, [signature.person], words), "date": words.past(signature.at, brief.zone)}
     lead = words.say("signature-answered-by-you" if is_mine else "signature-answered", answer=answer, **facts)
-    papers = (Links(to_read(brief, words)), *buttons.offer_papers(brief, words))
-    again = (words.say("signature-still-open"), *papers, actions("signature", _render_sign_button(brief, words)))
+    details = (_describe_budget(brief, words), Links(to_read(brief, words)), *buttons.offer_papers(brief, words))
+    again = (words.say("signature-still-open"), *details, actions("signature", _render_sign_button(brief, words)))
     if signature.signed and is_stopped(brief):
         return _render_stop(brief, words, lead)
     can_sign = answer == "declined" and (brief.reader is None or brief.reader.is_signatory)

@@ -1,0 +1,62 @@
+"""A request to sign gives the budget and what would be left, and follows both until it is signed."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.services.decisions.signature import Sign, sign
+from bot.text import words
+from bot.views.emails import write_text
+from tests.services.bodies.test_budgets import enters
+from tests.services.decisions.test_spending import carry
+from tests.services.inbox import Inbox
+from tests.services.world import SIGNATORY
+
+BUDGET, REQUEST = "Cluster money 2026/27", "signature-request"
+OTHER = {"title": "Minibus", "text": "That we hire a minibus."}
+
+
+@pytest.mark.parametrize(("cost", "balance"), [(19_999, "£1 left"), (20_000, "£0 left"), (20_001, "£1 over budget")])
+async def test_the_request_and_its_email_give_the_balance(world, cost, balance):
+    await enters(world)
+    decision = await carry(world, cost)
+    (request,) = await Inbox(world, REQUEST).texts(SIGNATORY)
+    assert f"{BUDGET}: {balance} after this." in request
+    assert f"{BUDGET}: {balance} after this." in write_text(
+        REQUEST, await world.brief(decision, SIGNATORY), {}, words()
+    )
+
+
+async def test_an_unsigned_request_follows_other_spending_and_the_budget(either):
+    budget, inbox = (await enters(either)).budget, Inbox(either, REQUEST)
+    await carry(either, 12_000)
+    assert "£8,000 left" in (await inbox.texts(SIGNATORY))[0]
+    other = await carry(either, 9_000, **OTHER)
+    assert "£1,000 over budget" in (await inbox.texts(SIGNATORY))[0]
+    await enters(either, adds_to=budget, amount="500")
+    assert "£500 over budget" in (await inbox.texts(SIGNATORY))[0]
+    await either.do(sign, Sign, SIGNATORY, decision=other, signed=False, reason="No funds.")
+    first, declined = await inbox.texts(SIGNATORY)
+    assert "£8,500 left" in first
+    assert "£500 over budget" in declined, "it can still be signed"
+
+
+async def test_confidential_spending_is_counted_only_where_the_signatory_alone_reads_it(world):
+    await enters(world)
+    secret = await carry(world, 17_350, confidential="It names staff.", **OTHER)
+    decision, inbox = await carry(world, 5_000), Inbox(world, REQUEST)
+    for request in await inbox.texts(SIGNATORY):
+        assert "£2,350 over budget after this. This includes confidential spending." in request
+    for message in await inbox.messages(SIGNATORY):
+        assert "2,350" not in str([message.text, *(block.get("text") for block in message.blocks)])
+    email = write_text(REQUEST, await world.brief(decision, SIGNATORY), {}, words())
+    assert "£15,000 left after this. This leaves out any confidential spending." in email
+    assert BUDGET not in write_text(REQUEST, await world.brief(secret, SIGNATORY), {}, words())
+
+
+async def test_spending_in_no_budget_is_pointed_out_once_the_committee_has_one(world):
+    await carry(world, 5_000)
+    inbox = Inbox(world, REQUEST)
+    assert "budget" not in (await inbox.texts(SIGNATORY))[0]
+    await enters(world)
+    assert "This spending is in no budget." in (await inbox.texts(SIGNATORY))[0]
