@@ -18,7 +18,7 @@ from bot.moved import GONE, NOW, Finder
 from tests.released.snapshot import API, find_break, format_signature, has_member
 
 HERE = Path(__file__).parent
-FIRST, SECOND, THIRD, FOURTH, FIFTH = "066c955", "fab34837", "f93654ed", "54304bfc", "963f4e5f"
+FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH = "066c955", "fab34837", "f93654ed", "54304bfc", "963f4e5f", "59b114e9"
 MISSING = object()
 
 
@@ -32,7 +32,7 @@ def read_release(commit):
     return modules
 
 
-RELEASES = {commit: read_release(commit) for commit in (FIRST, SECOND, THIRD, FOURTH, FIFTH)}
+RELEASES = {commit: read_release(commit) for commit in (FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH)}
 
 
 def list_offered_names(commit):
@@ -84,7 +84,7 @@ def run_python(code):
     return done.returncode, done.stderr
 
 
-@pytest.mark.parametrize("commit", [SECOND, THIRD, FOURTH, FIFTH])
+@pytest.mark.parametrize("commit", [SECOND, THIRD, FOURTH, FIFTH, SIXTH])
 def test_every_name_that_a_release_offered_works(commit):
     assert find_breaks(commit) == {}
 
