@@ -69,21 +69,23 @@ POSTGRES_REPEATS = (
     "tests/storage/test_released_erasing.py",
     "tests/storage/test_released_go_on.py",
     "tests/storage/test_released_matters.py",
+    "tests/storage/test_released_meetings.py",
     "tests/stories/test_erasing.py",
     "tests/stories/test_restore.py",
 )
 """Here a test that runs on both databases leaves PostgreSQL to the long tier, so that CI keeps to its time."""
 RELEASE_REPEATS = (
     "tests/evidence/test_released.py",
+    "tests/evidence/test_released_bundles.py",
     "tests/services/minutes/test_stored_earlier.py",
     "tests/storage/test_released_erasing.py",
     "tests/storage/test_released_go_on.py",
     "tests/storage/test_released_matters.py",
     "tests/storage/test_released_messages.py",
 )
-REPEATED_RELEASES = ("0085", "0110")
-LATEST_RELEASE = "0130"
-"""There a test that CI runs on the latest release's database leaves these two, which hold less, to the long tier."""
+REPEATED_RELEASES = ("0085", "0110", "0130")
+LATEST_RELEASE = "0139"
+"""There a test that CI runs on the latest release's database leaves these, which hold less, to the long tier."""
 
 SLOWEST = (
     "tests/faults",

@@ -1,4 +1,4 @@
-"""Ten days of ten bodies. The story fills every table and ends with unfinished business."""
+"""Ten days of eleven bodies. The story fills every table and ends with unfinished business."""
 
 from __future__ import annotations
 
@@ -17,7 +17,19 @@ from tests.services.agenda.test_guests import Slack
 from tests.services.meeting_world import HELD
 from tests.services.reminded import goes_to
 from tests.services.world import CHANNEL, DEADLINE, PEOPLE, SIGNATORY, World
-from tests.storage.released import council, founding, hall, harbour, meeting, moor, papers, valley, voting, workspaces
+from tests.storage.released import (
+    coast,
+    council,
+    founding,
+    hall,
+    harbour,
+    meeting,
+    moor,
+    papers,
+    valley,
+    voting,
+    workspaces,
+)
 
 TOMORROW = datetime(2026, 11, 25, 9, 0, tzinfo=UTC)
 
@@ -73,6 +85,7 @@ async def play(world):
         ramp, next_year = await harbour.start_vote(world)
     moor_business = await moor.begin(world)
     election = await council.begin(world)
+    coast_business = await coast.begin(world)
 
     await world.goes_to(TOMORROW)
     await founding.confirm(world)
@@ -100,6 +113,7 @@ async def play(world):
         await harbour.prepare_meeting(world)
     await moor.finish(world, *moor_business)
     await council.finish(world, *election)
+    await coast.finish(world, *coast_business)
 
     with world.within(valley_body):
         await world.goes_to(valley.SECOND_MEETING)
