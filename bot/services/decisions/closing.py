@@ -29,12 +29,11 @@ from bot.services.decisions.signature import ask_signatories
 from bot.services.decisions.successors import reseat_interests
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.awaited_rulings import ask_to_rule
-from bot.services.record.early_close import compute_wait_end, find_last_answer
+from bot.services.record.early_close import compute_wait_end, find_last_answer, must_stay_open
 from bot.services.record.entries import hold_vote_if_unchecked
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.missed_told import tell_missed
 from bot.services.record.outcomes import ended
-from bot.services.record.restored import was_open_in_restore
 from bot.services.record.rules_input import build_record, load_facts, serialize_record
 from bot.services.record.ties import is_waiting_tie
 from bot.services.votes.calling import apply_current_counting, call_vote_if_opposed
@@ -141,8 +140,7 @@ def _find_early_close(tx: Transaction, decision: Decision, now: datetime) -> tup
         return None  # Members have until the deadline to call a vote.
     closed_at = max(now, find_last_answer(facts) + JUST_AFTER)
     finding = check_early_close(terms, facts, closed_at)
-    # After a restore, a vote on record may be one that its member had changed, so everyone gets the full time.
-    return (closed_at, finding) if finding.met and not was_open_in_restore(tx, decision) else None
+    return (closed_at, finding) if finding.met and not must_stay_open(tx, facts, closed_at) else None
 
 
 def check_early_close(terms: Terms, facts: DecisionFacts, at: datetime) -> Finding:

@@ -8,10 +8,15 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.periods import too_early
 from bot.rules.days.dates import later
+from bot.rules.engine.decide import decide
+from bot.rules.facts.findings import Result
+from bot.rules.facts.record import Capacity, Channel, Record
 from bot.rules.forecast.early import still_to_come
+from bot.services.common.cover import is_in_force, list_cover_requests
+from bot.services.matters.interests import awaits_answer
 from bot.services.record.restored import was_open_in_restore
 from bot.services.record.rules_input import build_record
-from storage.facts import DecisionState
+from storage.facts import DecisionState, OfferState
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -52,6 +57,41 @@ def closes_when_all_vote(terms: Terms, facts: DecisionFacts) -> bool:
     )
 
 
+def must_stay_open(tx: Transaction, facts: DecisionFacts, at: datetime) -> bool:
+    """Return whether a vote that the terms would close early at `at` has to stay open.
+
+    The verifier does not ask this, because it depends on what was still unanswered at the time.
+    """
+    decision, terms = facts.decision, tx.terms_on(facts.decision)
+    if was_open_in_restore(tx, decision):
+        return True  # A vote on record may be one that its member had changed.
+    if decision.channel is Channel.MEETING:
+        return False
+    record = replace(build_record(facts), closes_at=at)
+    return _can_someone_join(tx, facts, record) or decide(terms, record, at=at).result is Result.INQUORATE
+
+
+def _can_someone_join(tx: Transaction, facts: DecisionFacts, record: Record) -> bool:
+    """Return whether a ruling, a deputy or an answer to a request for cover could still add a voter."""
+    if any(awaits_answer(conflict) for conflict in facts.conflicts):
+        return True
+    terms, ruled = tx.terms_on(facts.decision), facts.ruled
+    voters = terms.voters - record.vacant
+    deputised = {ballot.seat for ballot in record.ballots if ballot.capacity is Capacity.ALTERNATE}
+    if (ruled.for_alternates & voters) - deputised:
+        return True
+    unvoted = voters - ruled.seats - facts.responded
+    return bool(unvoted) and not unvoted.isdisjoint(_list_seats_seeking_cover(tx, facts))
+
+
+def _list_seats_seeking_cover(tx: Transaction, facts: DecisionFacts) -> set[str]:
+    """Return the seats with an unanswered request for cover, for this vote or for a period that has begun."""
+    seats = {offer.seat for offer in facts.nominations if offer.state is OfferState.OFFERED}
+    seats |= {proxy.grantor for proxy in facts.proxies if proxy.state is OfferState.OFFERED}
+    requests = list_cover_requests(tx, facts.decision.body)
+    return seats | {request.seat for request in requests if is_in_force(request, tx.now())}
+
+
 def is_in_last_wait(tx: Transaction, facts: DecisionFacts) -> bool:
     """Return whether everyone has voted, and only the wait keeps the vote open."""
     decision, terms = facts.decision, tx.terms_on(facts.decision)
@@ -60,9 +100,9 @@ def is_in_last_wait(tx: Transaction, facts: DecisionFacts) -> bool:
         return False
     if not later(decision.votes_from or decision.opened_at, rule.after_days) <= end < decision.closes_at:
         return False
-    if facts.consenting or any(conflict.ruling is None for conflict in facts.conflicts):
+    if facts.consenting:
         return False
     record = replace(build_record(facts), closes_at=end)
     if still_to_come(terms, record) or too_early(terms.decision_class(decision.judged_as), record):
         return False
-    return not was_open_in_restore(tx, decision)
+    return not must_stay_open(tx, facts, end)
