@@ -48,7 +48,9 @@ def reseat_interests(tx: Transaction, decision: Decision) -> None:
     conflicts = tx.conflicts(decision.id)
     holders = get_seat_holders(tx, decision, tx.electorate(decision.id)) if conflicts else {}
     for conflict in conflicts:
-        seat = choose_seat(conflict.seat, seats_of(tx, decision, conflict.declared_by))
+        held = seats_of(tx, decision, conflict.declared_by)
+        # A seat that they gain during the vote is already counted in it, so the bar stays on the one that they had.
+        seat = conflict.seat if conflict.seat in held else choose_seat(conflict.seat, held)
         is_vacated = conflict.bars_seat and holders.get(seat) is None
         bars_seat = is_vacated or can_bar_seat(tx, decision, seat, conflict.declared_by)
         if (seat, bars_seat) == (conflict.seat, conflict.bars_seat):

@@ -12,8 +12,8 @@ if TYPE_CHECKING:
 
 
 def choose_seat(declared_in: str, held: tuple[str, ...]) -> str:
-    """Return the seat in which an interest was declared, unless the person now holds only other seats."""
-    return held[0] if held and declared_in not in held else declared_in
+    """Return the seat in which the person now counts, which is the first in `held`, or else where they declared."""
+    return held[0] if held else declared_in
 
 
 def copy_fields(tx: Transaction, interest: MatterInterest, *, is_confidential: bool) -> dict[str, Any]:
