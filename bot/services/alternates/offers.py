@@ -34,8 +34,10 @@ def list_cover_parties(tx: Transaction, decision: Decision, seat: str) -> set[st
     return {person for pair in (*deputies, *proxies) for person in pair}
 
 
-def end_nomination(tx: Transaction, decision: Decision, nomination: Nomination, why: str) -> None:
-    """End a nomination and notify the alternate."""
+def end_nomination(
+    tx: Transaction, decision: Decision, nomination: Nomination, why: str, *, is_silent: bool = False
+) -> None:
+    """End a nomination and, unless `is_silent`, notify the alternate."""
     tx.answer_nomination(nomination.id, OfferState.ENDED, tx.now())
     ballot = tx.live_ballot(decision.id, nomination.seat)
     if ballot is not None and ballot.cast_by == nomination.person:
@@ -43,8 +45,9 @@ def end_nomination(tx: Transaction, decision: Decision, nomination: Nomination, 
     data = {"nomination": nomination.id, "why": why}
     on_record = {**data, "of_seat": nomination.seat}
     tx.log(decision.body, "slack:alternate:ended", on_record, decision=decision.id)
-    message_data = {**data, "seat": nomination.seat, "was": nomination.state.value}
-    notify(tx, "alternate-ended", decision, nomination.person, nomination.id, data=message_data)
+    if not is_silent:
+        message_data = {**data, "seat": nomination.seat, "was": nomination.state.value}
+        notify(tx, "alternate-ended", decision, nomination.person, nomination.id, data=message_data)
     ask_freed_deputies(tx, decision)
 
 

@@ -105,12 +105,18 @@ def _find_proxy_bar(proxy: LodgedProxy, recusals: Recusals) -> str:
 
 
 def _end_barred_alternates(tx: Transaction, decision: Decision, recusals: Recusals) -> None:
-    """End the nominations that rulings bar. If the seat keeps its vote and has not used it, notify its member."""
+    """End the nominations that rulings bar. If the seat keeps its vote and has not used it, notify its member.
+
+    At a meeting no one is notified, because the deputy only sits out one item and covers the rest.
+    """
+    is_at_meeting = decision.channel is Channel.MEETING
     barred, holders = recusals.seats - recusals.for_alternates, tx.holders(decision.body)
     for offer in tx.nominations(decision=decision.id):
         if offer.state not in LIVE_OFFER_STATES or not (offer.seat in barred or offer.person in recusals.people):
             continue
-        end_nomination(tx, decision, offer, "recused")
+        end_nomination(tx, decision, offer, "recused", is_silent=is_at_meeting)
+        if is_at_meeting:
+            continue
         member = holders.get(offer.seat)
         if offer.seat not in barred and member is not None and tx.live_ballot(decision.id, offer.seat) is None:
             data = {"nomination": offer.id, "why": "recused", "seat": offer.seat}

@@ -108,7 +108,7 @@ def _is_unvoted(brief: DecisionBrief) -> bool:
 def _describe_deputy(brief: DecisionBrief, offer: Nomination | None, who: str, words: Words) -> str:
     """Tell a member what has come of their deputy's acceptance."""
     if offer is not None and offer.state in ("ended", "declined"):
-        return words.say("mandate-alternate-ended-given", who=who)
+        return words.say("alternate-out-here", who=who)
     if brief.reader is not None and brief.reader.my_ballot is not None:
         return words.say("request-voted")
     if offer is not None and _has_answered(brief, offer.seat) and not find_own_response(brief):
@@ -129,7 +129,7 @@ def _has_answered(brief: DecisionBrief, seat: str) -> bool:
 def _ask_deputy_to_vote(brief: DecisionBrief, offer: Nomination, words: Words) -> Message:
     if offer.state in ("ended", "declined"):
         member = by_names(brief, [offer.nominated_by], words)
-        return render_notice(brief, words, [words.say("alternate-ended", seat=member)])
+        return render_notice(brief, words, [words.say("alternate-left-out", seat=member)])
     if not running(brief) or _has_answered(brief, offer.seat):
         return spent(brief, {}, words)
     if brief.reader is not None and brief.reader.not_yet is not None:

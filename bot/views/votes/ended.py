@@ -20,6 +20,8 @@ if TYPE_CHECKING:
 
 Data = Mapping[str, object]
 _WHY_UNCOVERED = {"period-over": "alternate-ended-period-over", "holder-left": "alternate-out-left"}
+_RULINGS = frozenset({"recused", "holder-recused", "ruling-changed"})
+"""The reasons that concern one decision, and leave the rest of the cover in force."""
 
 
 def ballot_void(brief: DecisionBrief, data: Data, words: Words) -> Message:
@@ -46,12 +48,14 @@ def alternate_ended(brief: DecisionBrief, data: Data, words: Words) -> Message:
     member = by_names(brief, [offer.nominated_by], words) if offer else sitting(brief, text_of(data, "seat"), words)
     if text_of(data, "was") == "offered":
         return compose_about(brief, words, words.say("alternate-unasked", seat=member))
-    lead = words.say("alternate-ended", seat=member)
+    lead = words.say("alternate-left-out" if text_of(data, "why") in _RULINGS else "alternate-ended", seat=member)
     return compose_about(brief, words, lead, _explain_reason(f"alternate-ended-{text_of(data, 'why')}", brief, words))
 
 
 def _render_uncovered(brief: DecisionBrief, offer: Nomination, why: str, words: Words) -> Message:
-    lead = words.say("alternate-out", who=by_names(brief, [offer.person], words))
+    lead = words.say(
+        "alternate-out-here" if why in _RULINGS else "alternate-out", who=by_names(brief, [offer.person], words)
+    )
     parts: list[Part] = [words.say(_WHY_UNCOVERED.get(why, "alternate-out-why"))]
     if running(brief) and brief.channel == "meeting":
         parts.append(words.say("alternate-out-meeting", **body_words(brief.terms)))
@@ -66,6 +70,12 @@ def proxy_void(brief: DecisionBrief, data: Data, words: Words) -> Message:
     seat = proxy.grantor if proxy else (text_of(data, "grantor") or text_of(data, "seat"))
     is_own = proxy is not None and brief.reader is not None and brief.reader.person.id == proxy.lodged_by
     lead = words.say("proxy-void-yours") if is_own else words.say("proxy-void-of", seat=sitting(brief, seat, words))
+    if text_of(data, "why") in _RULINGS:
+        lead = (
+            words.say("proxy-left-out-yours")
+            if is_own
+            else words.say("proxy-left-out-of", seat=sitting(brief, seat, words))
+        )
     if proxy is not None and text_of(data, "was") == "offered":
         people = {"who": by_names(brief, [proxy.holder_person], words), "member": sitting(brief, seat, words)}
         lead = words.say("cover-own-ended" if is_own else "cover-ended", **people)

@@ -172,7 +172,8 @@ def test_a_void_proxy_says_why(why, reason):
     said, _, _ = as_read(
         "proxy-void", b.opened(proxies=(b.proxy(),)), {"proxy": "P000000001", "seat": "ahp", "why": why}
     )
-    assert said == ["The proxy for @U0AHP no longer counts.", "Wound-care clinic", reason, "cluster-2026-3"]
+    effect = "does not count on this decision" if why == "recused" else "no longer counts"
+    assert said == [f"The proxy for @U0AHP {effect}.", "Wound-care clinic", reason, "cluster-2026-3"]
 
 
 @pytest.mark.parametrize("data", [{"slot": "opened"}, {"slot": "1d"}, {"here": True}])

@@ -79,9 +79,9 @@ def test_the_member_whose_alternate_is_ruled_out_can_vote_from_the_message():
     brief = b.opened(nominations=(b.nomination(),), reader=b.reader("optometry"))
     shown, tapped = said("alternate-ended", brief, {"nomination": "N000000001", "why": "recused"})
     assert shown == [
-        "@U0ALTERNATE1 can no longer vote for you.",
+        "@U0ALTERNATE1 can’t vote for you on this decision.",
         "Wound-care clinic",
-        "This follows a ruling on an interest. No one is covering for you.",
+        "This follows a ruling on an interest.",
         "You can vote or ask someone else until Tue 1 Dec 2026, 5pm.",
         "cluster-2026-3",
     ]
