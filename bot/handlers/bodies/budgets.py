@@ -8,6 +8,7 @@ from bot.handlers.core.check_step import check_first, rehearse
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import build_ephemeral
+from bot.handlers.core.overspending import confirm_spending
 from bot.rules.facts.findings import Refusal
 from bot.rules.parsing.days import day_typed
 from bot.services.common.fields import FieldErrors
@@ -87,7 +88,8 @@ async def move(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(move_spending, MoveSpending(act=tap.act, body=tap.value, **entered))
     if isinstance(result, FieldErrors | Refusal):
         return await not_recorded(desk, tap, result)
-    return await desk.confirm(tap, note([budget_moves.confirm(result, await desk.words(tap))]))
+    outcome = budget_moves.confirm(result, await desk.words(tap))
+    return await confirm_spending(desk, tap, entered["decision"], outcome, is_moved=True)
 
 
 ACTIONS = {"budgets.show": show, "budget.enter": ask, "budget.change": ask, "budget.move": ask_move}

@@ -13,6 +13,7 @@ from bot.handlers.core.console_answers import render_current
 from bot.handlers.core.context import RUN_MEETING, Answer, Handler, HandlerContext, get_meeting_below
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import build_ephemeral
+from bot.handlers.core.overspending import confirm_with_warning, read_warning
 from bot.handlers.core.unsaved_notes import return_typed_notes
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.common.fields import FieldErrors
@@ -27,7 +28,7 @@ from bot.services.read_models.meeting import MeetingBrief, meeting_brief
 from bot.services.read_models.meetings import MeetingsQuery, meetings_meant
 from bot.text import Words, own
 from bot.views.components import pages
-from bot.views.components.blocks import Block, note
+from bot.views.components.blocks import Block
 from bot.views.console.forms import render_agenda
 from bot.views.console.position import Position
 from bot.views.meetings import pages as meeting_pages
@@ -131,9 +132,23 @@ async def respond_to_meeting_form(
     text = words.say(key, **facts)
     if has_joined_notes(result):
         text = f"{text} {words.say('notes-joined')}"
-    if await refresh_parent_modal(desk, tap, text, meeting):
+    return await confirm_meeting_form(desk, tap, text, meeting)
+
+
+async def confirm_meeting_form(
+    desk: HandlerContext,
+    tap: Interaction,
+    text: str,
+    meeting: str,
+    position: Position | None = None,
+    *,
+    motion: str = "",
+) -> Answer:
+    """Show a saved form's outcome, with a warning if the motion that it changed overspends."""
+    warning = await read_warning(desk, tap, motion) if motion else ""
+    if await refresh_parent_modal(desk, tap, f"{text} {warning}".strip(), meeting, position):
         return None
-    return await desk.confirm(tap, note([text]))
+    return await confirm_with_warning(desk, tap, text, warning)
 
 
 async def explain_partial_save(desk: HandlerContext, tap: Interaction, refusal: Refusal, key: str) -> str:

@@ -18,6 +18,7 @@ from bot.handlers.core.answers import (
 from bot.handlers.core.context import Answer, HandlerContext, can_push
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import make_decision_command
+from bot.handlers.core.overspending import confirm_spending
 from bot.handlers.core.uploaded_files import list_uploaded_files
 from bot.handlers.decisions.choosing import open_chooser
 from bot.handlers.decisions.vote_papers import Files, list_dropped, read_paper_options, submit_with_files
@@ -31,14 +32,20 @@ from bot.services.decisions.checking_actions import ActionChecked, TakeAction, c
 from bot.services.decisions.decision_types import fit_type_to_cost, infer_type
 from bot.services.decisions.disclosure import Disclose, disclose
 from bot.services.decisions.matter_answers import AnswerMatterQuestion, answer_matter_question
-from bot.services.decisions.opening import WithdrawDecision, Withdrawn, check_opening, open_decision, withdraw_decision
+from bot.services.decisions.opening import (
+    Opened,
+    WithdrawDecision,
+    Withdrawn,
+    check_opening,
+    open_decision,
+    withdraw_decision,
+)
 from bot.services.decisions.proposal import OpenDecision, OpeningBrief
 from bot.services.read_models.earlier_decision import FollowedBrief, read_followed
 from bot.services.read_models.register import BodiesQuery, BriefQuery, bodies_to_open_in, brief
 from bot.services.record.matter_links import RESCINDS
 from bot.services.record.withdrawals import WithdrawalQuery, check_can_withdraw
 from bot.services.vote_changes import ChangeQuery, read_change_options
-from bot.services.votes.seconding import ToBeSeconded
 from bot.text import person
 from bot.views.components import pages
 from bot.views.components.blocks import Block
@@ -281,9 +288,10 @@ async def _correct(desk: HandlerContext, tap: Interaction, files: Files) -> Answ
             brief, BriefQuery(act=tap.act, decision=earlier, reader=tap.act.person, outlook=False)
         )
         return {"response_action": "update", "view": filling.too_late(result.finding, decision, words)}
-    facts = {"ref": result.ref, "was": result.was} if isinstance(result, MistakeCorrected) else {}
-    done = "corrected-vote-again" if isinstance(result, MistakeCorrected) and result.had_voted else "corrected-done"
-    return await _ask_further(desk, tap, result) or await respond_to_form(desk, tap, result, done, **facts)
+    if isinstance(result, MistakeCorrected):
+        done = "corrected-vote-again" if result.had_voted else "corrected-done"
+        return await confirm_spending(desk, tap, result.decision, words.say(done, ref=result.ref, was=result.was))
+    return await _ask_further(desk, tap, result) or await respond_to_form(desk, tap, result, "")
 
 
 async def redraw(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -370,8 +378,9 @@ async def _respond(desk: HandlerContext, tap: Interaction, result: object) -> An
     if isinstance(result, ActionHeld):
         return await respond_to_form(desk, tap, result, "same-matter-held-done", who=person(result.asked))
     done = "decision-opened-done" if tap.all_entered.keys() & {HOURS, "date"} else "urgent-decided-done"
-    done = "petition-vote-done" if isinstance(result, ToBeSeconded) else done
-    return await respond_to_form(desk, tap, result, done)
+    if isinstance(result, Opened):
+        return await confirm_spending(desk, tap, result.decision, (await desk.words(tap)).say(done))
+    return await respond_to_form(desk, tap, result, "petition-vote-done")
 
 
 async def ask_withdrawal(desk: HandlerContext, tap: Interaction) -> Answer:

@@ -8,10 +8,12 @@ from dataclasses import replace
 from bot.handlers.core.answers import ask_about_spending, confirm_sent, keep_refused_form, respond_to_form, show_outcome
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
+from bot.handlers.core.overspending import read_warning
 from bot.handlers.decisions.vote_papers import Files, read_paper_options, submit_with_files
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.common.fields import FieldErrors
 from bot.services.decisions.amounts import MONEY
+from bot.services.decisions.opening import Opened
 from bot.services.decisions.proposals import (
     ANSWERS,
     DeclineProposal,
@@ -65,6 +67,10 @@ async def take(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(start_proposal, ProposalQuery(act=replace(tap.act, on_page=True), proposal=tap.value))
     if isinstance(result, FieldErrors):
         await desk.open_modal(tap, await _render_opening(desk, tap, result.errors))
+    elif isinstance(result, Opened) and (warning := await read_warning(desk, tap, result.decision)):
+        words = await desk.words(tap)
+        show = desk.update_modal if tap.view.get("type") == "modal" else desk.open_modal
+        await show(tap, pages.page(words, "draft-answered", [words.say("decision-opened-done"), warning]))
     else:
         done = "petition-vote-done" if isinstance(result, ToBeSeconded) else "decision-opened-done"
         await show_outcome(desk, tap, result, done)

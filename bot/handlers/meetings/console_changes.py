@@ -9,6 +9,7 @@ from bot.handlers.core.answers import read_matter_answers
 from bot.handlers.core.console_answers import redraw_console
 from bot.handlers.core.context import get_meeting_below, get_position_below
 from bot.handlers.core.meeting_answers import (
+    confirm_meeting_form,
     open_meeting_modal,
     read_meeting_brief,
     refresh_parent_modal,
@@ -91,10 +92,10 @@ async def save(desk: HandlerContext, tap: Interaction) -> Answer:
     key = "slip-changed" if isinstance(result, DecisionPut) and result.result else "slip-finish"
     meeting = get_meeting_below(tap)
     position = Position(Mode.ITEM, tap.entered("item")) if get_position_below(tap).mode else Position()
-    is_saved = not isinstance(result, Refusal | FieldErrors)
-    if is_saved and await refresh_parent_modal(desk, tap, words.say(key), meeting, position):
-        return None
-    return await respond_to_meeting_form(desk, tap, result, key, meeting)
+    if isinstance(result, Refusal | FieldErrors):
+        return await respond_to_meeting_form(desk, tap, result, key, meeting)
+    motion = result.decision if isinstance(result, DecisionPut) else ""
+    return await confirm_meeting_form(desk, tap, words.say(key), meeting, position, motion=motion)
 
 
 def _read_command(tap: Interaction, entry: EnteredMotion, brief: MeetingBrief) -> EnterAgain:

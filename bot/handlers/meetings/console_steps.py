@@ -11,6 +11,7 @@ from bot.handlers.core.console_answers import read_entered, render_current
 from bot.handlers.core.context import mark_origin
 from bot.handlers.core.meeting_answers import explain_partial_save
 from bot.handlers.core.motion_services import choose_service
+from bot.handlers.core.overspending import read_warning
 from bot.handlers.core.stored_minutes import approve_and_store, send_and_store
 from bot.handlers.core.typed_people import describe_typed_address, read_typed_person, run_for_person
 from bot.rules.facts.findings import Refusal, Result
@@ -240,7 +241,8 @@ async def _render_next(desk: HandlerContext, tap: Interaction, result: object) -
         key = "ratification-waits-done" if result.waits else "ratification-recorded-done"
         return await render_current(desk, tap, done=words.say(key, ratified="yes" if result.ratified else "no"))
     if isinstance(result, DecisionPut) and result.result and (row := await _find_finished_row(desk, tap)):
-        return await render_current(desk, tap, done=words.say("write-up-recorded"), position=row)
+        recorded = f"{words.say('write-up-recorded')} {await read_warning(desk, tap, result.decision)}"
+        return await render_current(desk, tap, done=recorded.strip(), position=row)
     if isinstance(result, MotionNoted):
         return await render_current(desk, tap, done=words.say("overtaken-done", ref=result.replaced_by))
     done = _NOTICES.get(type(result))

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.handlers.core.answers import render_refusal_page
 from bot.handlers.core.console_answers import render_current
-from bot.handlers.core.meeting_answers import respond_to_meeting_form
+from bot.handlers.core.meeting_answers import confirm_meeting_form, respond_to_meeting_form
 from bot.handlers.core.stored_minutes import (
     answer_corrections_and_store,
     drop_correction_and_store,
@@ -124,7 +124,8 @@ async def submit_change(desk: HandlerContext, tap: Interaction) -> Answer:
 async def respond_to_draft(desk: HandlerContext, tap: Interaction, result: object, meeting: str) -> Answer:
     """Close the form if its change was a slip. Otherwise go on to any missing votes, or the preview."""
     if isinstance(result, Drafted) and result.is_saved:
-        return await respond_to_meeting_form(desk, tap, result, "slip-changed", meeting)
+        done = (await desk.words(tap)).say("slip-changed")
+        return await confirm_meeting_form(desk, tap, done, meeting, motion=tap.entered("subject"))
     if isinstance(result, Drafted):
         return {"response_action": "update", "view": await _render_next(desk, tap, result)}
     if isinstance(result, MeetingReopened):

@@ -6,12 +6,13 @@ from bot.handlers.core.answers import make_modal_handler, respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import build_ephemeral, confirm_command, make_decision_command
+from bot.handlers.core.overspending import confirm_spending
 from bot.handlers.votes.own_vote import refresh_details
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
 from bot.services.common.fields import FieldErrors
 from bot.services.decisions.committed import RecordCommitted, record_committed
-from bot.services.decisions.money import SayMoney, TakeMoneyBack, say_money, take_money_back
+from bot.services.decisions.money import MoneySaid, SayMoney, TakeMoneyBack, say_money, take_money_back
 from bot.services.votes.approvals import NeedApproval, need_approval
 from bot.services.votes.comments import AddComment, Commented, add_comment
 from bot.services.votes.my_votes import MeantQuery, meant
@@ -86,7 +87,10 @@ async def commits_money(desk: HandlerContext, tap: Interaction) -> Answer:
         amount=tap.entered("amount"),
         budget=tap.entered("budget"),
     )
-    return await respond_to_form(desk, tap, await desk.run(say_money, command), "money-done")
+    result = await desk.run(say_money, command)
+    if isinstance(result, MoneySaid):
+        return await confirm_spending(desk, tap, result.decision, (await desk.words(tap)).say("money-done"))
+    return await respond_to_form(desk, tap, result, "")
 
 
 async def commits_none(desk: HandlerContext, tap: Interaction) -> Answer:

@@ -36,6 +36,7 @@ from bot.services.people.meeting_hours import before_its_time
 from bot.services.people.places import roles_in
 from bot.services.read_models.meeting import add_motion_facts, brief_of_house, meeting_known_to
 from bot.services.read_models.register import BriefQuery, brief
+from bot.services.record.overspending import OverspendingQuery, read_overspending
 from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.ratification_roll import cast_free_proxies
 from bot.services.record.ratification_votes import judged_there
@@ -55,6 +56,7 @@ if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
     from bot.services.read_models.items import ItemBrief
     from bot.services.read_models.meeting import MeetingBrief
+    from bot.services.record.balances import Balance
     from bot.services.record.ratification_votes import MeetingAsked
     from storage.facts import ActionPoint, AgendaItem, Decision
     from storage.transaction import Transaction
@@ -140,6 +142,8 @@ class Console:
     """A likely election without an appointment, which may make this tie's casting vote someone else's."""
     moving: frozenset[str] = frozenset()
     """The items that move to the next agenda. Only filled in for closing the meeting."""
+    overspending: Balance | None = None
+    """The budget that the result on the screen takes below zero."""
 
     @property
     def is_confidential(self) -> bool:
@@ -270,6 +274,9 @@ def _add_vote_details(tx: Transaction, query: MeetingQuery, meeting: MeetingFact
     if step.stage in _SHOWS_DECISION or (step.stage is Stage.NOTING and step.decision):
         about = BriefQuery(act=query.act, decision=step.decision, reader=reader, outlook=False, names=True)
         console = replace(console, decision=brief(tx, about))
+    if step.stage in (Stage.CONFIRMATION, Stage.RESULT):
+        spending = OverspendingQuery(act=query.act, decision=step.decision)
+        console = replace(console, overspending=read_overspending(tx, spending))
     if step.stage is Stage.TIE and (tie := tx.decision(step.decision)) is not None:
         return _add_tie(tx, meeting, console, tie)
     if step.stage in (Stage.HANDS, Stage.VOTE):

@@ -13,8 +13,10 @@ from bot.services.decisions.opening import Opened, Ready, open_decision, ready_t
 from bot.services.decisions.papers import with_files_stored
 from bot.services.decisions.proposal import as_kept, as_typed
 from bot.services.decisions.signature import signatories
+from bot.services.record.balances import Balance
 from bot.services.record.disputes import waits_for
 from bot.services.record.outcomes import ended
+from bot.services.record.overspending import OverspendingQuery, read_overspending
 from bot.services.record.rules_input import load_facts
 from bot.services.record.second_person import has_avoided_rule
 from storage.queries.inbox import service_result
@@ -56,6 +58,7 @@ class ActionChecked:
     needs_cost_confirmed: bool = False
     needs_rule_confirmed: bool = False
     currency: str = STERLING
+    overspending: Balance | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -77,6 +80,7 @@ def check_action(tx: Transaction, command: OpenDecision) -> ActionChecked | Take
         return open_decision(tx, command)
     needs_signature, needs_cost_confirmed, names = False, False, tuple[str, ...]()
     needs_rule_confirmed, command = False, with_files_stored(tx, command)
+    overspending = None
     with tx.rehearse() as trial:
         result = open_decision(trial, command)
         if isinstance(result, Opened) and (decision := trial.decision(result.decision)) is not None:
@@ -85,6 +89,7 @@ def check_action(tx: Transaction, command: OpenDecision) -> ActionChecked | Take
             needs_rule_confirmed = bool((outcome := ended(trial, decision)) and outcome.unchecked_rules)
             people = trial.people(signatories(trial, trial.terms_on(decision), facts))
             names = tuple(person.name for person in people.values())
+            overspending = read_overspending(trial, OverspendingQuery(act=command.act, decision=decision.id))
     earlier = ready.withdraws
     return ActionChecked(
         request=command.act.request,
@@ -99,6 +104,7 @@ def check_action(tx: Transaction, command: OpenDecision) -> ActionChecked | Take
         withdraws=earlier.ref if earlier else "",
         needs_cost_confirmed=needs_cost_confirmed,
         needs_rule_confirmed=needs_rule_confirmed,
+        overspending=overspending,
     )
 
 

@@ -14,6 +14,8 @@ from bot.services.record.spending_reports import with_cost
 from bot.services.record.totals import EVERYONE, Coverage, count_for
 
 if TYPE_CHECKING:
+    from collections.abc import Iterable
+
     from storage.facts import Decision
     from storage.transaction import Transaction
 
@@ -40,21 +42,33 @@ class SigningBalances:
 
 def find_balance(tx: Transaction, decision: Decision, reader: str) -> Balance | None:
     """Return what would be left, as `reader` may know it. None if no budget pays, or they may not read the decision."""
-    budget_id = find_budget(tx, decision)
-    budget = tx.budget(budget_id) if budget_id else None
-    if budget is None or decision_told(tx, decision, reader) is not decision:
+    if decision_told(tx, decision, reader) is not decision:
         return None
-    (brief,) = load_briefs(tx, decision.body, [budget], None, reader)
+    cost = with_cost(tx, decision).amount_pence or 0
+    return forecast_balance(tx, find_budget(tx, decision), [(decision, cost)], reader)
+
+
+def forecast_balance(
+    tx: Transaction, budget_id: str, costs: Iterable[tuple[Decision, int]], reader: str
+) -> Balance | None:
+    """Return a budget's balance if those of these decisions that `reader` may read were in force at these costs."""
+    budget = tx.budget(budget_id) if budget_id else None
+    if budget is None:
+        return None
+    (brief,) = load_briefs(tx, budget.body, [budget], None, reader)
     left, coverage = brief.left, brief.coverage
-    state = brief.states.get(decision.id)
-    if state is None or not state.is_in_force:
-        left -= _sum_uncounted(tx, decision, budget.id, reader)
-    if decision.confidential is not None and coverage is Coverage.COMPLETE:
-        coverage = Coverage.CONFIDENTIAL
+    for decision, cost in costs:
+        state = brief.states.get(decision.id)
+        is_counted = state is not None and state.is_in_force and cost == with_cost(tx, decision).amount_pence
+        if is_counted or decision_told(tx, decision, reader) is not decision:
+            continue
+        left -= _sum_uncounted(tx, decision, cost, budget.id, reader)
+        if decision.confidential is not None and coverage is Coverage.COMPLETE:
+            coverage = Coverage.CONFIDENTIAL
     return Balance(name=budget.name, left=left, coverage=coverage, currency=brief.currency)
 
 
-def _sum_uncounted(tx: Transaction, decision: Decision, budget: str, reader: str) -> int:
+def _sum_uncounted(tx: Transaction, decision: Decision, cost: int, budget: str, reader: str) -> int:
     """Return what a decision would add to its budget's spending by coming into force.
 
     It takes the place of the versions that it ends, but whatever may have been spent under them still counts.
@@ -63,7 +77,7 @@ def _sum_uncounted(tx: Transaction, decision: Decision, budget: str, reader: str
     ended = [line for line in lines if line.decision.id == decision.id or would_end(tx, decision, line.decision)]
     spent = sum(line.pence for line in ended if line.state is not State.AWAITING_SIGNATURE)
     counted = sum(line.pence for line in ended if line.budget == budget)
-    return max(with_cost(tx, decision).amount_pence or 0, spent) - counted
+    return max(cost, spent) - counted
 
 
 def read_signing_balances(tx: Transaction, decision: Decision, signatory: str) -> SigningBalances:

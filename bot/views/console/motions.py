@@ -459,6 +459,7 @@ def describe_result(console: Console, words: Words) -> tuple[list[Block], list[s
     steps, figures = NextSteps(decision, outcome, words), describe_figures(decision, outcome, words)
     cost = words.money(decision.amount_pence) if decision.amount_pence else ""
     lines = [strong(get_headline(decision, outcome, words).text), join_facts(cost, figures) if cost else figures]
+    lines.append(funding.describe_balance(console.overspending, words))
     lines += [*list_notes(decision, outcome, words), steps.get_instruction() if question else ""]
     return [render_quote(decision.text), section(*lines), *question], [] if question else steps.list_lines()
 

@@ -28,6 +28,7 @@ from bot.views.console.change_ratification import offer_ratification_change
 from bot.views.console.earlier_decisions import offer_earlier_decisions
 from bot.views.console.parts import MAX_NAME, Entered, Middle, get_item, get_motion, render_details
 from bot.views.console.position import Mode, Position
+from bot.views.decisions.funding import describe_balance
 from bot.views.meetings import left_rules, pages
 from bot.views.meetings.agenda import details
 from bot.views.meetings.agenda_rows import list_arrangements
@@ -86,6 +87,8 @@ def render_console(console: Console, words: Words, entered: Entered | None = Non
     if stage is Stage.OVER or brief.begins_at is not None:
         return pages.not_in_progress(brief, words, notice)
     words = words.naming(brief.held)
+    if console.overspending is not None and describe_balance(console.overspending, words) in notice:
+        console = replace(console, overspending=None)
     middle = _render_middle(console, entered, words)
     blocks = [{**section(notice), "block_id": NOTICE}] if notice else []
     blocks += [

@@ -11,6 +11,7 @@ from bot.views.components.blocks import actions, header, primary, section
 from bot.views.decisions import buttons
 from bot.views.decisions.consensus import can_start_again
 from bot.views.decisions.details import kept
+from bot.views.decisions.funding import describe_balance
 from bot.views.decisions.layout import MAX_NAME, MAX_TITLE, Heading, Quote, compose_about, get_cost, get_title
 from bot.views.decisions.rescinding import offer_rescinding
 from bot.views.decisions.status import involves_spending
@@ -43,6 +44,8 @@ def render_check(checked: ActionChecked, words: Words, *, about: str, has_back: 
         header(words.say("action-check")),
         section(" · ".join(filter(None, (strong(own(checked.title, MAX_TITLE)), cost))), " ".join(lines)),
     ]
+    if checked.overspending is not None:
+        blocks.append(section(describe_balance(checked.overspending, words)))
     if checked.withdraws:
         blocks.append(section(words.say("action-check-withdraws", ref=checked.withdraws)))
         blocks.append(form.typed(form.question("withdrawal_reason", "action-mistake", words), lines=True, most=REASON))
