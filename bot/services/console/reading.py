@@ -15,6 +15,7 @@ from bot.services.console.note_drafts import TypedHands, find_draft, find_hands_
 from bot.services.console.starting import Expected, list_expected, list_once
 from bot.services.console.steps import STOPS_MOTION, MeetingStep, Stage, find_step
 from bot.services.corrections.settling import check_settler, count_doubts
+from bot.services.interests.undeclared import RegisterMatch, map_undeclared_on_items
 from bot.services.meetings.beginning import can_hand_over
 from bot.services.meetings.closing_checks import Unheard, check_may_close, still_to_ask
 from bot.services.meetings.joined_matters import list_undoable_joins
@@ -144,6 +145,8 @@ class Console:
     """The items that move to the next agenda. Only filled in for closing the meeting."""
     overspending: Balance | None = None
     """The budget that the result on the screen takes below zero."""
+    register_matches: Mapping[str, tuple[RegisterMatch, ...]] = field(default_factory=dict)
+    """The undeclared matches in the register of interests, for this item or, in a write-up, for each item."""
 
     @property
     def is_confidential(self) -> bool:
@@ -192,6 +195,8 @@ def read_console(tx: Transaction, query: MeetingQuery) -> Console | None:
     if shown.reader is None or not shown.reader.may_run:
         return console
     console = replace(console, unput_motions=_find_unput_motions(tx, shown, reader))
+    on_screen = (entry.item for entry in shown.items if shown.is_recorded_afterwards or entry is item)
+    console = replace(console, register_matches=map_undeclared_on_items(tx, meeting, on_screen, reader))
     has_arising = shown.is_recorded_afterwards and bool(list_arising(tx, meeting.meeting, reader))
     has_actions = has_arising or bool(shown.actions or tx.actions_open(meeting.body.id))
     console = replace(console, has_actions=has_actions, has_arising=has_arising)

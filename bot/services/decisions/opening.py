@@ -275,7 +275,7 @@ def enter(
     carry_over(tx, decision)
     start_as_vote_if_contested(tx, decision)
     send_confidential_copies(tx, decision)
-    if decision.closes_at is None or decision.closes_at > now:
+    if decision.channel is not Channel.MEETING and (decision.closes_at is None or decision.closes_at > now):
         suggest_on(tx, decision, now)
     return decision
 

@@ -7,16 +7,17 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.record import Channel
 from bot.rules.terms.interests import concerns
 from bot.services.interests.form import day_in
-from bot.services.matters.headings import find_motion_scope
-from bot.services.people.meeting_dates import date_decision
+from bot.services.matters.headings import Scope, find_motion_scope, find_scope, list_parts
+from bot.services.people.confidence import decision_told, is_item_hidden
+from bot.services.people.meeting_dates import date_at_meeting, date_decision
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
     from datetime import datetime
 
     from bot.rules.terms.parts import Terms
-    from bot.services.matters.headings import Scope
-    from storage.facts import Decision, Interest
+    from bot.services.people.meeting_facts import MeetingFacts
+    from storage.facts import AgendaItem, Decision, Interest
     from storage.transaction import Transaction
 
 
@@ -28,6 +29,28 @@ def match_decision(tx: Transaction, decision: Decision) -> tuple[Interest, ...]:
     start = date_decision(tx, decision, decision.opened_at)
     end = date_decision(tx, decision, decision.closed_at or tx.now())
     return match_entries(entries, tx.terms_on(decision), list_texts(tx, decision), start, end)
+
+
+def match_item(
+    tx: Transaction, entries: Iterable[Interest], meeting: MeetingFacts, item: AgendaItem, reader: str
+) -> tuple[Interest, ...]:
+    """Return the entries that match an item, its parts or its decisions, using only words that `reader` may read."""
+    scope = find_scope(tx, item)
+    if any(is_item_hidden(tx, covered.id, reader) for covered in (item, *scope.parts)):
+        return ()
+    headings = tuple(heading for heading in scope.headings if not is_item_hidden(tx, heading.id, reader))
+    parts = tuple(
+        part
+        for part in list_parts(tx.items(item.meeting), item.id)
+        if part.confidential is None or (scope.confidential is not None and not is_item_hidden(tx, part.id, reader))
+    )
+    texts = [*_list_item_texts(Scope(item, headings, parts)), item.motion_text or ""]
+    motions = (tabled.decision for tabled in tx.tabled_at(item.meeting) if tabled.item == item.id)
+    for decision in map(tx.decision, filter(None, (item.decision, *motions))):
+        if decision is not None and decision_told(tx, decision, reader) is decision:
+            texts += _list_own_texts(decision)
+    moment = date_at_meeting(meeting.meeting, tx.now())
+    return match_entries(entries, meeting.terms, texts, moment, moment)
 
 
 def match_entries(
@@ -54,9 +77,13 @@ def _is_in_period(entry: Interest, terms: Terms, start: datetime, end: datetime)
 
 def list_texts(tx: Transaction, decision: Decision) -> list[str]:
     """Return the words that say what a decision is about. A motion's include those of its item."""
-    texts = [decision.stored_title, decision.text, decision.plan_line, decision.reason]
+    texts = _list_own_texts(decision)
     tabled = tx.tabled(decision.id) if decision.channel is Channel.MEETING else None
     return [*texts, *_list_item_texts(find_motion_scope(tx, tabled))] if tabled else texts
+
+
+def _list_own_texts(decision: Decision) -> list[str]:
+    return [decision.stored_title, decision.text, decision.plan_line, decision.reason]
 
 
 def _list_item_texts(scope: Scope) -> list[str]:

@@ -33,6 +33,7 @@ from bot.services.decisions.opening import enter
 from bot.services.decisions.proposal import Draft, OpenDecision
 from bot.services.decisions.reopening import find_reopened
 from bot.services.decisions.rescinding import follow_last_attempt
+from bot.services.interests.suggestions import suggest_on
 from bot.services.matters.headings import find_scope
 from bot.services.matters.resemblance import Wording
 from bot.services.matters.shared_interests import list_item_interests
@@ -499,6 +500,8 @@ def _put(
         apply_to_item(tx, item, announce=False)
     apply_to_decision(tx, decision)
     tx.update_sitting(house.meeting.id, item=item.id)
+    if not (agreed or form.is_uncounted or was_entered_late(house.meeting, decision)):
+        suggest_on(tx, decision, now)
     if form.is_in_slack and not (agreed or was_entered_late(house.meeting, decision)):
         open_in_slack(tx, house, decision)
     refresh_card(tx, decision)

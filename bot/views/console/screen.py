@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from bot.services.console.steps import Stage
 from bot.services.meetings.running import find_following
-from bot.text import holder_of, own, strong
+from bot.text import own, strong
 from bot.views.components import form
 from bot.views.components.blocks import (
     OVERFLOW_OPTIONS,
@@ -26,6 +26,7 @@ from bot.views.components.form import Field
 from bot.views.console import business, motions, summons
 from bot.views.console.change_ratification import offer_ratification_change
 from bot.views.console.earlier_decisions import offer_earlier_decisions
+from bot.views.console.item_interests import render_interests
 from bot.views.console.parts import MAX_NAME, Entered, Middle, get_item, get_motion, render_details
 from bot.views.console.position import Mode, Position
 from bot.views.decisions.funding import describe_balance
@@ -33,7 +34,7 @@ from bot.views.meetings import left_rules, pages
 from bot.views.meetings.agenda import details
 from bot.views.meetings.agenda_rows import list_arrangements
 from bot.views.meetings.apologies import views_on
-from bot.views.meetings.items import declared_on, describe_chair, listed_title, numbered_title
+from bot.views.meetings.items import describe_chair, listed_title, numbered_title
 from bot.views.meetings.meeting import heading
 from bot.views.meetings.partners_away import partners_away
 from bot.views.meetings.proxy_votes import offer_recording
@@ -93,6 +94,7 @@ def render_console(console: Console, words: Words, entered: Entered | None = Non
     blocks = [{**section(notice), "block_id": NOTICE}] if notice else []
     blocks += [
         *_render_top(console, words),
+        *render_interests(console, words),
         *business.render_missing_chair(console, words),
         *business.offer_chair_to_officer(console, words),
         *_render_disputes(console, words),
@@ -235,7 +237,7 @@ def number_item(item: ItemBrief, brief: MeetingBrief, words: Words) -> str:
 
 
 def _render_about_item(console: Console, words: Words) -> list[Block]:
-    """Render what the Chair should have to hand: papers, interests, absent members' views and unconfirmed deputies."""
+    """Render what the Chair should have to hand: papers, absent members' views and unconfirmed deputies."""
     brief, item, stage = console.meeting, console.item, console.step.stage
     lines = (
         [words.say("run-early", time=words.clock(brief.meeting.held_at, brief.meeting.zone))]
@@ -245,7 +247,7 @@ def _render_about_item(console: Console, words: Words) -> list[Block]:
     if item is None or console.is_hidden:
         return render_details(lines)
     if stage is not Stage.RULING:
-        lines += [_describe_interests(item, brief, words), describe_chair(item, brief, words)]
+        lines.append(describe_chair(item, brief, words))
     lines += [] if item.item.standing else doubts(brief, words)
     blocks = [section(*lines)] if any(lines) else []
     if stage not in _SHOWS_ITEM:
@@ -255,14 +257,6 @@ def _render_about_item(console: Console, words: Words) -> list[Block]:
     blocks += render_details([" · ".join(list_arrangements(item, brief, words))])
     blocks += [rich(bullets(about))] if about else []
     return [*blocks, *views_on(item, brief, words), *partners_away(brief, item.item.id, words)]
-
-
-def _describe_interests(item: ItemBrief, brief: MeetingBrief, words: Words) -> str:
-    """Name each interest with its ruling, and anyone else who can't vote, such as the member whom a deputy covers."""
-    declared = {conflict.seat for conflict in item.declared}
-    others = [holder_of(brief.terms, seat, words) for seat in item.recused if seat not in declared]
-    barred = words.say("item-recused", seats=words.listing(others)) if others else ""
-    return " ".join(filter(None, (declared_on(item, brief, words), barred)))
 
 
 def _bind_to_step(block: Block, key: str, nonce: str) -> Block:

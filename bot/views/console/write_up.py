@@ -31,6 +31,7 @@ from bot.views.console.position import Mode, Position
 from bot.views.console.screen import LONG_MENU, NOTICE, frame_screen, number_item
 from bot.views.console.summons import get_message_prefix
 from bot.views.decisions.entries import render_refusal
+from bot.views.decisions.register_matches import describe_matches
 from bot.views.decisions.status import name_status
 from bot.views.meetings import left_rules
 from bot.views.meetings.items import declared_on, describe_outcome
@@ -213,6 +214,7 @@ def _describe_entries(entry: ItemBrief, console: Console, words: Words) -> list[
         words.say("console-part-two") if entry.confidential is not None else "",
         words.say(f"{get_message_prefix(brief)}-row") if entry.summoned is Summoned.NO else "",
         declared_on(entry, brief, words),
+        describe_matches(console.register_matches.get(item.id, ()), words),
         *_shorten(decisions, words),
         words.say("write-up-unput") if item.id in console.unput_motions else "",
         *_shorten(tasks, words),

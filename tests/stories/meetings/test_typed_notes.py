@@ -113,7 +113,7 @@ async def test_the_previous_ruling_is_not_taken_for_this_one(workspace, chair):
     workspace.slack.weather.add(on="form", kind="stale_state", count=1)
     assert "Check this answer" in await chair.try_submit(ruling="Must withdraw")
     shown = await chair.submit()
-    assert (shown.count("(can vote)"), shown.count("(must withdraw)")) == (1, 1)
+    assert (shown.count("(can vote)"), shown.count(" must withdraw.")) == (1, 1)
 
 
 async def test_a_late_redraw_does_not_put_the_previous_step_back(chair):
