@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.handlers.core.answers import render_refusal_page, respond_to_form
-from bot.rules.facts.findings import Refusal
+from bot.rules.facts.findings import Finding, Refusal, Waiting
 from bot.rules.terms.interests import NOTHING
 from bot.services.common.fields import REASON_LIMIT, FieldErrors
 from bot.services.conflicts.declaration_options import (
@@ -32,6 +32,7 @@ from bot.services.interests.open_votes import OpenVote, OpenVotesQuery, list_ope
 from bot.services.read_models.register import BriefQuery, brief
 from bot.text import own, person, stress
 from bot.views.components import fields, pages
+from bot.views.components.blocks import section
 from bot.views.decisions.open_votes import FIELD, NO_VOTE, DeclaredIn, render_confirmation, render_problems
 from bot.views.people import interests
 from bot.views.people.declaration_form import CALLBACK, MEETING, REGISTER, VOTE, render_form
@@ -61,11 +62,20 @@ async def open_for_vote(desk: HandlerContext, tap: Interaction, entered: Mapping
     if decision is None:
         await desk.open_modal(tap, pages.not_found(await desk.words(tap)))
     elif (finding := await desk.read(check_vote, SubjectQuery(act=tap.act, id=decision.id))) is not None:
-        await desk.open_modal(tap, await render_refusal_page(desk, tap, finding))
+        await desk.open_modal(tap, await _render_vote_refusal(desk, tap, finding))
     else:
         values = {**(entered or {}), "about": f"{VOTE}:{decision.id}"}
         await open_form(desk, tap, DeclarationQuery(act=tap.act, vote=decision.id), values)
     return None
+
+
+async def _render_vote_refusal(desk: HandlerContext, tap: Interaction, finding: Finding) -> Block:
+    """Someone who is too late for a vote can still declare an interest in its ratification."""
+    page = await render_refusal_page(desk, tap, finding)
+    vote = await desk.read(brief, BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, outlook=False))
+    can_declare = finding.code == "decision-closed" and vote is not None and Waiting.RATIFICATION in vote.status.steps
+    advice = [section((await desk.words(tap)).say("declare-on-ratification"))] if can_declare else []
+    return {**page, "blocks": [*page["blocks"], *advice]}
 
 
 async def redraw(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -137,6 +147,9 @@ async def record(
         # Each declaration is deduplicated separately.
         act = tap.act if is_sole else replace(tap.act, request=f"{tap.act.request}:{subject}")
         result = await _declare(desk, tap, act, subject, is_item=subject == item)
+        if is_sole and isinstance(result, Refusal) and result.finding.code == "decision-closed":
+            page = await _render_vote_refusal(desk, replace(tap, value=subject), result.finding)
+            return {"response_action": "update", "view": page}
         if isinstance(result, FieldErrors) or (is_sole and isinstance(result, Refusal)):
             return await respond_to_form(desk, tap if subject == item else replace(tap, value=subject), result, "")
         results.append(result)
