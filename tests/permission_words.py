@@ -44,6 +44,7 @@ ACTS = {
     "mistake": "correct a mistake",
     "reminding": "send a reminder",
     "vote-paper": "add or remove a paper, or send members a note",
+    "vote-stand-in": "name a member to stand in on a vote",
     "extension": "extend the deadline",
     "disclosure": "end confidentiality",
     "consensus": "agree, raise a concern or block",

@@ -214,6 +214,7 @@ def _render_people(terms: Terms, record: Record, wording: Words) -> Iterator[str
         ("acting", [alternate.seat for alternate in record.alternates if alternate.notified]),
         ("not-notified", [alternate.seat for alternate in record.alternates if not alternate.notified]),
         ("stands-in" if record.stands_in else "presiding", [record.presiding] if record.presiding else []),
+        ("quorum-stand-in", [record.quorum_stand_in] if record.quorum_stand_in else []),
         ("recused", record.recused),
         ("unruled", record.unruled.union(alternate.seat for alternate in record.alternates if alternate.unruled)),
         ("lacks-authority", record.lacks_authority),

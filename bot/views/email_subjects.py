@@ -34,6 +34,7 @@ _KINDS_BY_TOPIC = {
     ),
     "absence": ("absence-recorded", "absence-ended"),
     "quorum": ("quorum-warning",),
+    "stand-in": ("stand-in-request", "vote-stand-in"),
     "signature": ("signature-request", "signature-given", "unsigned"),
     "confirm": ("confirmation-request",),
     "withdrawn": ("withdrawn",),

@@ -62,7 +62,7 @@ IN_FULL = frozenset({
     "proxy-offer", "proxy-answered", "proxy-void", "proxy-ballot", "proxy-reminder", "cover-requested",
     "proxy-votes", "proxy-votes-disowned", "proxy-holder-away", "deputy-away", "proxy-at-risk", "proxy-period-at-risk",
     "write-up-request", "quorum-warning", "venue-changed", "no-longer-invited", "papers-changed", "invitation-recorded",
-    "paper-not-in-pack", "vote-changed",
+    "paper-not-in-pack", "vote-changed", "stand-in-request", "vote-stand-in",
     "deputy-voted", "absence-recorded", "absence-ended", "cover-ended-by-officer", "standing-question",
     "mandate-offer", "mandate-answered", "mandate-ended", "return-asked", "return-noted", "return-answered",
     "alternate-noted", "alternate-confirmed", "meeting-notice", "meeting-moved", "meeting-stood-down",
@@ -264,7 +264,12 @@ def _separate_quotation(text: str, quotation: str) -> str:
 
 def _say_something_waits(kind: str, about: Subject, data: Data, words: Words) -> str:
     is_open = isinstance(about, DecisionBrief) and about.state is DecisionState.OPEN
-    is_request = WEIGHT.get(kind) is Weight.ASKS or kind in {"not-ratified", "quorum-warning"}
+    is_request = WEIGHT.get(kind) is Weight.ASKS or kind in {
+        "not-ratified",
+        "quorum-warning",
+        "stand-in-request",
+        "vote-stand-in",
+    }
     is_request |= kind == "matter-told" and is_open
     lead = words.say("email-saved" if kind.endswith("receipt") else "email-asks" if is_request else "email-waits")
     if kind in DESCRIBED and not (isinstance(about, DecisionBrief) and about.confidential is not None):

@@ -72,6 +72,7 @@ from bot.views.votes import (
     ruling_request,
     rulings,
     signing,
+    stand_ins,
     steps,
     urgent,
 )
@@ -213,6 +214,8 @@ RENDER: Mapping[str, Render] = {
     "alternate-offer": _require_decision(cover_requests.alternate_offer),
     "alternate-answered": _require_decision(answers.alternate_answered),
     "alternate-ended": _require_decision(ended.alternate_ended),
+    "stand-in-request": _require_decision(stand_ins.render_request),
+    "vote-stand-in": _require_decision(stand_ins.render_named),
     "proxy-offer": _require_decision(cover_requests.proxy_offer),
     "proxy-answered": _require_decision(answers.proxy_answered),
     "proxy-void": _require_decision(ended.proxy_void),
@@ -335,7 +338,8 @@ RENDER_DAILY: Mapping[str, Render] = {"digest": render_digest}
 """Messages that list a person's tasks for a day. The tasks are looked up when the message is sent."""
 
 RENDER_EXPIRED = dict.fromkeys(
-    ("reminder", "nudge", "card-direct", "matter-told"), _require_decision(requests.spent)
+    ("reminder", "nudge", "card-direct", "matter-told", "stand-in-request", "vote-stand-in"),
+    _require_decision(requests.spent),
 ) | {
     "comment": _require_decision(comments.render_hidden),
     "matter-question": render_repeated,

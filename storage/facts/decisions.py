@@ -197,6 +197,9 @@ class Decision:
     """True if `correction` only put its recorder's slip right, so that it counts as if entered that way."""
     is_removed: bool | None = None
     """True if the whole motion was a slip. Queries then find it only by its ID, for the audit log."""
+    stand_in: str | None = None
+    """The member whom the Chair last named to stand in on this vote between meetings. The log has any before."""
+    stand_in_seat: str | None = None
 
     @property
     def is_corrected(self) -> bool:

@@ -84,6 +84,8 @@ class Decisions(Row, table=True):
     has_changed_papers: bool | None = None
     had_slip: bool | None = None
     is_removed: bool | None = None
+    stand_in: str | None = None
+    stand_in_seat: str | None = None
     unsettled: bool = flag(default=True)
     """Whether the decision may need follow-up. A check clears this, and later activity sets it again."""
     __table_args__ = (

@@ -6,6 +6,7 @@ import dataclasses
 
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Ruling
+from bot.services.alternates.vote_stand_ins import StandIn
 from bot.services.decisions.checking_actions import ActionChecked
 from bot.services.decisions.proposal import OpeningBrief
 from bot.services.read_models.comments import CommentBrief
@@ -21,7 +22,7 @@ from bot.views.decisions import log_search, opening_form
 from bot.views.decisions.plain import explanation_lines
 from bot.views.decisions.register import register
 from bot.views.messages import RENDER
-from bot.views.votes import decision_forms
+from bot.views.votes import decision_forms, stand_ins
 from bot.views.votes import explanation as pages
 from bot.views.votes.chairs_actions import render_check
 from bot.views.votes.decided import render_readings
@@ -243,6 +244,11 @@ def joining(own: str) -> dict[str, object]:
     return {"body_name": own, "body_id": "B0", "title": own, "since": "2026-12-01", "meeting": ahead}
 
 
+def needing_stand_in(own: str):
+    reader = b.reader("lead", is_chair=True, recused=True)
+    return b.opened(title=own, reader=reader, stand_in=StandIn(is_needed=True, candidates=("U0DENTAL", "U0GP")))
+
+
 def messages(own: str):
     """Yield (name, message) for every kind of message, for a decision in each state."""
     payloads = data(own)
@@ -260,6 +266,9 @@ def messages(own: str):
         message = RENDER[kind](None, {**payloads.get(kind, {}), "body": own}, SAY)
         assert message is not None
         yield f"{kind} (no decision)", message
+    yield "stand-in-request (needed)", RENDER["stand-in-request"](needing_stand_in(own), {}, SAY)
+    named = b.opened(title=own, reader=b.reader(), stand_in=StandIn(is_needed=True, person=b.reader().person.id))
+    yield "vote-stand-in (named)", RENDER["vote-stand-in"](named, {}, SAY)
     yield from vote_briefs.messages(own, SAY)
     yield "register", register([line(own), line(own, amount_pence=None)] * 20, SAY)
     yield from result_briefs.messages(own)
@@ -293,6 +302,7 @@ def views(own: str):
         for noted in (True, False):
             meeting = b.asked(noted=noted)
             yield f"ratify {ratified}, {noted}", decision_forms.ratify(over, SAY, ratified=ratified, asked=meeting)
+    yield "stand-in", stand_ins.render_form(needing_stand_in(own), SAY)
     yield from result_briefs.views(own)
     allowed = {"may_open": Finding(code="in-order", met=True), "earliest": b.CLOSES, "zone": "Europe/London"}
     opening = OpeningBrief(body=b.body(name=own), terms=b.terms(), **allowed)

@@ -64,6 +64,7 @@ _UNDONE = {
     "ask_to_abstain > rule_on_conflict": "conflicts/test_abstaining.py::test_it_can_be_taken_back",
     # Deputies and proxies.
     "nominate_alternate answer_nomination > cancel_nomination": "test_undoing.py::test_a_deputy_for_one_vote_is_cancelled_and_asked_again",
+    "name_vote_stand_in > name_vote_stand_in": "alternates/test_vote_stand_ins.py::test_a_stand_in_is_replaced_only_before_responding",
     "cancel_nomination > nominate_alternate": "test_undoing.py::test_a_deputy_for_one_vote_is_cancelled_and_asked_again",
     "name_deputy > end_cover_as_officer": "test_undoing.py::test_a_named_deputy_is_removed_and_named_again",
     "end_cover_as_officer > name_deputy": "test_undoing.py::test_a_named_deputy_is_removed_and_named_again",

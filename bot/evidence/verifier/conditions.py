@@ -74,6 +74,8 @@ def narrowed(name: str, who: Any, sets: Sets, terms: Any, *, stand_in: bool = Fa
         fits &= sets["in_person"]
     elif stand_in and who.get("office") == "chair":
         fits |= sets.get("standing_in", frozenset())
+        if name == "present":
+            fits |= sets.get("quorum_stand_in", frozenset())
     return members & with_casting(frozenset(fits), sets, terms)
 
 

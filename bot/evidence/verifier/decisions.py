@@ -76,6 +76,7 @@ class Decisions:
         self.follow_entry(kind, ident, said)
         self.follow_count(kind, ident, data)
         self.follow_report(kind, ident, data)
+        self.follow_stand_in(kind, ident, data)
         self.follow_withdrawal(kind, ident)
         self.follow_signature(kind, ident)
         self.problems += self.write_ups.add(
@@ -225,6 +226,7 @@ class Decisions:
         if not self.absences.leave_out(terms, record):
             self.problems.append(f"{ref}: members were left out for what they missed, and the terms say otherwise.")
         self.lapsed += len(lapsed)
+        self.check_stand_in(record, known, data)
         cost = self.check_cost(terms, record, known)
         ended = decided(terms, {**record, "rules_met": (), "rules_not_met": ()})  # They are answered after the close.
         logged = Ended(data["result"], frozenset(data["waiting_for"]), (data["for"], data["against"], data["abstain"]))
@@ -296,6 +298,19 @@ class Decisions:
         """Remember a member's standing report that an open decision involves spending."""
         if kind in ("slack:money:said", "slack:money:taken-back") and ident in self.open:
             self.open[ident]["report"] = data if kind == "slack:money:said" else None
+
+    def follow_stand_in(self, kind: str, ident: str, data: Any) -> None:
+        """Remember which member stands in for the Chair on an open vote."""
+        if kind == "slack:stand-in:changed" and ident in self.open:
+            self.open[ident]["stand_in"] = data
+
+    def check_stand_in(self, record: Any, known: Any, data: Any) -> None:
+        """Check that a record's stand-in was the last to be named, and that any vote in that seat was their own."""
+        seat, named = record.get("quorum_stand_in"), known.get("stand_in", {})
+        ballots = (known["ballots"][ballot] for ballot in data["ballots"])
+        voters = {ballot["of"] for ballot in ballots if self.vote(ballot)[0] == seat}
+        if seat and (seat != named.get("of_seat") or voters - {named.get("person")}):
+            self.problems.append(f"{data['ref']}: the member who stood in for the Chair is not the one in the log.")
 
     def follow_entry(self, kind: str, ident: str, said: Any) -> None:
         """Check that a result was confirmed once, not by its author, and as the votes that were recorded give it."""

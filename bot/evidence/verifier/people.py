@@ -177,8 +177,17 @@ class Count:
             "eligible": self.base,
             "entitled": self.terms.units,
             "standing_in": self.stands_in(),
+            "quorum_stand_in": self.find_quorum_stand_in(),
             **{f"counts_in:{office}": frozenset({seat}) for office, seat in self.record.get("officer_seats", ())},
         }
+
+    def find_quorum_stand_in(self) -> frozenset[str]:
+        """Return the seat of the member who responded between meetings in place of a Chair who took no part."""
+        chair = self.terms.chair
+        has_chair = not self.present.isdisjoint({chair, dict(self.record.get("officer_seats", ())).get(chair)})
+        if has_chair or self.record["channel"] != "remote" or not self.terms.form.get("stand_in"):
+            return frozenset()
+        return (self.in_person - self.barred) & {self.record.get("quorum_stand_in")}
 
     def stands_in(self) -> frozenset[str]:
         """Return the seat of the member who chairs in the absent Chair's place and counts as the Chair, if any."""

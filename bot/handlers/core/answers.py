@@ -27,6 +27,7 @@ FIELD_BY_REFUSAL = dict.fromkeys(
 )
 FIELD_BY_REFUSAL |= dict.fromkeys(("alternate-too-late", "alternate-too-often"), "scope")
 FIELD_BY_REFUSAL |= dict.fromkeys(("stand-in-is-a-member", "stand-in-is-away"), "person")
+FIELD_BY_REFUSAL |= {"stand-in-not-free": "member", "member-can-stand-in": "person"}
 FIELD_BY_REFUSAL |= dict.fromkeys(
     ("proxy-over-limit", "proxy-to-oneself", "holder-not-entitled", "holder-recused"), "holder"
 )

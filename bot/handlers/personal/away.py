@@ -162,7 +162,7 @@ async def submit_form(desk: HandlerContext, tap: Interaction) -> Answer:
         body=body,
         target=target,
         cover=cover,
-        person=tap.entered("person") or tap.entered("holder"),
+        person=tap.entered("person") or tap.entered("holder") or tap.entered("member"),
         instruction=None if instruction in ("", FREE) else Choice(instruction),
         authority=AUTHORITY.get(tap.entered("authority")),
         place=int(tap.entered("place") or 0),

@@ -17,7 +17,7 @@ from bot.rules.decision.rights import (
     find_able_to_vote,
 )
 from bot.rules.facts.record import Capacity, Channel, Choice, Record
-from bot.rules.facts.sets import COUNTS_IN, IN_PERSON, STANDING_IN, Sets
+from bot.rules.facts.sets import COUNTS_IN, IN_PERSON, QUORUM_STAND_IN, STANDING_IN, Sets
 from bot.rules.terms.parts import Terms
 
 
@@ -48,6 +48,8 @@ class Roll:
     """The votes that those taking part can cast, in person or by proxy, whether or not they do."""
     officer_seats: tuple[tuple[str, str], ...] = ()
     """As in `Record`."""
+    quorum_stand_in: frozenset[str] = frozenset()
+    """Between meetings, the seat that counts as the chair's for the quorum once its own holder responds."""
 
 
 def build_roll(terms: Terms, record: Record, closes_at: datetime | None = None) -> Roll:
@@ -85,6 +87,7 @@ def build_roll(terms: Terms, record: Record, closes_at: datetime | None = None) 
         represented=represented,
         votes_present=_get_organisations(terms, able) if by_organisation else able,
         officer_seats=record.officer_seats,
+        quorum_stand_in=_find_quorum_stand_in(terms, record, present) - represented,
     )
 
 
@@ -108,6 +111,14 @@ def _find_stand_in(facts: Facts, present: frozenset[str]) -> frozenset[str]:
     return (present - facts.notified) & {facts.record.presiding}
 
 
+def _find_quorum_stand_in(terms: Terms, record: Record, present: frozenset[str]) -> frozenset[str]:
+    """Return the seat that the chair named between meetings, unless it is barred or the chair took part after all."""
+    if record.quorum_stand_in is None or record.channel is not Channel.REMOTE or terms.stand_in is None:
+        return frozenset()
+    chairs = {terms.chair, *(seat for office, seat in record.officer_seats if office == terms.chair)}
+    return frozenset({record.quorum_stand_in}) - record.recused if chairs.isdisjoint(present) else frozenset()
+
+
 def build_sets(terms: Terms, roll: Roll) -> Sets:
     """Return the named sets that quorum and majority rules can count, such as `present` and `for`."""
     votes = roll.votes.items()
@@ -125,6 +136,7 @@ def build_sets(terms: Terms, roll: Roll) -> Sets:
         "eligible": roll.eligible,
         "entitled": terms.unit_ids,
         STANDING_IN: roll.standing_in,
+        QUORUM_STAND_IN: roll.quorum_stand_in,
     }
     for office, seat in roll.officer_seats:
         known[COUNTS_IN + office] = frozenset({seat})

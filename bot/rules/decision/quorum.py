@@ -136,7 +136,7 @@ def _explain_comparison(comparison: Weighed, rule: Rule, sets: Sets, edition: in
     elif count.offices:
         facts |= {"office": count.offices[0], "seats": tuple(sorted(count.among or ()))}
         code = "quorum-office"
-        if (stand_ins := count.standing_in(sets)) and comparison.met:
+        if (stand_ins := count.standing_in(sets) & sets["present"]) and comparison.met:
             code, facts["standing_in"] = "quorum-stand-in", next(iter(stand_ins))
     elif count.measure is not None and (count.weighs or edition != FIRST_EDITION):
         facts |= {"by": count.measure.by, **describe_share(comparison)}

@@ -53,7 +53,7 @@ def make_seat_key(terms: Terms, record: Record) -> Callable[[str], Hashable]:
     """
     comparisons = () if record.channel is Channel.URGENT else tuple(list_comparisons(terms, record))
     seats_per_organisation = Counter(name for seat in terms.seats for name in seat.organisations)
-    unique_seats = {record.presiding or terms.chair, get_own_seat(record.decided_by)}
+    unique_seats = {record.presiding or terms.chair, record.quorum_stand_in, get_own_seat(record.decided_by)}
     unique_seats |= {seat for proxy in record.proxies for seat in (proxy.grantor, proxy.holder)}
     unique_seats |= {seat for pair in record.unruled_seconds for seat in pair}
     if terms.alternates is not None and terms.alternates.at_most is not None:

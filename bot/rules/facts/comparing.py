@@ -11,7 +11,7 @@ from functools import lru_cache
 from math import gcd, isqrt
 from typing import NamedTuple
 
-from bot.rules.facts.sets import COUNTS_IN, IN_PERSON, STANDING_IN, SUM, Sets, is_of_heads, set_of
+from bot.rules.facts.sets import COUNTS_IN, IN_PERSON, QUORUM_STAND_IN, STANDING_IN, SUM, Sets, is_of_heads, set_of
 
 JUST_OVER_HALF = Fraction(5000, 9999)
 """A majority of all members. Of any committee it needs what `more_than: 1/2` does, but no casting vote can meet it."""
@@ -159,8 +159,10 @@ class Count:
 
     def standing_in(self, sets: Sets) -> frozenset[str]:
         """Return the seat that stands in for the chair if this comparison counts the chair, or else an empty set."""
-        accepts_stand_in = "chair" in self.offices and not self.in_person
-        return sets[STANDING_IN] if accepts_stand_in and STANDING_IN in sets else frozenset()
+        if "chair" not in self.offices or self.in_person:
+            return frozenset()
+        in_chair = sets.get(STANDING_IN, frozenset())
+        return in_chair.union(sets.get(QUORUM_STAND_IN, ())) if self.what == "present" else in_chair
 
     def holds(self, count: int, base: int | None) -> bool | None:
         """Return whether `count` meets the comparison for a base of this size, or None if a blank is unfilled."""

@@ -240,6 +240,8 @@ class Record:
     """Each doubled seat whose office a rule counts, with the seat in which its holder counts instead."""
     unruled_seconds: tuple[tuple[str, str], ...] = ()
     """Each second seat in which a deputy acts, with its member's unruled seat. Barring both leaves it vacant."""
+    quorum_stand_in: str | None = None
+    """Between meetings, the seat of the member whom the chair named to meet the quorum's condition in their place."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -27,6 +27,9 @@ def is_of_heads(name: str) -> bool:
 STANDING_IN = "standing_in"
 """The name of the set that holds the chair's stand-in. Rules cannot count it by this name."""
 
+QUORUM_STAND_IN = "quorum_stand_in"
+"""The same between meetings, where a stand-in counts as the chair only among those present."""
+
 COUNTS_IN = "counts_in:"
 """Followed by an officer's seat, it names the set with the other seat in which they count, if they have two."""
 

@@ -168,7 +168,7 @@ def _group_alike_seats(terms: Terms, record: Record, ways: Ways) -> list[tuple[t
         marks += [terms.weights.get(seat), own.votes]
         marks += [own.organisations, tuple(seat == alternate.seat for alternate in record.alternates)]
         marks += [_comparison_key(comparison, seat) for comparison in compared]
-        alone = seat if not plain or seat == (record.presiding or terms.chair) else ""
+        alone = seat if not plain or seat in (record.presiding or terms.chair, record.quorum_stand_in) else ""
         groups.setdefault((alone, *marks), []).append(seat)
     return [(ways[seats[0]], seats) for seats in groups.values()]
 

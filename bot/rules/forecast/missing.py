@@ -80,7 +80,7 @@ def _describe_shortfalls(comparison: Weighed, away: frozenset[str], sets: Sets) 
             )
         return
     what, names = _named(count)
-    whose = away if count.among is None else away & count.add_officers(count.among, sets)
+    whose = away if count.among is None else away & (count.add_officers(count.among, sets) | count.standing_in(sets))
     lacking = (comparison.limit or 0) - comparison.counted
     yield Missing(what=what, names=names, lacking=lacking, whose=_sort_seats(whose), clause=count.clause)
 

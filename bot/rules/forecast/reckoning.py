@@ -129,7 +129,7 @@ def is_plain(terms: Terms, record: Record) -> bool:
     usual = usual and terms.decision_class(record.decision_class).taken_in(record.channel)
     bare = record.casting is None and record.ratified is not False and not record.lacks_authority | record.unsure
     bare = bare and record.casting_ended is None and not record.officer_seats
-    bare = bare and not (record.stands_in and terms.stand_in is not None)
+    bare = bare and not ((record.stands_in or record.quorum_stand_in) and terms.stand_in is not None)
     bare = bare and not (terms.failure is not None and _can_refuse_unanimously(terms, kind, record.channel))
     bare = bare and not (terms.deferral is not None and find_attending_only(record))
     planned = kind.ratification_only and bool(record.proxies or record.objections is not None)

@@ -10,6 +10,7 @@ from bot.rules.conduct.votes import find_barring_seat, may_nominate_alternate
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Channel
 from bot.services.alternates.offers import end_nomination, end_proxies, nominations_for
+from bot.services.alternates.vote_stand_ins import list_candidates
 from bot.services.common.cover import list_register
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify
@@ -23,6 +24,7 @@ from bot.services.people.on_decision import seat_held
 from bot.services.people.recusals import list_asked_about, recusals_on
 from bot.services.people.seats import signs_for
 from bot.services.record.displaced_votes import apply_deputy_limit, ask_freed_deputies
+from bot.services.record.rules_input import load_facts
 from storage.facts import Act, DecisionState, Mandate, Nomination, OfferState
 from storage.queries.inbox import service_result
 
@@ -105,8 +107,15 @@ def nominate_alternate(tx: Transaction, command: NominateAlternate) -> Alternate
     )
     finding = check_timing("nomination", decision, now) or _check_nominee(tx, decision, terms, nomination)
     if finding is not None:
-        return refuse(tx, "nomination", finding, decision)
+        return refuse(tx, "nomination", _suggest_stand_in(tx, decision, nomination, finding), decision)
     return _add_nomination(tx, decision, nomination)
+
+
+def _suggest_stand_in(tx: Transaction, decision: Decision, nomination: Nomination, finding: Finding) -> Finding:
+    """Point the Chair to a stand-in, if the member whom they wanted as a deputy could be one."""
+    if nomination.person not in list_candidates(tx, load_facts(tx, decision), nomination.nominated_by):
+        return finding
+    return not_met(tx.terms_on(decision), "member-can-stand-in", "stand-in", person=nomination.person)
 
 
 def _add_nomination(tx: Transaction, decision: Decision, nomination: Nomination) -> AlternateNominated:

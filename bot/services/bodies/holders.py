@@ -12,6 +12,7 @@ from bot.rules.days.local_times import begins
 from bot.rules.terms.numbered import find_role_group
 from bot.services.alternates.ending_absences import end_leavers_absences
 from bot.services.alternates.mandate_messages import retire_past_cover
+from bot.services.alternates.vote_stand_ins import ask_for_stand_in
 from bot.services.bodies.election_results import has_fallen, is_awaited, list_requests_beside
 from bot.services.bodies.handover_requests import refresh_handover_requests
 from bot.services.bodies.leavers import end_earlier_cover, end_leavers_cover
@@ -425,6 +426,7 @@ def pass_on_requests(tx: Transaction, appointment: Appointment) -> None:
     if appointment.kind is PlaceKind.SEAT:
         for decision in tx.decisions(appointment.body, DecisionState.OPEN, limit=LOOKED_THROUGH):
             reseat_interests(tx, decision)
+            ask_for_stand_in(tx, decision)
     forward_all_requests(tx, appointment.body)
     reassign_requests(tx, appointment.body)
     reassign_proposals(tx, appointment.body, appointment.person)

@@ -10,6 +10,7 @@ from bot.rules.facts.record import Channel
 from bot.services.alternates.applied_mandates import LIMIT
 from bot.services.alternates.mandate_messages import refresh_mandate_messages, tell_mandate
 from bot.services.alternates.offers import end_choices_of, end_nomination, end_proxy
+from bot.services.alternates.vote_stand_ins import end_leavers_stand_in
 from bot.services.common.cover import HOLDER_LEFT, MEMBER_LEFT, is_current, list_meeting_cover
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify
@@ -64,6 +65,7 @@ def _end_cover(tx: Transaction, body: str, person: str, seats: set[str], *, as_d
         own = {find_seat(tx, body, voters, seat, person) for seat in seats}
         _end_proxies(tx, decision, person, own)
         _end_nominations(tx, decision, person, own, as_deputy=as_deputy)
+        end_leavers_stand_in(tx, decision, own)
 
 
 def _end_mandates(tx: Transaction, body_id: str, person: str, seats: set[str], *, as_deputy: bool) -> None:

@@ -312,9 +312,15 @@ STANDING_IN: Mapping[str, str] = {
     "not-naming-a-stand-in": "Only the Chair can name a member to take the chair.",
     "no-stand-in": "The terms do not let a member stand in for the chair.",
     "stand-in-is-a-member": "The person named to take the chair must be another member. Facts: person.",
+    "not-naming-a-vote-stand-in": "Only the Chair can name a member to stand in on a vote.",
+    "no-vote-stand-in": "The terms do not provide for a member to stand in for the Chair on this vote.",
+    "stand-in-not-free": "The person is not another member who is free to vote in person. Facts: person.",
+    "stand-in-not-needed": "The Chair, or someone acting for the Chair, has already taken part in the vote.",
+    "stand-in-has-responded": "The member who stands in has responded, so cannot be replaced. Facts: person.",
+    "member-can-stand-in": "A member can stand in for the Chair, but cannot cast the Chair's vote. Facts: person.",
     "stand-in-is-away": "The member has sent apologies for the meeting. Facts: person.",
     "not-named-before": "The terms require the alternate to be named before the meeting starts. Facts: seat, person.",
-    "stand-in-for-a-meeting": "A member can stand in for the Chair for only one meeting at a time.",
+    "stand-in-for-a-meeting": "A member can stand in for the Chair for only one meeting or vote at a time.",
 }
 
 MEETING_TIMES: Mapping[str, str] = {

@@ -90,6 +90,7 @@ PERMISSIONS: Mapping[str, Authority] = {
     "conflict": _permit(When.RUNNING, "not-a-voting-member", "membership", Role.HOLDER, Role.ALTERNATE),
     "ruling": _permit(When.NOT_WITHDRAWN, "not-presiding", "conflicts", Role.PRESIDING, matter=Matter.OFFER),
     "nomination": _permit(When.RUNNING, "not-a-voting-member", "membership", Role.HOLDER),
+    "vote-stand-in": _permit(When.RUNNING, "not-naming-a-vote-stand-in", "stand-in", Role.CHAIR),
     "nomination-answer": _permit(When.RUNNING, "not-the-nominee", "alternates", Role.NOMINEE, matter=Matter.OFFER),
     "proxy": _permit(When.RUNNING, "not-a-voting-member", "membership", Role.HOLDER),
     "proxy-answer": _permit(When.RUNNING, "not-the-proxy-holder", "proxies", Role.PROXY_HOLDER, matter=Matter.OFFER),

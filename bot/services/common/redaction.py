@@ -21,7 +21,7 @@ _PUBLIC_FIELDS = {
         again_of corrected_as closes_at closes_as_entered zone state closed_at processed_at outcome card_ts result_ts
         confidential reminded_at extended_at votes_from asked_at veto_until unopposed_at matter casting_until
         correction agreed hold rescinds
-        withdrawn_at withdrawn_by chair_extended_by chair_extended_at
+        withdrawn_at withdrawn_by chair_extended_by chair_extended_at stand_in stand_in_seat
     """,
     "AgendaItem": """
         team id body meeting place kind proposed_by proposed_at late state decision settled_at notified_at left_off_by
@@ -65,7 +65,7 @@ _PUBLIC_FIELDS = {
         corrected_as withheld outstanding needs_no_vote casting_by casting_until signature_asked_at ratified_at
         withdrawal corrects is_casting_on_hold casting_held_by has_casting_passed
         referred_to proposed_by waiting_answer rescinds rule_answers rule_confirmers refusal_count
-        comment_count is_unannounced is_ratification_unannounced compromise endings was_urgent
+        comment_count is_unannounced is_ratification_unannounced compromise endings was_urgent stand_in
     """,
     "DecisionLine": """
         decision terms outcome dispute withheld meeting agreed again signature ratification dated_at ratified_at
@@ -113,6 +113,7 @@ _PUBLIC_FIELDS = {
         awaits_alternate proxied voteless over_limit in_count
     """,
     "Settlement": "subject ref is_accepted votes voters",
+    "StandIn": "is_needed person has_responded candidates",
     "Withdrawal": "at by is_unsigned had_effect",
     "TooFew": "decision_class votes needed",
 }

@@ -10,6 +10,7 @@ from bot.services.agenda.coming import update_agendas
 from bot.services.alternates.applied_mandates import restore_mandates
 from bot.services.alternates.at_meetings import restore_deputies
 from bot.services.alternates.offers import end_nomination, end_proxy
+from bot.services.alternates.vote_stand_ins import ask_for_stand_in
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import announce, notify, refresh_result
 from bot.services.common.permissions import check_timing
@@ -50,6 +51,7 @@ def carry_out_ruling(
     restore_mandates(tx, decision, earlier)
     data = {"conflict": conflict.id, "ruling": ruling.value, "voided": list(voided), "of_seat": conflict.seat}
     tx.log(decision.body, "slack:conflict:ruled", data, decision=decision.id)
+    ask_for_stand_in(tx, decision)
     return voided
 
 

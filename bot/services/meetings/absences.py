@@ -23,6 +23,7 @@ from bot.services.alternates.mandates import (
 )
 from bot.services.alternates.nominations import AlternateNominated, NominateAlternate, nominate_alternate
 from bot.services.alternates.standing_in import NameStandIn, StandInNamed, name_stand_in
+from bot.services.alternates.vote_stand_ins import NameVoteStandIn, VoteStandInNamed, name_vote_stand_in
 from bot.services.common.cover import lasts, list_current_cover, list_meeting_cover, list_register
 from bot.services.common.fields import FieldErrors
 from bot.services.common.looking import LIVE_OFFER_STATES
@@ -51,11 +52,13 @@ if TYPE_CHECKING:
 
 VOTE = "vote"
 DEPUTY, PROXY, NO_ONE = "deputy", "proxy", "none"
+STAND_IN = "stand-in"
+"""The cover in which another member stands in for the Chair on one vote."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ReportAbsence:
-    """`target` is `vote:ID`, `meeting:ID` or `period`. `person` is the deputy or the proxy holder.
+    """`target` is `vote:ID`, `meeting:ID` or `period`. `person` is the deputy, proxy holder or stand-in.
 
     A deputy for a period without a `last` day is a standing deputy or, with `until_back`, covers until the member
     is back. With no cover, such a period always lasts until then.
@@ -110,6 +113,7 @@ class AbsenceRecorded:
     ends_at: datetime | None = None
     proxy_votes: int | None = None
     """How many agenda items have a proxy vote. None unless a proxy was chosen for a meeting."""
+    stand_in: str = ""
 
 
 class LaterStepRefusedError(Exception):
@@ -280,6 +284,8 @@ def _run_vote_steps(tx: Transaction, command: ReportAbsence, decision: str, *, i
     if command.cover == PROXY:
         proxy = GiveProxy(act=act, decision=decision, holder_person=person, instruction=command.instruction)
         yield give_proxy(tx, proxy)
+    if command.cover == STAND_IN:
+        yield name_vote_stand_in(tx, NameVoteStandIn(act=act, decision=decision, person=person))
     if command.views.strip() or command.cover == NO_ONE:
         yield share_views(tx, ShareViews(act=act, decision=decision, words=command.views))
 
@@ -417,6 +423,8 @@ def _add_result(outcome: AbsenceRecorded, result: object) -> AbsenceRecorded:
             return replace(outcome, proxy_votes=result.count, has_message=outcome.has_message or result.count > 0)
         case StandInNamed():
             return replace(outcome, chair=result.person)
+        case VoteStandInNamed():
+            return replace(outcome, stand_in=result.person)
         case Stated() | ViewGiven():
             return replace(outcome, shared_views=True)
         case _:

@@ -126,6 +126,8 @@ class AwayBrief:
     """The person's proxy for the chosen meeting."""
     votable: tuple[ItemBrief, ...] | None = ()
     """The items on which they can lodge a proxy vote. None if it is too late to do that themselves."""
+    vote_stand_ins: People = ()
+    """The members whom the Chair could name to stand in on the chosen vote."""
 
     @property
     def named_deputy(self) -> Mandate | None:
@@ -281,7 +283,7 @@ def add_vote_cover(away: AwayBrief, vote: DecisionBrief) -> AwayBrief:
     cover += [
         VoteCover(kind=MandateKind.PROXY, person=p.holder_person, state=p.state) for p in live if p.grantor in seats
     ]
-    away = replace(away, vote_cover=tuple(cover), names=vote.names)
+    away = replace(away, vote_cover=tuple(cover), names=vote.names, vote_stand_ins=vote.possible_stand_ins)
     return replace(away, terms=terms, seats=seats[:1], obstacles=obstacles, can_share_views=True)
 
 

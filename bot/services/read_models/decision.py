@@ -37,6 +37,7 @@ if TYPE_CHECKING:
     from bot.rules.facts.record import Channel, Choice, Entry, Ruling
     from bot.rules.forecast.standing import Outlook
     from bot.rules.terms.parts import Terms
+    from bot.services.alternates.vote_stand_ins import StandIn
     from bot.services.decisions.chairs_action import DeniedLink
     from bot.services.decisions.money import MoneyBrief
     from bot.services.people.room import Room
@@ -226,6 +227,8 @@ class DecisionBrief:
     reached: HowReached = NOTHING_UNUSUAL
     presiding: str | None = None
     """The person in the chair for this decision now, or None if no one is eligible."""
+    stand_in: StandIn | None = None
+    """It is read with the names, for an open vote on which a member can stand in for the Chair."""
     opened_as: str = ""
     """The class that it was opened under. `decision_class` differs if it was later found to involve spending."""
     dispute: Dispute | None = None
@@ -373,6 +376,12 @@ class DecisionBrief:
     def held(self) -> Mapping[str, str]:
         """The members' names, by seat."""
         return {seat.seat: name for seat in self.seats if seat.person and (name := self.names.get(seat.person))}
+
+    @property
+    def possible_stand_ins(self) -> tuple[tuple[str, str], ...]:
+        """The ID and name of each member whom the reader can name to stand in, in order of name."""
+        people = self.stand_in.candidates if self.stand_in else ()
+        return tuple(sorted(((person, self.names.get(person, person)) for person in people), key=lambda pair: pair[1]))
 
     @property
     def mine(self) -> frozenset[str]:

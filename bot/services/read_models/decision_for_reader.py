@@ -11,6 +11,7 @@ from bot.rules.facts.record import CastingEnd, Channel
 from bot.rules.forecast.standing import outlook
 from bot.rules.terms.bands import get_class_title
 from bot.services.agenda.upload_readers import list_signatory_uploads
+from bot.services.alternates.vote_stand_ins import describe_stand_in, list_candidates
 from bot.services.common.currency import with_own_currency
 from bot.services.common.messages import get_body
 from bot.services.decisions.chairs_action import find_rejection, list_denied_links
@@ -145,6 +146,7 @@ def brief_of(
         periods=_describe_periods(tx, facts, outcome, now, in_full=reckon),
     )
     brief = _add_item_uploads(tx, decision, _add_correcting(tx, brief))
+    brief = _add_stand_in(tx, facts, brief) if names and decision.state is DecisionState.OPEN else brief
     return decision_shown(tx, brief, decision, reader or tx.act.person)
 
 
@@ -157,6 +159,13 @@ def _list_seats(
         return seats
     agreeing = {vote.seat for votes in (facts.ballots, facts.proxy_votes) for vote in votes}
     return tuple(replace(seat, voted=None) if seat.seat in agreeing else seat for seat in seats)
+
+
+def _add_stand_in(tx: Transaction, facts: DecisionFacts, brief: DecisionBrief) -> DecisionBrief:
+    stand_in = describe_stand_in(brief.terms, facts)
+    if stand_in is not None and brief.reader is not None and brief.reader.is_chair:
+        stand_in = replace(stand_in, candidates=list_candidates(tx, facts, brief.reader.person.id))
+    return replace(brief, stand_in=stand_in)
 
 
 def _add_correcting(tx: Transaction, brief: DecisionBrief) -> DecisionBrief:

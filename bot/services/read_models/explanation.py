@@ -7,6 +7,7 @@ from datetime import datetime
 from typing import TYPE_CHECKING, Any
 
 from bot.rules.facts.record import Choice
+from bot.services.alternates.vote_stand_ins import STAND_IN_CHANGED
 from bot.services.bodies.erasure import ERASED
 from bot.services.common.looking import find_visible_decision
 from bot.services.corrections.ratifications import VOIDED
@@ -168,6 +169,7 @@ def _find_problems(tx: Transaction, decision: Decision, events: list[Mapping[str
         yield "its words are not those that were frozen"
     yield from _check_titles(tx, decision, events)
     yield from _check_extension(decision, events)
+    yield from _check_stand_in(decision, events)
     if electorate_digest(facts.electorate) != decision.electorate_sha:
         yield "its electorate is not the one that was frozen"
     yield from _check_ballots(tx, decision, events)
@@ -212,6 +214,13 @@ def _check_extension(decision: Decision, events: list[Mapping[str, Any]]) -> Ite
     )
     if [data["by"] for data in logged] != [*filter(None, [decision.chair_extended_by])] or not is_kept:
         yield "its extension is not what the log says"
+
+
+def _check_stand_in(decision: Decision, events: list[Mapping[str, Any]]) -> Iterator[str]:
+    logged = [event["data"] for event in events if event["type"] == STAND_IN_CHANGED]
+    latest = logged[-1] if logged else {}
+    if (latest.get("person"), latest.get("of_seat")) != (decision.stand_in, decision.stand_in_seat):
+        yield "its stand-in for the Chair is not what the log says"
 
 
 def _check_titles(tx: Transaction, decision: Decision, events: list[Mapping[str, Any]]) -> Iterator[str]:

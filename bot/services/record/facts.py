@@ -156,6 +156,19 @@ class DecisionFacts:
         return frozenset(self.consensus if self.consenting else self.answered)
 
     @property
+    def responders(self) -> dict[str, str]:
+        """The person who responded in each of those seats."""
+        if self.consenting:
+            return {seat: answer.person for seat, answer in self.consensus.items()}
+        return {ballot.seat: ballot.cast_by for ballot in self.ballots}
+
+    @property
+    def stand_in_seat(self) -> str | None:
+        """The seat of the Chair's stand-in, unless someone else has responded in it, such as a deputy or successor."""
+        seat, person = self.decision.stand_in_seat, self.decision.stand_in
+        return seat if seat is not None and self.responders.get(seat, person) == person else None
+
+    @property
     def unreasoned(self) -> frozenset[str]:
         """The seats whose vote against lacks the reason that the terms require."""
         against = (ballot for ballot in self.ballots if self.wants_reasons and ballot.choice is Choice.AGAINST)

@@ -243,6 +243,7 @@ def _convert_facts(facts: DecisionFacts, *, at_close: bool) -> Record:
         positions=build_positions(statements),
         presiding=presiding,
         stands_in=presiding in facts.put_there,
+        quorum_stand_in=facts.stand_in_seat,
         casting=casting,
         signed=facts.signature.signed if not at_close and facts.signature else None,
         ratified=facts.ratification.ratified if not at_close and facts.ratification and not facts.fallen else None,
@@ -312,7 +313,8 @@ def build_positions(said: tuple[Statement, ...]) -> dict[str, Choice]:
 def serialize_record(record: Record) -> str:
     """Serialise a record canonically for the audit log, so that anyone who has it can recount the decision."""
     values = asdict(record)
-    for name in ("stand_in_unconfirmed", "lacks_cost", "chair_away", "officer_seats", "unruled_seconds"):
+    newer = ("stand_in_unconfirmed", "lacks_cost", "chair_away", "officer_seats", "unruled_seconds", "quorum_stand_in")
+    for name in newer:
         if not values[name]:
             del values[name]  # Records from before these facts existed keep their hashes.
     return canonical(values).decode()

@@ -44,6 +44,13 @@ TABLE: tuple[Told, ...] = (
         kinds=("quorum-warning",),
     ),
     Told(
+        what="A vote needs a member to stand in for the Chair",
+        who="the Chair; then the member who is named",
+        when=AT_ONCE,
+        weight=Weight.ALWAYS,
+        kinds=("stand-in-request", "vote-stand-in"),
+    ),
+    Told(
         what="An open vote gains or loses a paper, or there is a note about it",
         who="those who have voted, deputies and proxy holders; for a note, every member",
         when=AT_ONCE,

@@ -131,7 +131,7 @@ KINDS: Mapping[str, tuple[str, str]] = {
     "absent-asked": (OWED, "alternates"),
     **dict.fromkeys(("short-notice", "venue-changed", "papers-changed", "paper-not-in-pack"), (ACTED, "meeting")),
     "chair-absent": (OWED, "meeting"),
-    "stand-in-named": (OWED, "stand-in"),
+    **dict.fromkeys(("stand-in-named", "stand-in-request", "vote-stand-in"), (OWED, "stand-in")),
     "declare-asked": (OWED, "conflicts"),
     "digest": (OWED, ""),
     "task-reminder": (ACTED, ""),

@@ -22,7 +22,7 @@ TO_REDO = {
         *("matter:answered", "matter:confirmed", "matter:denied", "matter:linked", "matter:questioned"),
         *("matter:joined", "matter:separated"),
     ),
-    "cover": ("absence", "alternate", "authority", "cover", "nomination", "proxy", "return"),
+    "cover": ("absence", "alternate", "authority", "cover", "nomination", "proxy", "return", "stand-in"),
     "decisions": ("chairs-action", "casting", "decision", "discussion", "petition", "proposal", "vote"),
     "corrections": (
         *("correction", "objection", "ballot:objected", "count:denied", "record:settled"),

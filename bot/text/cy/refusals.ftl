@@ -369,8 +369,8 @@ finding-stand-in-is-a-member = Nid yw { $person } yn aelod arall, felly ni all g
     .next = Dewiswch aelod arall.
 finding-stand-in-is-away = Mae { $person } wedi anfon ymddiheuriadau ar gyfer y cyfarfod hwnnw
     .next = Dewiswch aelod arall.
-finding-stand-in-for-a-meeting = Dim ond mewn un cyfarfod ar y tro y gall aelod weithredu fel { $chair }
-    .next = Dewiswch gyfarfod.
+finding-stand-in-for-a-meeting = Dim ond mewn un cyfarfod neu bleidlais ar y tro y gall aelod weithredu fel { $chair }
+    .next = Dewiswch gyfarfod neu bleidlais agored.
 
 ## Interests and rulings
 
@@ -1123,7 +1123,7 @@ finding-quorum-office = { $met ->
     [yes] Mae angen { $seats } (neu { MEDDAL($alternate) }) ar gyfer cworwm, ac mae wedi cymryd rhan
    *[other] Mae angen { $seats } (neu { MEDDAL($alternate) }) ar gyfer cworwm, ac nid yw wedi cymryd rhan
  }
-finding-quorum-stand-in = Mae angen { $seats } (neu { MEDDAL($alternate) }) ar gyfer cworwm. Roedd { $standing_in } yn cadeirio yn lle’r aelod
+finding-quorum-stand-in = Mae angen { $seats } (neu { MEDDAL($alternate) }) ar gyfer cworwm. Roedd { $standing_in } yn gweithredu yn lle’r aelod
 finding-quorum-organisations = Mae angen { $each } aelod â phleidlais o bob sefydliad ar gyfer cworwm. { $missing_count ->
     [0] Mae digon o bob un
    *[other] Nid oes digon o’r rhain: { $missing }

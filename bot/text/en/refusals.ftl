@@ -367,8 +367,8 @@ finding-stand-in-is-a-member = { $person } isn’t another member, so can’t ta
     .next = Choose another member.
 finding-stand-in-is-away = { $person } has sent apologies for that meeting
     .next = Choose another member.
-finding-stand-in-for-a-meeting = A member can stand in as { $chair } for only one meeting at a time
-    .next = Choose a meeting.
+finding-stand-in-for-a-meeting = A member can stand in as { $chair } for only one meeting or vote at a time
+    .next = Choose a meeting or an open vote.
 
 ## Interests and rulings
 

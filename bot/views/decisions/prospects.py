@@ -64,14 +64,26 @@ def if_barred(brief: DecisionBrief, seat: str, words: Words) -> list[str]:
     same = (out.needed, out.base) == (part.needed, part.base)
     lines = [] if same or None in sums.values() else [words.say("ruling-sum", **sums)]
     if part.reachable and not out.reachable:
-        lines.append(words.say(f"ruling-ends-it{_get_alternate_suffix(brief)}", **body_words(brief.terms)))
+        can_name = _can_be_stood_in_for(brief, seat) and (out.base is None or out.base >= (out.quorum or 0))
+        suffix = "-stand-in" if can_name else _get_alternate_suffix(brief)
+        lines.append(words.say(f"ruling-ends-it{suffix}", **body_words(brief.terms)))
     return lines
+
+
+def _can_be_stood_in_for(brief: DecisionBrief, seat: str) -> bool:
+    """Return whether this is the seat of the Chair or the Chair's stand-in, and another member could be named."""
+    if brief.stand_in is None:
+        return False
+    return seat == brief.terms.chair or any((s.seat, s.person) == (seat, brief.stand_in.person) for s in brief.seats)
 
 
 def no_way(brief: DecisionBrief, words: Words) -> str:
     """Say that the quorum can no longer be reached, or return "" if it still can."""
     if brief.outlook is None or not out_of_reach(brief.outlook.missing):
         return ""
+    others = (gap for gap in brief.outlook.missing if (gap.what, gap.names) != ("office", ("chair",)))
+    if brief.stand_in is not None and not out_of_reach(others):
+        return ""  # The Chair can still name a member.
     return words.say(f"ruling-ended-it{_get_alternate_suffix(brief)}", **body_words(brief.terms))
 
 

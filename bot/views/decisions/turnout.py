@@ -9,6 +9,7 @@ from bot.text.naming import name_group
 from bot.views.decisions.presence import count_turnout
 from bot.views.decisions.prospects import PLAIN, needs_in_person
 from bot.views.decisions.readers import by_proxy
+from bot.views.decisions.titles import by_names
 from bot.views.decisions.wording import list_office_seats
 
 if TYPE_CHECKING:
@@ -41,7 +42,7 @@ def list_quorum_risks(
     stage = "meeting" if brief.room is not None else "consensus" if brief.consenting else "vote"
     offices = [(office, _find_office_state(brief, office)) for office in outlook.missing_offices]
     risks = [
-        words.say(f"card-quorum-{state}", who=name_office(brief, office, words), stage=stage, **body_words(brief.terms))
+        _describe_missing_office(brief, office, state, stage, words)
         for office, state in offices
         if offices_only or state != "office" or not needs_everyone
     ]
@@ -52,6 +53,13 @@ def list_quorum_risks(
     if not risks and not needs_everyone and _lacks_a_group(outlook):
         risks.append(_describe_missing_groups(outlook, brief, words))
     return risks
+
+
+def _describe_missing_office(brief: DecisionBrief, office: str, state: str, stage: str, words: Words) -> str:
+    who = name_office(brief, office, words)
+    if state == "stand-in" and brief.stand_in is not None:
+        who = by_names(brief, [brief.stand_in.person], words)
+    return words.say(f"card-quorum-{state}", who=who, stage=stage, **body_words(brief.terms))
 
 
 def _describe_missing_groups(outlook: Outlook, brief: DecisionBrief, words: Words) -> str:
@@ -79,11 +87,16 @@ def _find_office_state(brief: DecisionBrief, office: str) -> str:
     """Return "office" or "in-person" if the officer can take part, "deputy" if only a deputy can, or else why not."""
     seats = [seat for seat in brief.seats if seat.seat in list_office_seats(brief, office)]
     in_person = needs_in_person(brief, list_office_seats(brief, office))
+    stand_in = brief.stand_in if office == "chair" else None
+    if stand_in is not None and stand_in.person:
+        return "stand-in"
     if seats and all(seat.voted_elsewhere for seat in seats):
         return "voted-elsewhere"
     if not seats or not all(seat.recused for seat in seats):
         return "in-person" if in_person else "office"
-    return "deputy" if not in_person and any(seat.awaits_alternate for seat in seats) else "barred"
+    if not in_person and any(seat.awaits_alternate for seat in seats):
+        return "deputy"
+    return "barred" if stand_in is None else "no-stand-in"
 
 
 def name_office(brief: DecisionBrief, office: str, words: Words) -> str:

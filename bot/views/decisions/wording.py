@@ -117,7 +117,9 @@ def quorum_so_far(brief: DecisionBrief, words: Words) -> str:
     missing = words.listing(
         words.say(f"quorum-short-office{how}", offices=words.listing(who), **own_words) for how, who in by_state.items()
     )
-    sentences = [words.say("quorum-short-office-out", offices=words.listing(barred), **own_words)] if barred else []
+    can_stand_in = brief.stand_in is not None and outlook.missing_offices == ("chair",)
+    key = "quorum-short-stand-in" if can_stand_in else "quorum-short-office-out"
+    sentences = [words.say(key, offices=words.listing(barred), **own_words)] if barred else []
     if outlook.missing_heads > sum(map(len, by_state.values())):
         heads = words.say(f"quorum-short-heads{'' if brief.room is None else '-there'}", heads=outlook.missing_heads)
         missing = words.say("quorum-short-among", heads=heads, offices=missing) if by_state else heads

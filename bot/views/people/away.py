@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.acting import are_deputies_voteless, can_deputies_vote
 from bot.rules.terms.by_class import has_secret_ballots
 from bot.services.alternates.mandate_spans import MEETING, PERIOD
-from bot.services.meetings.absences import DEPUTY, NO_ONE, PROXY, VOTE
+from bot.services.meetings.absences import DEPUTY, NO_ONE, PROXY, STAND_IN, VOTE
 from bot.services.meetings.apologies import WORDS_LIMIT as MEETING_VIEWS_LIMIT
 from bot.services.people.proxy_instructions import read_choice
 from bot.services.votes.statements import WORDS_LIMIT as VOTE_VIEWS_LIMIT
@@ -20,6 +20,7 @@ from bot.views.components.person_field import ask_for_person
 from bot.views.meetings.items import menu_title
 from bot.views.meetings.proxy_votes import BLANK, ask_votes
 from bot.views.people.names import name_both_ways
+from bot.views.votes.stand_ins import ask_for_member
 from storage.facts.acting import NO_VOTE
 
 if TYPE_CHECKING:
@@ -67,6 +68,7 @@ def render_form(away: AwayBrief, words: Words, cover: str = "", entered: Mapping
             if chosen == PROXY
             else ()
         ),
+        *([ask_for_member(away.vote_stand_ins, away.terms, words)] if chosen == STAND_IN else []),
         *_ask_chair(away, words),
         *(_ask_views(away, chosen, words) if wants_views or not _is_chair_covering(away, chosen) else ()),
     ]
@@ -109,6 +111,7 @@ def render_naming_form(away: AwayBrief, words: Words, entered: Mapping[str, str]
 
 def _list_covers(away: AwayBrief) -> list[str]:
     covers = [DEPUTY, PROXY] if away.holders else [DEPUTY]
+    covers += [STAND_IN] if away.vote_stand_ins else []
     return [*(cover for cover in covers if cover not in away.obstacles), NO_ONE]
 
 
@@ -159,7 +162,7 @@ def _ask_dates(away: AwayBrief, cover: str, words: Words, entered: Mapping[str, 
 def _ask_cover(away: AwayBrief, covers: list[str], chosen: str, words: Words) -> list[Block]:
     if covers == [NO_ONE]:
         return []
-    glosses = {DEPUTY: words.say("away-cover-deputy.gloss"), PROXY: words.say("away-cover-proxy.gloss")}
+    glosses = {cover: words.say(f"away-cover-{cover}.gloss") for cover in (DEPUTY, PROXY, STAND_IN)}
     if are_deputies_voteless(away.terms):
         glosses[DEPUTY] = words.say("away-cover-deputy.no-vote")
     own_words = body_words(away.terms)
@@ -295,6 +298,7 @@ def render_confirmation(outcome: AbsenceRecorded, words: Words) -> Message:
     lines += [words.say("absent-cover-remains")] if outcome.keeps_cover else []
     if outcome.chair:
         lines.append(words.say("away-chair-named", who=name_both_ways(outcome.chair, outcome.chair_name)[0]))
+    lines += [words.say("stand-in-done", who=person(outcome.stand_in))] if outcome.stand_in else []
     lines += [words.say("away-views-sent")] if outcome.shared_views else []
     lines = [*describe_uncovered_period(outcome, words), *lines] or [words.say("away-nothing-to-miss")]
     lines += [words.say("away-givers-warned")] if outcome.has_warned_givers else []

@@ -21,6 +21,7 @@ from bot.views.votes.chairs_actions import list_correction_buttons
 from bot.views.votes.committed import render_amount_button
 from bot.views.votes.recorded_interests import can_record_interest
 from bot.views.votes.recorded_votes import can_object, stand_by, withdrawable
+from bot.views.votes.stand_ins import is_standing_back, offer_naming
 from bot.views.votes.steps import casting
 
 if TYPE_CHECKING:
@@ -44,6 +45,7 @@ def acts(brief: DecisionBrief, words: Words) -> list[Block]:
         main.append(move_on(brief, words))  # It stays a button, because a menu option cannot ask for confirmation.
     if reader.withdraws or (reader.withdraws is None and _is_chair_or_opener(brief, reader)):
         main.append(_make_button(brief, "decision.withdraw", "title-withdraw", words))
+    main += offer_naming(brief, words) if is_standing_back(brief) else []
     main += offer_comment(brief, words)
     options = main[MAX_TOOL_BUTTONS:]
     if has_begun and reader.is_secretariat and not brief.consenting:

@@ -17,6 +17,7 @@ from bot.services.alternates.nominations import (
     answer_nomination,
     nominate_alternate,
 )
+from bot.services.alternates.vote_stand_ins import NameVoteStandIn, name_vote_stand_in
 from bot.services.common.codes import CODES
 from bot.services.common.permissions import PERMISSIONS, check_role
 from bot.services.common.roles import Matter, Phase, Role
@@ -60,6 +61,7 @@ ALLOWED = {
         "withdrawal": {PEOPLE["lead"]},
         "disclosure": {PEOPLE["lead"]},
         "title": {PEOPLE["lead"], SECRETARY},
+        "vote-stand-in": {PEOPLE["lead"]},
         "extension": {PEOPLE["lead"]},
         "vote-paper": {PEOPLE["lead"], SECRETARY},
         "ballot": MEMBERS,
@@ -123,6 +125,7 @@ async def matter(world, state):
         "disclosure": (disclose, Disclose, {"decision": decision}),
         "title": (edit_title, EditTitle, {"decision": decision, "title": "Wound clinics"}),
         "vote-paper": (change_vote, ChangeVote, {"decision": decision, "note": "See the quote."}),
+        "vote-stand-in": (name_vote_stand_in, NameVoteStandIn, {"decision": decision, "person": PEOPLE["gp"]}),
         "extension": (extend_vote, ExtendVote, {"decision": decision, "date": "2026-12-02", "time": "17:00"}),
         "agenda-after-vote": (bring_to_meeting, BringToMeeting, {"decision": decision}),
         "ballot": (cast_ballot, CastBallot, {"decision": decision, "choice": Choice.FOR}),
