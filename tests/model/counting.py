@@ -72,7 +72,7 @@ class Roll:
     recused: set[str] = field(default_factory=set)
     without_authority: set[str] = field(default_factory=set)
     has_stand_in: bool = False
-    """A member is in the chair for the cluster's Lead (cluster 2.1)."""
+    """A member is in the chair for the cluster's Lead (cluster 2.1), or voted as her nominee (3.1.1)."""
 
 
 @dataclass(frozen=True)

@@ -181,6 +181,10 @@ class Author:
                 self.arrange_cover()
             if self.chance(probability / 2):
                 self.replace_member()
+            if self.chance(
+                0.8 if self.model.is_ruled_out(decision.matter, self.model.get_holder("lead")) else probability
+            ):
+                self.life.name_stand_in(self.pick_seat())
         return len(self.life.steps) > taken
 
     def replace_member(self) -> None:

@@ -16,6 +16,7 @@ from bot.services.agenda.agenda import AddItem, AgreeAgenda, add_item, agree_age
 from bot.services.alternates.applied_mandates import BeginMandates, begin_mandates
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import GiveStandingProxy, NameAlternate, give_standing_proxy, name_alternate
+from bot.services.alternates.vote_stand_ins import NameVoteStandIn, name_vote_stand_in
 from bot.services.bodies.appointments import Appoint, appoint
 from bot.services.common.fields import FieldErrors
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
@@ -335,6 +336,14 @@ class Life:
             self.run(answer_proxy, AnswerProxy, carrier, proxy=response.proxy, accept=True)
         elif is_in_order:
             self.run(answer_mandate, AnswerMandate, carrier, mandate=response.mandate, accept=True)
+
+    @step
+    def name_stand_in(self, seat: str) -> None:
+        decision = self.open_vote
+        require(decision and not decision.meeting and not self._has_inherited_proxy(seat))
+        fields = {"decision": self.ids[decision], "person": self.model.get_holder(seat)}
+        response = self.database.run(name_vote_stand_in, NameVoteStandIn, self.model.get_holder("lead"), **fields)
+        self.expect("stand-in", self.model.name_stand_in(decision, seat), response)
 
     @step
     def instruct_proxy(self, matter: str, choice: str) -> None:

@@ -101,6 +101,8 @@ class Decision:
     ratified: bool | None = None
     entered_by: set[str] = field(default_factory=set)
     """Those on whose word the result rests, until a second person confirms it."""
+    stand_in: str | None = None
+    """The member whom the Lead nominated for a vote between meetings (cluster 3.1.1)."""
 
 
 class Model:
@@ -139,6 +141,9 @@ class Model:
         self.appointments.append((seat, person))
         self.next_proxies = [proxy for proxy in self.next_proxies if seat not in (proxy.seat, proxy.holder)]
         for decision in (decision for decision in self.decisions if not decision.closed):
+            has_ended = seat == self.committee.chair or decision.stand_in in self.list_leavers()
+            if has_ended and not self._has_stand_in_voted(decision, self.get_rulings(decision.matter)):
+                decision.stand_in = None
             for proxy in [proxy for proxy in decision.proxies if seat in (proxy.seat, proxy.holder)]:
                 proxy.choice = proxy.choice or decision.proxy_votes.get(proxy.seat)
                 if proxy.choice:
@@ -178,6 +183,24 @@ class Model:
         if decision and proxy.choice == AGAINST:
             decision.is_called = True
         return True
+
+    def name_stand_in(self, decision: Decision, seat: str) -> bool:
+        """The member must be free to vote, and is replaced only before voting or once barred.
+
+        Not settled: someone who awaits a ruling is not yet free, and no one is named once the Lead's seat has voted.
+        """
+        person, rulings = self.get_holder(seat), self.get_rulings(decision.matter)
+        voters = {ballot.seat: ballot.person for ballot in decision.ballots if not ballot.is_void}
+        if seat == "lead" or "lead" in voters or self._has_stand_in_voted(decision, rulings):
+            return False
+        if rulings.get(person, MAY_VOTE) != MAY_VOTE or voters.get(seat, person) != person:
+            return False
+        decision.stand_in = person
+        return True
+
+    def _has_stand_in_voted(self, decision: Decision, rulings: dict) -> bool:
+        own = (ballot for ballot in decision.ballots if ballot.person == decision.stand_in and not ballot.is_void)
+        return any(not self._is_barred(rulings, ballot.person, ballot.seat) for ballot in own)
 
     # Interests
 
@@ -323,6 +346,8 @@ class Model:
         if meeting:
             chair = meeting.item_chairs.get(decision.matter, meeting.presiding)
             roll.has_stand_in = chair in actors.values()
+        else:
+            roll.has_stand_in = self._has_stand_in_voted(decision, rulings)
         return roll
 
     def list_proxies(self, decision: Decision) -> list[Proxy]:

@@ -46,6 +46,30 @@ def test_a_predecessors_vote_stands_through_rulings_on_the_successor():
     assert life.model.get_result(life.decisions["d1"]) == "carried"
 
 
+@pytest.mark.parametrize(
+    ("then", "result"),
+    [
+        ([], "inquorate"),
+        ([["vote", "abstain", ["dental"]], ["name_stand_in", "gp"]], "carried"),
+        ([["name_stand_in", "gp"]], "carried"),
+        ([["vote", "for", ["dental"]], ["declare", VAN, "dental"], ["rule", VAN, "dental", "no-part"]], "inquorate"),
+        ([["replace_member", "dental", "dental-2"], ["vote", "for", ["dental-2"]]], "inquorate"),
+    ],
+)
+def test_a_member_stands_in_for_a_lead_who_is_ruled_out(then, result):
+    steps = [
+        ["start_vote", "d1", VAN, "ordinary", None, False],
+        ["declare", VAN, "lead"],
+        ["rule", VAN, "lead", "no-part"],
+        ["name_stand_in", "dental"],
+        ["vote", "for", OTHERS],
+        *then,
+        ["close_vote"],
+    ]
+    life = replay("cluster", steps)
+    assert life.model.get_result(life.decisions["d1"]) == result
+
+
 def test_an_item_that_was_deferred_on_a_tie_is_on_the_next_agenda():
     steps = [
         ["add_item", VAN],
