@@ -177,3 +177,9 @@ class MatterRuling:
     ruled_at: datetime
     reason: str = ""
     """Why it changes an earlier ruling."""
+    recorded_by: str | None = None
+    """Who entered it as what happened, or as a correction. None if `ruled_by` gave it in Quorate."""
+    lifted: Ruling | None = None
+    """The bar that it replaced, if only its recorder says that the member took part."""
+    is_mistake: bool | None = None
+    """It removes a recorder's entry or replaces its words, so the member withdrew nothing."""

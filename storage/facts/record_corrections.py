@@ -238,6 +238,8 @@ class Preview:
     later: tuple[str, ...] = ()
     """The later decisions that followed from a result that would change."""
     needs_second_person: bool = False
+    lifting: tuple[str, ...] = ()
+    """The corrections that would lift a bar on which their author may not rule. Someone who may has to agree."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -131,9 +131,13 @@ class MatterRulings(Row, table=True):
     ruled_by: str
     ruled_at: datetime = column(Instant())
     reason: str = column(Text())
+    recorded_by: str | None = None
+    lifted: Ruling | None = column(Words(Ruling), nullable=True)
+    is_mistake: bool | None = None
     __table_args__ = (
         UniqueConstraint("team", "id"),
         owned("bodies", "body"),
         Index(None, "team", "matter"),
+        Index(None, "team", "interest"),
         holds("ruling", "ruling IN ('take-part', 'speak', 'withdraw', 'send-alternate')"),
     )

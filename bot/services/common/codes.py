@@ -555,6 +555,7 @@ CODES: Mapping[str, str] = {
     "correction-not-made": "A request cannot be accepted until something in the minutes has changed. Facts: none.",
     "corrections-too-many": "Too many changes to one meeting are drafted or waiting. Facts: none.",
     "corrections-changed": "The waiting corrections, or their effects, are not those that were shown. Facts: none.",
+    "settling-own-interest": "Someone with an interest can't record that a meeting lifted a bar. Facts: none.",
     "settling-second-person": "Whoever writes up a meeting can't also settle an earlier record there. Facts: none.",
     "record-unsettled": "The meeting has yet to settle a doubt about these minutes. Facts: none.",
     "correction-nature": "A new interest has no description. Facts: none.",

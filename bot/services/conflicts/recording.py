@@ -17,8 +17,11 @@ from bot.services.conflicts.declaring import read_entry, store_for_ruling
 from bot.services.conflicts.subjects import ItemSubject, load_item
 from bot.services.decisions.matter_interests import record_ruling
 from bot.services.matters.headings import list_governed_motions
-from bot.services.matters.interests import has_interest
+from bot.services.matters.interests import MatterInterest, find_interest, get_interest_id, has_interest
+from bot.services.matters.ruling_sources import find_recorder
+from bot.services.matters.shared_interests import list_ruled_matters
 from bot.services.people.at_meeting import unfit_at
+from bot.services.people.bars import find_bar, is_lifting, list_lifters
 from bot.services.people.confidence import is_item_hidden
 from bot.services.people.item_rulings import find_heading_entry, list_part_entries
 from bot.services.people.on_decision import SECRETARIAT
@@ -86,14 +89,36 @@ def record_interest(tx: Transaction, command: RecordInterest) -> InterestRecorde
     if earlier is None:
         subject.store(entry, Presiding(person=ruler))
     can_wait = earlier is None or is_unsent(tx, earlier)
+    lifted = _map_lifted(tx, subject, entry, ruling) if earlier else {}
     subject.apply_ruling(entry, ruling, ruler)
-    record_ruling(tx, subject.record, entry, ruling, by=ruler)
+    record_ruling(tx, subject.record, entry, ruling, by=ruler, lifted=lifted)
     discard_receipts(tx, entry)
     queue_interest_receipts(tx, subject, replace(entry, ruling=ruling, ruled_by=ruler), can_wait=can_wait)
     is_late = ruling.recuses and any(motion.outcome for motion in list_governed_motions(tx, subject.record))
     return InterestRecorded(
         conflict=entry.id, seat=entry.seat, ruling=ruling, was_declared=earlier is not None, is_after_decision=is_late
     )
+
+
+def _map_lifted(tx: Transaction, subject: ItemSubject, entry: ItemConflict, ruling: Ruling) -> dict[str, Ruling]:
+    """Return, by matter, the bars that recording this would lift although the actor may not rule on them."""
+    matters = list_ruled_matters(tx, subject.record.matter, get_interest_id(entry))
+    lifted = {}
+    for matter in matters:
+        interest = find_interest(tx, matter, entry)
+        bar = find_bar(tx, interest, matter)
+        if bar and is_lifting(subject.terms, bar, ruling) and not _is_slip(tx, interest, matter):
+            lifted[matter] = bar
+    if lifted and tx.act.person in list_lifters(tx, subject.load_occasion(), entry, subject.record.matter):
+        return {}
+    return lifted
+
+
+def _is_slip(tx: Transaction, interest: MatterInterest, matter: str) -> bool:
+    """Return whether a ruling is the actor's own entry, on this item or its heading, and no one has been sent it."""
+    source = tx.item_conflict(interest.id)
+    is_own = find_recorder(tx, interest, matter) == tx.act.person
+    return is_own and source is not None and source.ruling is interest.ruling and is_unsent(tx, source)
 
 
 def _find_earlier(subject: ItemSubject, person: str) -> ItemConflict | None:
@@ -142,8 +167,8 @@ def _can_record_ruling(tx: Transaction, subject: ItemSubject, entry: ItemConflic
     rules_on_part = person == ruler and find_heading_entry(tx, subject.record, entry) is not None
     if not rules_on_part and _replaces_given_ruling(tx, subject, entry, ruling):
         return False
-    if person == ruler:
-        return True
+    if person == ruler:  # This can be a member who chose to stand back.
+        return not _map_lifted(tx, subject, entry, ruling)
     if person in (entry.declared_by, entry.recorded_by) or has_interest(tx, matter, person):
         return False
     votes = (*tx.matter_decisions(matter), *list_governed_motions(tx, subject.record))

@@ -14,6 +14,7 @@ from bot.services.agenda.order import is_listed
 from bot.services.common.currency import get_currency
 from bot.services.corrections.business import Edits, Recount, find_standing, list_closed_motions
 from bot.services.corrections.interests import correct_interest
+from bot.services.corrections.lifted_bars import map_lifting
 from bot.services.corrections.motions import Poll, is_reworded, recount_motion, strike_out, take_poll
 from bot.services.corrections.objections import list_objections, list_overridden
 from bot.services.corrections.proxies import add_proxy_edits
@@ -84,11 +85,14 @@ def apply_corrections(tx: Transaction, held: Meeting, corrections: Sequence[Reco
     polls = {motion.id: take_poll(tx, motion, last, is_slip=is_slip) for motion in motions}
     authors, objections = {correction.author for correction in corrections}, list_objections(tx, meeting, None)
     confirmers = _list_usual_confirmers(tx, held, authors)
+    rulers = map_lifting(tx, meeting, corrections)
     tx.update_record_correction(last, state=CorrectionState.APPLYING)
     edits: defaultdict[str, Edits] = defaultdict(lambda: Edits(author=corrections[-1].author, is_slip=is_slip))
     timeline = load_timeline(tx, meeting)
     for correction in corrections:
-        _apply_change(tx, meeting, timeline, correction, edits)
+        agreed = (correction.author, *corrections[-1].agreed_by.split())
+        lifted_by = next((person for person in agreed if person in rulers.get(correction.id, ())), "")
+        _apply_change(tx, meeting, timeline, correction, edits, lifted_by=lifted_by)
     _mark_recorded_votes(tx, held.id, [correction.change for correction in corrections])
     moved = {c.change.person for c in corrections if isinstance(c.change, AttendanceChange | InterestChange)}
     recounts = {motion.id: recount_motion(tx, motion, polls[motion.id], edits[motion.id], moved) for motion in motions}
@@ -122,6 +126,7 @@ def apply_corrections(tx: Transaction, held: Meeting, corrections: Sequence[Reco
         givers=tuple(sorted(givers)),
         later=_list_later(tx, changed, effects, before.keys()),
         needs_second_person=has_new_confirmer or any(_needs_second_person(tx, effect, authors) for effect in effects),
+        lifting=tuple(row.id for row in corrections if row.id in rulers and row.author not in rulers[row.id]),
     )
 
 
@@ -138,7 +143,13 @@ def _list_usual_confirmers(tx: Transaction, meeting: Meeting, authors: set[str])
 
 
 def _apply_change(
-    tx: Transaction, meeting: MeetingFacts, timeline: Timeline, correction: RecordCorrection, edits: dict[str, Edits]
+    tx: Transaction,
+    meeting: MeetingFacts,
+    timeline: Timeline,
+    correction: RecordCorrection,
+    edits: dict[str, Edits],
+    *,
+    lifted_by: str,
 ) -> None:
     """Make a change to the meeting, or add one about a decision to `edits`."""
     change = correction.change
@@ -148,7 +159,7 @@ def _apply_change(
         case ChairChange():
             correct_chair(tx, meeting, timeline, change, correction)
         case InterestChange():
-            correct_interest(tx, meeting, timeline, change, correction)
+            correct_interest(tx, meeting, timeline, change, correction, lifted_by=lifted_by)
         case ItemChange():
             _correct_outcome(tx, change)
         case OrderChange():

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.services.corrections.lifted_bars import map_rulers
 from bot.services.matters.interests import has_interest
 from bot.services.people.confidence import decision_told
 from bot.services.record.confirmers import choose_meeting_confirmers
@@ -66,7 +67,15 @@ def list_awaited(tx: Transaction, decision: Decision) -> tuple[str, ...]:
     meeting, preview = (tx.meeting(waiting[-1].meeting), waiting[-1].preview) if waiting else (None, None)
     if meeting is None or preview is None or list_held(preview)[0] != decision.id:
         return ()
-    done = {*waiting[-1].agreed_by.split(), *(correction.author for correction in waiting)}
-    confirmers = list_confirmers(tx, meeting, waiting, preview)
-    needed = (*(confirmers if done.isdisjoint(confirmers) else ()), *preview.set_aside)
-    return tuple(person for person in dict.fromkeys(needed) if person not in done)
+    return list_unanswered(tx, meeting, waiting, preview)
+
+
+def list_unanswered(
+    tx: Transaction, meeting: Meeting, waiting: Sequence[RecordCorrection], preview: Preview
+) -> tuple[str, ...]:
+    """Return whose word a waiting set still needs."""
+    agreed = set(waiting[-1].agreed_by.split())
+    groups = (list_confirmers(tx, meeting, waiting, preview), *map_rulers(tx, waiting, preview).values())
+    needed = [person for group in groups if agreed.isdisjoint(group) for person in group]
+    done = agreed | {correction.author for correction in waiting}
+    return tuple(dict.fromkeys((*needed, *(person for person in preview.set_aside if person not in done))))

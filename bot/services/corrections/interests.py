@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import json
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Ruling
 from bot.rules.terms.interests import UNSTATED
 from bot.services.conflicts.recording import choose_recorded_ruler
+from bot.services.conflicts.standing_rulings import get_occasion
 from bot.services.conflicts.subjects import ItemSubject
 from bot.services.corrections.timeline import find_chair, list_history
 from bot.services.matters.entries import copy_fields
@@ -16,7 +18,7 @@ from bot.services.matters.headings import (
     list_governed_motions,
     list_parts,
 )
-from bot.services.matters.interests import find_interest, get_interest_id
+from bot.services.matters.interests import find_interest, get_interest_id, list_interests
 from bot.services.matters.shared_interests import (
     list_ruled_matters,
 )
@@ -29,17 +31,21 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.services.corrections.timeline import Timeline
+    from bot.services.matters.ruling_sources import Ruled
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.facts import AgendaItem, Decision
     from storage.facts.record_corrections import InterestChange, RecordCorrection
     from storage.transaction import Transaction
 
 
-def list_declared(tx: Transaction, item: AgendaItem, person: str) -> list[Conflict | ItemConflict]:
-    """Return a person's entries on an item and its motions, apart from any that were withdrawn."""
+def list_declared(
+    tx: Transaction, item: AgendaItem, person: str, *, with_withdrawn: bool = False
+) -> list[Conflict | ItemConflict]:
+    """Return a person's entries on an item and its motions, by default without any that were withdrawn."""
     on_motions = (entry for motion in list_motions(tx, item) for entry in tx.conflicts(motion.id) if not entry.part)
     entries: list[Conflict | ItemConflict] = [*tx.item_conflicts(item.meeting, item.id), *on_motions]
-    return [entry for entry in entries if entry.declared_by == person and entry.in_error is not InError.AGREED]
+    own = (entry for entry in entries if entry.declared_by == person)
+    return [entry for entry in own if with_withdrawn or entry.in_error is not InError.AGREED]
 
 
 def find_seat(tx: Transaction, meeting: MeetingFacts, person: str) -> str:
@@ -49,9 +55,18 @@ def find_seat(tx: Transaction, meeting: MeetingFacts, person: str) -> str:
 
 
 def correct_interest(
-    tx: Transaction, meeting: MeetingFacts, timeline: Timeline, change: InterestChange, correction: RecordCorrection
+    tx: Transaction,
+    meeting: MeetingFacts,
+    timeline: Timeline,
+    change: InterestChange,
+    correction: RecordCorrection,
+    *,
+    lifted_by: str = "",
 ) -> None:
-    """Give the item, its parts and their motions this interest and ruling. New words replace the old entry."""
+    """Give the item, its parts and their motions this interest and ruling. New words replace the old entry.
+
+    If this lifts a bar, `lifted_by` may rule on it and has agreed.
+    """
     item = tx.item(change.item)
     if item is None:
         raise LookupError(change.item)
@@ -63,15 +78,17 @@ def correct_interest(
     reached = next((moment for moment, name in timeline.moments if name == first), at)
     chair = None if meeting.terms.conflicts.members_decide else find_chair(tx, item.meeting, first, reached)
     ruler = chair or change.person
+    author = correction.author
     if change.ruling is None or change.nature:
-        _rule(tx, meeting, item, entries, None, by=ruler, at=at)
+        is_mistake = bool(entries) and not _is_withdrawal(tx, item, change, author)
+        _rule(tx, meeting, item, entries, None, by=lifted_by or author, at=at, author=author, is_mistake=is_mistake)
         entries = [] if change.ruling is None else [_add_to_item(tx, meeting, item, change, at)]
     if entries and change.ruling:
         _add_copies(tx, meeting, item, entries, at)
         if chair == change.person:
             subject = ItemSubject(tx, item, load_as_held(tx, meeting.meeting, reached))
             ruler = _find_other_ruler(subject, entries[0], change.ruling) or ruler
-    _rule(tx, meeting, item, entries, change.ruling, by=ruler, at=at)
+    _rule(tx, meeting, item, entries, change.ruling, by=lifted_by or ruler, at=at, author=author)
     data = {"item": item.id, "correction": correction.id, "person": change.person, "ruling": change.ruling}
     tx.log(item.body, "slack:item-conflict:corrected", {**data, "nature": change.nature and tx.text(change.nature)})
 
@@ -172,19 +189,61 @@ def _rule(
     *,
     by: str,
     at: datetime,
+    author: str,
+    is_mistake: bool | None = None,
 ) -> None:
-    """Store a ruling or, with None, that the interest was recorded in error. One given since still applies later."""
+    """Store a ruling or, with None, that the interest was recorded in error."""
     given = ruling or Ruling.TAKE_PART
     interests = {get_interest_id(entry) for entry in entries}
     for entry in _list_ruled_entries(tx, item, interests, given):
         (tx.rule_conflict if isinstance(entry, Conflict) else tx.rule_item_conflict)(entry.id, given, by, at)
         tx.mark_in_error(entry, None if ruling else InError.AGREED)
-    closed = meeting.sitting.closed_at or max(at, tx.now())
     for interest in sorted(interests):
-        for matter in list_ruled_matters(tx, item.matter, interest):
-            if ruling and any(
-                later.interest == interest and later.ruled_at > closed for later in tx.matter_rulings(matter)
-            ):
-                continue
-            about = {"team": tx.team, "id": tx.new_id(), "body": item.body, "matter": matter}
-            tx.add_matter_ruling(MatterRuling(**about, interest=interest, ruling=given, ruled_by=by, ruled_at=at))
+        for matter in _list_reached_matters(tx, meeting, item, interest, is_removed=ruling is None):
+            about = {"team": tx.team, "id": tx.new_id(), "body": item.body, "matter": matter, "interest": interest}
+            tx.add_matter_ruling(
+                MatterRuling(
+                    **about,
+                    ruling=given,
+                    ruled_by=by,
+                    ruled_at=at,
+                    recorded_by=author,
+                    is_mistake=is_mistake,
+                )
+            )
+
+
+def _list_reached_matters(
+    tx: Transaction, meeting: MeetingFacts, item: AgendaItem, interest: str, *, is_removed: bool
+) -> list[str]:
+    """A ruling that was given since the meeting still applies afterwards, unless the interest is removed."""
+    closed, matters = meeting.sitting.closed_at, list_ruled_matters(tx, item.matter, interest)
+    if is_removed or closed is None:
+        return matters
+    ruled_since = {later.matter for later in tx.interest_rulings(interest) if later.ruled_at > closed}
+    return [matter for matter in matters if matter not in ruled_since]
+
+
+def list_replaced_rulings(
+    tx: Transaction, meeting: MeetingFacts, item: AgendaItem, change: InterestChange
+) -> list[tuple[str, Ruled]]:
+    """Return everything whose ruling `correct_interest` would replace, each with its matter."""
+    interests = {get_interest_id(entry) for entry in list_declared(tx, item, change.person)}
+    is_removed = change.ruling is None or bool(change.nature)
+    entries = _list_ruled_entries(tx, item, interests, change.ruling or Ruling.TAKE_PART)
+    replaced: list[tuple[str, Ruled]] = [((get_occasion(tx, entry) or item).matter, entry) for entry in entries]
+    for interest in sorted(interests):
+        for matter in _list_reached_matters(tx, meeting, item, interest, is_removed=is_removed):
+            replaced += [(matter, held) for held in list_interests(tx, matter) if held.id == interest]
+    return replaced
+
+
+def _is_withdrawal(tx: Transaction, item: AgendaItem, change: InterestChange, author: str) -> bool:
+    """Return whether a change removes an interest that the member declared in Quorate, or is removing themselves."""
+    if change.ruling is not None:
+        return False
+    entries = {entry.id for entry in list_declared(tx, item, change.person, with_withdrawn=True) if not entry.interest}
+    kinds = ("slack:item-conflict:declared", "slack:conflict:declared")
+    events = (json.loads(event.bytes) for kind in kinds for event in tx.entries_of(item.body, kind))
+    declarers = (event["actor"]["user"] for event in events if event["data"]["conflict"] in entries)
+    return change.person == author or change.person in declarers

@@ -9,6 +9,7 @@ from bot.services.agenda.coming import update_agendas
 from bot.services.common.messages import announce, notify, refresh_card, send_confidential_copies
 from bot.services.common.outside_copies import list_outside
 from bot.services.corrections.confirmers import list_confirmers, list_held
+from bot.services.corrections.lifted_bars import map_rulers
 from bot.services.corrections.options import list_attendance
 from bot.services.corrections.timeline import list_history
 from bot.services.decisions.casting_vote import ask_to_confirm
@@ -129,8 +130,9 @@ def ask(
     """Send the request to each person whose word the waiting corrections need."""
     authors = {correction.author for correction in waiting}
     names = " ".join(correction.id for correction in waiting)
-    for person in dict.fromkeys((*list_confirmers(tx, meeting.meeting, waiting, preview), *preview.set_aside)):
-        if person not in authors:
+    rulers = [person for group in map_rulers(tx, waiting, preview).values() for person in group]
+    for person in dict.fromkeys((*list_confirmers(tx, meeting.meeting, waiting, preview), *preview.set_aside, *rulers)):
+        if person not in authors or person in rulers:
             tell_at(tx, REQUEST, meeting, person, f"{meeting.meeting.id}:{shown}", shown=shown, corrections=names)
 
 

@@ -13,6 +13,7 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.corrections import notices
 from bot.services.corrections.business import list_closed_motions
 from bot.services.corrections.drafts import load_for_correction
+from bot.services.corrections.lifted_bars import list_lifted_matters, map_rulers
 from bot.services.corrections.objections import list_objections
 from bot.services.corrections.timeline import list_history
 from bot.services.corrections.waiting import (
@@ -44,6 +45,8 @@ from storage.facts.record_corrections import CorrectionState, Hold, RecordCorrec
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
+    from collections.abc import Collection
+
     from bot.services.corrections.objections import Objection
     from bot.services.minutes.stored import StoreCopies
     from bot.services.people.meeting_facts import MeetingFacts
@@ -102,8 +105,8 @@ def list_doubts(tx: Transaction, earlier: MeetingFacts, current: MeetingFacts, r
     ident, is_unanimous = earlier.meeting.id, are_partners_unanimous(current.terms)
     present = {who for seat, who in without_unsent(tx, current).there.items() if seat in current.terms.voters}
 
-    def ask(key: str, parties: set[str], decisions: list[str]) -> Doubt:
-        matters = {decision.matter for decision in map(tx.decision, decisions) if decision}
+    def ask(key: str, parties: set[str], decisions: list[str], lifted: Collection[str] = ()) -> Doubt:
+        matters = {decision.matter for decision in map(tx.decision, decisions) if decision}.union(lifted)
         voters = sum(not any(has_interest(tx, matter, who) for matter in matters) for who in present - parties)
         return Doubt(key=key, voters=voters, needed=max(voters, 1) if is_unanimous else voters // 2 + 1)
 
@@ -111,7 +114,8 @@ def list_doubts(tx: Transaction, earlier: MeetingFacts, current: MeetingFacts, r
     if waiting := list_waiting(tx, ident):
         preview = get_preview(waiting)
         parties = {*(correction.author for correction in waiting), *preview.set_aside}
-        doubt = ask(CORRECTIONS, parties, [effect.decision for effect in preview.effects if effect.changes_result])
+        changed = [effect.decision for effect in preview.effects if effect.changes_result]
+        doubt = ask(CORRECTIONS, parties, changed, list_lifted_matters(tx, waiting, preview))
         doubts.append(replace(doubt, is_partners_own=is_unanimous and bool(preview.set_aside)))
     disputed = [row.id for row in filter(None, map(tx.decision, list_business(tx, ident))) if is_disputed(tx, row)]
     for objection in () if is_unanimous or waiting else list_objections(tx, earlier, reader):
@@ -167,13 +171,10 @@ def settle_doubt(
     doubt = next((row for row in list_doubts(tx, earlier, current, tx.act.person) if row.key == command.key), None)
     if doubt is None or (command.accepts and not doubt.can_accept):
         return refuse_unknown("step-changed")
-    note, errors = clean_text(command.note, lines=True), {}
-    if not doubt.needed <= command.votes <= doubt.voters:
-        facts = {"needed": doubt.needed, "voters": doubt.voters}
-        errors["votes"] = Finding(code="settling-votes", met=False, facts=facts, reading="entry")
-    if (error := check_words(note, name="note", limit=WORDS_LIMIT)) is not None:
-        errors["note"] = error
-    if errors:
+    if command.accepts and doubt.key == CORRECTIONS and _would_bypass_ruler(tx, command.meeting):
+        return refuse_at(tx, "item", not_met(current.terms, "settling-own-interest", "meeting"), current)
+    note = clean_text(command.note, lines=True)
+    if errors := _check_answer(doubt, command.votes, note):
         return FieldErrors(errors=errors)
     by_meeting = current.meeting.id
     data = {"meeting": command.meeting, "by_meeting": by_meeting, "question": doubt.key, "accepted": command.accepts}
@@ -186,6 +187,25 @@ def settle_doubt(
         if (item.kind, item.decision) == (ItemKind.MINUTES, command.meeting):
             amended(tx, current, {item.id: f"{item.note}\n{note}"}, {})
     return DoubtSettled(meeting=command.meeting, by_meeting=by_meeting)
+
+
+def _check_answer(doubt: Doubt, votes: int, note: str) -> dict[str, Finding]:
+    errors = {}
+    if not doubt.needed <= votes <= doubt.voters:
+        facts = {"needed": doubt.needed, "voters": doubt.voters}
+        errors["votes"] = Finding(code="settling-votes", met=False, facts=facts, reading="entry")
+    if (error := check_words(note, name="note", limit=WORDS_LIMIT)) is not None:
+        errors["note"] = error
+    return errors
+
+
+def _would_bypass_ruler(tx: Transaction, meeting: str) -> bool:
+    """Someone with an interest can record that a meeting lifted a bar in that matter only if no one can rule."""
+    waiting = list_waiting(tx, meeting)
+    preview, agreed = get_preview(waiting), set(waiting[-1].agreed_by.split())
+    rulers = map_rulers(tx, waiting, preview)
+    unanswered = [row for row in waiting if rulers.get(row.id) and agreed.isdisjoint(rulers[row.id])]
+    return any(has_interest(tx, matter, tx.act.person) for matter in list_lifted_matters(tx, unanswered, preview))
 
 
 def _carry_out_answer(  # noqa: PLR0917 - the parts of one command

@@ -37,6 +37,11 @@ class CorrectionSet:
     fingerprint: str = ""
     confirmers: tuple[str, ...] = ()
     agreed_by: tuple[str, ...] = ()
+    rulers: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    """Who can agree to each correction that would lift a bar, by its ID."""
+
+    def is_ruler(self, person: str) -> bool:
+        return any(person in group for group in self.rulers.values())
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -11,6 +11,7 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.corrections import notices
 from bot.services.corrections.applying import apply_corrections, preview_corrections
 from bot.services.corrections.confirmers import list_confirmers
+from bot.services.corrections.lifted_bars import map_rulers
 from bot.services.corrections.own_entries import follow_entries
 from bot.services.corrections.slip_effects import follow_slip
 from bot.services.corrections.slip_holds import leaves_wrong_hold
@@ -107,7 +108,7 @@ def fingerprint(corrections: Sequence[RecordCorrection], preview: Preview) -> st
     ]
     secret = [correction.at.isoformat() for correction in corrections]  # A salt that no reader has.
     shown = [correction.id for correction in corrections], secret, results, preview.set_aside, preview.later
-    return sha256(repr(shown).encode()).hexdigest()[:16]
+    return sha256(repr((*shown, *preview.lifting)).encode()).hexdigest()[:16]
 
 
 def enter_corrections(
@@ -137,8 +138,22 @@ def enter_corrections(
     if len(own) < len(waiting) and _stands_alone(tx, meeting, own, waiting):
         carry_out(tx, meeting, own, store_copies)
         preview = None
+    elif preview is not None and preview.lifting and (bars := _list_new_bars(tx, meeting, own)):
+        carry_out(tx, meeting, bars, store_copies)
+        preview = None
     review_waiting(tx, meeting, store_copies, before=get_preview(earlier), preview=preview)
-    return own[-1].id in {correction.id for correction in list_waiting(tx, held.id)}
+    return not {row.id for row in own}.isdisjoint(row.id for row in list_waiting(tx, held.id))
+
+
+def _list_new_bars(tx: Transaction, meeting: MeetingFacts, own: Sequence[RecordCorrection]) -> list[RecordCorrection]:
+    """Return the corrections that only bar someone from undecided business.
+
+    If an interest is moved to the right member, they must not vote while the wrong member's bar waits to be lifted.
+    """
+    bars = (
+        row for row in own if isinstance(row.change, InterestChange) and row.change.ruling and row.change.ruling.recuses
+    )
+    return [row for row in bars if preview_corrections(tx, meeting.meeting, [row]) == Preview()]
 
 
 def put_slip_right(tx: Transaction, meeting: MeetingFacts, drafts: Sequence[RecordCorrection]) -> bool:
@@ -204,7 +219,7 @@ def _stands_alone(
     if any(isinstance(correction.change, VotesChange | ChairChange) for correction in own):
         return False  # These may complete a change that is waiting.
     alone = preview_corrections(tx, meeting.meeting, own)
-    if alone.needs_second_person or alone.set_aside or alone.missing or alone.unchaired:
+    if alone.needs_second_person or alone.lifting or alone.set_aside or alone.missing or alone.unchaired:
         return False
     with_own, without = (preview_corrections(tx, meeting.meeting, rows) for rows in (waiting, waiting[: -len(own)]))
     return fingerprint((), with_own) == fingerprint((), without)
@@ -222,7 +237,8 @@ def review_waiting(
     waiting = list_waiting(tx, meeting.meeting.id)
     preview = preview or preview_corrections(tx, meeting.meeting, waiting)
     authors = {correction.author for correction in waiting}
-    if waiting and not (preview.needs_second_person or preview.unchaired or set(preview.set_aside) - authors):
+    needs_others = preview.needs_second_person or preview.lifting or set(preview.set_aside) - authors
+    if waiting and not (needs_others or preview.unchaired):
         carry_out(tx, meeting, waiting, store_copies, before=before)
         return
     for correction in waiting:
@@ -276,7 +292,8 @@ def answer_corrections(
     waiting = list_waiting(tx, command.meeting)
     stored = get_preview(waiting)
     confirmers = list_confirmers(tx, meeting.meeting, waiting, stored)
-    if not waiting or person not in (*confirmers, *stored.set_aside):
+    rulers = map_rulers(tx, waiting, stored).values()
+    if not waiting or not any(person in group for group in (confirmers, stored.set_aside, *rulers)):
         code = "not-asked-to-confirm" if waiting else "nothing-to-confirm"
         return refuse_at(tx, "confirmation", not_met(meeting.terms, code, "meeting"), meeting)
     current = fingerprint(waiting, preview_corrections(tx, meeting.meeting, waiting))
@@ -291,8 +308,8 @@ def answer_corrections(
     tx.update_record_correction(waiting[-1].id, agreed_by=" ".join(sorted(agreed)))
     is_confirmed = not stored.needs_second_person or not agreed.isdisjoint(confirmers)
     is_complete = is_confirmed and agreed | {correction.author for correction in waiting} >= set(stored.set_aside)
-    if is_complete and not stored.unchaired:
-        carry_out(tx, meeting, waiting, store_copies, before=stored)
+    if is_complete and not stored.unchaired and not any(map(agreed.isdisjoint, rulers)):
+        carry_out(tx, meeting, list_waiting(tx, command.meeting), store_copies, before=stored)
     elif not command.agrees:
         notices.tell_authors(tx, meeting, waiting, "opposed")
     return CorrectionsAnswered(meeting=command.meeting, is_waiting=bool(list_waiting(tx, command.meeting)))
@@ -310,7 +327,9 @@ def drop_correction(
     correction, before = next((row for row in waiting if row.id == command.correction), None), get_preview(waiting)
     is_author = correction is not None and correction.author == person
     can_withdraw = is_author and unfit_at(tx, get_permission(meeting), meeting, person) is None
-    if correction is None or not (can_withdraw or person in list_confirmers(tx, meeting.meeting, waiting, before)):
+    rulers = map_rulers(tx, waiting, before).get(command.correction, ())
+    can_refuse = person in (*rulers, *list_confirmers(tx, meeting.meeting, waiting, before))
+    if correction is None or not (can_withdraw or can_refuse):
         code = "not-asked-to-confirm" if correction else "nothing-to-confirm"
         return refuse_at(tx, "confirmation", not_met(meeting.terms, code, "meeting"), meeting)
     end_correction(tx, correction, CorrectionState.WITHDRAWN if is_author else CorrectionState.REFUSED)

@@ -22,6 +22,7 @@ from bot.services.matters.shared_interests import (
     list_part_matters,
     list_ruled_matters,
 )
+from bot.services.people.bars import find_recorded_lift
 from bot.services.people.on_decision import seats_of
 from bot.services.people.presiding import Presiding, presiding_over
 from bot.services.people.ruling_requests import forward_requests
@@ -31,6 +32,8 @@ from bot.services.votes.calling import call_vote_if_opposed, start_as_vote_if_co
 from storage.facts import Conflict, DecisionState, InError, ItemConflict, MatterRuling
 
 if TYPE_CHECKING:
+    from collections.abc import Mapping
+
     from bot.rules.facts.record import Ruling
     from bot.services.matters.interests import MatterInterest
     from storage.facts import AgendaItem, Decision
@@ -45,8 +48,12 @@ def record_ruling(
     reason: str = "",
     *,
     by: str = "",
+    lifted: Mapping[str, Ruling] | None = None,
 ) -> None:
-    """Store a ruling, by default the actor's, and apply it wherever the matter is open or waits for it."""
+    """Store a ruling, by default the actor's, and apply it wherever the matter is open or waits for it.
+
+    With `by`, the actor only records what happened. `lifted` has the bars that this lifts on their word, by matter.
+    """
     interest = get_interest_id(entry)
     matters = list_ruled_matters(tx, occasion.matter, interest)
     for matter in matters:
@@ -60,6 +67,8 @@ def record_ruling(
             ruled_by=by or tx.act.person,
             ruled_at=tx.now(),
             reason=reason,
+            recorded_by=tx.act.person if by else None,
+            lifted=lifted.get(matter) if lifted else None,
         )
         tx.add_matter_ruling(matter_ruling)
     if reason:
@@ -132,7 +141,7 @@ def _lock_decisions(tx: Transaction, matter: str, state: DecisionState) -> list[
 
 def apply_to_decision(tx: Transaction, decision: Decision) -> None:
     """Give an open decision an entry for each interest in its matter, with the ruling that applies now."""
-    interests = list_decision_interests(tx, decision)
+    interests = [_as_applied(tx, decision, interest) for interest in list_decision_interests(tx, decision)]
     entries = {get_interest_id(conflict): conflict for conflict in tx.conflicts(decision.id)} if interests else {}
     added = []
     # Rulings go first, because they affect who can rule on the other interests.
@@ -156,6 +165,13 @@ def apply_to_decision(tx: Transaction, decision: Decision) -> None:
         for conflict in tx.conflicts(decision.id):
             if conflict.id in added:
                 announce_earlier_ruling(tx, decision, conflict)
+
+
+def _as_applied(tx: Transaction, decision: Decision, interest: MatterInterest) -> MatterInterest:
+    """A recorder's word that a barred member took part in a meeting is no ruling on a decision between meetings."""
+    if decision.channel is Channel.MEETING or find_recorded_lift(tx, interest, decision.matter) is None:
+        return interest
+    return replace(interest, ruling=None, ruled_by=None, ruled_at=None)
 
 
 def _add_to_decision(tx: Transaction, decision: Decision, interest: MatterInterest) -> Conflict | None:

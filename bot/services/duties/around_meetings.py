@@ -11,6 +11,8 @@ from bot.rules.conduct.meetings import stands_down
 from bot.services.agenda.agenda import agenda_waits_for
 from bot.services.agenda.agreement import anything_on
 from bot.services.agenda.coming import waiting_from_before
+from bot.services.corrections.confirmers import list_held, list_unanswered
+from bot.services.corrections.waiting import get_preview, list_waiting
 from bot.services.duties.body_that_day import DUTY_DONE, at_meeting, on_decision
 from bot.services.duties.duty import TO_RATIFY
 from bot.services.duties.owners import MEMBERS
@@ -110,6 +112,18 @@ def list_confirmation_duties(here: BodyThatDay, meeting: Meeting) -> Iterator[Du
     for person, (first, *_) in map_other_entries(here.tx, meeting.id).items():
         fields: DutyFields = {"key": f"{CONFIRM}:{meeting.id}:{person}", "subject": first.id, "since": first.at}
         yield here.about(meeting, CONFIRM, here.within(first.at), (person,), "confirm-write-up", **fields)
+    if not here.sittings[meeting.id].has_approved_minutes:
+        yield from _list_lifting_duties(here, meeting)
+
+
+def _list_lifting_duties(here: BodyThatDay, meeting: Meeting) -> Iterator[Duty]:
+    """Yield the task to answer corrections that would lift a bar. If they hold a result, the task belongs to that."""
+    waiting = list_waiting(here.tx, meeting.id)
+    preview = get_preview(waiting)
+    if preview.lifting and not list_held(preview) and (people := list_unanswered(here.tx, meeting, waiting, preview)):
+        last = waiting[-1]
+        fields: DutyFields = {"key": f"{CONFIRM}:{last.id}", "subject": meeting.id, "since": last.at}
+        yield here.about(meeting, CONFIRM, here.within(last.at), people, "confirm-correction", **fields)
 
 
 def minutes_to_send(here: BodyThatDay, meeting: Meeting) -> Duty:

@@ -59,7 +59,7 @@ SETTLED_BY: Mapping[str, tuple[str, ...]] = {
     "signatory": ("appoint",),
     "casting-vote": ("casting",),
     "result-confirmation": ("confirm", "confirm-entry", "confirm-rules", "confirm-correction"),
-    "write-up-confirmation": ("confirm-write-up",),
+    "write-up-confirmation": ("confirm-write-up", "confirm-correction"),
     "ratification": ("ratify", "ratify-later"),
     **{name: (name,) for name in ("answer-mandate", "answer-mandate-proxy", "action")},
     "action-earlier": ("action",),

@@ -16,6 +16,7 @@ from bot.services.common.visibility import WITHHELD, Shown, can_see
 from bot.services.interests.confirmations import latest_answers, outstanding, owed_by
 from bot.services.interests.form import day_in, stands
 from bot.services.matters.interests import get_interest_id
+from bot.services.matters.ruling_sources import is_mistaken_entry
 from bot.services.people.confidence import decision_told, item_told
 from bot.services.people.in_body import acting_in, bodies_for, members, roles_in, those_presiding
 from bot.services.people.meeting_dates import date_at_meeting
@@ -228,6 +229,8 @@ def declared_on(tx: Transaction, body: Body) -> tuple[DeclaredOn, ...]:
     entries: dict[tuple[str, Ruling | InError | None], Conflict | ItemConflict] = {}
     stored: list[Conflict | ItemConflict] = [*tx.item_conflicts_of(body.id), *tx.conflicts_of(body.id)]
     for entry in sorted(stored, key=lambda entry: entry.interest is not None):
+        if is_mistaken_entry(tx, entry):
+            continue
         answer = InError.AGREED if entry.in_error is InError.AGREED else entry.ruling
         entries.setdefault((get_interest_id(entry), answer), entry)
     ruled = {interest for interest, ruling in entries if ruling is not None}

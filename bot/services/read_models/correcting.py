@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from bot.services.corrections.applying import list_taken_order
 from bot.services.corrections.confirmers import find_waiting, list_confirmers
 from bot.services.corrections.drafts import check_correctable, join_waiting, list_drafts, list_missing
+from bot.services.corrections.lifted_bars import map_rulers
 from bot.services.corrections.objections import list_objections
 from bot.services.corrections.options import list_attendance, list_business, list_open_items
 from bot.services.corrections.reopening import check_reopening
@@ -73,7 +74,7 @@ def read_correcting(tx: Transaction, query: CorrectingQuery) -> MeetingBrief | N
     waiting = list_waiting(tx, query.meeting)
     drafts = list_drafts(tx, query.meeting, reader) if may_correct else []
     stored = _describe_set(tx, meeting, waiting, waiting, hidden)
-    is_asked = reader in (*stored.confirmers, *stored.preview.set_aside)
+    is_asked = reader in (*stored.confirmers, *stored.preview.set_aside) or stored.is_ruler(reader)
     named = filter(None, map(tx.record_correction, query.corrections))
     correcting = Correcting(
         problem=problem,
@@ -125,6 +126,7 @@ def _describe_set(
         preview=_redact_preview(tx, preview, hidden),
         fingerprint=fingerprint(own, preview),
         confirmers=list_confirmers(tx, meeting.meeting, whole, preview),
+        rulers=map_rulers(tx, whole, preview),
         agreed_by=tuple(own[-1].agreed_by.split()),
     )
 

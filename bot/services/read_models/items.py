@@ -12,6 +12,7 @@ from bot.services.agenda.summons import Summoned, map_summoned
 from bot.services.common.visibility import WITHHELD
 from bot.services.conflicts.items_ahead import DECIDED
 from bot.services.matters.interests import get_interest_id
+from bot.services.matters.ruling_sources import omit_corrected
 from bot.services.matters.shared_interests import list_item_interests
 from bot.services.meetings.quorum import find_lost_quorum, out_of_reach_now, quorum_on, quorum_on_item
 from bot.services.people.at_meeting import list_notified_seats
@@ -391,7 +392,7 @@ def _load_motion(tx: Transaction, meeting: MeetingFacts, tabled: Tabled, decisio
         needs_casting_vote=needs_casting_vote(tx, decision, outcome),
         casting_declined_by=_find_decliner(tx, decision, outcome),
         casting_refused_by=_find_casting_refuser(tx, decision, tabled, outcome),
-        conflicts=tx.conflicts(decision.id),
+        conflicts=omit_corrected(tx, tx.conflicts(decision.id)),
         nominations=tx.nominations(decision=decision.id),
         rule_answers=load_facts(tx, decision).rule_answers if tx.terms_on(decision).unchecked else (),
         terms=tx.terms_on(decision),
@@ -412,7 +413,7 @@ def items_of(tx: Transaction, house: MeetingFacts) -> tuple[ItemBrief, ...]:
             continue
         put.setdefault(tabled.item, []).append(_load_motion(tx, house, tabled, decision))
     received = {sent.item: sent for sent in tx.sent_here(house.body.id) if sent.item}
-    guests, declared = tx.invitations(house.meeting.id), tx.item_conflicts(house.meeting.id)
+    guests, declared = tx.invitations(house.meeting.id), omit_corrected(tx, tx.item_conflicts(house.meeting.id))
     # An item that moved or no longer applies is kept only for the messages that were sent about it.
     referred_to = {guest.item for guest in guests} | {entry.item for entry in declared if entry.ruling is None}
     summoned = map_summoned(tx, house)

@@ -10,6 +10,7 @@ from bot.services.common.visibility import Shown, can_see
 from bot.services.conflicts.standing_rulings import find_pending_entry
 from bot.services.conflicts.subjects import load_item, load_subject
 from bot.services.matters.interests import find_entry
+from bot.services.matters.ruling_sources import find_recorder
 from bot.services.people.looking_at_meetings import seen_at
 from bot.services.people.presiding import list_rulers
 from bot.services.people.ruling_requests import describe_item_request
@@ -67,6 +68,7 @@ def _read_item_request(tx: Transaction, entry: ItemConflict, query: RequestQuery
     if not (query.owed or reader in rulers or can_see(Shown.AGENDA, seen_at(tx, item.meeting, reader, ""))):
         return None
     data = describe_item_request(tx, item.meeting, item.record, entry, reader)
+    data["entered_by"] = find_recorder(tx, entry, item.record.matter) or ""
     return ItemRequest(
         data=data, terms=item.terms, reader=reader, rulers=rulers, is_open=item.check_open(entry) is None
     )

@@ -18,6 +18,7 @@ from bot.services.record.facts import ENTRY_STEPS
 from bot.services.record.meeting_entries import is_waiting, read_held_answer
 from bot.services.record.outcomes import is_unconfirmed, opened_again
 from bot.services.record.proxy_doubts import list_awaited_on_answer, list_awaited_on_motion
+from bot.services.record.recorded_lifts import find_answer_lift, find_motion_lift
 from bot.services.record.rules_input import load_facts
 from bot.services.record.second_person import (
     has_avoided_rule,
@@ -87,7 +88,8 @@ def is_answerable(tx: Transaction, decision: Decision) -> bool:
 def list_confirmers(tx: Transaction, facts: DecisionFacts) -> tuple[str, ...]:
     """Return who is asked to confirm a result: its chair, or else the next officer, or else every member present.
 
-    Someone who is away is still asked, and so are those next in that order.
+    Someone who is away is still asked, and so are those next in that order. If the result depends on a bar that a
+    recorder lifted, only the person who rules is asked.
     """
     if not is_answerable(tx, facts.decision):
         return ()
@@ -95,9 +97,13 @@ def list_confirmers(tx: Transaction, facts: DecisionFacts) -> tuple[str, ...]:
         return _list_action_confirmers(tx, facts)
     if givers := list_awaited_givers(tx, facts):
         return tuple(givers.values())
+    lift = find_motion_lift(tx, facts, list_recorders(tx, facts))
     if facts.recorded_casting is not None:
-        return _list_casting_confirmer(tx, facts, facts.recorded_casting)
+        casters = _list_casting_confirmer(tx, facts, facts.recorded_casting)
+        return tuple(person for person in casters if lift is None or person in lift.rulers)
     terms, eligible = tx.terms_on(facts.decision), _map_eligible(tx, facts)
+    if lift is not None:
+        return tuple(sorted(lift.rulers.intersection(eligible.values())))
     chair = presides_there(tx, facts.decision)
     offices = (seat for seat in terms.may_preside if facts.room is None or seat not in facts.room.sent)
     return choose_confirmers(tx, facts.decision.body, (chair[0] if chair else "", *offices), eligible)
@@ -125,6 +131,7 @@ def list_entry_confirmers(tx: Transaction, entry: MeetingEntry) -> tuple[str, ..
         return ()
     if entry.is_approval and (chair := _find_signing_chair(tx, meeting, entry)):
         return (chair,)
+    lift = find_answer_lift(tx, decision, read_held_answer(entry)) if decision else None
     return tuple(list_entry_givers(tx, entry).values()) or choose_meeting_confirmers(
         tx,
         meeting,
@@ -132,6 +139,7 @@ def list_entry_confirmers(tx: Transaction, entry: MeetingEntry) -> tuple[str, ..
         {entry.recorded_by},
         lambda person: not (decision and has_interest(tx, decision.matter, person)),
         at=entry.at,
+        among=lift.rulers if lift else None,
     )
 
 
@@ -161,6 +169,7 @@ def choose_meeting_confirmers(
     is_free: Callable[[str], bool],
     *,
     at: datetime | None = None,
+    among: frozenset[str] | None = None,
 ) -> tuple[str, ...]:
     """Choose among the members and deputies present `at` a moment, or at the close, who have no stake in an entry."""
     terms = tx.terms(terms_on(tx, meeting.body, meeting.held_at))
@@ -173,6 +182,8 @@ def choose_meeting_confirmers(
     members = as_at_meeting(tx, meeting, holders, there)
     offices = (seat for seat in terms.may_preside if there.get(seat) == members.get(seat))
     eligible = _without_partners(terms, witnesses, own_partners)
+    if among is not None:
+        return tuple(sorted(among.intersection(eligible.values())))
     return choose_confirmers(tx, meeting.body, (sitting.presiding, *offices), eligible)
 
 

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.common.messages import notify_about_body
 from bot.services.matters.interests import get_interest_id
+from bot.services.matters.ruling_sources import find_recorder
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.confidence import decision_told, item_told
 from bot.services.people.item_rulings import asked_to_rule
@@ -76,6 +77,7 @@ def _notify(
         "ruling": entry.ruling.value,
         "by": entry.ruled_by,
         "ruled_at": entry.ruled_at.isoformat(),
+        **({"entered_by": recorder} if (recorder := find_recorder(tx, entry, occasion.matter)) else {}),
         "own": own,
         **({"directors": True} if terms.is_left_to_directors(entry.seat) else {}),
         "successor": successor,

@@ -20,6 +20,7 @@ from bot.services.matters.interests import has_interest
 from bot.services.matters.shared_interests import has_stake
 from bot.services.people.seats import map_departures
 from bot.services.record.ratification_votes import judged_there
+from bot.services.record.recorded_lifts import find_answer_lift, find_motion_lift
 from bot.services.record.rules_input import build_record
 from bot.services.record.who_counts import list_changes, map_newcomers
 from storage.facts import StepKind
@@ -45,6 +46,13 @@ class Doubt:
 
 def find_motion_doubt(tx: Transaction, meeting: MeetingFacts, facts: DecisionFacts) -> Doubt | None:
     """Return why a motion that the actor is closing needs a second person, or None if it does not."""
+    doubt = _find_entry_doubt(tx, meeting, facts)
+    if doubt is None and facts.conflicts and (lift := find_motion_lift(tx, facts, list_recorders(tx, facts))):
+        return Doubt(why="bar-lifted", author=lift.recorder)
+    return doubt
+
+
+def _find_entry_doubt(tx: Transaction, meeting: MeetingFacts, facts: DecisionFacts) -> Doubt | None:
     motion, terms, changes = facts.decision, tx.terms_on(facts.decision), list_changes(tx, facts)
     if not (changes or _has_possible_doubt(tx, meeting, facts)) or (outcome := _count(terms, facts)).is_void:
         return None
@@ -90,7 +98,7 @@ def is_answer_unchecked(tx: Transaction, meeting: MeetingFacts, answer: Ratifica
     decision = tx.decision(answer.decision) if answer else None
     if find_meeting_doubt(meeting) or answer is None or decision is None:
         return bool(find_meeting_doubt(meeting))
-    if has_interest(tx, decision.matter, answer.recorded_by):
+    if has_interest(tx, decision.matter, answer.recorded_by) or find_answer_lift(tx, decision, answer):
         return True
     if answer.ratified and _find_stake(tx.terms_on(decision), decision, Channel.MEETING):
         return True

@@ -171,6 +171,8 @@ correct-standing-none = Dim penderfyniad
 correct-standing-disputed = Dadleuol
 correct-needs = Rhaid i { $who } gadarnhau hyn. Tan hynny, ni cheir gwario ar ganlyniad y mae’n ei newid.
 correct-needs-any = Rhaid i { $who } neu aelod arall a oedd yn bresennol gadarnhau hyn. Tan hynny, ni cheir gwario ar ganlyniad y mae’n ei newid.
+correct-needs-ruler = Rhaid i { $who } gadarnhau hyn. Tan hynny, mae’r cofnod cynharach yn dal mewn grym.
+    .you = Gofynnir i chi am mai chi sy’n dyfarnu ar y buddiant hwn. Mae’r buddiant ac unrhyw ddyfarniad mewn grym nes i chi gadarnhau.
 correct-needs-meeting = Ni all neb gadarnhau hyn, felly mae’n aros tan y cyfarfod nesaf.
 correct-needs-member = Mae hyn yn diystyru pleidlais neu wrthwynebiad gan { $who }, a rhaid iddynt gytuno. Fel arall, y cyfarfod nesaf fydd yn penderfynu.
 
@@ -269,6 +271,8 @@ finding-corrections-waiting = Mae cywiriadau i’r cofnodion hyn yn aros i’w c
     .next = Trefnwch eu cadarnhau, eu setlo neu eu tynnu’n ôl yn gyntaf.
 finding-record-unsettled = Mae gan y cyfarfod hwn gwestiynau i’w setlo am y cofnodion hyn
     .next = Dewiswch Setlo’r cofnod yn gyntaf.
+finding-settling-own-interest = Mae gennych fuddiant yn y busnes hwn, felly rhaid i rywun arall gofnodi’r ateb hwn
+    .next = Gofynnwch i swyddog arall ei gofnodi, neu i’r sawl sy’n dyfarnu gadarnhau’r cywiriad.
 finding-settling-second-person = Chi a gofnododd bresenoldeb y cyfarfod hwn, felly rhaid i rywun arall gofnodi’r atebion hyn
     .next = Gofynnwch i swyddog arall agor y cyfarfod a dewis Setlo’r cofnod, neu gohiriwch y cofnodion hyn.
 finding-correction-not-made = Nid oes dim yn y cofnodion wedi newid ers y cais hwn

@@ -107,6 +107,15 @@ interest-recorded = Mae { $who } wedi cofnodi eich bod wedi datgan buddiant.
        *[withdraw] Cofnodwyd eich bod yn gadael yr ystafell ar gyfer yr eitem hon.
     }
     .wrong = Os yw hyn yn anghywir a’r eitem ar ben, gofynnwch am gywiriad i’r cofnodion drafft.
+interest-account = Cofnododd { $who } { $ruling ->
+    [in-error] na wnaeth { $name } ddatgan y buddiant hwn
+    [take-part] fod { $name } wedi cymryd rhan
+    [speak] fod { $name } wedi aros ond heb bleidleisio
+   *[withdraw] fod { $name } wedi gadael yr ystafell
+ }.
+    .on-decision = { $member }: { $kind }. { $account }
+    .earlier-own = Cofnododd { $who } eich bod wedi camu’n ôl o hyn oherwydd eich buddiant. Mae hynny’n dal yn berthnasol.
+    .earlier-member = Mae gan { $member } fuddiant ac ni chaiff bleidleisio. { CAP($who) } a gofnododd hyn.
 title-change-ruling = Newid dyfarniad
 submit-change-ruling = Newid dyfarniad
 change-ruling-choose = Dewiswch y dyfarniad newydd.

@@ -180,6 +180,8 @@ correct-standing-none = No decision
 correct-standing-disputed = Disputed
 correct-needs = { $who } must confirm this. Until then, nothing may be spent on a result that it changes.
 correct-needs-any = { $who } or another member who was present must confirm this. Until then, nothing may be spent on a result that it changes.
+correct-needs-ruler = { $who } must confirm this. Until then, the earlier record still applies.
+    .you = You’re asked because you rule on this interest. The interest and any ruling apply until you confirm.
 correct-needs-meeting = No one can confirm this, so it waits for the next meeting.
 correct-needs-member = This sets aside a vote or an objection by { $who }, who must agree. Otherwise the next meeting decides.
 
@@ -284,6 +286,8 @@ finding-corrections-waiting = Corrections to these minutes are waiting to be con
     .next = Have them confirmed, settled or withdrawn first.
 finding-record-unsettled = This meeting has questions to settle about these minutes
     .next = Choose Settle the record first.
+finding-settling-own-interest = You have an interest in this business, so someone else must record this answer
+    .next = Ask another officer to record it, or the person who rules to confirm the correction.
 finding-settling-second-person = You recorded this meeting’s attendance, so someone else must record these answers
     .next = Ask another officer to open Run meeting and choose Settle the record, or defer these minutes.
 finding-correction-not-made = Nothing in the minutes has changed since this request

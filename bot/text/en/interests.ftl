@@ -101,6 +101,15 @@ interest-recorded = { $who } recorded that you declared an interest.
        *[withdraw] You are recorded as leaving the room for this item.
     }
     .wrong = If this is wrong and the item is over, request a correction to the draft minutes.
+interest-account = { CAP($who) } recorded that { $name } { $ruling ->
+    [in-error] did not declare this interest
+    [take-part] took part
+    [speak] stayed but did not vote
+   *[withdraw] left the room
+ }.
+    .on-decision = { $member }: { $kind }. { $account }
+    .earlier-own = { CAP($who) } recorded that you stood back from this because of your interest. That still applies.
+    .earlier-member = { CAP($member) } has an interest and can’t vote. { CAP($who) } recorded this.
 title-change-ruling = Change ruling
 submit-change-ruling = Change ruling
 change-ruling-choose = Choose the new ruling.

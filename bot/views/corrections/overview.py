@@ -153,13 +153,15 @@ def render_waiting(brief: MeetingBrief, words: Words, *, can_answer: bool = True
     reasons = dict.fromkeys(row.reason for row in waiting.corrections if row.reason)
     lines = [words.say("correct-reason-is", reason=own_lines(reason, MAX_QUOTED // len(reasons))) for reason in reasons]
     blocks += [*([section(*lines)] if lines else []), *render_effects(brief, waiting, words)]
-    is_asked = reader in (*waiting.confirmers, *waiting.preview.set_aside) and reader not in waiting.agreed_by
-    if not is_asked or any(row.author == reader for row in waiting.corrections):
+    is_asked = reader in (*waiting.confirmers, *waiting.preview.set_aside)
+    is_author = any(row.author == reader for row in waiting.corrections)
+    if reader in waiting.agreed_by or not (waiting.is_ruler(reader) or (is_asked and not is_author)):
         awaited = describe_awaited(brief, waiting, words)
         return [*blocks, section(*awaited)] if awaited else blocks
     value, is_own_vote = f"{brief.meeting.id} {waiting.fingerprint}", reader in waiting.preview.set_aside
     warning = "correct-your-proxy" if reader in waiting.preview.givers else "correct-your-vote"
     blocks += [section(words.say(warning))] if is_own_vote else []
+    blocks += [section(words.say("correct-needs-ruler.you"))] if waiting.is_ruler(reader) else []
     agree = primary(
         button("correct.confirm", words.say(f"button-correct-{'agree' if is_own_vote else 'confirm'}"), value)
     )
@@ -170,7 +172,7 @@ def render_waiting(brief: MeetingBrief, words: Words, *, can_answer: bool = True
 def _render_drop(brief: MeetingBrief, correction: ShownCorrection, reader: str, words: Words) -> Block | None:
     correcting = get_correcting(brief)
     is_own = correction.author == reader and correcting.problem is None
-    if not is_own and reader not in correcting.waiting.confirmers:
+    if not is_own and reader not in (*correcting.waiting.confirmers, *correcting.waiting.rulers.get(correction.id, ())):
         return None
     label = words.say("button-correct-withdraw" if is_own else "button-entry-refuse")
     control = button("correct.drop", label, correction.id)

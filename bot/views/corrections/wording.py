@@ -254,6 +254,10 @@ def describe_awaited(brief: MeetingBrief, corrections: CorrectionSet, words: Wor
         names = [name_person(brief, who) for who in corrections.confirmers]
         key = "correct-needs-meeting" if not names else "correct-needs-any" if len(names) > 1 else "correct-needs"
         lines.append(words.say(key, who=names[0] if names else ""))
+    for rulers in dict.fromkeys(corrections.rulers.values()):
+        if set(corrections.agreed_by).isdisjoint(rulers) and not (lines and rulers == corrections.confirmers):
+            who = words.listing([name_person(brief, ruler) for ruler in rulers], of_choices=True)
+            lines.append(words.say("correct-needs-ruler", who=who) if rulers else words.say("correct-needs-meeting"))
     waiting = [who for who in preview.set_aside if who not in done]
     for who in waiting:
         key = "correct-needs-giver" if who in preview.givers else "correct-needs-member"

@@ -56,6 +56,7 @@ def ruling_asked(about: object, data: Data, words: Words) -> Message:
         rulers=words.listing(map(person, current.rulers), of_choices=True) if current and current.rulers else "",
         choices=[button(action, words.say(key, **own_words), conflict) for action, key in choices],
         is_recorded=bool(recorded),
+        entered_by=_name_person(data, "entered_by", words) if text_of(data, "entered_by") else "",
         notes=parts if ruling else [words.say(effect, who=member), *parts],
         change_for_part=button("ruling.change-part", words.say("ruling-for-part"), conflict) if parts else None,
         is_for_directors=is_for_directors,

@@ -47,6 +47,8 @@ def render_notice(_brief: object, data: Data, words: Words) -> Message | None:
     reader = "own" if data.get("own") is True else "successor" if successor else "member"
     heading, title = words.say(f"earlier-ruling-{reader}.heading", **facts), own(text_of(data, "title"), TITLE_LIMIT)
     lines = [words.say(f"earlier-ruling-{reader}", **facts)]
+    if reader != "successor" and (recorder := text_of(data, "entered_by")):
+        lines = [words.say(f"interest-account.earlier-{reader}", **{**facts, "who": person(recorder)})]
     if text_of(data, "ruling") == Ruling.SEND_ALTERNATE and not successor:
         lines.append(words.say("earlier-ruling-alternate", **facts))
     items = data.get("items")

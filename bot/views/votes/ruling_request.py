@@ -70,6 +70,8 @@ class Request:
     """Someone entered what happened in the room, which has the effect of the ruling."""
     is_for_directors: bool = False
     """The other directors decide, and the reader only records that."""
+    entered_by: str = ""
+    """Who entered the ruling as what happened or as a correction, if it was not given in Quorate."""
 
 
 def render_request(request: Request, words: Words) -> Message:
@@ -118,6 +120,8 @@ def _describe_answer(request: Request, words: Words) -> str:
     ruling = "in-error" if request.in_error == InError.AGREED else request.ruling
     if request.is_recorded and request.in_error != InError.AGREED:
         return words.say("minute-happened", who=request.short_name, ruling=ruling)
+    if request.entered_by:
+        return words.say("interest-account", who=request.entered_by, name=request.short_name, ruling=ruling)
     if request.is_for_directors and request.in_error != InError.AGREED:
         who = name_directors(request.ruled_by, words)
         return words.say("ruling-given-by", ruling=ruling, who=who, name=request.short_name, **request.vocabulary)
