@@ -38,6 +38,7 @@ from tests.log_guard import is_fault
 from tests.simulation.agreement import AgreementCheck
 from tests.simulation.fresh_messages import FreshMessages
 from tests.simulation.invariants import check_money, check_permissions_to_spend
+from tests.simulation.lifted_bars import BarCheck
 from tests.simulation.model_committees import add_to_demo
 from tests.simulation.parts import MARKER, Meeting, Parts
 from tests.simulation.screens import HOME, MODAL, Button, Screen, Screens, list_buttons
@@ -102,6 +103,7 @@ class CheckedSteps:
         self.desk, self.screens = desk, Screens(self.slack)
         self.parts, self.now = parts, read_clock
         self.agreement = AgreementCheck(desk.store, self.slack, workspace.demo.mailbox.letters, self.parts.has_part)
+        self._bars = BarCheck(desk.store, database, self.slack.world.team_id)
         self.log: list[str] = []
         self.faults: list[Fault] = []
         self.actions: set[str] = set()
@@ -222,9 +224,10 @@ class CheckedSteps:
         self._check_errors()
         self._check_changes(person, participants)
         self._check_reading(screens, readers)
-        self._report_money(await check_permissions_to_spend(self.workspace, (screen.content for screen in screens)))
+        self._report_all(await self._bars.list_problems(person))
+        self._report_all(await check_permissions_to_spend(self.workspace, (screen.content for screen in screens)))
         if self.effects.events or not person:
-            self._report_money(await self.agreement.list_problems(only_changed=True))
+            self._report_all(await self.agreement.list_problems(only_changed=True))
         self._are_jobs_due |= bool(self.effects.events)
         self._remember(screens, has_changed=not person or bool(self.effects.events))
         if effects := [*self.effects.events, *sorted(self.effects.refusals)]:
@@ -234,10 +237,10 @@ class CheckedSteps:
     async def check_money(self) -> None:
         """Check the books, and that no result in a channel still allows spending that has since been stopped."""
         posted = (screen.content for screen in self.screens.list_messages() if not screen.is_private)
-        self._report_money([*await check_money(self.workspace), *await self.agreement.list_problems()])
-        self._report_money(await check_permissions_to_spend(self.workspace, posted))
+        self._report_all([*await check_money(self.workspace), *await self.agreement.list_problems()])
+        self._report_all(await check_permissions_to_spend(self.workspace, posted))
 
-    def _report_money(self, problems: list[str]) -> None:
+    def _report_all(self, problems: list[str]) -> None:
         for problem in problems:
             summary, _, detail = problem.partition(" (")
             self.report(summary, detail.removesuffix(")"))

@@ -9,12 +9,13 @@ from functools import cache
 from random import Random
 from typing import Any
 
+from bot.rules.facts.record import Ruling
 from bot.services.agenda.agenda import AddItem, add_item
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate
 from bot.services.bodies.appointments import Appoint, appoint
 from bot.services.conflicts.on_decisions import DeclareConflict, declare_conflict
-from bot.services.conflicts.on_items import DeclareOnItem, declare_on_item
+from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.decisions.budgets import EnterBudget, enter_budget
 from bot.services.decisions.opening import open_decision
 from bot.services.decisions.proposal import OpenDecision
@@ -66,6 +67,8 @@ async def add_business(users: CuriousUsers) -> None:
     for title, reason in (("Flu clinics", ""), ("A complaint", "Staffing")):
         marked = f"{steps.make_marker()} {title}"
         added = await _run(users, chair, add_item, AddItem, meeting=meeting, title=marked, confidential=reason)
+        if not reason and users.dice.random() < 0.5:
+            await bar_officer(users, chair, added.item)
     declaration = {"service": declare_on_item, "command": DeclareOnItem, "item": added.item}
     if users.committee in ("cluster", "charity", "company"):  # The others have no votes between meetings.
         vote = {"title": f"{steps.make_marker()} The lease", "text": f"{steps.make_marker()} Give notice."}
@@ -76,6 +79,14 @@ async def add_business(users: CuriousUsers) -> None:
         await add_spending(steps)
     await _run(users, users.choose_person("member"), **declaration, kind="financial", nature="I own the building.")
     await _change_people(users)
+
+
+async def bar_officer(users: CuriousUsers, officer: str, item: str) -> None:
+    """Have an officer declare an interest in an item, and be told to withdraw if that is someone else's decision."""
+    interest = {"item": item, "kind": "financial", "nature": "My practice would be paid."}
+    declared = await _run(users, officer, declare_on_item, DeclareOnItem, **interest)
+    if declared.asked and declared.ruling is None:
+        await _run(users, declared.asked, rule_on_item, RuleOnItem, conflict=declared.conflict, ruling=Ruling.WITHDRAW)
 
 
 async def add_spending(steps: CheckedSteps) -> None:

@@ -10,14 +10,18 @@ from unittest.mock import AsyncMock, patch
 import pytest
 
 from bot.handlers import ACTIONS
+from bot.services.agenda.agenda import AddItem, AgreeAgenda, add_item, agree_agenda
 from bot.services.common.rehearsal import make_rehearsal
 from bot.services.console.commands import FinishItem, finish_item
 from bot.services.console.starting import StartMeeting, start_meeting
+from bot.services.corrections import applying
+from bot.services.corrections.drafts import DraftChange, SaveCorrections, draft_change, save_corrections
 from bot.services.decisions.budgets import BudgetsQuery
 from bot.services.meetings.calling import CallMeeting, call_meeting
 from bot.services.meetings.show_of_hands import record_show_of_hands
 from bot.services.meetings.tabling import PutDecision, put_decision
 from bot.services.people.seated import SeatedQuery
+from bot.services.read_models.correcting import CorrectingQuery, read_correcting
 from bot.services.record import entries
 from bot.services.registers.financial_log import LogLine
 from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, RecordHands, find_show_of_hands
@@ -26,6 +30,7 @@ from bot.views.decisions import register
 from bot.views.decisions.next_steps import NextSteps
 from bot.views.papers import codes
 from storage.facts import Act, ItemKind
+from storage.facts.record_corrections import InterestChange
 from tests.money_checks import CAN_START
 from tests.simulation.checked_steps import open_checked_workspace
 from tests.simulation.curious_users import CuriousUsers
@@ -35,7 +40,7 @@ from tests.simulation.invariants import check_money
 from tests.simulation.memory import Memory
 from tests.simulation.repeatable import run_repeatably
 from tests.simulation.screens import list_buttons
-from tests.simulation.starting_business import add_spending
+from tests.simulation.starting_business import add_spending, bar_officer
 from tests.stories.workspace import CHANNEL
 
 LEAD, MEMBER, GUEST = "U0LEAD", "U0DENTAL", "U0GUEST"
@@ -245,3 +250,39 @@ async def test_a_rehearsed_request_is_not_taken_for_a_real_one(steps):
     call = CallMeeting(act=act, body=body, kind="ordinary", matters="Falls", date=day, time="10:00", place="Town hall")
     assert (await store.run(make_rehearsal(call_meeting), call)).meeting not in steps.parts.meetings
     assert (await store.run(call_meeting, call)).meeting in steps.parts.meetings
+
+
+async def erase_own_bar(steps):
+    """The Lead must withdraw from an item. At the meeting, she changes that to "No interest was declared"."""
+    body, store = steps.parts.bodies["cluster"], steps.desk.store
+    act = Act(team=steps.slack.world.team_id, person=LEAD, request="", via="story")
+    meeting, planned = next(entry for entry in steps.parts.meetings.items() if entry[1].body == body)
+    item = (await store.run(add_item, AddItem(act=act, meeting=meeting, title="Minibus"))).item
+    for person in (LEAD, "U0DEVELOPMENTMANAGER"):
+        await store.run(agree_agenda, AgreeAgenda(act=replace(act, person=person), meeting=meeting))
+    await bar_officer(CuriousUsers(steps, Random(0), "cluster", Memory()), LEAD, item)
+    await steps.pass_time(planned.begins - steps.now())
+    seats = await store.read(lambda tx, _: tuple(tx.holders(body)), SeatedQuery(act=act, body=body))
+    await store.run(start_meeting, StartMeeting(act=act, meeting=meeting, present=seats))
+    change = InterestChange(item=item, person=LEAD, ruling=None)
+    await store.run(draft_change, DraftChange(act=act, meeting=meeting, change=change))
+    brief = await store.read(read_correcting, CorrectingQuery(act=act, meeting=meeting, reader=LEAD))
+    saving = SaveCorrections(act=act, meeting=meeting, reason="A mistake.", shown=brief.correcting.drafts.fingerprint)
+    await steps.take(LEAD, "saves the correction", store.run(save_corrections, saving))
+
+
+@with_steps
+async def test_a_bar_that_the_ruler_agrees_to_lift_is_not_reported(steps):
+    await erase_own_bar(steps)
+    assert take_faults(steps) == []
+    await press(steps, "U0SECRETARY", "correct.confirm")
+    assert "correction:applied" in steps.effects.events
+    await steps.messages.check()
+    assert take_faults(steps) == []
+
+
+@with_steps
+async def test_a_bar_that_an_officer_lifts_alone_is_reported(steps):
+    with patch.object(applying, "map_lifting", return_value={}):
+        await erase_own_bar(steps)
+    assert take_faults(steps) == ["a bar was lifted by someone who may not rule"]
