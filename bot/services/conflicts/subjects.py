@@ -19,8 +19,8 @@ from bot.services.common.messages import get_body, notify, notify_about_body
 from bot.services.common.permissions import check_timing, not_met
 from bot.services.common.refusals import refuse
 from bot.services.conflicts.abstention_told import called, called_item, tell_abstention
-from bot.services.conflicts.after_decision import warn_of_decisive_votes
 from bot.services.conflicts.items_ahead import check_open_to_interests
+from bot.services.decisions.late_interests import warn_of_decisive_votes
 from bot.services.decisions.matter_interests import store_declaration
 from bot.services.decisions.ruling_effects import carry_out_ruling, rule_after_close, too_late_to_rule
 from bot.services.decisions.successors import can_bar_seat

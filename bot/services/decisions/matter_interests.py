@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.record import Channel
 from bot.services.agenda.item_interests import apply_to_item
 from bot.services.decisions.casting_vote import EndTie, end_due_tie
+from bot.services.decisions.late_interests import warn_of_later_bars
 from bot.services.decisions.ruling_effects import carry_out_ruling, rule_after_close, too_late_to_rule
 from bot.services.decisions.successors import can_bar_seat
 from bot.services.matters.entries import choose_seat, copy_fields
@@ -79,6 +80,8 @@ def record_ruling(
         _apply_to_closed_votes(tx, matter, entry, ruling)
     for matter in related:
         request_rulings(tx, matter)
+    if ruling.recuses:
+        warn_of_later_bars(tx, occasion.matter)
 
 
 def _apply_to_closed_votes(tx: Transaction, matter: str, entry: Conflict | ItemConflict, ruling: Ruling) -> None:
@@ -97,6 +100,7 @@ def join_matters(tx: Transaction, source: str, target: str) -> None:
     if source != target:
         tx.merge_matters(source, target)
         apply_interests(tx, target)
+        warn_of_later_bars(tx, target)
 
 
 def apply_interests(tx: Transaction, matter: str) -> None:

@@ -46,6 +46,14 @@ def list_decision_interests(tx: Transaction, decision: Decision) -> tuple[Matter
     return _add_covered(tx, _map_own_interests(tx, scope.item), scope.parts)
 
 
+def list_current_interests(tx: Transaction, decision: Decision) -> tuple[MatterInterest, ...]:
+    """Return the interests that a closed decision would have if it were put now. Its headings may have gained some."""
+    tabled = tx.tabled(decision.id) if decision.channel is Channel.MEETING else None
+    item = tx.item(tabled.item) if tabled else None
+    inherited = list_item_interests(tx, item, (tabled.covers or "").split()) if tabled and item else ()
+    return tuple({interest.id: interest for interest in (*inherited, *list_decision_interests(tx, decision))}.values())
+
+
 def has_stake(tx: Transaction, motion: Decision, person: str) -> bool:
     """Return whether someone has an interest in a motion, or in a part of its item that they could leave out of it."""
     tabled = tx.tabled(motion.id)

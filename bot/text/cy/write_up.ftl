@@ -15,6 +15,7 @@ action-all-members = pob aelod
 
 minute-interest-after-earlier-vote = Roedd { $who } wedi pleidleisio rhwng cyfarfodydd, cyn datgan buddiant. Cafodd y bleidlais honno ei chyfrif.
 interest-after-decision = Datganodd { $who } fuddiant ar ôl cymryd rhan yn y penderfyniad hwn. Gall y canlyniad ddibynnu ar y bleidlais honno.
+    .barred = Cymerodd { $who } ran yn y penderfyniad hwn, ac mae wedi’i eithrio o’r un mater erbyn hyn. Gall y canlyniad ddibynnu ar y cyfraniad hwnnw.
     .chair = Mae’r cyfrif yn sefyll oni chaiff ei gywiro. Gallwch gynnal pleidlais newydd.
     .signatory = Mae’r cyfrif yn sefyll oni chaiff ei gywiro, ond gall y pwyllgor bleidleisio eto.
 

@@ -15,6 +15,7 @@ action-all-members = all members
 
 minute-interest-after-earlier-vote = { CAP($who) } had voted between meetings, before declaring an interest. That vote was counted.
 interest-after-decision = { $who } declared an interest after taking part in this decision. The result may depend on their vote.
+    .barred = { $who } took part in this decision, and is now ruled out of the same matter. The result may depend on their taking part.
     .chair = The count stands unless it is corrected. You can put it to a new vote.
     .signatory = The count stands unless it is corrected, but the committee may vote again.
 

@@ -193,9 +193,10 @@ def _offer_new_vote(brief: DecisionBrief, prompt: str, words: Words) -> list[Blo
 
 
 def render_late_interest(brief: DecisionBrief, data: Data, words: Words) -> Message:
-    """Say that the result rests on a member who has since declared an interest. The Chair is offered a new vote."""
+    """Say that the result rests on a member whose interest came to light later. The Chair is offered a new vote."""
     offer = text_of(data, "offer")
-    lines = [words.say("interest-after-decision", who=person(text_of(data, "member")))]
+    key = "interest-after-decision.barred" if data.get("is_barred") else "interest-after-decision"
+    lines = [words.say(key, who=person(text_of(data, "member")))]
     lines.append(words.say("interest-after-decision.chair" if offer else "interest-after-decision.signatory"))
     return render_notice(brief, words, lines, *(_render_new_vote(brief, offer, words) if offer else ()))
 

@@ -1,0 +1,98 @@
+"""Say who took part in a decision or a ratification, however it was reached. Nothing here says how anyone voted."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.record import Capacity
+from bot.services.record.ratification_roll import load_as_held
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+    from datetime import datetime
+
+    from bot.rules.facts.findings import Outcome
+    from bot.rules.facts.record import MeetingVote
+    from bot.rules.terms.parts import Terms
+    from bot.services.record.facts import DecisionFacts
+    from storage.facts import Meeting
+    from storage.transaction import Transaction
+
+
+@dataclass(frozen=True, slots=True)
+class Participant:
+    """A person, and the seat in which they took part. Both the giver and the holder of a proxy do so in the giver's."""
+
+    seat: str
+    person: str
+    through_deputy: bool = False
+    """They are the seat's member, and a deputy acted for them."""
+
+
+def list_participants(terms: Terms, facts: DecisionFacts, outcome: Outcome) -> list[Participant]:
+    """Return who took part in a closed decision, except those whom a ruling kept out of the count."""
+    barred, ruled_out = facts.recused | facts.set_aside, facts.ruled.people
+    acted = [
+        participant
+        for participant in _list_actors(terms, facts, outcome)
+        if participant.seat not in barred
+        if participant.person not in ruled_out or participant.seat not in outcome.refused
+    ]
+    deputised = {participant.seat for participant in acted if _is_deputy(facts, participant)}
+    members = ((seat, facts.holders.get(seat)) for seat in sorted(deputised))
+    return [*acted, *(Participant(seat, member, through_deputy=True) for seat, member in members if member)]
+
+
+def _list_actors(terms: Terms, facts: DecisionFacts, outcome: Outcome) -> Iterator[Participant]:
+    for ballot in facts.ballots:
+        yield Participant(ballot.seat, ballot.cast_by)
+    for answer in facts.consensus.values() if facts.consenting else ():
+        yield Participant(answer.seat, answer.person)
+    for seat, person in facts.count_voters.items():
+        yield Participant(seat, person)
+    if facts.room is not None and facts.room.agreed:
+        for seat, person in facts.room.there.items():
+            if seat in terms.voters and person not in facts.ruled.people:
+                yield Participant(seat, person)
+    yield from _list_proxy_voters(facts)
+    if facts.casting is not None:
+        yield Participant(facts.casting.seat, facts.casting.person)
+    if facts.alone or any(finding.code == "planned" for finding in outcome.findings):
+        yield Participant(facts.alone or "", facts.decision.opened_by)
+
+
+def _list_proxy_voters(facts: DecisionFacts) -> Iterator[Participant]:
+    is_agreed = facts.room is not None and facts.room.agreed
+    for proxy in facts.proxies_in_force:
+        is_used = proxy.instruction is not None or is_agreed or proxy.grantor in facts.count_voters
+        if is_used and proxy.grantor not in facts.responded:
+            yield Participant(proxy.grantor, proxy.lodged_by)
+            if proxy.holder_person not in facts.ruled.people:
+                yield Participant(proxy.grantor, proxy.holder_person)
+
+
+def _is_deputy(facts: DecisionFacts, participant: Participant) -> bool:
+    if (ballot := facts.answered.get(participant.seat)) is not None:
+        return ballot.capacity is Capacity.ALTERNATE
+    return participant.seat in facts.acting and participant.person != facts.holders.get(participant.seat)
+
+
+def list_ratifiers(tx: Transaction, meeting: Meeting, vote: MeetingVote, at: datetime) -> list[Participant]:
+    """Return who took part in the answer on ratification that was entered at this time."""
+    held = load_as_held(tx, meeting, at)
+    there = tx.present_seats(meeting.id, until=at)
+    participants = []
+    for seat in vote.counted:
+        if seat not in held.terms.voters or seat in vote.not_voting:
+            continue
+        if member := held.holders.get(seat):
+            participants.append(Participant(seat, member, through_deputy=seat in vote.acting))
+        if seat in vote.acting and seat in there:
+            participants.append(Participant(seat, there[seat]))
+    for proxy in vote.proxies:
+        is_used = proxy.instruction is not None and not proxy.recused
+        if is_used and proxy.grantor not in (*vote.present, *vote.barred):
+            people = (held.holders.get(proxy.grantor), held.holders.get(proxy.holder))
+            participants += [Participant(proxy.grantor, person) for person in people if person]
+    return participants
