@@ -39,6 +39,8 @@ MAX_RECEIPTS = 300
 """If more people than this have receipts for a vote, a change to the whole vote leaves their receipts alone."""
 COMMITTEE_TABLES = frozenset({"absences", "appointments", "bodies", "budgets", "interests", "mandates"})
 """The tables of a committee's people, register and budgets. A change to one reaches all its unfinished business."""
+MATTER_TABLES = frozenset({"agenda_items", "item_conflicts", "matter_questions", "matter_rulings"})
+"""A request to sign or confirm can mention a bar on other business, so a change to one of these reaches them all."""
 PARTY_COLUMNS = ("person", "given_by", "holder_person", "lodged_by", "nominated_by", "declared_by", "member", "owner")
 """The columns that name the people whom a row is about."""
 
@@ -80,12 +82,31 @@ _to_party = among(_o.to, "by_people")
 _OWN: Any = literal_column(str(Redraw.OWN.value))
 
 
-def _select_unsigned() -> Any:
-    """Select the unsigned decisions of each committee in which a result has changed, and so perhaps a balance."""
-    changed, signatures = t.table_of(t.Decisions).alias("changed").c, t.table_of(t.Signatures).c
-    bodies = select(changed.body).where(
-        changed.team == _team, among(changed.id, "by_decisions"), changed.closed_at.is_not(None)
+def _select_changed_bodies() -> Any:
+    """Select each committee in which a result or a matter has changed, and so perhaps a balance or a bar."""
+    changed, bodies = t.table_of(t.Decisions).alias("changed").c, t.table_of(t.Bodies).c
+    return union_all(
+        select(changed.body).where(
+            changed.team == _team, among(changed.id, "by_decisions"), changed.closed_at.is_not(None)
+        ),
+        select(bodies.id).where(bodies.team == _team, among(bodies.id, "by_bodies")),
     )
+
+
+def _select_unconfirmed_meetings() -> Any:
+    """Select those committees' meetings that have an entry to be confirmed."""
+    meetings, entries = t.table_of(t.Meetings).c, t.table_of(t.MeetingEntries).c
+    waiting = select(entries.id).where(
+        entries.team == _team, entries.meeting == meetings.id, entries.answered_at.is_(None)
+    )
+    return select(meetings.id).where(
+        meetings.team == _team, meetings.body.in_(_select_changed_bodies()), waiting.exists()
+    )
+
+
+def _select_unsigned() -> Any:
+    """Select those committees' unsigned decisions."""
+    bodies, signatures = _select_changed_bodies(), t.table_of(t.Signatures).c
     signed = select(signatures.decision).where(
         signatures.team == _team, signatures.decision == _decisions.id, signatures.signed.is_(True)
     )
@@ -108,7 +129,10 @@ def _prepare_mark_all() -> Prepared:
         of_decisions.where(or_(~_is_receipt, _to_party, _o.decision.not_in(crowded))),
         numbers.where(among(_o.meeting, "by_meetings"), _follows),
         numbers.where(among(_o.key, "by_keys")),
-        numbers.where(_o.decision.in_(_select_unsigned()), _o.kind == literal_column("'signature-request'")),
+        numbers.where(
+            _o.decision.in_(_select_unsigned()), text("kind IN ('signature-request', 'confirmation-request')")
+        ),
+        numbers.where(_o.meeting.in_(_select_unconfirmed_meetings()), text("kind = 'write-up-request'")),
     )
     to_channel = text("""substr("to", 1, 1) IN ('C', 'G')""")
     others: Any = literal_column(str(Redraw.OTHERS.value))
@@ -182,6 +206,8 @@ class Changes:
     bodies: set[str] = field(default_factory=set)
     people: set[str] = field(default_factory=set)
     keys: set[str] = field(default_factory=set)
+    matter_bodies: set[str] = field(default_factory=set)
+    """The committees with a change in `MATTER_TABLES`."""
 
     def add(self, facts: Mapping[str, Any]) -> None:
         """Note the decision, meeting and people that an audit event's data or a row refers to."""
@@ -195,6 +221,8 @@ class Changes:
         self.add(facts)
         if table in COMMITTEE_TABLES:
             self.bodies.add(facts["body"])
+        elif table in MATTER_TABLES:
+            self.matter_bodies.add(facts["body"])
 
 
 def _pick(facts: Mapping[str, Any], *names: str) -> Iterable[str]:
@@ -208,9 +236,10 @@ def mark_all(link: DbConnection, team: str, changes: Changes) -> None:
         wanted = {"decisions": listed(changes.decisions), "meetings": listed(changes.meetings)}
         for name, ident in link.rows(_SELECT_RELATED, by_team=team, **wanted):
             subjects[name].add(ident)
-    elif not changes.keys:
+    elif not (changes.keys or changes.matter_bodies):
         return
     values = {"by_decisions": subjects["decision"], "by_meetings": subjects["meeting"], "by_keys": changes.keys}
+    values["by_bodies"] = changes.matter_bodies
     _mark(link, _MARK_ALL, team, changes, **{name: listed(sorted(ids)) for name, ids in values.items()})
 
 

@@ -47,6 +47,7 @@ if TYPE_CHECKING:
     from bot.services.record.budgets import FundingBrief
     from bot.services.record.confirmation_requests import WaitingEntry
     from bot.services.record.disputes import Dispute
+    from bot.services.record.interest_notes import InterestNote
     from bot.services.record.signatories import Naming
     from bot.services.record.spending import SpendingStatus
     from bot.services.record.unchecked_rules import HeldResult
@@ -276,6 +277,8 @@ class DecisionBrief:
     preset_budget: str = ""
     needs_no_vote: bool = False
     """It is open and agreed in the plan, and no one has called a vote."""
+    interest_notes: Mapping[str, tuple[InterestNote, ...]] = field(default_factory=dict)
+    """By decision ID, for each decision in the reader's request to sign or confirm."""
     denied_links: tuple[DeniedLink, ...] = ()
     """For a chair's action: the other matters in which the person who took it has a conflict."""
     casting_by: str | None = None

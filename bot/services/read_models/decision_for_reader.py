@@ -14,6 +14,7 @@ from bot.services.agenda.upload_readers import list_signatory_uploads
 from bot.services.alternates.vote_stand_ins import describe_stand_in, list_candidates
 from bot.services.common.currency import with_own_currency
 from bot.services.common.messages import get_body
+from bot.services.decisions.casting_vote import awaits_chair
 from bot.services.decisions.chairs_action import find_rejection, list_denied_links
 from bot.services.decisions.money import money_brief
 from bot.services.decisions.paper_changes import check_may_change_papers
@@ -43,6 +44,7 @@ from bot.services.record.early_close import closes_when_all_vote, is_in_last_wai
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.first_asked import find_first_asked
 from bot.services.record.how_reached import NOTHING_UNUSUAL, HowReached, read_how_reached
+from bot.services.record.interest_notes import list_interest_notes
 from bot.services.record.meeting_entries import find_waiting_answer
 from bot.services.record.objection_endings import read_endings
 from bot.services.record.outcomes import find_rescinded, outcome_now
@@ -147,7 +149,7 @@ def brief_of(
     )
     brief = _add_item_uploads(tx, decision, _add_correcting(tx, brief))
     brief = _add_stand_in(tx, facts, brief) if names and decision.state is DecisionState.OPEN else brief
-    return decision_shown(tx, brief, decision, reader or tx.act.person)
+    return decision_shown(tx, _add_interest_notes(tx, decision, brief), decision, reader or tx.act.person)
 
 
 def _list_seats(
@@ -180,6 +182,17 @@ def _add_item_uploads(tx: Transaction, decision: Decision, brief: DecisionBrief)
         return brief
     uploads = list_signatory_uploads(tx, decision, brief.reader.person.id)
     return replace(brief, upload_count=brief.upload_count + len(uploads))
+
+
+def _add_interest_notes(tx: Transaction, decision: Decision, brief: DecisionBrief) -> DecisionBrief:
+    if brief.reader is None or brief.outcome is None:
+        return brief
+    reader = brief.reader.person.id
+    asked = [*(entry.decision for entry in brief.to_confirm), *(held.decision for held in brief.rules_to_confirm)]
+    confirms_as_chair = reader == brief.presiding and awaits_chair(tx, decision, brief.terms, brief.outcome)
+    if confirms_as_chair or reader in brief.signatories:
+        asked.append(decision)
+    return replace(brief, interest_notes={listed.id: list_interest_notes(tx, listed) for listed in asked})
 
 
 def _read_reached(tx: Transaction, decision: Decision, outcome: Outcome | None) -> HowReached:

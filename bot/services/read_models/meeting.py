@@ -60,6 +60,7 @@ if TYPE_CHECKING:
     from bot.services.record.approved_drafts import DraftToApprove
     from bot.services.record.budgets import BudgetBrief
     from bot.services.record.confirmation_requests import OwnProxy, WaitingEntry
+    from bot.services.record.interest_notes import InterestNote
     from storage.facts import ActionPoint, Body, Correction, Decision, Meeting, Presence, Sitting
     from storage.transaction import Transaction
 
@@ -180,6 +181,8 @@ class MeetingBrief:
     """The members who were present under an appointment that was entered afterwards."""
     first_reopened_at: datetime | None = None
     entries_to_confirm: tuple[OtherEntry, ...] = ()
+    interest_notes: Mapping[str, tuple[InterestNote, ...]] = field(default_factory=dict)
+    """By the ID of each motion, and of each entry for a ratification, that the reader is asked to confirm."""
     motions_to_confirm: tuple[WaitingEntry, ...] = ()
     """These two are what the reader is asked to confirm. They are loaded only for that request."""
     elected: tuple[Elected, ...] = ()

@@ -16,7 +16,9 @@ from bot.services.record.confirmation_requests import (
     map_other_entries,
 )
 from bot.services.record.confirmers import list_entry_givers
+from bot.services.record.interest_notes import list_interest_notes, list_ratification_notes
 from bot.services.record.proxy_doubts import map_unconfirmed
+from bot.services.record.similar_matters import can_read
 from bot.services.record.spending_reports import with_cost
 from storage.facts.acting import ASSUMED
 
@@ -36,8 +38,14 @@ def read_write_up_request(tx: Transaction, query: MeetingQuery) -> MeetingBrief 
         return brief
     entries = map_other_entries(tx, query.meeting).get(query.reader, [])[:MAX_OTHER_ENTRIES]
     motions = find_shared_motions(list_requests(tx, query.meeting).get(query.reader, ()))
+    notes = {motion.decision.id: list_interest_notes(tx, motion.decision) for motion in motions}
+    for entry in entries:
+        decision = tx.decision(entry.about) if entry.is_ratification else None
+        if decision is not None and can_read(tx, decision, query.reader):
+            notes[entry.id] = list_ratification_notes(tx, decision, entry)
     return replace(
         brief,
+        interest_notes=notes,
         entries_to_confirm=tuple(_describe(tx, brief, entry, query.reader) for entry in entries),
         motions_to_confirm=tuple(motions),
     )

@@ -30,6 +30,10 @@ reached-allowed = { $count ->
     [one] Datganodd { $who } fuddiant, ac ni chafodd ei wahardd.
    *[other] Datganodd { $who } fuddiant, ac ni chawsant eu gwahardd.
  }
+    .ruled = Datganodd { $who } fuddiant, a { $count ->
+        [one] chafodd
+       *[other] chawsant
+    } ganiatâd i bleidleisio.
 reached-recorded = Cofnododd { $who } bleidleisiau ar ran aelodau ({ $count }).
 reached-counted = Cofnododd { $who } y cyfrif, heb enwau.
 reached-lodged = Cyflwynodd { $who } bleidleisiau procsi ar ran aelodau ({ $count }).
@@ -37,3 +41,21 @@ reached-paper-added = Ychwanegodd { $who } bapur ar ôl i { $count } bleidleisio
     .named = Ychwanegodd { $who } bapur ar ôl i { $count } bleidleisio: { $title }
 reached-paper-removed = Tynnodd { $who } bapur ar ôl i { $count } bleidleisio.
     .named = Tynnodd { $who } bapur ar ôl i { $count } bleidleisio: { $title }
+
+## Who took part despite a sign of an interest
+
+took-part-through-deputy = { $who } (drwy ddirprwy)
+took-part-barred = Cymerodd { $who } ran, ac { $count ->
+    [one] mae wedi’i eithrio
+   *[other] maent wedi’u heithrio
+ } o’r mater hwn erbyn hyn.
+took-part-different-matter = Cymerodd { $who } ran, ac { $count ->
+    [one] mae wedi’i eithrio
+   *[other] maent wedi’u heithrio
+ } o fusnes y dywedwyd ei fod yn fater gwahanol: { $business }.
+took-part-withdrawn = Cymerodd { $who } ran. Tynnwyd eu datganiad o fuddiant yn y mater hwn yn ôl.
+took-part-register = Cymerodd { $who } ran heb ddatgan buddiant. Gall eu cofnod yn y gofrestr buddiannau fod yn berthnasol i hyn.
+took-part-other-item = Cymerodd { $who } ran, ac { $count ->
+    [one] mae wedi’i eithrio
+   *[other] maent wedi’u heithrio
+ } o eitem arall, na chafwyd penderfyniad arni: { $business }.

@@ -34,6 +34,10 @@ reached-allowed = { $who } declared an interest and { $count ->
     [one] was
    *[other] were
  } not ruled out.
+    .ruled = { $who } declared an interest, and { $count ->
+        [one] was
+       *[other] were
+    } allowed to vote.
 reached-recorded = { $count ->
     [one] { $who } recorded 1 vote on behalf of a member.
    *[other] { $who } recorded { $count } votes on behalf of members.
@@ -47,3 +51,21 @@ reached-paper-added = { $who } added a paper after { $count } had voted.
     .named = { $who } added a paper after { $count } had voted: { $title }
 reached-paper-removed = { $who } removed a paper after { $count } had voted.
     .named = { $who } removed a paper after { $count } had voted: { $title }
+
+## Who took part despite a sign of an interest
+
+took-part-through-deputy = { $who } (through a deputy)
+took-part-barred = { $who } took part, and { $count ->
+    [one] is
+   *[other] are
+ } now ruled out of this matter.
+took-part-different-matter = { $who } took part, and { $count ->
+    [one] is
+   *[other] are
+ } ruled out of business that was said to be a different matter: { $business }.
+took-part-withdrawn = { $who } took part. Their declaration of an interest in this matter was withdrawn.
+took-part-register = { $who } took part and declared no interest. Their entry in the register of interests may relate to this.
+took-part-other-item = { $who } took part, and { $count ->
+    [one] is
+   *[other] are
+ } ruled out of another item, which had no decision: { $business }.

@@ -10,7 +10,9 @@ from bot.views.components.blocks import Block, Message, actions, asking_first, b
 from bot.views.components.message_data import Data, text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.funding import paid_from
+from bot.views.decisions.interest_notes import describe_interest_notes
 from bot.views.decisions.layout import MAX_NAME, MAX_TITLE, Heading, Part, Quote, compose, compose_about, join_facts
+from bot.views.decisions.same_matter import describe_denied_links
 from bot.views.decisions.tallies import describe_agreement
 from bot.views.decisions.titles import by_names
 
@@ -22,6 +24,7 @@ if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
     from bot.services.record.confirmation_requests import OwnProxy, WaitingEntry
     from bot.text import Words
+    from bot.views.decisions.interest_notes import InterestNotes
     from storage.facts import Decision
 
 MAX_TEXT = 1900
@@ -51,12 +54,13 @@ def render_entry_request(brief: DecisionBrief, words: Words) -> Message:
             _quote(entries[0], words),
             facts,
             *_list_cautions(entries[0], words),
+            *describe_interest_notes(brief.interest_notes, brief.id, words),
             *describe_own_proxy(entries[0].own_proxy, words),
             intro,
             notice,
             row,
         )
-    parts: list[Part] = [intro, notice, *list_motion_parts(entries, words)]
+    parts: list[Part] = [intro, notice, *list_motion_parts(entries, words, brief.interest_notes)]
     shown = compose(lead, own(brief.body.name, MAX_NAME), *parts, actions("entry", confirm))
     return Message(compose(lead, own(brief.body.name, MAX_NAME), intro).text, shown.blocks)
 
@@ -80,7 +84,8 @@ def _render_action_request(brief: DecisionBrief, entry: WaitingEntry, words: Wor
     lead, reason = Heading(words.say("cost-entry-asked")), own(brief.reason, MAX_TEXT)
     why = words.say("cost-entry-reason", reason=reason) if reason else ""
     cost = describe_cost(entry.decision, words)
-    return compose_about(brief, words, lead, _quote(entry, words), why, cost, intro, row)
+    notes = (*describe_interest_notes(brief.interest_notes, brief.id, words), *describe_denied_links(brief, words))
+    return compose_about(brief, words, lead, _quote(entry, words), why, cost, *notes, intro, row)
 
 
 def describe_cost(decision: Decision, words: Words) -> str:
@@ -107,11 +112,12 @@ def describe_outside_notice(given_at: datetime | None, zone: str, words: Words) 
     return words.say("entry-outside-notice", date=words.past(given_at, zone)) if given_at else ""
 
 
-def list_motion_parts(entries: Iterable[WaitingEntry], words: Words) -> list[Part]:
+def list_motion_parts(entries: Iterable[WaitingEntry], words: Words, notes: InterestNotes | None = None) -> list[Part]:
     parts: list[Part] = []
     for entry in entries:
         title, refuse = words.called(own(entry.decision.title, MAX_TITLE)), entry.decision.id
         lines = [strong(title), _describe(entry, words), *_list_cautions(entry, words)]
+        lines += describe_interest_notes(notes or {}, entry.decision.id, words)
         parts += [section(*lines, accessory=render_refusal(refuse, "refuse", words))]
         parts += [_quote(entry, words), *describe_own_proxy(entry.own_proxy, words)]
     return parts

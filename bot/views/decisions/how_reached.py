@@ -9,6 +9,7 @@ from bot.services.record.how_reached import SetAside
 from bot.text import holder_of, own
 from bot.views.decisions.tallies import describe_figures, describe_show_of_hands, explains_result
 from bot.views.decisions.titles import by_names, some
+from storage.facts import InError
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
@@ -30,8 +31,15 @@ def list_for_signatory(brief: DecisionBrief, words: Words) -> list[str]:
         return holder_of(brief.terms, seat, words)
 
     barred = [name_member(seat) for seat in reached.barred]
-    allowed = [by_names(brief, [person], words) for person in reached.allowed]
-    interests = {"reached-barred": barred, "reached-allowed": allowed}
+    unruled = {
+        conflict.declared_by
+        for conflict in brief.conflicts
+        if conflict.ruled_by in (None, conflict.declared_by) and conflict.in_error is not InError.AGREED
+    }
+    interests = {"reached-barred": barred, "reached-allowed.ruled": [], "reached-allowed": []}
+    for person in reached.allowed:
+        key = "reached-allowed" if person in unruled else "reached-allowed.ruled"
+        interests[key].append(by_names(brief, [person], words))
     count = _describe_count(brief, outcome, words) if outcome else ""
     return [
         describe_no_vote(reached, brief.plan_line, words) or count,

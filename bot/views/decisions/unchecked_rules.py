@@ -10,6 +10,7 @@ from bot.text import own, own_lines, strong
 from bot.views.components import form
 from bot.views.components.blocks import Block, Message, actions, asking_first, button, primary, section
 from bot.views.components.form import question
+from bot.views.decisions.interest_notes import describe_interest_notes
 from bot.views.decisions.layout import MAX_NAME, MAX_TITLE, Heading, Quote, compose, compose_about, join_facts
 from bot.views.decisions.tallies import describe_agreement
 from storage.facts.stating import Verdict
@@ -35,10 +36,10 @@ def render_rule_request(brief: DecisionBrief, words: Words) -> Message:
     held = brief.rules_to_confirm
     lead = Heading(words.say("rules-asked", count=len(held)))
     if len(held) == 1:
-        return compose_about(brief, words, lead, *_list_parts(held[0], words))
+        return compose_about(brief, words, lead, *_list_parts(brief, held[0], words))
     parts: list[Part] = []
     for result in held:
-        parts += [strong(words.called(own(result.decision.title, MAX_TITLE))), *_list_parts(result, words)]
+        parts += [strong(words.called(own(result.decision.title, MAX_TITLE))), *_list_parts(brief, result, words)]
     everything = primary(button(MET, words.say("button-rules-all-met"), " ".join(row.decision.id for row in held)))
     body = own(brief.body.name, MAX_NAME)
     return Message(
@@ -52,7 +53,7 @@ def render_own_rules(brief: DecisionBrief, words: Words) -> list[Block]:
     return [block for row in held for block in _render_question(row, words)]
 
 
-def _list_parts(held: HeldResult, words: Words) -> list[Part]:
+def _list_parts(brief: DecisionBrief, held: HeldResult, words: Words) -> list[Part]:
     decision, outcome = held.decision, held.outcome
     counts = {"for": outcome.votes_for, "against": outcome.votes_against, "abstain": outcome.abstentions}
     figures = words.say("figures-votes", **counts) if outcome.votes_for else ""
@@ -61,6 +62,7 @@ def _list_parts(held: HeldResult, words: Words) -> list[Part]:
     return [
         Quote(own_lines(decision.text, MAX_RULE, words.say("cut-here-closed"))),
         join_facts(words.money(decision.amount_pence) if decision.amount_pence else "", figures),
+        *describe_interest_notes(brief.interest_notes, decision.id, words),
         *_render_question(held, words),
     ]
 

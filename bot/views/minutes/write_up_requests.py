@@ -16,6 +16,7 @@ from bot.views.decisions.entries import (
     list_motion_parts,
     render_refusal,
 )
+from bot.views.decisions.interest_notes import describe_interest_notes
 from bot.views.decisions.layout import MAX_NAME, MAX_TITLE, Heading, compose, join_facts
 from bot.views.meetings.meeting import render_message
 
@@ -42,11 +43,13 @@ def render_request(brief: MeetingBrief, _data: Data, words: Words) -> Message | 
         title, facts = _describe(other, brief, words)
         is_added = brief.first_reopened_at is not None and other.entry.at >= brief.first_reopened_at
         lines = [facts, words.say("entry-reopened") if is_added else "", describe_present(other.present, words)]
+        lines += describe_interest_notes(brief.interest_notes, other.entry.id, words)
         parts.append(section(strong(title), *lines, accessory=render_refusal(other.entry.id, "refuse", words, warning)))
         parts += [*describe_own_proxy(other.own_proxy, words), *_offer_draft(other, words)]
     value = " ".join([*shown, *(other.draft.amendment for other in others if other.draft and other.draft.amendment)])
     confirm = primary(button("entry.confirm", words.say("button-entry-confirm", count=len(shown)), value))
-    full = compose(lead, body, *parts, *list_motion_parts(motions, words), actions("entry", confirm))
+    parts += list_motion_parts(motions, words, brief.interest_notes)
+    full = compose(lead, body, *parts, actions("entry", confirm))
     return Message(compose(lead, body, intro).text, full.blocks)
 
 

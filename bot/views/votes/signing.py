@@ -17,6 +17,7 @@ from bot.views.decisions.details import to_read
 from bot.views.decisions.funding import describe_balance
 from bot.views.decisions.hindrances import has_waiting_refusal, in_dispute, is_stopped, nobody_signs, objections
 from bot.views.decisions.how_reached import list_for_signatory
+from bot.views.decisions.interest_notes import describe_interest_notes
 from bot.views.decisions.layout import MAX_NAME, Heading, Links, Part, Private, Quote, compose_about, get_cost
 from bot.views.decisions.money import how_much, said_by
 from bot.views.decisions.next_steps import NextSteps, compute_signature_due
@@ -56,6 +57,7 @@ def signature_request(brief: DecisionBrief, _data: Data, words: Words) -> Messag
         words,
         Heading(_describe_deadline(brief, text_of(_data, "asked_at"), words)),
         *list_for_signatory(brief, words),
+        *describe_interest_notes(brief.interest_notes, brief.id, words),
         _describe_budget(brief, words),
         Quote(own_lines(brief.text, NATURE, words.say("cut-here-closed"))),
         Links(to_read(brief, words)),
@@ -120,7 +122,12 @@ def _render_answer(brief: DecisionBrief, signature: Signature, words: Words) -> 
     is_mine = brief.reader is not None and brief.reader.person.id == signature.person
     facts = {"who": by_names(brief, [signature.person], words), "date": words.past(signature.at, brief.zone)}
     lead = words.say("signature-answered-by-you" if is_mine else "signature-answered", answer=answer, **facts)
-    details = (_describe_budget(brief, words), Links(to_read(brief, words)), *buttons.offer_papers(brief, words))
+    details = (
+        *describe_interest_notes(brief.interest_notes, brief.id, words),
+        _describe_budget(brief, words),
+        Links(to_read(brief, words)),
+        *buttons.offer_papers(brief, words),
+    )
     again = (words.say("signature-still-open"), *details, actions("signature", _render_sign_button(brief, words)))
     if signature.signed and is_stopped(brief):
         return _render_stop(brief, words, lead)

@@ -1,0 +1,186 @@
+"""Find who took part in a decision despite a sign of an interest, for the person who is asked to sign or confirm it.
+
+These notes are kept apart from `HowReached`, because the minutes and logs must not have them.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from enum import StrEnum
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.record import Entry, Ruling
+from bot.services.interests.matches import match_decision
+from bot.services.matters.headings import find_motion_scope, list_parts
+from bot.services.matters.interests import list_interests
+from bot.services.matters.shared_interests import list_current_interests, list_item_interests
+from bot.services.people.recusals import list_declared_on
+from bot.services.record.facts import get_entry
+from bot.services.record.meeting_entries import is_waiting, list_entries
+from bot.services.record.outcomes import outcome_now
+from bot.services.record.participants import list_participants, list_ratifiers
+from bot.services.record.rules_input import load_facts
+from bot.services.record.similar_matters import describe_with_number, find_occasion
+from storage.facts import DecisionState, InError, ItemState
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterable, Iterator, Mapping
+
+    from bot.services.matters.interests import MatterInterest
+    from bot.services.record.participants import Participant
+    from bot.services.record.similar_matters import Occasion
+    from storage.facts import AgendaItem, Decision, Meeting
+    from storage.facts.meeting_entries import MeetingEntry
+    from storage.transaction import Transaction
+
+
+class Reason(StrEnum):
+    BARRED = "barred"
+    DIFFERENT_MATTER = "different-matter"
+    WITHDRAWN = "withdrawn"
+    REGISTER = "register"
+    OTHER_ITEM = "other-item"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class InterestNote:
+    """One fact about one person who took part. It has neither their vote nor the words of their interest."""
+
+    reason: Reason
+    person: str
+    name: str
+    through_deputy: bool = False
+    business: Mapping[str, str] = field(default_factory=dict)
+    """The other business that they are barred from. It has no confidential title, because a request can be emailed."""
+
+
+@dataclass(frozen=True, slots=True)
+class _Sign:
+    reason: Reason
+    person: str
+    business: Occasion | None = None
+    allows_deputy: bool = False
+
+
+def list_interest_notes(tx: Transaction, decision: Decision) -> tuple[InterestNote, ...]:
+    """Return the notes on a closed decision, as it will be once any confirmation is given."""
+    facts = load_facts(tx, decision).as_confirmed
+    outcome = outcome_now(tx, facts)
+    if outcome is None:
+        return ()
+    meeting = tx.meeting(facts.room.meeting) if facts.room else None
+    declarers = {conflict.declared_by for conflict in list_declared_on(tx, decision.id)}
+    participants = list_participants(tx.terms_on(decision), facts, outcome)
+    return _build_notes(tx, participants, _list_signs(tx, decision, meeting, declarers))
+
+
+def list_ratification_notes(tx: Transaction, decision: Decision, entry: MeetingEntry) -> tuple[InterestNote, ...]:
+    """Return the notes on a meeting's answer on ratification that is to be confirmed."""
+    meeting = tx.meeting(entry.meeting)
+    if meeting is None or entry.vote is None:
+        return ()
+    declarers = {interest.declared_by for interest in list_interests(tx, decision.matter)}
+    participants = list_ratifiers(tx, meeting, entry.vote, entry.at)
+    return _build_notes(tx, participants, _list_signs(tx, decision, meeting, declarers))
+
+
+def _build_notes(tx: Transaction, participants: list[Participant], signs: Iterable[_Sign]) -> tuple[InterestNote, ...]:
+    """Keep the signs that concern someone who took part. Their order doesn't depend on the votes."""
+    everyone = {participant.person for participant in participants}
+    in_person = {participant.person for participant in participants if not participant.through_deputy}
+    relevant = [sign for sign in signs if sign.person in (in_person if sign.allows_deputy else everyone)]
+    people = tx.people(sign.person for sign in relevant)
+    return tuple(
+        InterestNote(
+            reason=sign.reason,
+            person=sign.person,
+            name=people[sign.person].name if sign.person in people else "",
+            through_deputy=sign.person not in in_person,
+            business=describe_with_number(tx, sign.business, "") if sign.business else {},
+        )
+        for sign in relevant
+    )
+
+
+def _list_signs(tx: Transaction, decision: Decision, meeting: Meeting | None, declarers: set[str]) -> Iterator[_Sign]:
+    """Yield each interest once, under the first reason that applies to it."""
+    interests = list_current_interests(tx, decision)
+    matters = _list_matters(tx, decision)
+    seen: set[str] = set()
+
+    def list_bars(reason: Reason, held: Iterable[MatterInterest], business: Occasion | None = None) -> Iterator[_Sign]:
+        for interest in held:
+            if interest.recuses and interest.id not in seen:
+                seen.add(interest.id)
+                yield _Sign(reason, interest.declared_by, business, interest.ruling is Ruling.SEND_ALTERNATE)
+
+    yield from list_bars(Reason.BARRED, interests)
+    seen.update(interest.id for interest in interests)  # A heading's bar may have been lifted for this part.
+    for other in _list_called_different(tx, decision, matters):
+        yield from list_bars(Reason.DIFFERENT_MATTER, list_interests(tx, other.matter), other)
+
+    barred = {interest.declared_by for interest in interests if interest.recuses}
+    withdrawers = _find_withdrawers(tx, matters)
+    for person in sorted(withdrawers):
+        yield _Sign(Reason.WITHDRAWN, person)
+    registered = {entry.person for entry in match_decision(tx, decision)}
+    for person in sorted(registered - declarers - withdrawers - barred):
+        yield _Sign(Reason.REGISTER, person)
+    for item in _list_undecided_items(tx, meeting) if meeting else ():
+        yield from list_bars(Reason.OTHER_ITEM, list_item_interests(tx, item, ()), item)
+
+
+def _list_matters(tx: Transaction, decision: Decision) -> list[str]:
+    """Return a decision's matter, with those of its headings and of the parts that it covers."""
+    tabled = tx.tabled(decision.id)
+    if tabled is None:
+        return [decision.matter]
+    scope = find_motion_scope(tx, tabled)
+    return [decision.matter, *(item.matter for item in (*scope.headings, *scope.parts))]
+
+
+def _list_called_different(tx: Transaction, decision: Decision, matters: Collection[str]) -> Iterator[Occasion]:
+    """Yield the business that someone said was not one of these matters, on any of their occasions."""
+    for matter in matters:
+        occasions: list[Occasion] = [*tx.matter_items(matter), *tx.matter_decisions(matter)]
+        for occasion in occasions:
+            for question in tx.matter_questions(decision.body, occasion.id):
+                if question.conflicted and question.later == decision.id:
+                    continue  # A chair's action says this itself, through `list_denied_links`.
+                earlier = find_occasion(tx, question.earlier) if question.denied or question.same is False else None
+                if earlier is not None and earlier.matter not in matters:
+                    yield earlier
+
+
+def _find_withdrawers(tx: Transaction, matters: Iterable[str]) -> set[str]:
+    """Return those who have withdrawn a declaration and have no other. Rewording one withdraws it and adds another."""
+    interests = (interest for matter in matters for interest in list_interests(tx, matter))
+    declared = [interest for interest in interests if not interest.raised_by]
+    withdrawn = {interest.id: interest.declared_by for interest in declared if interest.in_error is InError.AGREED}
+    return set(withdrawn.values()) - {interest.declared_by for interest in declared if interest.id not in withdrawn}
+
+
+def _list_undecided_items(tx: Transaction, meeting: Meeting) -> Iterator[AgendaItem]:
+    """Yield a meeting's items that have no decision or ratification under them or their parts.
+
+    That includes an item that someone removed, but not one that Quorate both added and took off again.
+    """
+    items, decided = tx.items(meeting.id), _find_decided_matters(tx, meeting)
+    for item in items:
+        has_moved = item.state is ItemState.NOT_TAKEN and not (item.left_off_by or item.proposed_by)
+        if not has_moved and decided.isdisjoint(part.matter for part in (item, *list_parts(items, item.id))):
+            yield item
+
+
+def _find_decided_matters(tx: Transaction, meeting: Meeting) -> set[str]:
+    ratified = [answer.decision for answer in tx.answered_by(meeting.id)]
+    ratified += [entry.about for entry in list_entries(tx, meeting) if entry.is_ratification and is_waiting(tx, entry)]
+    matters = {decision.matter for decision in map(tx.decision, ratified) if decision is not None}
+    for tabled in tx.tabled_at(meeting.id):
+        motion = tx.decision(tabled.decision)
+        if motion is None or motion.current_state is DecisionState.WITHDRAWN:
+            continue
+        if get_entry(tx.steps(motion.id)) is not Entry.REFUSED:
+            scope = find_motion_scope(tx, tabled)
+            matters.update(item.matter for item in (scope.item, *scope.parts))
+    return matters

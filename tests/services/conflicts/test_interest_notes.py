@@ -1,0 +1,229 @@
+"""A request to sign or confirm names anyone who took part despite a sign of an interest, and no one else."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from bot.papers.kept import said_in
+from bot.rules.facts.record import Channel, Choice, Ruling
+from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.conflicts.withdrawing import AnswerWithdrawal, WithdrawInterest, answer_withdrawal, withdraw_interest
+from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
+from bot.services.decisions.signature import Sign, sign
+from bot.services.meetings.running import CloseMeeting, close_meeting
+from bot.text import words
+from bot.views.decisions.unchecked_rules import MET
+from bot.views.emails import write_text
+from bot.views.papers.minutes import minutes
+from tests.services.conflicts.sidesteps import (
+    BARRED,
+    DIFFERENT,
+    MINIBUS,
+    OTHER_ITEM,
+    REGISTER,
+    REWORDED,
+    WITHDRAWN,
+    pick_notes,
+    plan,
+    read_notes,
+    read_request,
+    register,
+    rule_on,
+    spend,
+    start_with_deputy,
+)
+from tests.services.inbox import Inbox
+from tests.services.matters.questions import confirm_same
+from tests.services.meeting_world import LEAD, close, look, matters, put
+from tests.services.meetings.proxy_world import (
+    DENTIST,
+    GP,
+    SPENDING,
+    agree,
+    ask_to_ratify,
+    instruct,
+    plan_ratification,
+    start,
+)
+from tests.services.secrecy.months import accepted
+from tests.services.world import PEOPLE, SEATS, SECRETARY, SIGNATORY
+from tests.services.write_up_world import finish_meeting, start_write_up
+
+RULE = {"id": "landlord", "words": "Decisions need the landlord’s consent.", "clause": "9"}
+URGENT = {"channel": Channel.URGENT, "reason": "The offer ends today."}
+
+
+@pytest.mark.parametrize(("present", "is_decisive"), [(9, True), (10, False)])
+async def test_same_matter_updates_the_request_and_warns_if_the_member_was_decisive(either, present, is_decisive):
+    meeting, minibus, report = await plan(either)
+    await start(either, meeting, present)
+    await spend(either, meeting, report, **MINIBUS, same_matter={minibus.matter: "different"})
+    await finish_meeting(either, meeting)
+    inbox = Inbox(either, "signature-request", "interest-after-decision")
+    assert pick_notes(*await inbox.texts(SIGNATORY)) == [DIFFERENT]
+    await confirm_same(either)
+    request, *warnings = await inbox.texts(SIGNATORY)
+    assert pick_notes(request) == [BARRED]
+    for told in (warnings, await inbox.texts(LEAD)):
+        assert ["is now ruled out of the same matter" in text for text in told] == [True] * is_decisive
+    assert "took part, and" not in said_in(minutes(await look(either, meeting, SECRETARY), words()))
+
+
+async def test_a_request_follows_a_ruling_on_the_other_business_and_its_confidentiality(world):
+    _, minibus, _ = await plan(world, member=DENTIST, ruling=Ruling.TAKE_PART)
+    decision = await world.opened(**MINIBUS, can_ask=True, same_matter={minibus.matter: "different"})
+    await world.votes(decision, SEATS)
+    await world.close(decision)
+    inbox = Inbox(world, "signature-request")
+    assert pick_notes(*await inbox.texts(SIGNATORY)) == []
+    await rule_on(world, minibus)
+    assert pick_notes(*await inbox.texts(SIGNATORY)) == [DIFFERENT]
+    accepted(await world.do(keep_confidential, KeepConfidential, SECRETARY, item=minibus.id, reason="Commercial"))
+    assert pick_notes(*await inbox.texts(SIGNATORY)) == [DIFFERENT.replace("Minibus", "A confidential matter")]
+
+
+async def test_a_ruling_after_a_late_declaration_sends_no_second_warning(world):
+    meeting, minibus, _ = await plan(world, ruling=None)
+    await start(world, meeting, 9)
+    motion = await spend(world, meeting, minibus)
+    await rule_on(world, minibus)
+    assert await read_notes(world, motion) == [BARRED]
+    (warning,) = await Inbox(world, "interest-after-decision").texts(SIGNATORY)
+    assert "declared an interest after taking part" in warning
+
+
+@pytest.mark.parametrize("agenda", ["5. Minibus", "5. Minibus\n5.1 Quotes"])
+async def test_a_bar_on_an_item_with_its_own_decision_is_not_mentioned(world, agenda):
+    meeting, *_, barred, report = await plan(world, f"{agenda}\n6. Finance report")
+    await start(world, meeting, 10)
+    motion = await spend(world, meeting, report)
+    assert await read_notes(world, motion) == [OTHER_ITEM]
+    await spend(world, meeting, barred, **MINIBUS, amount="£900")
+    assert await read_notes(world, motion) == []
+
+
+async def test_a_bar_on_a_ratification_that_was_answered_is_not_mentioned(world):
+    decision, meeting, item = await plan_ratification(world)
+    await rule_on(world, await world.look(lambda tx: tx.item(item)))
+    await start(world, meeting, 10)
+    motion = await spend(world, meeting, (await matters(world, meeting))[0])
+    assert len(await read_notes(world, motion)) == 1
+    accepted(await ask_to_ratify(world, decision))
+    assert await read_notes(world, motion) == []
+
+
+async def test_a_withdrawn_declaration_is_mentioned(world):
+    await register(world)
+    meeting, minibus, _ = await plan(world, ruling=None)
+    conflict = await rule_on(world, minibus)
+    accepted(await world.do(withdraw_interest, WithdrawInterest, GP, conflict=conflict))
+    accepted(await world.do(answer_withdrawal, AnswerWithdrawal, LEAD, conflict=conflict, agree=True))
+    await start(world, meeting, 9)
+    assert await read_notes(world, await spend(world, meeting, minibus)) == [WITHDRAWN]
+
+
+async def test_a_member_who_was_allowed_to_vote_is_mentioned_only_as_that(world):
+    await register(world)
+    meeting, minibus, _ = await plan(world, ruling=Ruling.TAKE_PART)
+    await start(world, meeting, 9)
+    request = await read_request(world, await spend(world, meeting, minibus))
+    assert "Person U02 declared an interest, and was allowed to vote." in request
+    assert pick_notes(request) == []
+
+
+@pytest.mark.parametrize("choice", [Choice.FOR, Choice.AGAINST, Choice.ABSTAIN, None])
+async def test_the_line_is_the_same_for_any_vote_in_slack_by_email_and_after_a_decline(world, choice):
+    await register(world)
+    decision = await world.opened(**REWORDED, can_ask=True)
+    await world.votes(decision, ("lead", *SEATS[2:10]))
+    if choice:
+        await world.vote(decision, "gp", choice)
+    await world.close(decision)
+    expected = [REGISTER] if choice else []
+    assert await read_notes(world, decision) == expected
+    email = write_text("signature-request", await world.brief(decision, SIGNATORY), {}, words())
+    assert (REGISTER in email) is bool(choice)
+    assert not (await world.brief(decision, DENTIST)).interest_notes
+    accepted(await world.do(sign, Sign, SIGNATORY, decision=decision, signed=False, reason="Who gains?"))
+    assert await read_notes(world, decision) == expected
+
+
+@pytest.mark.parametrize("route", [URGENT, {"decision_class": "planned", "plan_line": "IMTP 4.2"}])
+async def test_with_no_vote_only_the_person_who_entered_it_took_part(world, route):
+    await register(world)
+    decision = await world.opened(**REWORDED, **route, can_ask=True)
+    await register(world, LEAD)  # An earlier entry would hold a chair's action for a ruling.
+    if route is not URGENT:
+        await world.close(decision)
+    assert await read_notes(world, decision) == [REGISTER.replace(GP, LEAD)]
+
+
+async def test_a_consensus_names_those_present_in_one_line(world):
+    meeting, minibus, report = await plan(world)
+    for member in (PEOPLE["pharmacy"], DENTIST):
+        await rule_on(world, minibus, member)
+    await start(world, meeting, 10, late=timedelta(days=2))
+    motion = accepted(await agree(world, meeting, report.id, **REWORDED, can_ask=True)).decision
+    assert await read_notes(world, motion) == [
+        "Person U02 and Person U03 took part, and are ruled out of another item, which had no decision: Minibus"
+    ]
+
+
+async def test_a_proxy_vote_is_taking_part(world):
+    meeting, _, report = await plan(world, member=DENTIST)
+    accepted(await instruct(world, meeting, {report.id: "for"}))
+    await start(world, meeting, 9)
+    assert await read_notes(world, await spend(world, meeting, report)) == [OTHER_ITEM.replace(GP, DENTIST)]
+
+
+@pytest.mark.parametrize(("ruling", "count"), [(Ruling.WITHDRAW, 1), (Ruling.SEND_ALTERNATE, 0)])
+async def test_a_deputy_is_mentioned_unless_the_ruling_allows_one(world, ruling, count):
+    meeting, _, report = await plan(world, ruling=ruling)
+    await start_with_deputy(world, meeting)
+    notes = await read_notes(world, await spend(world, meeting, report))
+    assert notes == [OTHER_ITEM.replace(GP, f"{GP} (through a deputy)")] * count
+
+
+@pytest.mark.parametrize("has_second_motion", [False, True])
+async def test_a_request_to_confirm_has_the_line_and_is_kept_up_to_date(world, has_second_motion):
+    meeting = await start_write_up(world)
+    first, second = await matters(world, meeting)
+    if has_second_motion:
+        await spend(world, meeting, first, **MINIBUS, amount="£900")
+    await spend(world, meeting, second)
+    await finish_meeting(world, meeting)
+    inbox = Inbox(world, "confirmation-request")
+    assert pick_notes(*await inbox.texts(LEAD)) == []
+    await register(world)
+    assert pick_notes(*await inbox.texts(LEAD)) == [REGISTER]
+
+
+@pytest.mark.parametrize(
+    ("terms", "button"), [({"chair_confirms": True}, "result.confirm"), ({"unchecked": [RULE]}, MET)]
+)
+async def test_a_confirmation_that_the_terms_ask_for_has_the_line(world, terms, button):
+    meeting = await start_write_up(world, delay=timedelta(), **terms)
+    await register(world)
+    motion = accepted(await put(world, meeting, text="That we thank Valley Motors.", can_ask=True)).decision
+    await world.votes(motion, SEATS)
+    await close(world, motion, SECRETARY)
+    await finish_meeting(world, meeting)
+    inbox = Inbox(world, "confirmation-request")
+    assert button in await inbox.actions(LEAD)
+    assert pick_notes(*await inbox.texts(LEAD)) == [REGISTER]
+
+
+async def test_a_request_to_confirm_a_ratification_has_the_line(world):
+    decision, meeting, _ = await plan_ratification(world, **REWORDED, **SPENDING)
+    await register(world, DENTIST)
+    await start(world, meeting, 10)
+    await finish_meeting(world, meeting)
+    accepted(await world.do(reopen_meeting, ReopenMeeting, SECRETARY, meeting=meeting, reason="Closed too soon."))
+    accepted(await ask_to_ratify(world, decision))
+    accepted(await world.do(close_meeting, CloseMeeting, SECRETARY, meeting=meeting, confirmed=True))
+    inbox = Inbox(world, "write-up-request")
+    assert pick_notes(*await inbox.texts(LEAD)) == []
+    await register(world)
+    assert pick_notes(*await inbox.texts(LEAD)) == [REGISTER]
