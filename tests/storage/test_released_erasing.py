@@ -26,8 +26,8 @@ from tests.traces import find_traces, read_columns
 NEVER_ERASED = {"bodies.name", "drafts.name", "people.name", "formernames.name", "statements.organisation"}
 """Short columns that hold the name of a committee, a person in Slack, or an organisation in the terms."""
 NOT_THE_RECORD = {"terms", "practices", "texts", "checkpoints", "installations"}
-NOT_WORDS = {"addresses.email", "sittings.agenda_posts"}
-"""An address is deleted with its person, and `agenda_posts` is a list of times."""
+NOT_WORDS = {"addresses.email", "sittings.agenda_posts", "tableddecisions.covers"}
+"""An address is deleted with its person. `agenda_posts` is a list of times, and `covers` a list of IDs."""
 
 
 @pytest.fixture(params=since("0062"), ids="-".join)
