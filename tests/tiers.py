@@ -78,6 +78,7 @@ RELEASE_REPEATS = (
     "tests/evidence/test_released.py",
     "tests/evidence/test_released_bundles.py",
     "tests/services/minutes/test_stored_earlier.py",
+    "tests/services/proof/test_fingerprints.py",
     "tests/storage/test_released_erasing.py",
     "tests/storage/test_released_go_on.py",
     "tests/storage/test_released_matters.py",
