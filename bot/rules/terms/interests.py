@@ -62,16 +62,19 @@ def concerns(organisation: str, said: Iterable[str], organisations: Mapping[str,
     `organisations` maps the IDs in the terms to their titles, and either one matches. Case, accents, punctuation and
     the legal form (Ltd, CIC) are ignored. Only whole words match.
     """
+    texts = [_normalise_text(text) for words in said for text in _list_spellings(words)]
+    return any(named_in(name, text) for name in list_search_names(organisation, organisations) for text in texts)
+
+
+def list_search_names(organisation: str, organisations: Mapping[str, str]) -> set[str]:
+    """Return the names to look for. There are none if the field is empty, too short or says something like "n/a"."""
     names = {
         name
         for listed in _split_organisations(organisation)
         for written in _list_spellings(listed)
         for name in _list_aliases(written, organisations)
     }
-    texts = [_normalise_text(text) for words in said for text in _list_spellings(words)]
-    return any(
-        named_in(name, text) for name in names - _NO_ORGANISATION if len(name) >= _MIN_NAME_LENGTH for text in texts
-    )
+    return {name for name in names - _NO_ORGANISATION if len(name) >= _MIN_NAME_LENGTH}
 
 
 def _split_organisations(organisation: str) -> set[str]:

@@ -36,6 +36,7 @@ KIND_WORDS = {
 }
 """The words that people use for each type of interest."""
 _KINDS = {word: kind for kind, words in KIND_WORDS.items() for word in words}
+_INTEREST_WORD = re.compile(r"^(?:buddiant|buddiannau) | interests?$")
 _MAX_LENGTHS = {
     (Part.ACTIONS, "title"): REASON_LIMIT,
     (Part.INTERESTS, "title"): REASON_LIMIT,
@@ -212,7 +213,7 @@ class EarlierReader:
         return ""
 
     def _parse_kind(self, line: Line, name: str, cell: str) -> str:
-        kind = _KINDS.get(folded(cell).removesuffix(" interest").removeprefix("buddiant "), "")
+        kind = _KINDS.get(_INTEREST_WORD.sub("", folded(cell)), "")
         if cell and not kind:
             self._report(line.row, name, line.sheet, code="earlier-kind-unknown", name=cell)
         return kind

@@ -12,7 +12,7 @@ from bot.imports.earlier import Line, Lines, Part
 from bot.imports.review import IMPORT, LEAVE_OUT, Option, Question, Review
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.parsing.currencies import STERLING
-from bot.rules.terms.interests import NOTHING
+from bot.rules.terms.interests import KINDS, NOTHING, list_search_names
 from bot.services.common.permissions import check_role
 from bot.services.common.refusals import refuse_unknown
 from bot.services.imports.earlier import EarlierReader, Entry
@@ -123,6 +123,7 @@ def build_preview(tx: Transaction, body: Body, lines: Lines) -> Preview:
     paired = {*matches.unchanged.values(), *matches.certain.values(), *(change.record for change in preview.changes)}
     preview.kept += sum(not record.is_locked and record not in paired for record in records)
     _point_out_twins(review, new)
+    _point_out_unmatchable(preview, tx.terms(body.terms).organisations)
     return preview
 
 
@@ -267,3 +268,10 @@ def _point_out_twins(review: Review, new: list[Change]) -> None:
     for (sheet, _), twins in rows.items():
         if len(twins) > 1:
             review.explain(sheet, "twins", twins)
+
+
+def _point_out_unmatchable(preview: Preview, organisations: Mapping[str, str]) -> None:
+    for change in preview.changes:
+        words = change.entry.words
+        if words.get("kind") in KINDS and not list_search_names(words.get("organisation", ""), organisations):
+            preview.review.explain(change.line.sheet, "no-organisation", [change.line.row])

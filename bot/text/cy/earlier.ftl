@@ -81,6 +81,7 @@ read-earlier-ditto = Mae marc ditto yng ngholofn { $column }, a ddarllenir fel y
 read-earlier-hidden = Mae colofn { $column } wedi’i chuddio, ond caiff ei mewnforio.
 read-earlier-no-day = Nid yw colofn { $column } yn dangos diwrnod o’r mis, felly defnyddir y 1af.
 read-earlier-remaining = Tynnir colofn { $column } o’r swm i roi’r gwariant hyd yn hyn.
+read-earlier-no-organisation = Ni ellir paru cofnodion heb sefydliad â chynigion nac eitemau agenda, felly ni chaiff neb ei atgoffa. Rhowch enw llawn pob sefydliad mewn colofn â’r pennawd “Sefydliad”.
 read-earlier-twins = Mae’r rhain yr un fath ym mhob colofn a gaiff ei mewnforio. Caiff pob un ei mewnforio.
 
 ## Questions. The attribute .fix says how to settle one in the workbook, for a command that has no terminal.

@@ -99,6 +99,7 @@ read-earlier-ditto = Column { $column } has a ditto mark, which is read as the c
 read-earlier-hidden = Column { $column } is hidden, but is imported.
 read-earlier-no-day = Column { $column } shows no day of the month, so the 1st is used.
 read-earlier-remaining = Column { $column } is taken from the amount to give the spending so far.
+read-earlier-no-organisation = Entries with no organisation can’t be matched to proposals or agenda items, so no one is reminded. Put each organisation’s full name in a column headed “Organisation”.
 read-earlier-twins = These are the same in every imported column. Each is imported.
 
 ## Questions. The attribute .fix says how to settle one in the workbook, for a command that has no terminal.

@@ -366,3 +366,43 @@ async def test_erased_text_stays_out_of_a_link_and_of_rows_whose_person_or_date_
     result = await send(world, "correct", **sheets)
     assert (result.taken, result.corrected) == ({"actions": 1}, 2)
     assert not any("quillfeather" in text for text in (await read_columns(world.store, TEAM)).values())
+
+
+async def list_unmatchable(world, rows):
+    """Return the places that the preview says can't be matched."""
+    sections = list_sections(await preview(world, {"Interests": rows}), words())
+    return [plainly(line).partition(":")[0] for _, lines in sections for line in lines if "can’t be matched" in line]
+
+
+async def test_a_register_with_plural_types_and_no_organisations_is_imported_with_a_note(world):
+    kinds = {
+        "Financial Interests": "financial",
+        "Non-Financial Professional Interests": "professional",
+        "Non-financial personal interests": "personal",
+        "Indirect interest": "indirect",
+        "Buddiannau ariannol": "financial",
+        "Buddiant personol": "personal",
+    }
+    rows = [["Name", "Type of interest", "Description of interest"]]
+    rows += [[f"Person U0{number}", kind, "Trustee of a hospice"] for number, kind in enumerate(kinds, 1)]
+    assert await list_unmatchable(world, rows) == ["Interests, rows 2 to 7"]
+    await send(world, Interests=rows)
+    stored = sorted(await world.look(lambda tx: tx.interests(world.body)), key=lambda interest: interest.person)
+    assert [interest.kind for interest in stored] == list(kinds.values())
+
+    unclear = await send(world, Interests=[rows[0], ["Person U08", "Non-financial interests", "Governor"]])
+    assert [finding.code for finding in unclear.errors.values()] == ["earlier-kind-unknown"]
+
+
+async def test_the_preview_names_only_the_interests_that_cannot_be_matched(world):
+    names = enumerate(("Acme Care Ltd", "", "N/A", "BT", "BMA"), 1)
+    rows = [INTERESTS[:4], *([f"Person U0{number}", "Financial", "Adviser", name] for number, name in names)]
+    assert await list_unmatchable(world, [*rows, ["Person U06", "Nothing", "", ""]]) == ["Interests, rows 3 to 5"]
+
+
+async def test_an_organisation_can_be_added_by_importing_again(world):
+    row = ["Person U04", "Financial", "Director of Acme Care", "Acme Care"]
+    await send(world, Interests=[INTERESTS[:3], row[:3]])
+    assert (await send(world, "correct", Interests=[INTERESTS[:4], row])).corrected == 1
+    (interest,) = await world.look(lambda tx: tx.interests(world.body))
+    assert interest.organisation == "Acme Care"
