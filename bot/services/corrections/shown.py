@@ -14,6 +14,7 @@ if TYPE_CHECKING:
     from bot.services.corrections.objections import Objection
     from bot.services.corrections.options import Attender, Business
     from bot.services.corrections.settling import Doubt
+    from bot.services.record.balances import Balance
     from storage.facts.record_corrections import Change
 
 
@@ -73,3 +74,5 @@ class Correcting:
     waiting: CorrectionSet
     named: tuple[ShownCorrection, ...] = ()
     options: Options | None = None
+    overspent: tuple[Balance, ...] = ()
+    """The budgets that the drafts would take below zero."""

@@ -23,6 +23,7 @@ from bot.services.people.confidence import decision_told, is_item_hidden
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import meeting_brief
 from bot.services.record.chosen_budget import find_motion_preset, list_offered_budgets
+from bot.services.record.overspending import list_overspent_by_corrections
 from bot.services.record.ratification_roll import load_as_held
 from storage.facts.record_corrections import (
     CorrectionState,
@@ -76,11 +77,14 @@ def read_correcting(tx: Transaction, query: CorrectingQuery) -> MeetingBrief | N
     stored = _describe_set(tx, meeting, waiting, waiting, hidden)
     is_asked = reader in (*stored.confirmers, *stored.preview.set_aside) or stored.is_ruler(reader)
     named = filter(None, map(tx.record_correction, query.corrections))
+    together = join_waiting(tx, query.meeting, drafts)
+    drafted = _describe_set(tx, meeting, drafts, together, hidden)
     correcting = Correcting(
         problem=problem,
         hidden=hidden,
         decisions=_name_decisions(decisions, hidden),
-        drafts=_describe_set(tx, meeting, drafts, join_waiting(tx, query.meeting, drafts), hidden),
+        drafts=drafted,
+        overspent=list_overspent_by_corrections(tx, (row.change for row in together), drafted.preview.effects, reader),
         waiting=stored if may_correct or is_asked else CorrectionSet(),
         named=tuple(_show(correction, hidden) for correction in named),
         options=_list_options(tx, meeting, reader) if may_correct else None,

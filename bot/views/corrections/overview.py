@@ -19,6 +19,7 @@ from bot.views.corrections.wording import (
     get_correcting,
     name_item,
 )
+from bot.views.decisions.funding import describe_balance
 from bot.views.meetings.meeting import which
 from bot.views.meetings.proxy_votes import offer_recording
 
@@ -127,6 +128,7 @@ def _render_drafts(brief: MeetingBrief, options: Options, words: Words) -> list[
         chair = primary(button("correct.form", words.say("button-correct-chair"), f"{meeting} chair"))
         return [*blocks, section(strong(words.say("correct-unchaired")), *items), actions("chair", chair)]
     blocks += render_effects(brief, drafts, words)
+    blocks += [section(describe_balance(balance, words)) for balance in get_correcting(brief).overspent]
     awaited = describe_awaited(brief, drafts, words)
     blocks += [section(*awaited)] if awaited else []
     return [*blocks, form.typed(form.question("reason", "correct-reason", words), lines=True, most=WORDS_LIMIT)]

@@ -4,13 +4,19 @@ from __future__ import annotations
 
 import pytest
 
+from bot.services.corrections.wording import DraftWording, draft_wording
 from bot.services.decisions.signature import Sign, sign
+from bot.services.read_models.correcting import CorrectingQuery, read_correcting
+from bot.services.record.overspending import OverspendingQuery, read_overspending
 from bot.text import words
+from bot.views.corrections.overview import render_overview
 from bot.views.emails import write_text
 from tests.services.bodies.test_budgets import enters
-from tests.services.decisions.test_spending import carry
+from tests.services.corrections.correcting import hold_meeting
+from tests.services.decisions.test_spending import carry, start
 from tests.services.inbox import Inbox
-from tests.services.world import SIGNATORY
+from tests.services.meeting_world import LEAD
+from tests.services.world import SECRETARY, SIGNATORY
 
 BUDGET, REQUEST = "Cluster money 2026/27", "signature-request"
 OTHER = {"title": "Minibus", "text": "That we hire a minibus."}
@@ -60,3 +66,24 @@ async def test_spending_in_no_budget_is_pointed_out_once_the_committee_has_one(w
     assert "budget" not in (await inbox.texts(SIGNATORY))[0]
     await enters(world)
     assert "This spending is in no budget." in (await inbox.texts(SIGNATORY))[0]
+
+
+@pytest.mark.parametrize(("cost", "left"), [("20000", None), ("20001", -100)])
+async def test_a_replacement_is_not_counted_on_top_of_what_it_would_replace(world, cost, left):
+    await enters(world)
+    again = await start(world, amount=cost, after=await carry(world, 15_000))
+    balance = await world.ask(read_overspending, OverspendingQuery, LEAD, decision=again)
+    assert (balance and balance.left) == left
+
+
+@pytest.mark.parametrize(("cost", "is_over"), [("20,000", False), ("20,001", True)])
+async def test_a_motions_request_has_its_balance_and_a_corrected_cost_is_previewed(world, cost, is_over):
+    await enters(world)
+    meeting, motion = await hold_meeting(world, is_signed=False)
+    assert "£14,000 left after this." in (await Inbox(world, REQUEST).texts(SIGNATORY))[0]
+    form = {"decision": motion, "title": "Clinics", "text": "That we run clinics.", "decision_class": "financial"}
+    await world.do(draft_wording, DraftWording, SECRETARY, **form, amount=cost)
+    brief = await world.ask(read_correcting, CorrectingQuery, SECRETARY, meeting=meeting, reader=SECRETARY)
+    preview = str(render_overview(brief, words()))
+    assert f"£{cost}" in preview
+    assert (BUDGET in preview, "£1 over budget after this." in preview) == (is_over, is_over)
