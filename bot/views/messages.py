@@ -303,7 +303,7 @@ RENDER: Mapping[str, Render] = {
     "terms-offer": renewal.terms_offer,
     "handover-asked": handovers.asked,
     "handover-answered": handovers.answered,
-    "interest-suggestion": _require_decision(yearly.suggestion),
+    "interest-suggestion": _require_decision(yearly.render_timely_suggestion),
     "confirmation-prompt": yearly.prompt,
     "confirmations-missing": yearly.missing,
     "member-stops": yearly.stops,
@@ -342,6 +342,7 @@ RENDER_EXPIRED = dict.fromkeys(
     _require_decision(requests.spent),
 ) | {
     "comment": _require_decision(comments.render_hidden),
+    "interest-suggestion": _require_decision(yearly.suggestion),
     "matter-question": render_repeated,
     **dict.fromkeys(("proxy-ballot", "proxy-reminder"), _require_decision(mandates.proxy_ballot)),
     "meeting-tomorrow": _require_meeting(tomorrow.render_expired),

@@ -12,7 +12,7 @@ from bot.rules.terms.interests import Confirms
 from bot.services.interests.register import Outstanding
 from bot.slack_simulator.blocks.surfaces import check_message
 from bot.text import words
-from bot.views.messages import RENDER
+from bot.views.messages import RENDER, render
 from bot.views.people import interests
 from bot.views.people import yearly as confirming
 from bot.views.people.declaration_form import prefill, render_form
@@ -215,7 +215,9 @@ def test_a_reminder_of_an_interest_fills_in_the_form_and_declares_nothing_itself
     ids=["closed", "declared already"],
 )
 def test_a_reminder_that_has_come_too_late_asks_for_nothing(brief):
-    drawn = RENDER["interest-suggestion"](brief, {"interest": "I1", "kind": "financial", "seat": "dental"}, SAY)
+    drawn = render(
+        "interest-suggestion", brief, {"interest": "I1", "kind": "financial", "seat": "dental"}, (SAY,), again=True
+    )
     assert buttons(drawn.blocks) == []
 
 

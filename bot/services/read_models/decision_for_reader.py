@@ -25,7 +25,7 @@ from bot.services.people.presiding import Presider, presider, presiding_over
 from bot.services.read_models.comments import describe_comments
 from bot.services.read_models.corrected_items import map_corrected_support
 from bot.services.read_models.decision import ConflictBrief, DecisionBrief, Replaced, SeatBrief
-from bot.services.read_models.readers import ReaderBrief, add_correcting, add_extending, reader_on
+from bot.services.read_models.readers import ReaderBrief, add_correcting, add_extending, add_register_matches, reader_on
 from bot.services.read_models.seats import seat_briefs
 from bot.services.read_models.withheld import decision_shown
 from bot.services.record.approvals import approvals_missing
@@ -460,6 +460,7 @@ def _describe_reader(
     brief = reader_on(tx, facts, terms, reader, presiding.person if presiding else None)
     if not in_full:
         return brief
+    brief = add_register_matches(tx, facts, brief, presiding.person if presiding else None)
     is_open = facts.decision.state is DecisionState.OPEN
     adds_papers = is_open and check_may_change_papers(tx, facts.decision, terms, reader) is None
     return add_extending(tx, facts, terms, replace(brief, adds_papers=adds_papers))

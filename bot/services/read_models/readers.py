@@ -18,6 +18,7 @@ from bot.services.decisions.extending import check_may_extend
 from bot.services.decisions.presence_counted import counted_as
 from bot.services.decisions.reminding import may_remind
 from bot.services.decisions.titles import check_title_editable
+from bot.services.interests.undeclared import RegisterMatch, list_undeclared_on_vote
 from bot.services.meetings.standing_down import can_record_not_held
 from bot.services.people.at_meeting import load_meeting, roles_at, unfit_at
 from bot.services.people.meeting_facts import MeetingFacts
@@ -114,6 +115,8 @@ class ReaderBrief:
     """The reference and choice of each of the reader's live votes, including those cast as a proxy."""
     asked_elsewhere: tuple[str, ...] = ()
     """The IDs of the decision and proxies that the message being rendered leaves to another live request."""
+    register_matches: tuple[RegisterMatch, ...] = ()
+    """For an officer, the undeclared matches in the register of interests while the vote is open."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -144,6 +147,15 @@ class MeetingReader:
     def is_officer(self) -> bool:
         """Whether the reader chairs the meeting, may chair it or is its secretary."""
         return self.may_run and not self.only_starts
+
+
+def add_register_matches(
+    tx: Transaction, facts: DecisionFacts, reader: ReaderBrief, presiding: str | None
+) -> ReaderBrief:
+    is_officer = reader.is_chair or reader.is_secretariat or reader.person.id == presiding
+    if not is_officer or facts.decision.state is not DecisionState.OPEN:
+        return reader
+    return replace(reader, register_matches=list_undeclared_on_vote(tx, facts.decision))
 
 
 def add_extending(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: ReaderBrief) -> ReaderBrief:

@@ -105,6 +105,11 @@ def stops(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     return note([words.say("confirm-stops", who=who, body=own(text_of(data, "body"), NAME))])
 
 
+def render_timely_suggestion(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
+    """Return None once voting has ended, so that a reminder which is too late is not sent."""
+    return suggestion(brief, data, words) if running(brief) else None
+
+
 def suggestion(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     """Tell a voter that a proposal names an organisation in the register, with a button that fills in the form."""
     reason = words.say(

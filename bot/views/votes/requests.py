@@ -7,13 +7,14 @@ from typing import TYPE_CHECKING
 from bot.rules.decision.stages import is_consensus_first
 from bot.services.decisions.vote_reminders import OPENED
 from bot.text import Words, own
-from bot.views.components.blocks import Message, actions, header, message
+from bot.views.components.blocks import Message, actions, header, message, paragraph, rich
 from bot.views.components.cover import describe_not_covered
 from bot.views.components.message_data import Data, text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.details import by_when, list_early_close, list_extensions
 from bot.views.decisions.layout import join_facts
 from bot.views.decisions.presence import spoken_for
+from bot.views.decisions.register_matches import describe_matches
 from bot.views.decisions.titles import sitting
 from bot.views.decisions.vote_blocks import (
     name_cost_confirmer,
@@ -40,6 +41,8 @@ def render_request(brief: DecisionBrief, words: Words, *notes: str, heading: str
     else:
         usual = "request-response" if brief.consenting else "request-vote"
     blocks = [header(heading or words.say(usual)), *render_vote(brief, words, *list_early_close(brief, words), *notes)]
+    if brief.reader is not None and brief.reader.register_matches:  # A notification never shows rich text.
+        blocks.insert(2, rich(paragraph(describe_matches(brief.reader.register_matches, words))))
     lead, facts = by_when(brief, words), (*notes, *summarise_proposal(brief, words))
     text = summarise(brief, words, heading, lead, *facts) if heading else summarise(brief, words, lead, *facts)
     footer = join_facts(

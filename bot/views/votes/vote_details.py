@@ -25,6 +25,7 @@ from bot.views.decisions.details import (
 from bot.views.decisions.presence import list_outstanding, silent
 from bot.views.decisions.prospects import lacking, no_way, prospects, rulings
 from bot.views.decisions.readers import by_proxy, can_change_vote, can_vote, proxy_quorum, what_you_can_do
+from bot.views.decisions.register_matches import describe_matches
 from bot.views.decisions.rule import describe_majority, must
 from bot.views.decisions.titles import by_names, listed
 from bot.views.decisions.turnout import list_quorum_risks, name_office
@@ -61,11 +62,13 @@ def render_details(brief: DecisionBrief, words: Words, *, changing: bool = False
         "details-if-carried": _describe_next_steps(brief, words),
         "rule-voting": _list_unusual_rules(brief, words),
     }
+    matches = describe_matches(brief.reader.register_matches, words) if brief.reader else ""
     blocks = [
         header(format_title(brief, words)),
         *([section(strong(outcome))] if outcome else []),
         *_render_own_vote(brief, words, changing=changing),
         *acts(brief, words),
+        *([section(matches)] if matches else []),
         *(section(strong(words.say(key)), *listed(lines, words)) for key, lines in labelled.items() if any(lines)),
         *(block for label, text in rows(brief, words) for block in _render_long(label, text.split("\n"))),
         *_render_long(words.say("details-background"), list_background(brief, words)),

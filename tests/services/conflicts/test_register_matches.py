@@ -7,6 +7,7 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Ruling
+from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
 from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.console.reading import read_console
 from bot.services.meetings.beginning import Begin, begin
@@ -15,8 +16,11 @@ from bot.services.people.meeting_facts import MeetingQuery
 from bot.text import words
 from bot.views.console.parts import Entered
 from bot.views.console.write_up import render_write_up
+from bot.views.emails import write_text
+from bot.views.votes.vote_details import render_details
 from tests.services.decisions.test_spending import carry
 from tests.services.duties.test_interests import declare, end
+from tests.services.inbox import Inbox
 from tests.services.meeting_world import HELD, LEAD, add, attended, called, gathered, look, matters, put
 from tests.services.secrecy.months import accepted
 from tests.services.world import PEOPLE, SECRETARY
@@ -116,3 +120,36 @@ async def test_a_member_is_reminded_of_a_motion_only_while_the_meeting_is_going_
     world.now += timedelta(days=days)
     accepted(await put(world, meeting, item=item))
     assert [message["to"] for message in await world.parcels("interest-suggestion")] == reminded
+
+
+async def test_a_reminder_is_not_sent_after_the_close_but_one_that_was_sent_is_updated(world):
+    await register(world)
+    inbox, decision = Inbox(world, "interest-suggestion"), await world.opened(title=TITLE)
+    await inbox.deliver()
+    await register(world, PEOPLE["pharmacy"])
+    await world.close(decision)
+    assert "Voting has ended." in (await inbox.texts(GP))[0]
+    assert await inbox.texts(PEOPLE["pharmacy"]) == []
+
+
+async def test_only_the_leads_request_to_vote_has_the_match_and_its_notification_does_not(world):
+    inbox, decision = Inbox(world, "reminder"), await world.opened(title=TITLE)
+    await inbox.deliver()
+    await register(world)
+    assert LINE in (await inbox.texts(LEAD))[0]
+    assert FIRM not in (await inbox.texts(PEOPLE["dental"]))[0]
+    (request,), brief = await inbox.messages(LEAD), await world.brief(decision, LEAD)
+    assert FIRM not in str([request.text, *(block.get("text") for block in request.blocks)])
+    assert FIRM not in write_text("reminder", brief, {}, words())
+    assert LINE in read(render_details(brief, words())["blocks"])
+    accepted(await world.do(declare_conflict, DeclareConflict, GP, decision=decision, **INTEREST))
+    assert LINE not in (await inbox.texts(LEAD))[0]
+
+
+async def test_a_lead_who_is_ruled_out_of_a_confidential_vote_is_shown_no_match(world):
+    await register(world)
+    decision = await world.opened(title=TITLE, confidential="Commercial")
+    assert LINE in (await Inbox(world, "matter-told").texts(LEAD))[0]
+    declared = await world.do(declare_conflict, DeclareConflict, LEAD, decision=decision, **INTEREST)
+    await world.do(rule_on_conflict, RuleOnConflict, declared.asked, conflict=declared.conflict, ruling=Ruling.WITHDRAW)
+    assert FIRM not in repr(await world.brief(decision, LEAD))
