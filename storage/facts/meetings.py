@@ -243,6 +243,8 @@ class AgendaItem:
     """
     inherits_confidentiality: bool | None = None
     """Whether it is confidential only because its heading is."""
+    has_current_numbering: bool | None = None
+    """None if it keeps the rules for numbers and headings from before 0.6.0, by which 3A is not a part of 3."""
 
     @property
     def titles(self) -> tuple[str, ...]:

@@ -113,6 +113,7 @@ class AgendaItems(Row, table=True):
     heading: str | None = None
     motion_covers: str | None = None
     inherits_confidentiality: bool | None = None
+    has_current_numbering: bool | None = None
     __table_args__ = (
         _reference_meeting(),
         owned("bodies", "body"),

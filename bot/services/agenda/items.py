@@ -192,6 +192,7 @@ def enter_item(
         decision=decision,
         confidential=about.confidential if about and confidential is None else confidential,
         matter=about.matter if about else matter or item_id,
+        has_current_numbering=True,
         **details,
     )
     return _store_item(tx, item, is_placed=is_placed)

@@ -13,7 +13,7 @@ from bot.services.agenda.line_matching import Match, is_about_decision, list_hea
 from bot.services.agenda.order import arrange_lines, gather_parts, is_listed, store_order
 from bot.services.agenda.revised import arrange_revision, is_revision
 from bot.services.agenda.standing import is_place_for_minutes
-from bot.services.agenda.sub_items import store_pasted_headings
+from bot.services.agenda.sub_items import adopt_current_numbering, store_pasted_headings
 from bot.services.agenda.typed_items import add_linked_item, find_line_links
 from bot.services.common.fields import ITEM_TITLE_LIMIT, check_words, clean_text
 from storage.facts import ItemKind, ItemState, StandingItem
@@ -67,6 +67,7 @@ def enter_lines(
     reasons = reasons or {}
     if not lines:
         return []
+    adopt_current_numbering(tx, meeting.meeting.id)
     items = tx.items(meeting.meeting.id)
     matches = match_lines(tx, meeting, lines) if matches is None else matches
     placed = {match.line: match for match in matches if match.line is not None}
@@ -129,6 +130,8 @@ def _place_item(
     former = [known for known in dict.fromkeys((*item.titles, line.title)) if known and known != title]
     label = line.label if sets_numbers else item.label or line.label
     tx.update_item(item.id, title=title, label=label or None, former_titles="\n".join(former) or None)
+    if sets_numbers:
+        tx.update_item(item.id, has_current_numbering=True)
     number = "" if line.label == SUB_ITEM else line.label
     tx.log(item.body, "slack:agenda:item-edited", {"item": item.id, "label": number, "title": tx.text(line.title)})
     if match.standing is Standing.MATTERS_ARISING and is_place_for_minutes(replace(item, title=title)):

@@ -45,9 +45,22 @@ def list_unstored(items: Sequence[AgendaItem]) -> list[tuple[AgendaItem, AgendaI
     for item in items:
         if item.state is ItemState.PROPOSED and item.label:
             number = strip_marks(item.label)
-            headings[item.id] = find_by_number(number, numbers)
+            headings[item.id] = find_by_number(number, numbers, is_legacy=not item.has_current_numbering)
             numbers[number] = item.id
     return [(item, by_id[heading]) for item in items if not item.heading and (heading := headings.get(item.id))]
+
+
+def adopt_current_numbering(tx: Transaction, meeting: str) -> None:
+    """Call this before changing an agenda, so that no item from before 0.6.0 newly gets a number such as 3A.
+
+    One that already has such a number keeps it, until someone numbers it.
+    """
+    items = tx.items(meeting)
+    labels = label_items(items)
+    for item in (item for item in items if item.id in labels and not item.has_current_numbering):
+        trial = (replace(other, has_current_numbering=True) if other is item else other for other in items)
+        if label_items(trial) == labels:
+            tx.update_item(item.id, has_current_numbering=True)
 
 
 def store_headings(tx: Transaction, meeting: str) -> None:
@@ -109,6 +122,7 @@ def would_spread_safeguards(tx: Transaction, item: AgendaItem, number: str | Non
 
 def follow_new_number(tx: Transaction, item_id: str, before: Sequence[AgendaItem]) -> None:
     """Renumber an item's parts to match it, and give it the heading that it now names. `before` is the old agenda."""
+    tx.update_item(item_id, has_current_numbering=True)
     item = tx.item(item_id)
     if item is None:
         return

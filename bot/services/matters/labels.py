@@ -2,6 +2,9 @@
 
 An item keeps the number that was typed for it. The others are numbered around those, or from 1 if none was typed.
 A bullet or a letter takes its number from its stored heading, wherever it is moved to.
+
+A number that reads as a part, such as 3A, is one. But before 0.6.0 such numbers were given to separate business, and
+the items from then, which are called legacy here, keep them.
 """
 
 from __future__ import annotations
@@ -55,12 +58,13 @@ class _Row(NamedTuple):
     typed: str | None
     heading: str | None
     is_listed: bool
+    is_legacy: bool
 
 
 def label_items(items: Iterable[AgendaItem]) -> dict[str, Label]:
     """Return the label of each item that is on the agenda, by ID. `items` are all of one meeting's, in order."""
     unlisted = (ItemState.PROPOSED, ItemState.NOT_TAKEN)
-    rows = tuple(_Row(item.id, _get_typed(item), item.heading, item.state not in unlisted) for item in items)
+    rows = tuple(_Row(item.id, _get_typed(item), item.heading, item.state not in unlisted, not item.has_current_numbering) for item in items)
     return dict(_label_rows(rows))
 
 
@@ -75,7 +79,8 @@ def _label_rows(rows: tuple[_Row, ...]) -> dict[str, Label]:
     stored = {row.id: row.heading for row in rows}
     above = {ident: [heading for heading in list_headings(ident, stored) if heading in listed] for ident in listed}
     in_sequence = _select_in_sequence(list(listed.values()), above)
-    labels = dict(zip(in_sequence, label_in_order(tuple(in_sequence.values())), strict=True))
+    legacy = frozenset(at for at, ident in enumerate(in_sequence) if listed[ident].is_legacy)
+    labels = dict(zip(in_sequence, label_in_order(tuple(in_sequence.values()), legacy), strict=True))
     taken = {label.cited for label in labels.values()} | {strip_marks(row.typed or "") for row in listed.values()}
     for ident in sorted(listed, key=lambda ident: len(above[ident])):
         if ident not in labels:
@@ -88,7 +93,7 @@ def _label_rows(rows: tuple[_Row, ...]) -> dict[str, Label]:
     previous = None
     for ident, row in listed.items():
         numbers[labels[ident].cited] = ident  # Of two with one number, the nearest above is meant.
-        named = None if row.heading else find_by_number(labels[ident].cited, numbers)
+        named = None if row.heading else find_by_number(labels[ident].cited, numbers, is_legacy=row.is_legacy)
         if named and ident not in list_headings(named, headings):
             headings[ident] = named
             if named == previous:
@@ -145,16 +150,20 @@ def is_relative(number: str | None, typed: Iterable[str | None]) -> bool:
     return style.islower() or style != _find_main_style([strip_marks(n) for n in typed if n and n != SUB_ITEM])
 
 
-def find_by_number(cited: str, numbers: Mapping[str, str]) -> str | None:
+def find_by_number(cited: str, numbers: Mapping[str, str], *, is_legacy: bool = False) -> str | None:
     """Return the ID of the item that a number is directly under. `numbers` has each item's ID by its cited number."""
     stems = (cited[:end] + zero for end in range(len(cited) - 1, 0, -1) for zero in ("", ".0"))
-    return next((numbers[stem] for stem in stems if stem in numbers and is_part_of(cited, stem)), None)
+    headings = (stem for stem in stems if stem in numbers and is_part_of(cited, stem, is_legacy=is_legacy))
+    return next((numbers[stem] for stem in headings), None)
 
 
 @lru_cache(maxsize=256)
-def label_in_order(typed: tuple[str | None, ...]) -> tuple[Label, ...]:
-    """Label an agenda from its typed numbers. An item without one has "", or None if it can have no sub-items."""
-    numbers = _number_all(typed)
+def label_in_order(typed: tuple[str | None, ...], legacy: frozenset[int] = frozenset()) -> tuple[Label, ...]:
+    """Label an agenda from its typed numbers. An item without one has "", or None if it can have no sub-items.
+
+    `legacy` has the indexes of the legacy items.
+    """
+    numbers = _number_all(typed, legacy)
     following = (*(cited for _, cited in numbers[1:]), "")
     return tuple(
         Label(shown, cited, is_heading=is_part_of(after, cited))
@@ -162,17 +171,21 @@ def label_in_order(typed: tuple[str | None, ...]) -> tuple[Label, ...]:
     )
 
 
-def is_part_of(cited: str, heading: str) -> bool:
-    """Return whether a number belongs under another, as 3.1, 3a and 3(a) do under 3 or 3.0."""
+def is_part_of(cited: str, heading: str, *, is_legacy: bool = False) -> bool:
+    """Return whether a number belongs under another, as 3.1, 3a, 3A and 3(a) do under 3 or 3.0."""
     cited = re.sub(r"\.0(?=[A-Z]*$)", "", cited)
     heading = heading.removesuffix(".0")
     rest = cited.removeprefix(heading)
-    return rest != cited and re.match(r"[.(]|[a-z]$" if heading[-1:].isdigit() else r"[.(]|\d", rest) is not None
+    if rest == cited:
+        return False
+    if re.fullmatch(r"[A-Z]", rest):
+        return not is_legacy and cited not in ROMAN
+    return re.match(r"[.(]|[a-z]$" if heading[-1:].isdigit() else r"[.(]|\d", rest) is not None
 
 
 def get_sort_key(cited: str) -> tuple[int, ...]:
     """Return what puts numbers in order, with 3(b) as 3.2. It is empty for one that does not start with a digit."""
-    parts = re.findall(r"\d+|[a-z]+", cited) if cited[:1].isdigit() else []
+    parts = re.findall(r"\d+|[a-z]+", cited.lower()) if cited[:1].isdigit() else []
     return tuple(int(part) if part.isdigit() else ord(part[0]) - ord("a") + 1 for part in parts)
 
 
@@ -186,7 +199,7 @@ class _Level:
     cited: str
 
 
-def _number_all(typed: Sequence[str | None]) -> list[tuple[str, str]]:
+def _number_all(typed: Sequence[str | None], legacy: Collection[int]) -> list[tuple[str, str]]:
     """Return what is shown and what is cited for each item."""
     bare = ["" if number == SUB_ITEM else strip_marks(number or "") for number in typed]
     taken = {*bare, *(str(whole) for number in bare if (whole := _get_whole(number)) is not None)}
@@ -201,7 +214,8 @@ def _number_all(typed: Sequence[str | None]) -> list[tuple[str, str]]:
             above = _enter_level(above, own, main)
             shown, cited = (number and typed[index]) or f"{own}.", above[-1].cited
         else:
-            cited = _make_up([cited for _, cited in labels], bare[index + 1 :], taken, main)
+            before = [cited for _, cited in labels]
+            cited = _make_up(before, bare[index + 1 :], taken, main, is_legacy=index in legacy)
             shown, above = f"{cited}.", [] if typed[index] is None else [_Level(main, cited, cited)]
         labels.append((shown, cited))
         taken.add(cited)
@@ -269,14 +283,19 @@ def _get_whole(number: str) -> int | None:
     return int(match[1]) if match else None
 
 
-def _make_up(before: Sequence[str], after: Sequence[str], taken: Collection[str], main: str) -> str:
-    """Return the next main number if there is room for it, or else the last one with a letter: 4, or 3A."""
+def _make_up(before: Sequence[str], after: Sequence[str], taken: Collection[str], main: str, *, is_legacy: bool) -> str:
+    """Return the next main number if there is room for it, or else the one after the highest.
+
+    An item before the first number is lettered, because there is nothing that it could seem to be a part of.
+    """
     if main != "1":
         series = _SERIES[main]
         last = next((number for number in reversed(before) if number in series), "")
         following = next(iter(series[series.index(last) + 1 if last else 0 :]), "")
         is_free = following and following not in taken and (last or series[1] in after)
-        return following if is_free else _add_letter(last or "0", taken)
+        if is_free:
+            return following
+        return _add_letter(last or "0", taken) if is_legacy or not last else _find_unused(taken, main)
     whole = next((whole for number in reversed(before) if (whole := _get_whole(number)) is not None), 0)
     limit = next((later for number in after if (later := _get_whole(number)) is not None), None)
     stem = str(whole or ("0" if "A" in after else ""))
@@ -284,7 +303,17 @@ def _make_up(before: Sequence[str], after: Sequence[str], taken: Collection[str]
         stem = re.sub(r"\.\d+$", "", before[-1].partition("(")[0]).rstrip(ascii_uppercase)
     elif str(whole + 1) not in taken and (limit is None or whole + 1 < limit):
         return str(whole + 1)
-    return _add_letter(stem, taken)
+    return _add_letter(stem, taken) if is_legacy or stem in ("", "0") else _find_unused(taken, main)
+
+
+def _find_unused(taken: Collection[str], main: str) -> str:
+    """Return the main number after the highest that is in use. Digits follow a series that has run out."""
+    if main != "1":
+        series = _SERIES[main]
+        highest = max(at for at, number in enumerate(series) if number in taken)
+        if unused := series[highest + 1 :]:
+            return unused[0]
+    return str(max((int(number) for number in taken if number.isdecimal()), default=0) + 1)
 
 
 def _add_letter(stem: str, taken: Collection[str]) -> str:

@@ -23,7 +23,7 @@ from bot.services.agenda.outside_minutes import (
 from bot.services.agenda.paper_changes import replace_links
 from bot.services.agenda.pasted import MAX_ITEMS, check_lines, clean_agenda
 from bot.services.agenda.separating import separate_item
-from bot.services.agenda.sub_items import can_renumber, follow_new_number, store_headings, would_spread_safeguards
+from bot.services.agenda.sub_items import adopt_current_numbering, can_renumber, follow_new_number, store_headings, would_spread_safeguards
 from bot.services.common.fields import FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
@@ -283,6 +283,7 @@ def _load_item(tx: Transaction, item_id: str) -> tuple[MeetingFacts, AgendaItem]
     meeting = load_editable(tx, unlocked.meeting if unlocked else "")
     if isinstance(meeting, Refusal):
         return meeting
+    adopt_current_numbering(tx, meeting.meeting.id)
     item = next(item for item in tx.items(meeting.meeting.id) if item.id == item_id)
     if is_item_hidden(tx, item.id, tx.act.person):
         return refuse_at(tx, EDIT, not_met(meeting.terms, "item-hidden", "meeting"), meeting)
