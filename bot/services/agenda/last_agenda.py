@@ -59,10 +59,14 @@ def _list_lines(tx: Transaction, meeting: str) -> tuple[AgendaLine, ...]:
         return [places[ident] for ident in (*reversed(list_headings(item.id, headings)), item.id) if ident in places]
 
     lines = []
+    is_numbered = False
     for item in sorted(copied, key=rank):
         heading = item.heading or headings[item.id]
         is_stray = heading is not None and heading not in places and is_relative(item.label, numbers)
         label = "" if is_stray else item.label or ""
+        if is_numbered and not label and item.kind is ItemKind.MATTER:
+            label = labels[item.id].alone  # Without a number, it would be pasted as a part of the line above.
+        is_numbered = is_numbered or bool(label and not is_relative(label, numbers))
         lines.append(AgendaLine(label, "" if item.kind is ItemKind.MINUTES else item.title))
     return tuple(lines)
 

@@ -3,21 +3,21 @@
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.days.local_times import day_of
-from bot.rules.parsing.agendas import Standing, can_mean_day, find_standing, get_subject, is_whole_agenda
+from bot.rules.parsing.agendas import SUB_ITEM, Standing, can_mean_day, find_standing, get_subject, is_whole_agenda
 from bot.services.agenda.coming import takes_other_business
 from bot.services.agenda.items import lies_ahead
 from bot.services.agenda.standing import is_place_for_minutes
-from bot.services.matters.labels import is_part_of, label_in_order, label_items
+from bot.services.matters.labels import is_part_of, is_relative, label_in_order, label_items
 from bot.services.people.confidence import item_told
 from storage.facts import ItemKind, StandingItem
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Collection, Iterable, Sequence
 
     from bot.rules.parsing.agendas import AgendaLine
     from bot.services.people.meeting_facts import MeetingFacts
@@ -37,6 +37,8 @@ class Match:
     line: int | None = None
     is_hidden: bool = False
     """The person may not read the item. No line is suggested, because that would reveal its title."""
+    is_part: bool = False
+    """The item shares the line with others, so it goes under that line instead of taking its place."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,6 +58,38 @@ def match_lines(
     tx: Transaction, meeting: MeetingFacts, lines: Sequence[AgendaLine], *, is_shown: bool = False
 ) -> list[Match]:
     """Return a match for each item that has yet to be taken. Only one that `is_shown` may rest on part of a title."""
+    # Which lines are parts depends on the matches, and a part is matched by its heading.
+    matches = _match_as_given(tx, meeting, lines, is_shown=is_shown)
+    marked = suggest_parts(lines, matches)
+    return matches if marked == list(lines) else _match_as_given(tx, meeting, marked, is_shown=is_shown)
+
+
+def mark_parts(
+    lines: Sequence[AgendaLine], matches: Iterable[Match], part_two_starts: Collection[int | None] = ()
+) -> list[AgendaLine]:
+    """Make each unnumbered line below a main number a sub-item, unless it is a standing item or starts Part II."""
+    separate = {*part_two_starts, *(match.line for match in matches if _is_standing(match))}
+    labels = [line.label for line in lines]
+    first = next((at for at, label in enumerate(labels) if label and not is_relative(label, labels)), len(lines))
+    return [
+        line if line.label or at < first or at in separate else replace(line, label=SUB_ITEM)
+        for at, line in enumerate(lines)
+    ]
+
+
+def suggest_parts(lines: Sequence[AgendaLine], matches: Sequence[Match]) -> list[AgendaLine]:
+    """Mark the parts before anyone has said where Part II starts. It may do so at any main item that is there now."""
+    starts = [match.line for match in matches if match.item and match.item.confidential and not match.item.heading]
+    return mark_parts(lines, matches, starts)
+
+
+def _is_standing(match: Match) -> bool:
+    return match.item is None or not (match.item.kind is ItemKind.MATTER or is_about_decision(match.item))
+
+
+def _match_as_given(
+    tx: Transaction, meeting: MeetingFacts, lines: Sequence[AgendaLine], *, is_shown: bool
+) -> list[Match]:
     items = tx.items(meeting.meeting.id)
     matches = [
         Match(item=item, standing=_get_standing(item), is_hidden=item_told(tx, item, tx.act.person) is not item)

@@ -9,9 +9,17 @@ from bot.rules.facts.findings import Finding
 from bot.rules.parsing.agendas import SUB_ITEM, Standing, bullet_indented_lines, separate_cells
 from bot.services.agenda.confidences import set_confidentiality
 from bot.services.agenda.items import enter_item, is_automatic, is_in_notice
-from bot.services.agenda.line_matching import Match, is_about_decision, list_headings, match_lines, normalise_title
+from bot.services.agenda.line_matching import (
+    Match,
+    is_about_decision,
+    list_headings,
+    mark_parts,
+    match_lines,
+    normalise_title,
+)
 from bot.services.agenda.order import arrange_lines, gather_parts, is_listed, store_order
 from bot.services.agenda.revised import arrange_revision, is_revision
+from bot.services.agenda.shared_lines import put_under_line
 from bot.services.agenda.standing import is_place_for_minutes
 from bot.services.agenda.sub_items import adopt_current_numbering, store_pasted_headings
 from bot.services.agenda.typed_items import add_linked_item, find_line_links
@@ -59,10 +67,11 @@ def enter_lines(
     late: bool = False,
     matches: Sequence[Match] | None = None,
     reasons: Mapping[int, str] | None = None,
+    part_two: int | None = None,
 ) -> list[AgendaItem]:
     """Return the items that were added. A line in `matches`, by default the suggested ones, places its item instead.
 
-    `reasons` says why each line that goes in Part II does, by its index.
+    `reasons` says why each line that goes in Part II does, by its index. `part_two` is that of the line that starts it.
     """
     reasons = reasons or {}
     if not lines:
@@ -70,7 +79,8 @@ def enter_lines(
     adopt_current_numbering(tx, meeting.meeting.id)
     items = tx.items(meeting.meeting.id)
     matches = match_lines(tx, meeting, lines) if matches is None else matches
-    placed = {match.line: match for match in matches if match.line is not None}
+    lines = mark_parts(lines, matches, [part_two])
+    placed = {match.line: match for match in matches if match.line is not None and not match.is_part}
     existing = {match.line: match.item.id for match in placed.values() if match.item}
     # Found first, so that no line is taken to continue another of the same agenda.
     links = {
@@ -98,6 +108,9 @@ def enter_lines(
         part_one = [item.id for item in moving if is_listed(item) and item.confidential is None]
         arrange_lines(tx, meeting.meeting.id, part_one)
     store_pasted_headings(tx, meeting.meeting.id, pasted)
+    for match in matches:
+        if match.is_part and match.item and match.line is not None:
+            put_under_line(tx, match.item, in_order[match.line])
     # After the headings are stored, so that an item does not take along a part that the paste has moved elsewhere.
     for at in sorted(placed.keys() & reasons.keys()):
         if (current := tx.item(pasted[at])) and can_move_to_part_two(current):

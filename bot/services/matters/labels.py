@@ -64,7 +64,10 @@ class _Row(NamedTuple):
 def label_items(items: Iterable[AgendaItem]) -> dict[str, Label]:
     """Return the label of each item that is on the agenda, by ID. `items` are all of one meeting's, in order."""
     unlisted = (ItemState.PROPOSED, ItemState.NOT_TAKEN)
-    rows = tuple(_Row(item.id, _get_typed(item), item.heading, item.state not in unlisted, not item.has_current_numbering) for item in items)
+    rows = tuple(
+        _Row(item.id, _get_typed(item), item.heading, item.state not in unlisted, not item.has_current_numbering)
+        for item in items
+    )
     return dict(_label_rows(rows))
 
 

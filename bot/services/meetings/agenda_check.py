@@ -15,9 +15,17 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding
 from bot.rules.parsing.agendas import is_whole_agenda, may_start_part_two
 from bot.services.agenda.leftovers import take_off
-from bot.services.agenda.line_matching import Match, list_headings, match_lines, normalise_title
+from bot.services.agenda.line_matching import (
+    Match,
+    list_headings,
+    mark_parts,
+    match_lines,
+    normalise_title,
+    suggest_parts,
+)
 from bot.services.agenda.pasted import can_move_to_part_two, check_lines, enter_lines
 from bot.services.agenda.revised_matching import Revision
+from bot.services.agenda.shared_lines import mark_shared, suggest_shared
 from bot.services.agenda.sub_items import can_put_under, find_named_heading, must_keep_heading
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.common.permissions import check_role
@@ -43,6 +51,9 @@ ROW_PREFIX = "line."
 PART_TWO = "part_two"
 PART_TWO_REASON = "part_two_reason"
 PUBLIC = "public"
+CONFIDENTIAL = "confidential"
+SHARED_PREFIX = "shared-"
+"""With a shared line's key, it makes the key of the question whether that line is confidential."""
 UNCHECKED = "agenda-unchecked"
 MAX_ROWS = 190
 """The answers to this many rows fit in a button's value. It is well above the longest agenda that can be pasted."""
@@ -55,7 +66,7 @@ class LineAnswers:
     version: str = ""
     """The `AgendaCheck.version` that was shown."""
     chosen: Mapping[str, str] = field(default_factory=dict)
-    """A line's key, `KEEP` or `LEAVE_OFF`, by the row's key."""
+    """A line's key, `KEEP` or `LEAVE_OFF`, by the row's key. For a shared line, `PUBLIC` or `CONFIDENTIAL`."""
     is_from_draft: bool = False
     """Business that has arrived since they were given needs no answer, unless it may be one of the lines."""
     part_two: str | None = None
@@ -111,6 +122,24 @@ class AgendaCheck:
         answer = answers.chosen.get(row.key, row.preset if is_presumed else "")
         return answer if answer in self.lines or answer in row.otherwise else ""
 
+    def list_matches(self, answers: LineAnswers) -> list[Match]:
+        """Return each row's match as it was answered."""
+        indexes = {key: at for at, key in enumerate(self.lines)}
+        return mark_shared([replace(row.match, line=indexes.get(self.get_answer(row, answers))) for row in self.rows])
+
+    def find_part_two(self, answers: LineAnswers | None) -> int | None:
+        """Return the index of the line that was chosen to start Part II."""
+        return next((at for at, key in enumerate(self.lines) if answers and key == answers.part_two), None)
+
+    def map_sensitive_lines(self, answers: LineAnswers) -> dict[str, str]:
+        """Return each public line that a confidential item is to share, by its key, with that item's reason."""
+        keys = list(self.lines)
+        chosen = [(keys[match.line], match) for match in self.list_matches(answers) if match.line is not None]
+        part_one = set(keys[: self.find_part_two(answers)])
+        part_one -= {key for key, match in chosen if match.item and match.item.confidential and not match.is_part}
+        parts = ((key, match.item) for key, match in chosen if match.is_part and match.item)
+        return {key: item.confidential for key, item in parts if item.confidential and key in part_one}
+
 
 def build_check(
     tx: Transaction, meeting: MeetingFacts, lines: Sequence[AgendaLine], stored: Collection[str] = ()
@@ -121,8 +150,9 @@ def build_check(
     is_first_paste = not any(item.label or (item.standing and item.title and not item.decision) for item in items)
     replaces_defaults = is_first_paste and is_whole_agenda(lines)
     matches = match_lines(tx, meeting, lines, is_shown=True)
-    revision = Revision(matches, lines)
+    revision = Revision(matches, suggest_parts(lines, matches))
     revision.match_reworded()
+    suggest_shared(matches)
     at_risk = {item.id for item in _list_acted_on(tx, meeting, items) if revision.may_repeat(item)}
     rows = []
     for match in matches:
@@ -192,10 +222,15 @@ def check_answers(tx: Transaction, check: AgendaCheck, answers: LineAnswers | No
             return errors
         if (errors := _check_rows(tx, check, answers)) is not None:
             return errors
-        if not all(check.get_answer(row, answers) for row in check.rows):
+        if not _is_complete(check, answers):
             return unchecked
-    placed = sum(match.line is not None for match in _list_matches(tx, check, answers))
+    placed = sum(match.line is not None and not match.is_part for match in _list_matches(tx, check, answers))
     return wrong_fields({name: check_lines(list(check.lines.values()), tx.items(check.meeting.meeting.id), placed)})
+
+
+def _is_complete(check: AgendaCheck, answers: LineAnswers) -> bool:
+    shared = {answers.chosen.get(SHARED_PREFIX + key) for key in check.map_sensitive_lines(answers)}
+    return shared <= {PUBLIC, CONFIDENTIAL} and all(check.get_answer(row, answers) for row in check.rows)
 
 
 def _check_part_two(tx: Transaction, check: AgendaCheck, answers: LineAnswers) -> FieldErrors | None:
@@ -204,30 +239,45 @@ def _check_part_two(tx: Transaction, check: AgendaCheck, answers: LineAnswers) -
     error = check_words(reason, name="reason", limit=REASON_LIMIT, required=answers.part_two in check.lines)
     errors = {PART_TWO_REASON: error}
     reasons = _map_reasons(check, answers)
-    items = (match.item for match in _list_matches(tx, check, answers) if match.item and match.line in reasons)
-    if any(can_move_to_part_two(item) and item.proposed_by != tx.act.person for item in items):
-        errors[PART_TWO] = check_role("confidence", roles_at(tx, check.meeting, tx.act.person), check.meeting.terms)
+    sensitive = check.map_sensitive_lines(answers)
+    for row, match in zip(check.rows, check.list_matches(answers), strict=True):
+        item = match.item
+        if item and match.line in reasons and can_move_to_part_two(item) and item.proposed_by != tx.act.person:
+            line = check.get_answer(row, answers)
+            name = ROW_PREFIX + SHARED_PREFIX + line if line in sensitive else PART_TWO
+            errors[name] = check_role("confidence", roles_at(tx, check.meeting, tx.act.person), check.meeting.terms)
     return wrong_fields(errors)
 
 
 def _map_reasons(check: AgendaCheck, answers: LineAnswers | None) -> dict[int, str]:
     """Return the reason for each line that goes in Part II, by its index."""
-    if answers is None or answers.part_two is None or answers.part_two not in check.lines:
+    if answers is None:
         return {}
-    start = list(check.lines).index(answers.part_two)
-    return dict.fromkeys(range(start, len(check.lines)), clean_text(answers.part_two_reason))
+    reasons = {
+        list(check.lines).index(key): reason
+        for key, reason in check.map_sensitive_lines(answers).items()
+        if answers.chosen.get(SHARED_PREFIX + key) == CONFIDENTIAL
+    }
+    if (start := check.find_part_two(answers)) is not None:
+        reasons |= dict.fromkeys(range(start, len(check.lines)), clean_text(answers.part_two_reason))
+    return reasons
 
 
 def _check_rows(tx: Transaction, check: AgendaCheck, answers: LineAnswers) -> FieldErrors | None:
-    uses = Counter(check.get_answer(row, answers) for row in check.rows)
+    matches = check.list_matches(answers)
+    uses = Counter(match.line for match in matches if not match.is_part)
+    chosen = _map_chosen_items(check, answers)
     headings = _map_chosen_headings(check, answers)
     spreading = _list_spreading(tx, check, answers)
     errors: dict[str, Finding | None] = {}
-    for row in check.rows:
+    for row, match in zip(check.rows, matches, strict=True):
         answer = check.get_answer(row, answers)
         if answer not in check.lines:
             continue
-        if uses[answer] > 1:
+        if match.is_part:
+            if match.item and must_keep_heading(tx, match.item, chosen.get(answer) or headings[answer]):
+                errors[ROW_PREFIX + row.key] = Finding(code="heading-fixed", met=False, reading="entry")
+        elif uses[match.line] > 1:
             errors[ROW_PREFIX + row.key] = Finding(code="line-chosen-twice", met=False, reading="entry")
         elif row.match.item and not can_put_under(tx, row.match.item, headings[answer]):
             errors[ROW_PREFIX + row.key] = Finding(code="heading-fixed", met=False, reading="entry")
@@ -238,12 +288,20 @@ def _check_rows(tx: Transaction, check: AgendaCheck, answers: LineAnswers) -> Fi
     return wrong_fields(errors)
 
 
+def _map_chosen_items(check: AgendaCheck, answers: LineAnswers) -> dict[str, AgendaItem | None]:
+    """Return the item that each line is taken to be, by the line's key."""
+    keys = list(check.lines)
+    matches = check.list_matches(answers)
+    return {keys[match.line]: match.item for match in matches if match.line is not None and not match.is_part}
+
+
 def _map_chosen_headings(check: AgendaCheck, answers: LineAnswers) -> dict[str, AgendaItem | None]:
     """Return the nearest existing item that each line is under, by the line's key."""
     keys = list(check.lines)
-    chosen = {check.get_answer(row, answers): row.match.item for row in check.rows}
+    chosen = _map_chosen_items(check, answers)
+    lines = mark_parts(list(check.lines.values()), check.list_matches(answers), [check.find_part_two(answers)])
     headings: dict[str, AgendaItem | None] = dict.fromkeys(keys)
-    for key, above in zip(keys, list_headings(list(check.lines.values())), strict=True):
+    for key, above in zip(keys, list_headings(lines), strict=True):
         if above is not None:
             headings[key] = chosen.get(keys[above]) or headings[keys[above]]
     return headings
@@ -253,7 +311,7 @@ def _list_spreading(tx: Transaction, check: AgendaCheck, answers: LineAnswers) -
     """Return the lines whose items would pass on to new parts the safeguards of a heading that the paste has left."""
     if not all(check.get_answer(row, answers) for row in check.rows):
         return set()
-    chosen = {key: row.match.item for row in check.rows if (key := check.get_answer(row, answers)) in check.lines}
+    chosen = _map_chosen_items(check, answers)
     placed = {item.id for item in chosen.values() if item}
     stored = {key: item.heading for key, item in chosen.items() if item}
     headings = _map_chosen_headings(check, answers)
@@ -282,14 +340,14 @@ def _find_renamed(match: Match, line: AgendaLine) -> AgendaItem | None:
 def _list_matches(tx: Transaction, check: AgendaCheck, answers: LineAnswers | None) -> list[Match]:
     if answers is None:
         return match_lines(tx, check.meeting, list(check.lines.values()))
-    indexes = {key: at for at, key in enumerate(check.lines)}
-    return [replace(row.match, line=indexes.get(check.get_answer(row, answers))) for row in check.rows]
+    return check.list_matches(answers)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Pasted:
     added: list[AgendaItem]
     has_waiting_title: bool
+    has_shared_line: bool = False
 
 
 def apply_answers(tx: Transaction, check: AgendaCheck, answers: LineAnswers | None, *, late: bool = False) -> Pasted:
@@ -304,9 +362,11 @@ def apply_answers(tx: Transaction, check: AgendaCheck, answers: LineAnswers | No
         if match.line is not None and (item := _find_renamed(match, lines[match.line])):
             title = lines[match.line].title
             renamed.append((item, title, find_title_links(tx, item, title, {}, can_ask=False)))
-    added = enter_lines(tx, check.meeting, lines, late=late, matches=matches, reasons=_map_reasons(check, answers))
+    reasons = _map_reasons(check, answers)
+    part_two = check.find_part_two(answers)
+    added = enter_lines(tx, check.meeting, lines, late=late, matches=matches, reasons=reasons, part_two=part_two)
     waiting = [
         rename(tx, check.meeting, tx.item(item.id) or item, title, links, can_wait=late)
         for item, title, links in renamed
     ]
-    return Pasted(added=added, has_waiting_title=any(waiting))
+    return Pasted(added=added, has_waiting_title=any(waiting), has_shared_line=any(match.is_part for match in matches))

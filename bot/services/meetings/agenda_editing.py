@@ -23,7 +23,13 @@ from bot.services.agenda.outside_minutes import (
 from bot.services.agenda.paper_changes import replace_links
 from bot.services.agenda.pasted import MAX_ITEMS, check_lines, clean_agenda
 from bot.services.agenda.separating import separate_item
-from bot.services.agenda.sub_items import adopt_current_numbering, can_renumber, follow_new_number, store_headings, would_spread_safeguards
+from bot.services.agenda.sub_items import (
+    adopt_current_numbering,
+    can_renumber,
+    follow_new_number,
+    store_headings,
+    would_spread_safeguards,
+)
 from bot.services.common.fields import FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
@@ -143,7 +149,7 @@ def add_items(tx: Transaction, command: AddItems) -> AgendaEdited | Refusal | Fi
     late = [item.id for item in added if item.late]
     if late:
         ask_setters(tx, meeting, late[-1])
-    if len(added) < len(check.lines) and tx.items(command.meeting) != before:
+    if (pasted.has_shared_line or len(added) < len(check.lines)) and tx.items(command.meeting) != before:
         note_edit(tx, meeting)
     update_agendas(tx, meeting.body.id, revived=meeting.meeting.id)
     return AgendaEdited(meeting=command.meeting, needs_agreement=bool(late), has_waiting_title=pasted.has_waiting_title)

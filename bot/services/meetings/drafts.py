@@ -13,7 +13,7 @@ from bot.services.agenda.pasted import clean_agenda
 from bot.services.common.fields import TITLE_LIMIT, FieldErrors, clean_text
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
-from bot.services.meetings.agenda_check import PART_TWO, PART_TWO_REASON, PUBLIC, LineAnswers
+from bot.services.meetings.agenda_check import CONFIDENTIAL, PART_TWO, PART_TWO_REASON, PUBLIC, LineAnswers
 from bot.services.meetings.calling import (
     CallMeeting,
     MeetingCalled,
@@ -67,6 +67,7 @@ def draft_meeting(tx: Transaction, command: DraftMeeting) -> MeetingAsked | Fiel
         form["line_answers"] = answers.encode()
         if answers.part_two not in (None, PUBLIC):
             form |= {PART_TWO: answers.part_two, PART_TWO_REASON: clean_text(answers.part_two_reason)}
+        if PART_TWO in form or CONFIDENTIAL in answers.chosen.values():
             title = body.name  # The first line may be confidential.
     store_request(tx, body, beginning(title, TITLE_LIMIT), form)
     return MeetingAsked(petition="")

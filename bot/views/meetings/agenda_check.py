@@ -7,10 +7,19 @@ from typing import TYPE_CHECKING, Any
 from urllib.parse import quote
 
 from bot.rules.parsing.agendas import Standing
-from bot.services.agenda.line_matching import is_about_decision
+from bot.services.agenda.line_matching import is_about_decision, suggest_parts
+from bot.services.agenda.shared_lines import can_share_line
 from bot.services.common.fields import REASON_LIMIT
 from bot.services.matters.labels import label_in_order
-from bot.services.meetings.agenda_check import PART_TWO, PART_TWO_REASON, PUBLIC, ROW_PREFIX, LineAnswers
+from bot.services.meetings.agenda_check import (
+    CONFIDENTIAL,
+    PART_TWO,
+    PART_TWO_REASON,
+    PUBLIC,
+    ROW_PREFIX,
+    SHARED_PREFIX,
+    LineAnswers,
+)
 from bot.text import own
 from bot.views.components import form
 from bot.views.components.blocks import MODAL_WORD, Block, actions, button, context, divider, plain, section
@@ -21,6 +30,7 @@ from bot.views.meetings.items import TITLE, find_proposer, item_title, listed_ti
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
+    from bot.rules.parsing.agendas import AgendaLine
     from bot.services.meetings.agenda_check import AgendaCheck, Row
     from bot.services.read_models.agenda_check import AgendaCheckBrief
     from bot.services.read_models.items import ItemBrief
@@ -75,15 +85,21 @@ def add_check(
     unanswered = [row.key for row in check.rows if row.key not in chosen]
     showing = showing or next(iter(unanswered), "")
     part_two = _render_part_two(check, answers, words) if check.asks_about_part_two(answers) else []
-    pages = _list_pages(check, part_two)
+    shared = [_ask_if_confidential(key, check, answers, words) for key in check.map_sensitive_lines(answers)]
+    pages = _list_pages(check, [*shared, *part_two])
     number = next((at for at, page in enumerate(pages) if any(row.key == showing for row in page)), 0)
-    blocks = [{**section(words.say("agenda-check")), "block_id": START + check.version}]
+    blocks = [{**section(words.say("agenda-check")), "block_id": START + check.version}, *shared]
     for row in pages[number]:
         blocks.append(_render_row(row, chosen.get(row.key, row.preset), brief, words))
         if error and row.key == showing:
             blocks.append(form.render_error(error))
     blocks += _render_pages(pages, number, LineAnswers(version=check.version, chosen=chosen), words)
-    effects = section("" if part_two else words.say("agenda-check.public"), words.say("agenda-check.effect"))
+    has_unnumbered_parts = _suggest_parts(check) != list(check.lines.values())
+    effects = section(
+        words.say("agenda-check.parts") if has_unnumbered_parts else "",
+        "" if part_two else words.say("agenda-check.public"),
+        words.say("agenda-check.effect"),
+    )
     blocks += [effects, *part_two, {**divider(), "block_id": _END}]
     _, fields = split_check(form.list_filled_blocks(view))
     blocks += [block for block in fields if block.get("block_id") != "last-agenda"]
@@ -105,6 +121,19 @@ def _render_part_two(check: AgendaCheck, answers: LineAnswers, words: Words) -> 
     ]
 
 
+def _ask_if_confidential(line: str, check: AgendaCheck, answers: LineAnswers, words: Words) -> Block:
+    """Ask about a line that a confidential item shares. Like the questions on Part II, it is on every page."""
+    key = SHARED_PREFIX + line
+    label = words.say("agenda-check-shared", line=dict(_list_lines(check))[line])
+    field = form.Field(name=ROW_PREFIX + key, label=label, hint=words.say("agenda-check-shared.hint"))
+    choices = [(answer, words.say(f"agenda-check-shared.{answer}")) for answer in (PUBLIC, CONFIDENTIAL)]
+    return form.chosen(field, choices, entered=answers.chosen.get(key, ""))
+
+
+def _suggest_parts(check: AgendaCheck) -> list[AgendaLine]:
+    return suggest_parts(list(check.lines.values()), [row.match for row in check.rows])
+
+
 def _measure(content: object) -> int:
     return len(quote(json.dumps(content, separators=(",", ":")).replace(" ", "_"), safe=""))
 
@@ -119,7 +148,7 @@ def _list_pages(check: AgendaCheck, on_every_page: list[Block]) -> list[tuple[Ro
 
 def _list_lines(check: AgendaCheck) -> list[tuple[str, str]]:
     """Return each line's key and text. A sub-item such as "a. Report" has its heading's number, to tell it apart."""
-    labels = label_in_order(tuple(line.label for line in check.lines.values()))
+    labels = label_in_order(tuple(line.label for line in _suggest_parts(check)))
     return [
         (key, own(f"{label.alone} {line.title}" if line.label else line.title, _SHORT))
         for (key, line), label in zip(check.lines.items(), labels, strict=True)
@@ -152,6 +181,8 @@ def _render_row(row: Row, answer: str, brief: AgendaCheckBrief, words: Words) ->
     facts = _describe(entry, brief.meeting, words) if entry else []
     if item and not row.preset:
         facts.append(words.say("agenda-check.acted-on" if item.confidential is None else "agenda-check.confidential"))
+    if can_share_line(row.match) and sum(can_share_line(other.match) for other in brief.check.rows) > 1:
+        facts.append(words.say("agenda-check.can-share"))
     if row.match.standing is Standing.DECLARATIONS:
         facts.append(words.say("agenda-check.no-motions"))
     choices = [(other, words.say(f"agenda-check.{other}")) for other in row.otherwise]
