@@ -116,7 +116,7 @@ async def test_an_interest_in_a_sub_item_leaves_the_rest_of_the_item_alone(tmp_p
             await screen.submit(title=title)
         await screen.fill_in("console.add-item", title="Drains", after="Roads")
         assert list_rows(screen)[2:] == [
-            *("3. Budget", "4. Roads", "4.1 Mill Lane", "4.2 Top Field", "4A. Drains", "5. Parks", "6. Lighting"),
+            *("3. Budget", "4. Roads", "4.1 Mill Lane", "4.2 Top Field", "9. Drains", "5. Parks", "6. Lighting"),
             *("7. Any other business", "8. Staffing", "8.1 Overtime"),
         ]
         await screen.tap_row("Mill Lane", "Record interest")
@@ -192,7 +192,7 @@ async def test_every_one_of_100_items_can_be_reached(tmp_path):
         assert [len(page) for page in pages] == [28, 28, 28, 19]
         listed = [
             *(f"{int(title[6:])}. {title}" for title in titles[:-1]),
-            "101A. Topic 102",
+            "103. Topic 102",
             "102. Any other business",
         ]
         assert [row for page in pages for row in page][2:] == listed

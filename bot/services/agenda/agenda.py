@@ -22,7 +22,7 @@ from bot.services.agenda.agreement import (
 )
 from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.agenda.items import is_late, is_other_business, set_title
-from bot.services.agenda.order import place_item
+from bot.services.agenda.order import gather_parts, place_item
 from bot.services.agenda.other_business import can_raise, find_waiting_item, take_raised_item
 from bot.services.agenda.sub_items import store_added_heading, store_headings
 from bot.services.agenda.typed_items import add_linked_item, find_item_links, find_numbered_heading
@@ -37,6 +37,7 @@ from bot.services.common.fields import (
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
+from bot.services.matters.headings import list_parts
 from bot.services.matters.resemblance import Wording
 from bot.services.people.at_meeting import (
     actors_at,
@@ -255,6 +256,7 @@ def _finalise_agenda(tx: Transaction, meeting: MeetingFacts, now: datetime) -> N
     for item in proposed(tx, meeting):
         tx.update_item(item.id, state=ItemState.ACCEPTED)
         place_item(tx, item)
+        gather_parts(tx, item.meeting, {part.id for part in list_parts(tx.items(item.meeting), item.id)})
     store_headings(tx, meeting.meeting.id)
     for item in tx.items(meeting.meeting.id):
         if item.proposed_title and item.state is ItemState.ACCEPTED:

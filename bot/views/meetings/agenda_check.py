@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from collections import Counter
 from typing import TYPE_CHECKING, Any
 from urllib.parse import quote
 
@@ -149,8 +150,9 @@ def _list_pages(check: AgendaCheck, on_every_page: list[Block]) -> list[tuple[Ro
 def _list_lines(check: AgendaCheck) -> list[tuple[str, str]]:
     """Return each line's key and text. A sub-item such as "a. Report" has its heading's number, to tell it apart."""
     labels = label_in_order(tuple(line.label for line in _suggest_parts(check)))
+    uses = Counter(line.title for line in check.lines.values())
     return [
-        (key, own(f"{label.alone} {line.title}" if line.label else line.title, _SHORT))
+        (key, own(f"{label.alone} {line.title}" if line.label or uses[line.title] > 1 else line.title, _SHORT))
         for (key, line), label in zip(check.lines.items(), labels, strict=True)
     ]
 

@@ -9,7 +9,7 @@ import pytest
 from bot.rules.facts.record import Ruling
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.common.rehearsal import make_rehearsal
-from bot.services.meetings.agenda_check import ROW_PREFIX, UNCHECKED, LineAnswers
+from bot.services.meetings.agenda_check import PART_TWO, PART_TWO_REASON, ROW_PREFIX, UNCHECKED, LineAnswers
 from bot.services.meetings.agenda_editing import AddItems, add_items
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.calling import CallMeeting, call_meeting
@@ -39,12 +39,14 @@ class Check:
 
     def __init__(self, world, by, service, command, **form):
         self.world, self.by, self.service, self.command, self.form = world, by, service, command, form
+        self.answers = LineAnswers()
 
     async def show(self):
         brief = await self.world.do(make_rehearsal(describe_check), self.command, self.by, request="", **self.form)
         self.version = brief.check.version
-        view = add_check({"blocks": [], "state": {"values": {}}}, brief, LineAnswers(), EN, submit="submit-call")
-        self.rows = {block["label"]["text"]: block for block in view["blocks"] if block["type"] == "input"}
+        view = add_check({"blocks": [], "state": {"values": {}}}, brief, self.answers, EN, submit="submit-call")
+        fields = (block for block in view["blocks"] if block["type"] == "input")
+        self.rows = {block["label"]["text"]: block for block in fields if block["block_id"] != PART_TWO_REASON}
         initial = {label: row["element"].get("initial_option") for label, row in self.rows.items()}
         self.presets = {label: option["text"]["text"] if option else "" for label, option in initial.items()}
         return self
@@ -55,8 +57,9 @@ class Check:
             row = self.rows[label]
             values = {option["text"]["text"]: option["value"] for option in get_options(row["element"])}
             chosen[row["block_id"].removeprefix(ROW_PREFIX)] = values[wanted] if wanted else ""
-        answers = LineAnswers(version=self.version, chosen=chosen)
-        return await self.world.do(self.service, self.command, self.by, line_answers=answers, **self.form)
+        start = chosen.pop(PART_TWO, None)
+        self.answers = LineAnswers(version=self.version, chosen=chosen, part_two=start, part_two_reason="Personal")
+        return await self.world.do(self.service, self.command, self.by, line_answers=self.answers, **self.form)
 
 
 async def show(world, meeting, *lines, by=SECRETARY, **form):
@@ -131,7 +134,7 @@ async def test_a_new_title_on_an_agreed_agenda_waits_for_agreement(world):
 async def test_business_that_is_left_out_stays_and_gives_up_its_number(world):
     meeting = await called(world, matters="\n".join([*FINAL[:3], "3.1 Rota", *FINAL[3:]]))
     await (await show(world, meeting, *FINAL[:2], "3. Physio", "4. AOB")).answer()
-    assert await titles(world, meeting) == [*FINAL[:2], "3. Physio", "3A. Flu clinics", "3A.1 Rota", "4. AOB"]
+    assert await titles(world, meeting) == [*FINAL[:2], "3. Physio", "5. Flu clinics", "5.1 Rota", "4. AOB"]
 
 
 async def test_a_sub_item_is_preset_only_under_its_own_heading(world):

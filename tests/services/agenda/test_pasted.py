@@ -75,14 +75,14 @@ async def finish(world, meeting, *numbers):
     [
         ((None, "", "", None), "1 2 3 4"),
         ((None, None, "3.", "3.1", "", None), "1 2 3 3.1 4 5"),
-        ((None, None, "1.", "", "2.", None), "A B 1 1A 2 3"),
-        ((None, "41/2122", "", "42/2122"), "1 41/2122 41/2122A 42/2122"),
+        ((None, None, "1.", "", "2.", None), "A B 1 3 2 4"),
+        ((None, "41/2122", "", "42/2122"), "1 41/2122 2 42/2122"),
         (("4.", "a)", "i)", "ii)", "b)"), "4 4(a) 4(a)(i) 4(a)(ii) 4(b)"),
         (("4.", "h.", "i."), "4 4(h) 4(i)"),
         ((None, "a.", "", "a."), "1 a 2 2(a)"),
-        ((None, "I.", "A.", "II.", "", "III.", "A.", None), "0A I I(A) II IIA III III(A) IV"),
-        (("0A.", "I.", "1.", "2.", "II.", "1.", "a)", "", "III."), "0A I I(1) I(2) II II(1) II(1)(a) IIA III"),
-        ((None, "A.", "B.", "", "C.", None), "0A A B BA C D"),
+        ((None, "I.", "A.", "II.", "", "III.", "A.", None), "0A I I(A) II IV III III(A) V"),
+        (("0A.", "I.", "1.", "2.", "II.", "1.", "a)", "", "III."), "0A I I(1) I(2) II II(1) II(1)(a) IV III"),
+        ((None, "A.", "B.", "", "C.", None), "0A A B D C E"),
         (("A.", "1.", "B.", "1.", None), "A A(1) B B(1) C"),
         (("A.", "B.", "1.", "2."), "A B 1 2"),
         ((None, "1.", "A.", "B.", "2."), "0A 1 1(A) 1(B) 2"),
@@ -94,6 +94,19 @@ async def finish(world, meeting, *numbers):
 )
 def test_items_without_a_number_are_numbered_around_those_with_one(typed, cited):
     assert [label.cited for label in label_in_order(typed)] == cited.split()
+
+
+@pytest.mark.parametrize(
+    ("typed", "cited"),
+    [
+        ((None, None, "1.", "", "2.", None), "A B 1 1A 2 3"),
+        ((None, "41/2122", "", "42/2122"), "1 41/2122 41/2122A 42/2122"),
+        ((None, "I.", "A.", "II.", "", "III.", "A.", None), "0A I I(A) II IIA III III(A) IV"),
+        ((None, "A.", "B.", "", "C.", None), "0A A B BA C D"),
+    ],
+)
+def test_items_from_an_earlier_release_keep_their_letters(typed, cited):
+    assert [label.cited for label in label_in_order(typed, frozenset(range(len(typed))))] == cited.split()
 
 
 def test_a_heading_is_an_item_that_its_sub_items_follow():
@@ -120,16 +133,16 @@ async def test_standing_items_that_no_line_names_keep_their_usual_places(world):
     assert await titles(world, meeting) == [
         "1. Apologies",
         "1.1 Cover",
-        f"1A. {DECLARATIONS}",
+        f"3. {DECLARATIONS}",
         "2. Hall",
-        f"3. {OTHER}",
+        f"4. {OTHER}",
     ]
 
 
 async def test_a_second_paste_goes_where_its_numbers_belong(world):
     meeting = await called(world, matters=TEXT)
     await paste(world, meeting, "8. Thanks\n4.3 Hedges\nParking\n2. Apologies for absence")
-    assert await titles(world, meeting) == [*PASTED[:6], "4.3 Hedges", "4A. Parking", *PASTED[6:], "8. Thanks"]
+    assert await titles(world, meeting) == [*PASTED[:6], "4.3 Hedges", "4.3.1 Parking", *PASTED[6:], "8. Thanks"]
 
 
 async def test_a_sub_item_added_at_the_meeting_has_interests_of_its_own(world):
@@ -270,8 +283,8 @@ async def test_roman_numerals_and_capitals_keep_their_series(world):
     await add_in_write_up(world, meeting, "III", "Parking", is_sub_item=True)
     await add_in_write_up(world, meeting, "III", "Lease")
     opening = ["0A. Welcome and call to order", f"0B. {DECLARATIONS}"]
-    issued = [*typed, "II(A).1 Contracts", "B. Governance", "C. Staff", "III. New business", "A. Training"]
-    assert await titles(world, meeting) == [*opening, *issued, "B. Parking", "IIIA. Lease", f"IV. {OTHER}"]
+    issued = [*typed, "II(A).1 Contracts", "II(A).2 Governance", "C. Staff", "III. New business", "A. Training"]
+    assert await titles(world, meeting) == [*opening, *issued, "B. Parking", "V. Lease", f"IV. {OTHER}"]
 
     following = await called(world, date="2027-01-14", matters="")
     last = await world.ask(find_last_agenda, LastAgendaQuery, SECRETARY, meeting=following)
@@ -338,4 +351,4 @@ async def test_nothing_is_put_before_the_elections_that_open_a_pasted_agenda(wor
     meeting = await called(world)
     await paste(world, meeting, "1. Election of Chairman\n2. Election of Vice-Chairman\n3. Roads")
     listed = await titles(world, meeting)
-    assert listed[:3] == ["1. Election of Chairman", "2. Election of Vice-Chairman", f"2A. {WELCOME}"]
+    assert listed[:3] == ["1. Election of Chairman", "2. Election of Vice-Chairman", f"4. {WELCOME}"]

@@ -257,7 +257,7 @@ async def test_a_new_number_is_obeyed_if_nothing_is_lost(world):
         (BULLETED, "Grievance", 1, "3. Staff, 3.1 Pay, 4. Hall, 4.1 Roof, 3.2 Grievance"),
         (LETTERED, "Grievance", 1, "3. Staff, a) Pay, 4. Hall, a) Roof, 3(b) Grievance"),
         (
-            "3. Staff\n3.1 Pay\n3.2 Grievance\nHall\n- Roof",
+            "3. Staff\n3.1 Pay\n3.2 Grievance|Hall\n- Roof",
             "Grievance",
             1,
             "3. Staff, 3.1 Pay, 4. Hall, 4.1 Roof, 3.2 Grievance",
@@ -266,7 +266,10 @@ async def test_a_new_number_is_obeyed_if_nothing_is_lost(world):
     ],
 )
 async def test_after_a_move_each_number_still_shows_its_heading(world, text, title, places, expected):
-    meeting = await called(world, matters=text)
+    first, *later = text.split("|")
+    meeting = await called(world, matters=first)
+    for addition in later:
+        await paste(world, meeting, addition)
     await move(world, meeting, title, places)
     assert ", ".join((await titles(world, meeting))[2:-1]) == expected
     assert await read_headings(world, meeting) == HEADINGS

@@ -1,0 +1,159 @@
+"""Whatever looks like a part of an item is one."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.rules.facts.record import Ruling
+from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
+from bot.services.meetings.agenda_check import UNCHECKED
+from bot.services.meetings.agenda_editing import EditItem, edit_item
+from bot.views.meetings.agenda_lines import add_last_agenda
+from tests.services.agenda.test_agenda_check import KEPT, LEFT_OFF, list_codes, show
+from tests.services.agenda.test_next_agenda import get_first_meeting
+from tests.services.agenda.test_pasted import EN, OTHER, ids, titles
+from tests.services.agenda.test_sub_items import list_rulings
+from tests.services.conflicts.test_item_conflicts import declare, rule
+from tests.services.meeting_world import LEAD, add, agree, called, look
+from tests.services.world import SEATS, SECRETARY, Query
+
+OPENING = ["1. Apologies", "2. Declarations of interest"]
+RATIFYING = [*OPENING, "3. Decisions since October", "4. Roof", "5. AOB"]
+
+
+async def paste_checked(world, *lines, changes=None):
+    meeting = await called(world, matters="")
+    await (await show(world, meeting, *OPENING, *lines)).answer(changes)
+    return meeting
+
+
+@pytest.mark.parametrize(("line", "shown"), [("Overtime", "3.1 Overtime"), ("3A. Overtime", "3A. Overtime")])
+async def test_a_line_under_an_item_takes_its_ruling_and_confidentiality(world, line, shown):
+    meeting = await paste_checked(world, "3. Staff", line, "4. Roof")
+    heading = (await ids(world, meeting))["3"]
+    await rule(world, await declare(world, heading), Ruling.WITHDRAW)
+    assert await list_rulings(world, meeting, "Overtime") == [Ruling.WITHDRAW]
+    assert await list_rulings(world, meeting, "Roof") == []
+    await world.do(keep_confidential, KeepConfidential, SECRETARY, item=heading, reason="Personal")
+    assert (await titles(world, meeting))[2:] == ["4. Roof", "3. Staff", shown]
+    assert "Overtime" not in str(await look(world, meeting))
+
+
+@pytest.mark.parametrize(
+    ("changes", "shown"), [({}, ["4. AOB", "4.1 Parking"]), ({OTHER: LEFT_OFF}, ["3.1 AOB", "3.2 Parking"])]
+)
+async def test_her_answer_and_not_its_words_makes_a_line_a_standing_item(world, changes, shown):
+    meeting = await paste_checked(world, "3. Roof", "AOB", "Parking", changes=changes)
+    assert (await titles(world, meeting))[3:] == shown
+
+
+@pytest.mark.parametrize(
+    ("start", "shown"),
+    [("Part II", ["4. Part II", "4.1 Pay"]), ("None: new items are public", ["3.1 Part II", "3.2 Pay"])],
+)
+async def test_the_line_that_starts_part_two_is_a_main_item(world, start, shown):
+    changes = {"Which line starts Part II (confidential)?": start}
+    meeting = await paste_checked(world, "3. Roof", "Part II", "Pay", changes=changes)
+    assert (await titles(world, meeting))[3:] == shown
+
+
+async def test_letters_alone_do_not_make_a_numbered_agenda(world):
+    meeting = await called(world, matters="Hall\na) Roof\nPark\na) Gate")
+    assert (await titles(world, meeting))[2:-1] == ["3. Hall", "a) Roof", "4. Park", "a) Gate"]
+
+
+async def test_equal_descriptions_stay_with_their_items_when_pasted_again(world):
+    meeting = await paste_checked(world, "3. Hall", "To note.", "4. Park", "To note.", "AOB", "Parking")
+    before = await ids(world, meeting)
+    await (
+        await show(world, meeting, *OPENING, "3. Park", "To note.", "4. Hall", "To note.", "AOB", "Parking")
+    ).answer()
+    swapped = {"3": before["4"], "3.1": before["4.1"], "4": before["3"], "4.1": before["3.1"]}
+    assert await ids(world, meeting) == before | swapped
+
+
+@pytest.mark.parametrize("line", ["Park", "3A. Park"])
+async def test_a_separated_line_gets_a_main_number_which_the_next_agenda_keeps(world, line):
+    meeting = await paste_checked(world, "3. Hall", line, "4. AOB")
+    heading, part = list((await ids(world, meeting)).values())[2:4]
+    await world.do(edit_item, EditItem, SECRETARY, item=part, leaves_heading=heading)
+    assert (await titles(world, meeting))[2:] == ["3. Hall", "5. Park", "4. AOB"]
+    following = await called(world, date="2027-01-14", matters="")
+    last = await world.ask(find_last_agenda, LastAgendaQuery, SECRETARY, meeting=following)
+    assert "5. Park" in add_last_agenda("", last, EN).splitlines()
+
+
+@pytest.mark.parametrize("label", [None, "3A."])
+async def test_a_lettered_item_from_an_earlier_release_is_separate_until_it_is_numbered(world, label):
+    meeting = await paste_checked(world, "3. Staff", "4. AOB")
+    item = (await add(world, meeting, title="Pay")).item
+
+    def store_as_before(tx, _):
+        tx.update_item(item, label=label, has_current_numbering=None)
+
+    await world.do(store_as_before, Query, SECRETARY, request="")
+    await rule(world, await declare(world, (await ids(world, meeting))["3"]), Ruling.WITHDRAW)
+    await (await show(world, meeting, "5. Close")).answer()
+    assert (await titles(world, meeting))[2:] == ["3. Staff", "3A. Pay", "4. AOB", "5. Close"]
+    assert await list_rulings(world, meeting, "Pay") == []
+    await world.do(edit_item, EditItem, SECRETARY, item=item, label="3.1")
+    assert await list_rulings(world, meeting, "Pay") == [Ruling.WITHDRAW]
+
+
+async def await_ratifications(world):
+    decisions = [await world.opened(text=text) for text in ("Buy a van", "Settle the claim")]
+    for decision in decisions:
+        await world.votes(decision, SEATS[:10])
+    for decision in decisions:
+        await world.close(decision)
+    meeting = await get_first_meeting(world)
+    return meeting, [item.id for item in await world.look(lambda tx: tx.items(meeting)) if item.kind == "ratification"]
+
+
+def choose_for_decisions(check, line):
+    return {label: line for label, row in check.rows.items() if "can share" in str(row.get("hint"))}
+
+
+@pytest.mark.parametrize("is_late", [False, True])
+async def test_ratifications_share_a_line_and_stay_there_when_it_is_pasted_again(world, is_late):
+    meeting, ratifications = await await_ratifications(world)
+    setters = ("lead", "development-manager") if is_late else ()
+    for setter in setters:
+        await agree(world, meeting, setter)
+    check = await show(world, meeting, *RATIFYING)
+    await check.answer(choose_for_decisions(check, RATIFYING[2]))
+    for setter in setters:
+        await agree(world, meeting, setter)
+    numbers = await ids(world, meeting)
+    assert list(numbers) == ["1", "2", "3", "3.1", "3.2", "4", "5"]
+    assert [numbers["3.1"], numbers["3.2"]] == ratifications
+    again = await show(world, meeting, *RATIFYING)
+    assert KEPT not in again.presets.values()
+    assert (await again.answer()).meeting == meeting
+    assert list((await ids(world, meeting)).items()) == list(numbers.items())
+
+
+async def test_a_standing_item_does_not_share_its_line(world):
+    meeting, _ = await await_ratifications(world)
+    check = await show(world, meeting, *RATIFYING)
+    assert list_codes(await check.answer(choose_for_decisions(check, "5. AOB"))) == ["line-chosen-twice"] * 3
+
+
+@pytest.mark.parametrize(
+    ("answer", "hidden"),
+    [("No: anyone can read the line", 1), ("Yes: move it and all its parts to Part II", 3)],
+)
+async def test_she_is_asked_whether_a_line_with_a_confidential_decision_is_confidential(world, answer, hidden):
+    meeting, ratifications = await await_ratifications(world)
+    await world.do(keep_confidential, KeepConfidential, LEAD, item=ratifications[1], reason="Legal")
+    check = await show(world, meeting, *RATIFYING)
+    assert list_codes(await check.answer(choose_for_decisions(check, RATIFYING[2]))) == [UNCHECKED]
+    await check.show()
+    question = f"Is this line confidential too? {RATIFYING[2]}"
+    assert check.presets[question] == ""
+    await check.answer({question: answer})
+    brief = await look(world, meeting, SECRETARY)
+    assert [entry.item.confidential for _, entry in brief.part_two] == ["Legal"] * hidden
+    assert {brief.labels[item].cited for item in ratifications} == {"3.1", "3.2"}
+    assert ("since October" in str(await look(world, meeting))) is (hidden == 1)
