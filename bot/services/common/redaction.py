@@ -90,7 +90,7 @@ _PUBLIC_FIELDS = {
     """,
     "ConflictBrief": """
         id seat declared_by kind declared_at ruling ruled_by ruled_at asked asked_as of_member raised_by in_error rulers
-        recorded_by
+        recorded_by entered_by
     """,
     "Counted": "meeting seat person by how held_at answer about other_answers is_final",
     "DeputyVote": "id person",

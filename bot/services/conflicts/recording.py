@@ -17,7 +17,7 @@ from bot.services.conflicts.declaring import read_entry, store_for_ruling
 from bot.services.conflicts.subjects import ItemSubject, load_item
 from bot.services.decisions.matter_interests import record_ruling
 from bot.services.matters.headings import list_governed_motions
-from bot.services.matters.interests import MatterInterest, find_interest, get_interest_id, has_interest
+from bot.services.matters.interests import MatterInterest, find_entry, find_interest, get_interest_id, has_interest
 from bot.services.matters.ruling_sources import find_recorder
 from bot.services.matters.shared_interests import list_ruled_matters
 from bot.services.people.at_meeting import unfit_at
@@ -116,9 +116,9 @@ def _map_lifted(tx: Transaction, subject: ItemSubject, entry: ItemConflict, ruli
 
 def _is_slip(tx: Transaction, interest: MatterInterest, matter: str) -> bool:
     """Return whether a ruling is the actor's own entry, on this item or its heading, and no one has been sent it."""
-    source = tx.item_conflict(interest.id)
+    source = find_entry(tx, interest.id)
     is_own = find_recorder(tx, interest, matter) == tx.act.person
-    return is_own and source is not None and source.ruling is interest.ruling and is_unsent(tx, source)
+    return is_own and isinstance(source, ItemConflict) and source.ruling is interest.ruling and is_unsent(tx, source)
 
 
 def _find_earlier(subject: ItemSubject, person: str) -> ItemConflict | None:

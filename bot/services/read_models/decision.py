@@ -141,6 +141,8 @@ class ConflictBrief:
     recorded_by: str | None = None
     rulers: tuple[str, ...] | None = None
     """Everyone who can give or change the ruling now. It is only read for the request to rule."""
+    entered_by: str | None = None
+    """Who entered the ruling as what happened or as a correction. It is not read while that applies to an open vote."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

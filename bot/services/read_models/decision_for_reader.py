@@ -19,6 +19,7 @@ from bot.services.decisions.chairs_action import find_rejection, list_denied_lin
 from bot.services.decisions.money import money_brief
 from bot.services.decisions.paper_changes import check_may_change_papers
 from bot.services.decisions.signature import signatories
+from bot.services.matters.ruling_sources import find_recorder, is_mistaken_entry
 from bot.services.people.confidence import to_everybody
 from bot.services.people.meeting_dates import date_decision, date_ratification
 from bot.services.people.presiding import Presider, presider, presiding_over
@@ -484,15 +485,17 @@ def _list_conflicts(tx: Transaction, facts: DecisionFacts, terms: Terms) -> tupl
     running = facts.decision.state is DecisionState.OPEN
     unruled = [conflict for conflict in facts.conflicts if conflict.ruling is None] if running else awaited(tx, facts)
     return tuple(
-        _describe_conflict(tx, facts.decision, terms, conflict, pending=conflict in unruled)
+        describe_conflict(tx, facts.decision, terms, conflict, pending=conflict in unruled)
         for conflict in facts.conflicts
+        if not is_mistaken_entry(tx, conflict)
     )
 
 
-def _describe_conflict(
+def describe_conflict(
     tx: Transaction, decision: Decision, terms: Terms, conflict: Conflict, *, pending: bool
 ) -> ConflictBrief:
     presiding = presiding_over(tx, decision, terms, conflict) if pending else None
+    is_settled = decision.state is not DecisionState.OPEN or conflict.in_error is not None
     return ConflictBrief(
         id=conflict.id,
         seat=conflict.seat,
@@ -509,6 +512,7 @@ def _describe_conflict(
         raised_by=conflict.raised_by,
         recorded_by=conflict.recorded_by,
         in_error=conflict.in_error,
+        entered_by=find_recorder(tx, conflict, decision.matter) if is_settled else None,
     )
 
 
@@ -540,6 +544,8 @@ def _load_names(
     acted += filter(None, (*others, _find_counter(tx, facts), facts.decision.cost_confirmed_by))
     acted += [entry.recorded_by for entry in (*recorded, facts.ratification) if entry is not None]
     acted += [who for conflict in facts.conflicts for who in (conflict.ruled_by, conflict.recorded_by) if who]
+    if facts.decision.state is not DecisionState.OPEN:
+        acted += filter(None, (find_recorder(tx, conflict, facts.decision.matter) for conflict in facts.conflicts))
     acted += [nomination.person for nomination in facts.nominations]
     acted += [*facts.alternates.values(), *(proxy.holder_person for proxy in facts.proxies)]
     acted += signing["unsigned"].people if "unsigned" in signing else signing.get("signatories", ())

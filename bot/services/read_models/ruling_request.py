@@ -5,16 +5,18 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 
+from bot.rules.terms.interests import NOT_DESCRIBED
 from bot.rules.terms.parts import Terms
 from bot.services.common.visibility import Shown, can_see
 from bot.services.conflicts.standing_rulings import find_pending_entry
 from bot.services.conflicts.subjects import load_item, load_subject
 from bot.services.matters.interests import find_entry
-from bot.services.matters.ruling_sources import find_recorder
+from bot.services.matters.ruling_sources import find_recorder, is_mistaken_entry
 from bot.services.people.looking_at_meetings import seen_at
 from bot.services.people.presiding import list_rulers
 from bot.services.people.ruling_requests import describe_item_request
 from bot.services.read_models.decision import DecisionBrief
+from bot.services.read_models.decision_for_reader import describe_conflict
 from bot.services.read_models.register import BriefQuery, brief
 from storage.facts import Act, InError, ItemConflict
 from storage.transaction import Transaction
@@ -52,11 +54,18 @@ def read_ruling_request(tx: Transaction, query: RequestQuery) -> DecisionBrief |
     vote = brief(tx, BriefQuery(act=query.act, decision=entry.decision, reader=reader, owed=query.owed))
     if vote is None:
         return None
+    if is_mistaken_entry(tx, entry) and (decision := tx.decision(entry.decision)) is not None:
+        # The vote no longer lists it, but its request must still say how it ended.
+        removed = describe_conflict(tx, decision, vote.terms, replace(entry, nature=NOT_DESCRIBED), pending=False)
+        return replace(vote, conflicts=(*vote.conflicts, removed))
     # A ruling on a closed vote can only be changed for the matter's next occasion.
     current = (find_pending_entry(tx, entry.id) if entry.ruling else None) or entry
     occasion = load_subject(tx, current, lock=False).load_occasion()
     rulers = () if current.in_error is InError.AGREED else list_rulers(tx, occasion, current)
-    conflicts = tuple(replace(row, rulers=rulers) if row.id == entry.id else row for row in vote.conflicts)
+    recorder = find_recorder(tx, entry)
+    conflicts = tuple(
+        replace(row, rulers=rulers, entered_by=recorder) if row.id == entry.id else row for row in vote.conflicts
+    )
     return replace(vote, conflicts=conflicts)
 
 

@@ -13,7 +13,9 @@ from bot.rules.facts.record import Entry, Ruling
 from bot.services.interests.matches import match_decision
 from bot.services.matters.headings import find_motion_scope, list_parts
 from bot.services.matters.interests import list_interests
+from bot.services.matters.ruling_sources import is_mistaken_entry
 from bot.services.matters.shared_interests import list_current_interests, list_item_interests
+from bot.services.people.bars import find_recorded_lift
 from bot.services.people.recusals import list_declared_on
 from bot.services.record.facts import get_entry
 from bot.services.record.meeting_entries import is_waiting, list_entries
@@ -36,6 +38,8 @@ if TYPE_CHECKING:
 
 class Reason(StrEnum):
     BARRED = "barred"
+    LIFTED = "lifted"
+    """Only a recorder's changed account has lifted their bar."""
     DIFFERENT_MATTER = "different-matter"
     WITHDRAWN = "withdrawn"
     REGISTER = "register"
@@ -115,6 +119,8 @@ def _list_signs(tx: Transaction, decision: Decision, meeting: Meeting | None, de
                 yield _Sign(reason, interest.declared_by, business, interest.ruling is Ruling.SEND_ALTERNATE)
 
     yield from list_bars(Reason.BARRED, interests)
+    lifted = (interest for interest in interests if find_recorded_lift(tx, interest, decision.matter))
+    yield from (_Sign(Reason.LIFTED, interest.declared_by) for interest in lifted)
     seen.update(interest.id for interest in interests)  # A heading's bar may have been lifted for this part.
     for other in _list_called_different(tx, decision, matters):
         yield from list_bars(Reason.DIFFERENT_MATTER, list_interests(tx, other.matter), other)
@@ -155,7 +161,7 @@ def _list_called_different(tx: Transaction, decision: Decision, matters: Collect
 def _find_withdrawers(tx: Transaction, matters: Iterable[str]) -> set[str]:
     """Return those who have withdrawn a declaration and have no other. Rewording one withdraws it and adds another."""
     interests = (interest for matter in matters for interest in list_interests(tx, matter))
-    declared = [interest for interest in interests if not interest.raised_by]
+    declared = [interest for interest in interests if not (interest.raised_by or is_mistaken_entry(tx, interest))]
     withdrawn = {interest.id: interest.declared_by for interest in declared if interest.in_error is InError.AGREED}
     return set(withdrawn.values()) - {interest.declared_by for interest in declared if interest.id not in withdrawn}
 

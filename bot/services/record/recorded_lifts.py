@@ -11,6 +11,7 @@ from bot.services.people.at_meeting import load_meeting
 from bot.services.people.bars import find_recorded_lift, list_lifters
 from bot.services.people.occasion import Occasion
 from bot.services.people.presiding import presides_there
+from bot.services.people.recusals import list_declared_at
 from bot.services.record.ratification_votes import judged_there
 from bot.services.record.rules_input import build_record
 
@@ -25,10 +26,9 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecordedLift:
-    """A result depends on `recorder`'s word that the barred `members` took part. One of `rulers` must confirm it."""
+    """A result depends on `recorder`'s word that a barred member took part. One of `rulers` must confirm it."""
 
     recorder: str
-    members: tuple[str, ...]
     rulers: frozenset[str]
 
 
@@ -47,7 +47,8 @@ def find_answer_lift(tx: Transaction, decision: Decision, answer: Ratification) 
     item = next((item for item in tx.items(answer.meeting) if item.decision == decision.id), None)
     if item is None:
         return None
-    lifts = _map_lifts(tx, tx.item_conflicts(item.meeting, item.id), item.matter, [answer.recorded_by])
+    entries = (entry for entry in list_declared_at(tx, item.meeting) if entry.item == item.id)
+    lifts = _map_lifts(tx, entries, item.matter, [answer.recorded_by])
     meeting = load_meeting(tx, item.meeting, lock=False) if lifts else None
     if meeting is None:
         return None
@@ -71,7 +72,6 @@ def _describe(
 ) -> RecordedLift:
     return RecordedLift(
         recorder=next(iter(lifts.values())).recorded_by or "",
-        members=tuple(dict.fromkeys(entry.declared_by for entry in lifts)),
         rulers=frozenset.intersection(*(frozenset(list_lifters(tx, occasion, entry, matter)) for entry in lifts)),
     )
 

@@ -109,6 +109,8 @@ interest-recorded = Mae { $who } wedi cofnodi eich bod wedi datgan buddiant.
     .wrong = Os yw hyn yn anghywir a’r eitem ar ben, gofynnwch am gywiriad i’r cofnodion drafft.
 interest-account = Cofnododd { $who } { $ruling ->
     [in-error] na wnaeth { $name } ddatgan y buddiant hwn
+    [late-in] fod { $name } wedi cymryd rhan
+    [late-out] na wnaeth { $name } bleidleisio
     [take-part] fod { $name } wedi cymryd rhan
     [speak] fod { $name } wedi aros ond heb bleidleisio
    *[withdraw] fod { $name } wedi gadael yr ystafell

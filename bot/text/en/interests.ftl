@@ -103,6 +103,8 @@ interest-recorded = { $who } recorded that you declared an interest.
     .wrong = If this is wrong and the item is over, request a correction to the draft minutes.
 interest-account = { CAP($who) } recorded that { $name } { $ruling ->
     [in-error] did not declare this interest
+    [late-in] took part
+    [late-out] did not vote
     [take-part] took part
     [speak] stayed but did not vote
    *[withdraw] left the room

@@ -274,7 +274,12 @@ def _describe_interest(brief: DecisionBrief, conflict: ConflictBrief, words: Wor
     elif is_directors and conflict.ruling is not None and not conflict.ruling.recuses:
         who = name_directors("", words)
     facts = {"member": member, "name": get_first_name(brief, conflict.declared_by), **body_words(brief.terms)}
-    declared = words.say("decided-interest", kind=words.say(f"kind-{conflict.kind}"), who=who, ruling=ruling, **facts)
+    kind = words.say(f"kind-{conflict.kind}")
+    declared = words.say("decided-interest", kind=kind, who=who, ruling=ruling, **facts)
+    if conflict.entered_by:
+        recorder = by_names(brief, [conflict.entered_by], words)
+        account = words.say("interest-account", who=recorder, ruling=ruling, **facts)
+        declared = words.say("interest-account.on-decision", kind=kind, account=account, **facts)
     return " ".join([declared, *describe_recorder(brief, conflict, words)])
 
 

@@ -180,6 +180,7 @@ def conflict_ruling(brief: DecisionBrief, data: Data, words: Words) -> Message |
         details=_render_details_button(brief, words),
         change_later=change_button(conflict.id, words) if can_change else None,
         is_for_directors=brief.terms.is_left_to_directors(conflict.seat),
+        entered_by=by_names(brief, [conflict.entered_by], words) if conflict.entered_by else "",
     )
     return render_request(request, words)
 

@@ -22,16 +22,20 @@ from bot.services.duties.owed import to_do
 from bot.services.interests.register import declared_on
 from bot.services.matters.interests import list_interests, list_ruled_out
 from bot.services.matters.ruling_sources import is_mistaken_entry
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.beginning import Begin, Preside, begin, preside
 from bot.services.meetings.running import SettleItem, settle_item
 from bot.services.read_models.correcting import CorrectingQuery, read_correcting
 from bot.services.read_models.ruling_request import RequestQuery, read_ruling_request
 from bot.services.record.confirmation_requests import map_other_entries
+from bot.services.record.interest_notes import list_interest_notes
 from bot.services.record.settlements import CORRECTIONS
 from bot.text import words
 from bot.views.corrections.messages import render_request
+from bot.views.decisions.entries import render_entry_request
 from bot.views.meetings.item_conflicts import ruling_asked
 from bot.views.messages import render
+from bot.views.votes.decided import render_modal
+from bot.views.votes.ruling_request import conflict_ruling
 from storage.facts import ItemState
 from storage.facts.record_corrections import InterestChange
 from tests.services.corrections.correcting import LEAD, confirm, correct, draft, get_count, list_told, read, save, voted
@@ -271,6 +275,7 @@ async def test_a_result_that_depends_on_a_recorders_word_waits_for_the_ruler(wor
     accepted(await record(world, item, Ruling.TAKE_PART))  # Saying it twice changes nothing.
     motion = await count_hands(world, meeting, item)
     assert (await get_result(world, motion), await get_confirmers(world, motion)) == (WAITING, (LEAD,))
+    assert "first recorded as unable to vote" in str(render_entry_request(await world.brief(motion, LEAD), words()))
     accepted(await answer(world, LEAD, motion))
     assert await get_count(world, motion) == ("carried", 9, 0)
     assert not await audit(world, tmp_path)
@@ -340,14 +345,21 @@ async def test_a_later_vote_between_meetings_needs_the_ruling_itself(world):
 async def test_an_entry_against_the_wrong_member_is_left_out_and_is_never_the_chairs_act(world):
     meeting, item, _ = await sit(world, 10)
     conflict = await record_and_send(world, item)
-    accepted(await agree(world, meeting, item))
+    motion = accepted(await agree(world, meeting, item)).decision
     await change(world, conflict, SECRETARY, item=item, person=PHARMACIST, ruling=Ruling.WITHDRAW)
     assert (await save(world, meeting)).is_waiting
     accepted(await confirm(world, meeting))
     register = await world.look(lambda tx: declared_on(tx, tx.body(world.body)))
     assert [(row.made.declared_by, row.made.ruled_by) for row in register] == [(PHARMACIST, LEAD)]
+    assert not await world.look(lambda tx: list_interest_notes(tx, tx.decision(motion)))
+    explained = str(render_modal(await world.brief(motion, LEAD), words()))
+    assert "left the room" in explained
+    assert not any(text in explained for text in ("in error", "ruled that", "did not declare"))
     request = await world.ask(read_ruling_request, RequestQuery, LEAD, conflict=conflict)
     assert f"<@{SECRETARY}> recorded that <@{GP}> did not declare" in ruling_asked(request, {}, words()).text
+    copy = await world.look(lambda tx: tx.conflicts(motion)[0].id)
+    request = await world.ask(read_ruling_request, RequestQuery, LEAD, conflict=copy)
+    assert "did not declare" in conflict_ruling(request, {"conflict": copy}, words()).text
 
 
 async def test_the_right_member_is_barred_while_the_wrong_one_waits(world):
@@ -372,3 +384,14 @@ async def test_the_notice_of_an_earlier_ruling_names_its_recorder(world):
         render("earlier-ruling", None, row["data"], (words(),)).text for row in await world.parcels("earlier-ruling")
     ]
     assert [f"<@{SECRETARY}> recorded" in text and LEAD not in text for text in notices] == [True, True]
+
+
+async def test_a_recorders_word_does_not_let_the_lead_take_chairs_action(world):
+    meeting, item, _ = await sit(world)
+    accepted(await world.do(preside, Preside, LEAD, meeting=meeting, seat="gp"))
+    await record_and_send(world, item, LEAD)
+    accepted(await record(world, item, Ruling.TAKE_PART, LEAD))
+    await defer_and_close(world, meeting, item)
+    title = await world.look(lambda tx: tx.item(item).title)
+    action = await world.opened(title=title, channel=Channel.URGENT, reason="It can't wait.")
+    assert await get_result(world, action) == ("undetermined", "ruling")
