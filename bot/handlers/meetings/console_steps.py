@@ -90,6 +90,7 @@ from bot.views.meetings.consensus_question import read_reply, render_questions
 from bot.views.meetings.count_form import ask_about_missing, has_count_fields
 from bot.views.meetings.forms import read_replaces
 from bot.views.meetings.times import read_times
+from bot.views.meetings.untouched_parts import PARTS
 from bot.views.minutes import drafted
 from bot.views.votes.decision_forms import field_errors
 from bot.views.votes.refused import knowing
@@ -158,7 +159,14 @@ async def submit_step(desk: HandlerContext, tap: Interaction, *, has_saved_notes
     typed = read_typed_person(tap, "deputy", note_acting, _read_deputy(tap))
     if typed is not None and (errors := await desk.read(check_new_person, typed)) is not None:
         return _show_field_errors(tap, console, errors, words, has_saved_notes=has_saved_notes)
-    step = TakeStep(act=tap.act, meeting=tap.value, shown=shown, service=plan.service, command=plan.command)
+    step = TakeStep(
+        act=tap.act,
+        meeting=tap.value,
+        shown=shown,
+        service=plan.service,
+        command=plan.command,
+        parts=tap.entered(PARTS),
+    )
     result = await desk.run(take_step, step)
     if isinstance(result, FieldErrors):
         return _show_field_errors(tap, console, result, words, has_saved_notes=has_saved_notes)

@@ -29,6 +29,7 @@ from bot.views.console.motions import DEFER
 from bot.views.console.position import Mode, Position
 from bot.views.console.write_up_closing import read_answers, render_closing
 from bot.views.meetings.times import read_times
+from bot.views.meetings.untouched_parts import PARTS
 from bot.views.minutes.action_forms import render_add
 from bot.views.minutes.notes import notes
 from storage.facts import ItemKind, ItemState
@@ -168,6 +169,7 @@ async def close(desk: HandlerContext, tap: Interaction) -> Answer:
         log=tap.entered("log"),
         times=read_times(tap.all_entered),
         write_up=read_answers(tap.all_entered),
+        parts=tap.entered(PARTS),
     )
     result = await desk.run(close_meeting, command)
     is_outdated = isinstance(result, Refusal) and result.finding.code == "step-changed"

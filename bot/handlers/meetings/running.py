@@ -34,6 +34,7 @@ from bot.views.decisions.money import MONEY
 from bot.views.meetings import before_vote, closing, confidences
 from bot.views.meetings import forms as meeting_forms
 from bot.views.meetings.times import read_times
+from bot.views.meetings.untouched_parts import PARTS
 from bot.views.minutes import drafted
 from storage.facts import ItemState
 
@@ -148,7 +149,8 @@ async def ask_to_close(desk: HandlerContext, tap: Interaction) -> Answer:
     console = await desk.read(read_early_closing, MeetingQuery(act=tap.act, meeting=tap.value, channel=tap.channel))
     moving = console.moving if console else frozenset()
     unput = console.unput_motions if console else frozenset()
-    await open_meeting_modal(desk, tap, lambda brief, words: closing.closing(brief, words, unput, moving))
+    parts = console.untouched_parts if console else ()
+    await open_meeting_modal(desk, tap, lambda brief, words: closing.closing(brief, words, unput, moving, parts))
     return None
 
 
@@ -157,7 +159,13 @@ async def close(desk: HandlerContext, tap: Interaction) -> Answer:
     confirmed = tap.entered("confirmed") == "yes"
     taken, times = tap.entered("taken") == "done", read_times(tap.all_entered)
     command = CloseMeeting(
-        act=tap.act, meeting=tap.value, confirmed=confirmed, log=tap.entered("log"), taken=taken, times=times
+        act=tap.act,
+        meeting=tap.value,
+        confirmed=confirmed,
+        log=tap.entered("log"),
+        taken=taken,
+        times=times,
+        parts=tap.entered(PARTS),
     )
     return await respond_to_meeting_form(desk, tap, await desk.run(close_meeting, command), "meeting-closed-done")
 

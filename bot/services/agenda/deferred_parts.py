@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result
 from bot.services.agenda.items import AFTER_A_VOTE
-from bot.services.matters.headings import list_parts
+from bot.services.matters.headings import is_done_with_heading, list_parts
 from bot.services.record.decided_parts import find_deciding_motion
 from bot.services.record.outcomes import decided_under, ended, list_motions
 from bot.services.record.referrals import is_referred, led_to
@@ -23,16 +23,19 @@ _DEFERRED_KINDS = (ItemKind.MATTER, ItemKind.MINUTES, ItemKind.NOTING)
 def pass_on_deferral(tx: Transaction, before: AgendaItem, otherwise: ItemState = ItemState.ACCEPTED) -> None:
     """Make an item's parts follow a change to its outcome. `before` is the item as it was.
 
-    If it is no longer deferred, the parts that were deferred with it take the state `otherwise`.
+    If it is no longer deferred, the parts that were deferred with it take the state `otherwise`. If it is no longer
+    finished, nor are the parts that were finished with it.
     """
     items = tx.items(before.meeting)
     heading = next(item for item in items if item.id == before.id)
     parts = [part for part in list_parts(items, heading.id) if part.kind in _DEFERRED_KINDS]
     if not parts:
         return
+    is_reopened = before.state is ItemState.DONE and heading.state is ItemState.ACCEPTED
     for part in parts:
         is_deferred = _is_deferred_with(tx, heading, part)
         has_followed = part.state is before.state is ItemState.DEFERRED and part.settled_at == before.settled_at
+        has_followed = has_followed or (is_reopened and is_done_with_heading(part))
         if not (has_followed or (is_deferred and _is_untaken(part))) or _has_result(tx, part):
             continue
         if is_deferred:

@@ -13,6 +13,7 @@ from bot.rules.facts.record import Channel
 from bot.services.agenda.items import is_automatic, is_withdrawn, lies_ahead
 from bot.services.agenda.leftovers import CARRIED, last_tried
 from bot.services.agenda.paper_dates import date_links
+from bot.services.matters.headings import list_parts
 from bot.services.matters.labels import label_items
 from bot.services.people.meeting_dates import date_decision
 from bot.services.record.confirmers import list_confirmers
@@ -156,13 +157,26 @@ def is_unfinished(tx: Transaction, item: AgendaItem, *, is_over: bool) -> bool:
     if any(motion not in others for motion in current) or (motions and _find_late_result(tx, motions[-1], item)):
         return False
     if item.state is ItemState.ACCEPTED and not motions and label_items(tx.items(item.meeting))[item.id].is_heading:
-        return False  # Its sub-items are the business.
+        return _goes_with_parts(tx, item)
     return item.state in CARRIED and find_deciding_motion(tx, item) is None
+
+
+def _goes_with_parts(tx: Transaction, heading: AgendaItem) -> bool:
+    """A heading's parts are its business, so it is carried over only if the meeting reached none of them."""
+    has_business = any(part.kind is ItemKind.MATTER for part in list_parts(tx.items(heading.meeting), heading.id))
+    return bool(heading.has_current_numbering) and has_business and not _has_reached_part(tx, heading)
+
+
+def _has_reached_part(tx: Transaction, heading: AgendaItem) -> bool:
+    parts = list_parts(tx.items(heading.meeting), heading.id)
+    return any(not lies_ahead(part) or list_motions(tx, part) or find_deciding_motion(tx, part) for part in parts)
 
 
 def is_only_passed_on(tx: Transaction, item: AgendaItem) -> bool:
     """Return whether an item was carried to its meeting and not dealt with there, so that it is as it was before."""
     if not is_automatic(item) or item.state not in CARRIED:
+        return False
+    if item.state is ItemState.ACCEPTED and item.has_current_numbering and _has_reached_part(tx, item):
         return False
     return not list_motions(tx, item) and find_deciding_motion(tx, item) is None
 

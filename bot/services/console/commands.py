@@ -14,6 +14,7 @@ from bot.services.common.fields import TEXT_LIMIT, FieldErrors, check_words, cle
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.write_ups import is_too_late_for_card
+from bot.services.console.heading_parts import find_current_item, finish_with_heading
 from bot.services.console.steps import STOPS_MOTION, Stage, find_step
 from bot.services.decisions.amounts import is_not_stated
 from bot.services.decisions.casting_vote import Confirmed, ConfirmResult, confirm_result
@@ -23,6 +24,7 @@ from bot.services.meetings.joined_matters import separate_item
 from bot.services.meetings.running import ItemSettled, SettleItem, TakeItem, is_split, settle_item, take_item
 from bot.services.meetings.show_of_hands import record_count, record_show_of_hands
 from bot.services.meetings.tabling import DecisionPut, PutDecision, put_decision
+from bot.services.meetings.untouched import fingerprint, list_untouched_parts
 from bot.services.meetings.vote_requests import open_in_slack
 from bot.services.people.at_meeting import load_meeting, open_at, refuse_at, tell_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
@@ -48,6 +50,8 @@ class TakeStep:
     shown: str
     service: Callable[[Transaction, Any], object]
     command: Command
+    parts: str = ""
+    """The fingerprint of the parts to finish with the item. If they have changed, each is still to be taken."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -115,7 +119,11 @@ def take_step(tx: Transaction, command: TakeStep) -> object:
         return refuse_unknown("no-such-meeting-here")
     if find_step(tx, meeting).key != command.shown:
         return refuse_unknown("step-changed")
+    heading = find_current_item(tx, meeting) if command.parts else None
+    parts = list_untouched_parts(tx, meeting, heading) if heading else ()
     result = command.service(tx, command.command)
+    if heading is not None and command.parts == fingerprint(parts):
+        finish_with_heading(tx, heading.id, parts)
     sitting = tx.sitting(command.meeting)
     if sitting is not None and sitting.item != meeting.sitting.item:  # Starting or ratifying moves on too.
         save_meeting_drafts(tx, load_meeting(tx, command.meeting) or meeting)

@@ -11,6 +11,7 @@ from bot.services.agenda.appointment_motions import looks_like_appointment
 from bot.services.common.fields import parse_amount
 from bot.services.common.permissions import PERMISSIONS
 from bot.services.console.elections import Incoming, find_unrecorded_election, list_incoming, may_carry
+from bot.services.console.heading_parts import find_current_item
 from bot.services.console.note_drafts import TypedHands, find_draft, find_hands_draft, find_motion_draft
 from bot.services.console.starting import Expected, list_expected, list_once
 from bot.services.console.steps import STOPS_MOTION, MeetingStep, Stage, find_step
@@ -26,7 +27,7 @@ from bot.services.meetings.ratification import AskedToRatify, find_ratifying_mee
 from bot.services.meetings.recorded_casting import find_voter_to_record
 from bot.services.meetings.recorded_nominations import find_possible_nominee
 from bot.services.meetings.replacing import ask_if_replacing
-from bot.services.meetings.untouched import Unfinished, sort_unfinished
+from bot.services.meetings.untouched import Unfinished, list_closing_parts, list_untouched_parts, sort_unfinished
 from bot.services.minutes.arising import Arising, list_arising, load_arising
 from bot.services.minutes.minutes import will_approval_wait
 from bot.services.own_minutes import can_upload, has_file
@@ -143,6 +144,8 @@ class Console:
     """A likely election without an appointment, which may make this tie's casting vote someone else's."""
     moving: frozenset[str] = frozenset()
     """The items that move to the next agenda. Only filled in for closing the meeting."""
+    untouched_parts: tuple[str, ...] = ()
+    """The parts that are finished with the item or, on a closing form, with the headings that have a decision."""
     overspending: Balance | None = None
     """The budget that the result on the screen takes below zero."""
     register_matches: Mapping[str, tuple[RegisterMatch, ...]] = field(default_factory=dict)
@@ -204,6 +207,8 @@ def read_console(tx: Transaction, query: MeetingQuery) -> Console | None:
         return replace(console, moving=list_moving(tx, query.meeting))
     if console.is_hidden:
         return console
+    if any(entry.item.heading for entry in shown.items) and (heading := find_current_item(tx, meeting)):
+        console = replace(console, untouched_parts=list_untouched_parts(tx, meeting, heading))
     if step.stage is Stage.NOT_QUORATE and console.item is not None:
         console = replace(console, uncounted_proxies=count_uncounted_proxies(tx, meeting, console.item.item))
     if step.stage in STOPS_MOTION and (stopped := tx.item(step.item)) is not None:
@@ -225,7 +230,10 @@ def _is_motion_hidden(tx: Transaction, step: MeetingStep, entry: ItemBrief | Non
 def read_early_closing(tx: Transaction, query: MeetingQuery) -> Console | None:
     """Return the data for the form that closes a meeting from any step."""
     console = read_console(tx, query)
-    return None if console is None else replace(console, moving=list_moving(tx, query.meeting))
+    meeting = meeting_known_to(tx, query.meeting, query.act.person, query.channel)
+    if console is None or meeting is None:
+        return None
+    return replace(console, moving=list_moving(tx, query.meeting), untouched_parts=list_closing_parts(tx, meeting))
 
 
 def read_closing(tx: Transaction, query: MeetingQuery) -> tuple[Console, Unfinished] | None:
@@ -236,6 +244,7 @@ def read_closing(tx: Transaction, query: MeetingQuery) -> tuple[Console, Unfinis
     brief = console.meeting
     if brief.open_votes or brief.reader is None or not brief.reader.may_run:
         return None
+    console = replace(console, untouched_parts=list_closing_parts(tx, meeting))
     return console, sort_unfinished(tx, meeting, query.act.person)
 
 

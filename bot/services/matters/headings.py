@@ -70,6 +70,11 @@ def add_related(items: Collection[AgendaItem], ids: Iterable[str]) -> set[str]:
     return included
 
 
+def is_done_with_heading(part: AgendaItem) -> bool:
+    """Return whether a part was finished without being taken by itself. One from before 0.6.0 keeps its own outcome."""
+    return bool(part.heading and part.has_current_numbering) and part.state is ItemState.DONE and not part.settled_at
+
+
 def has_business_ahead(tx: Transaction, item: AgendaItem) -> bool:
     """Return whether an item has yet to be taken. A heading is not over until its parts are."""
     parts = list_parts(tx.items(item.meeting), item.id) if item.state is ItemState.DONE else []

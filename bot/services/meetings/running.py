@@ -33,7 +33,15 @@ from bot.services.matters.interests import list_interests
 from bot.services.meetings.attendance import note
 from bot.services.meetings.quorum import find_lost_quorum
 from bot.services.meetings.seat_returns import return_seats
-from bot.services.meetings.untouched import WriteUpAnswers, finish_write_up, has_list_changed
+from bot.services.meetings.untouched import (
+    LEAVE_PARTS,
+    WriteUpAnswers,
+    fingerprint,
+    finish_untouched,
+    finish_write_up,
+    has_list_changed,
+    list_closing_parts,
+)
 from bot.services.people.at_meeting import (
     actors_at,
     announce_at,
@@ -134,6 +142,8 @@ class CloseMeeting:
     times: EnteredTimes = NO_TIMES
     write_up: WriteUpAnswers | None = None
     """Given if it is closed from a write-up's agenda, where items are not finished one by one."""
+    parts: str = ""
+    """The fingerprint of the parts to finish with their headings, or `LEAVE_PARTS`. Empty if none were listed."""
 
 
 @service_result
@@ -279,7 +289,9 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
     finding = _check_closer(tx, meeting, command) or out_of_phase(meeting, Phase.DURING) or not_yet(tx, meeting)
     if finding is not None:
         return refuse_at(tx, "meeting-closing", finding, meeting)
-    if command.write_up is not None and has_list_changed(tx, meeting, command.write_up):
+    parts = list_closing_parts(tx, meeting) if command.parts else ()
+    have_parts_changed = command.parts not in ("", LEAVE_PARTS, fingerprint(parts))
+    if have_parts_changed or (command.write_up is not None and has_list_changed(tx, meeting, command.write_up, parts)):
         return refuse_unknown("step-changed")
     log = clean_text(command.log, lines=True)
     errors = check_times(meeting, command.times)
@@ -292,7 +304,9 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
     save_meeting_drafts(tx, meeting)
     meeting = record_times(tx, meeting, command.times)
     if command.write_up is not None:
-        meeting = finish_write_up(tx, meeting, command.write_up)
+        meeting = finish_write_up(tx, meeting, command.write_up, parts)
+    if command.parts == fingerprint(parts):
+        finish_untouched(tx, meeting, parts)
     _complete_items(tx, meeting, taken=command.taken)
     _record_absentees(tx, meeting, now)
     meeting = change(

@@ -1,4 +1,4 @@
-"""Finish the items of a write-up that were not taken one by one, as the meeting is closed."""
+"""Finish the items that were not taken one by one: a heading's parts, and the rest of a write-up as it is closed."""
 
 from __future__ import annotations
 
@@ -7,23 +7,26 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result
-from bot.services.agenda.items import AFTER_A_VOTE, is_automatic, note_outcome
+from bot.services.agenda.items import AFTER_A_VOTE, find_imposed_state, is_automatic, note_outcome
 from bot.services.agenda.order import is_listed
+from bot.services.matters.headings import list_parts
 from bot.services.matters.labels import label_items, list_headings
 from bot.services.people.at_meeting import change, unsettled
 from bot.services.people.confidence import is_item_hidden
 from bot.services.record.decided_parts import find_deciding_motion
-from bot.services.record.outcomes import put_before
+from bot.services.record.outcomes import decided_under, put_before
 from bot.services.record.referrals import led_to
 from storage.facts import ItemKind, ItemState, StandingItem
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Collection, Iterable
 
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.facts import AgendaItem
     from storage.transaction import Transaction
 
+LEAVE_PARTS = "leave"
+"""The answer that leaves a heading's untouched parts open. Their fingerprint finishes them."""
 _STATE_AFTER = AFTER_A_VOTE | {Result.INQUORATE: ItemState.DEFERRED}
 
 
@@ -89,23 +92,60 @@ def _is_ordinary(tx: Transaction, item: AgendaItem) -> bool:
     return item.kind is ItemKind.MATTER and not item.decision and not (is_automatic(item) and put_before(tx, item))
 
 
-def has_list_changed(tx: Transaction, meeting: MeetingFacts, answers: WriteUpAnswers) -> bool:
-    """Return whether the untouched items are no longer those that were said to have been dealt with."""
-    return answers.dealt_with not in ("", fingerprint(sort_unfinished(tx, meeting, tx.act.person).untouched))
+def list_untouched_parts(tx: Transaction, meeting: MeetingFacts, heading: AgendaItem) -> tuple[str, ...]:
+    """Return the IDs of the parts that the acting user finishes with this heading.
+
+    A part in Part II waits for Part II. If a motion was said to cover some parts, the rest are still to be taken.
+    """
+    parts = list_parts(tx.items(heading.meeting), heading.id)
+    if not parts or heading.state is not ItemState.ACCEPTED:
+        return ()
+    if any(tabled.item == heading.id and tabled.covers_chosen for tabled in tx.tabled_at(heading.meeting)):
+        return ()
+    untouched = sort_unfinished(tx, meeting, tx.act.person).untouched
+    beside = (part for part in parts if (part.confidential is None) == (heading.confidential is None))
+    return tuple(part.id for part in beside if part.id in untouched and not part.motion_text)
 
 
-def finish_write_up(tx: Transaction, meeting: MeetingFacts, answers: WriteUpAnswers) -> MeetingFacts:
-    """Complete the items that were dealt with. The rest stay open, and so were not reached."""
+def list_closing_parts(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:
+    """Return the untouched parts of the headings that closing the meeting finishes, because they have a decision."""
+    items = tx.items(meeting.meeting.id)
+    with_parts = {item.heading for item in items}
+    headings = (item for item in unsettled(items) if item.id in with_parts)
+    decided = (item for item in headings if decided_under(tx, item) and find_imposed_state(tx, item) is None)
+    return tuple(dict.fromkeys(part for item in decided for part in list_untouched_parts(tx, meeting, item)))
+
+
+def finish_untouched(tx: Transaction, meeting: MeetingFacts, ids: Collection[str]) -> None:
+    """Complete items that were not taken by themselves. With a time, each would be minuted as the last one taken."""
+    for item in unsettled(tx.items(meeting.meeting.id)):
+        if item.id in ids:
+            note_outcome(tx, meeting, item, ItemState.DONE, item.note)
+            tx.update_item(item.id, settled_at=None)
+
+
+def has_list_changed(
+    tx: Transaction, meeting: MeetingFacts, answers: WriteUpAnswers, parts: Collection[str] = ()
+) -> bool:
+    """Return whether the untouched items are no longer those that were said to have been dealt with.
+
+    `parts` were asked about separately.
+    """
+    untouched = set(sort_unfinished(tx, meeting, tx.act.person).untouched).difference(parts)
+    return answers.dealt_with not in ("", fingerprint(untouched))
+
+
+def finish_write_up(
+    tx: Transaction, meeting: MeetingFacts, answers: WriteUpAnswers, parts: Collection[str] = ()
+) -> MeetingFacts:
+    """Complete the items that were dealt with, other than `parts`. The rest stay open, and so were not reached."""
     unfinished = sort_unfinished(tx, meeting, tx.act.person)
-    dealt_with = {*unfinished.entered, *(unfinished.untouched if answers.dealt_with else ())}
+    dealt_with = {*unfinished.entered, *(unfinished.untouched if answers.dealt_with else ())}.difference(parts)
     items = tx.items(meeting.meeting.id)
     for item in (item for item in items if item.id in dealt_with):
-        result = led_to(tx, item)
-        note_outcome(
-            tx, meeting, item, _STATE_AFTER.get(result, ItemState.DONE) if result else ItemState.DONE, item.note
-        )
-        if result is None:  # With a time, it would be minuted as the last item taken.
-            tx.update_item(item.id, settled_at=None)
+        if (result := led_to(tx, item)) is not None:
+            note_outcome(tx, meeting, item, _STATE_AFTER.get(result, ItemState.DONE), item.note)
+    finish_untouched(tx, meeting, dealt_with)
     if answers.in_agenda_order:
         order = [item.id for item in items if is_listed(item)]
         tx.log(meeting.body.id, "slack:meeting:order-recorded", {"meeting": meeting.meeting.id, "items": order})

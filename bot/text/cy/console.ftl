@@ -213,6 +213,13 @@ write-up-earlier-entries = { $count } yn gynharach, a:
 write-up-state-done = Wedi’i thrafod
 write-up-deferred-until = Gohiriwyd tan { $day }
 write-up-approval-waits = Cymeradwywyd, i’w gadarnhau
+console-parts = Is-eitemau heb ddim wedi’i nodi
+    .finish = Gorffen y rhain gyda’u pennawd
+    .leave = Trafod pob un ar wahân
+    .following = Ar ôl ei his-eitemau: { $item }
+closing-parts = Beth ddigwyddodd i’r is-eitemau hyn?
+    .finish = Trafodwyd wrth benderfynu ar eu pennawd
+    .leave = Heb eu cyrraedd: eu symud i’r cyfarfod nesaf
 write-up-untouched = { $count ->
     [one] Beth ddigwyddodd i’r eitem sydd heb ddim wedi’i nodi?
    *[other] Beth ddigwyddodd i’r { $count } eitem sydd heb ddim wedi’i nodi?

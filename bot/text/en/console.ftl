@@ -216,6 +216,13 @@ write-up-earlier-entries = { $count } earlier, and:
 write-up-state-done = Dealt with
 write-up-deferred-until = Deferred until { $day }
 write-up-approval-waits = Approved, to be confirmed
+console-parts = Sub-items with nothing entered
+    .finish = Finish these with their heading
+    .leave = Take each one separately
+    .following = After its sub-items: { $item }
+closing-parts = What happened to these sub-items?
+    .finish = Dealt with when their heading was decided
+    .leave = Not reached: move them to the next meeting
 write-up-untouched = { $count ->
     [one] What happened to the item with nothing entered?
    *[other] What happened to the { $count } items with nothing entered?

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
+from bot.rules.facts.findings import Result
 from bot.services.console.steps import Stage
 from bot.services.meetings.running import find_following
 from bot.text import own, strong
@@ -38,8 +39,9 @@ from bot.views.meetings.items import describe_chair, listed_title, numbered_titl
 from bot.views.meetings.meeting import heading
 from bot.views.meetings.partners_away import partners_away
 from bot.views.meetings.proxy_votes import offer_recording
+from bot.views.meetings.untouched_parts import PARTS, ask_about_parts
 from bot.views.meetings.who_is_there import describe_item_quorum, doubts
-from storage.facts import ItemConflict
+from storage.facts import ItemConflict, ItemKind
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
@@ -76,6 +78,7 @@ _RENDERERS = {
     Stage.RESULT: motions.render_result,
 }
 _SHOWS_ITEM = frozenset({Stage.DISCUSSION, Stage.NOTING, Stage.NOT_QUORATE, Stage.RATIFICATION})
+_FINISHES_ITEM = frozenset({Stage.START, Stage.MINUTES, Stage.RATIFICATION, Stage.CONFIRMATION})
 _RECORDS_DECISION = frozenset({Stage.DISCUSSION, Stage.MOTION, Stage.RATIFICATION})
 
 
@@ -91,6 +94,9 @@ def render_console(console: Console, words: Words, entered: Entered | None = Non
     if console.overspending is not None and describe_balance(console.overspending, words) in notice:
         console = replace(console, overspending=None)
     middle = _render_middle(console, entered, words)
+    if console.untouched_parts and _can_finish_item(console, middle, entered):
+        parts = ask_about_parts("console-parts", console.untouched_parts, brief, words, entered.values.get(PARTS, ""))
+        middle = replace(middle, blocks=[*middle.blocks, *parts])
     blocks = [{**section(notice), "block_id": NOTICE}] if notice else []
     blocks += [
         *_render_top(console, words),
@@ -183,6 +189,19 @@ def _render_middle(console: Console, entered: Entered, words: Words) -> Middle:
         separate = button("console.discuss", words.say("console-not-same-matter"), console.step.key)
         return replace(middle, buttons=[separate], menu=[*middle.buttons, *middle.menu])
     return middle
+
+
+def _can_finish_item(console: Console, middle: Middle, entered: Entered) -> bool:
+    """Return whether the submit button can finish the item, and does not only defer it or lead to another step."""
+    stage, item = console.step.stage, console.item
+    if not is_readers_step(console) or stage is Stage.NOT_QUORATE or entered.values.get("next") == motions.DEFER:
+        return False
+    if stage is Stage.DECLARATIONS:
+        return item is not None and item.item.kind is ItemKind.DECLARATIONS
+    if stage is Stage.RESULT:
+        outcome = get_motion(console).outcome
+        return outcome is not None and outcome.result is not Result.INQUORATE
+    return stage in _FINISHES_ITEM or middle.submit == "console-next-item"
 
 
 def _offer_way_on(console: Console, middle: Middle, words: Words) -> Middle:
@@ -333,9 +352,11 @@ def _offer_change(console: Console, words: Words) -> Block | None:
 
 def _describe_next(console: Console, words: Words, *, is_alone: bool) -> str:
     brief, item = console.meeting, console.item
-    next_id = find_following([entry.item for entry in brief.items], item.item) if item and not is_alone else ""
+    others = [entry.item for entry in brief.items if entry.item.id not in console.untouched_parts]
+    next_id = find_following(others, item.item) if item and not is_alone else ""
     following = next((entry for entry in brief.items if entry.item.id == next_id), None)
-    facts = [words.say("console-following", item=listed_title(following, brief, words))] if following else []
+    key = "console-parts.following" if console.untouched_parts else "console-following"
+    facts = [words.say(key, item=listed_title(following, brief, words))] if following else []
     if item is not None and (late := sum(entry.item.state == "proposed" for entry in brief.items)):
         facts.append(words.say("console-late-items", count=late))
     return " · ".join([*facts, words.say("run-as-of", time=words.clock(brief.now, brief.meeting.zone))])

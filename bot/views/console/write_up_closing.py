@@ -13,6 +13,7 @@ from bot.views.console.screen import number_item
 from bot.views.meetings.closing import render_log, render_ties, render_unput_motions, render_unrecorded_elections
 from bot.views.meetings.meeting import which
 from bot.views.meetings.times import render_times
+from bot.views.meetings.untouched_parts import ask_about_parts
 from bot.views.papers.minute_order import sort_as_taken
 from storage.facts import ItemKind
 
@@ -30,18 +31,20 @@ _DEALT_WITH, _AGENDA = "done", "agenda"
 def render_closing(console: Console, unfinished: Unfinished, words: Words, notice: str = "") -> Block:
     words = words.in_currency(console.meeting.terms.currency)
     brief = console.meeting
+    untouched = [item for item in unfinished.untouched if item not in console.untouched_parts]
     blocks = [section(notice)] if notice else []
     blocks += [
         which(brief, words),
         *render_ties(brief, words),
         *render_unput_motions(brief, console.unput_motions, words),
         *render_unrecorded_elections(brief, words),
-        *_ask_about_untouched(unfinished.untouched, words),
+        *_ask_about_untouched(untouched, words),
+        *ask_about_parts("closing-parts", console.untouched_parts, brief, words),
         *_describe_formal(unfinished, brief, words),
         *_ask_about_order(brief, words),
         *render_times(brief, words),
         *(render_log(brief, words) if brief.terms.meetings.closing.financial_log else ()),
-        *_list_items("write-up-untouched-list", unfinished.untouched, brief, words),
+        *_list_items("write-up-untouched-list", untouched, brief, words),
     ]
     return form.sheet("console.close", "closing", blocks, words, about=brief.meeting.id)
 

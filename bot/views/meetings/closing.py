@@ -18,6 +18,7 @@ from bot.views.meetings.items import TITLE, listed_title
 from bot.views.meetings.meeting import which
 from bot.views.meetings.result_status import name_ratification
 from bot.views.meetings.times import render_times
+from bot.views.meetings.untouched_parts import ask_about_parts
 
 if TYPE_CHECKING:
     from collections.abc import Collection
@@ -33,13 +34,18 @@ ASKED = frozenset({"matter", "declarations", "noting"})
 
 
 def closing(
-    brief: MeetingBrief, words: Words, unput_motions: Collection[str] = (), moving: Collection[str] | None = None
+    brief: MeetingBrief,
+    words: Words,
+    unput_motions: Collection[str] = (),
+    moving: Collection[str] | None = None,
+    parts: Collection[str] = (),
 ) -> Block:
     """Render the form that closes a meeting.
 
     It asks whether the current item is finished, asks for the times and any financial log that the terms require, and
     lists the unfinished items. `unput_motions` has the items under which a motion was typed and not put.
-    `moving` has those that go on the next agenda, by default all that are still open.
+    `moving` has those that go on the next agenda, by default all that are still open. `parts` has those that are
+    finished with their headings, unless the reader says not.
     """
     words = words.in_currency(brief.terms.currency)
     unfinished = [
@@ -47,6 +53,7 @@ def closing(
     ]
     if moving is None:
         moving = {entry.item.id for entry in unfinished}
+    moving = set(moving).difference(parts)
     unfinished = [entry for entry in unfinished if entry.item.id in moving or entry.item.kind != "matter"]
     current = next(
         (entry for entry in unfinished if entry.item.id == brief.sitting.item and entry.item.kind.value in ASKED), None
@@ -59,6 +66,7 @@ def closing(
         outcomes = [motion.outcome for motion in current.put if motion.outcome is not None]
         is_waiting = bool(outcomes) and outcomes[-1].result == "undetermined"  # It was put, and waits for an answer.
         blocks.append(form.picked(field, choices, entered="done" if is_waiting else "later"))
+    blocks += ask_about_parts("closing-parts", parts, brief, words)
     blocks += render_times(brief, words)
     if brief.terms.meetings.closing.financial_log:
         blocks += render_log(brief, words)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from bot.services.matters.headings import is_done_with_heading
 from bot.services.people.item_times import list_item_times
 
 if TYPE_CHECKING:
@@ -42,9 +43,18 @@ def list_moments(brief: MeetingBrief) -> list[Moment]:
 
 
 def sort_as_taken(items: Sequence[tuple[int, ItemBrief]], brief: MeetingBrief) -> list[tuple[int, ItemBrief]]:
-    """Return numbered items in the order in which they were first taken. One that was not reached keeps its place."""
+    """Return numbered items in the order in which they were first taken. One that was not reached keeps its place.
+
+    A part that was finished with its heading stays after the line above it.
+    """
     by_number = dict(items)
     taken = dict.fromkeys(moment.number for moment in list_moments(brief) if moment.number in by_number)
     in_order = iter(taken)
-    numbers = [next(in_order) if number in taken else number for number in by_number]
-    return [(number, by_number[number]) for number in numbers]
+    groups: dict[int, list[int]] = {}
+    for number, entry in items:
+        if groups and number not in taken and is_done_with_heading(entry.item):
+            groups[next(reversed(groups))].append(number)
+        else:
+            groups[number] = [number]
+    firsts = [next(in_order) if number in taken else number for number in groups]
+    return [(number, by_number[number]) for first in firsts for number in groups[first]]

@@ -14,7 +14,7 @@ from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Channel, Choice
 from bot.rules.forecast.ratified import count_present, count_proxy_votes, count_votes
 from bot.rules.terms.by_class import as_for
-from bot.services.matters.headings import list_parts
+from bot.services.matters.headings import is_done_with_heading, list_parts
 from bot.services.meetings.running import is_split
 from bot.services.record.decision_status import FINAL, State, has_casting_vote
 from bot.text import body_words, own
@@ -565,13 +565,21 @@ def _describe_ending(item: ItemBrief, brief: MeetingBrief, words: Words) -> list
     return [Para(runs=runs(words.say(key), words, bold=True), look="decision")] if key else []
 
 
+def _has_separate_parts(item: ItemBrief, brief: MeetingBrief) -> bool:
+    label = brief.labels.get(item.item.id)
+    if label is None or not label.is_heading:
+        return False
+    parts = list_parts((entry.item for entry in brief.items), item.item.id)
+    return not (parts and item.item.state is ItemState.DONE and all(map(is_done_with_heading, parts)))
+
+
 def _choose_ending(item: ItemBrief, brief: MeetingBrief) -> str:
     state, is_closed = item.item.state, brief.sitting.state is SittingState.CLOSED
     if item.minutes_of is not None:
         key = "minutes-item-not-approved" if is_closed else ""
     elif state in (ItemState.DEFERRED, ItemState.REFERRED):
         key = "minute-deferred" if state is ItemState.DEFERRED else "minute-referred"
-    elif not item.put and (number := brief.labels.get(item.item.id)) and number.is_heading:
+    elif not item.put and _has_separate_parts(item, brief):
         key = ""  # Its sub-items say what happened.
     elif state is ItemState.DONE and item.item.settled_at is None:
         key = ""  # A write-up was closed with nothing entered for it, so it may have been more than noted.

@@ -1,0 +1,104 @@
+"""A heading's untouched parts are finished, deferred or carried over with it."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from bot.services.agenda.missing_items import AddMissingItem, add_missing_item
+from tests.write_ups.meetings.committees import ANN
+from tests.write_ups.models import close, open_write_up, read_record, read_states, start
+
+pytestmark = pytest.mark.e2e
+AGENDA = ("3. Grants", "Scouts", "Choir", "4. Roads", "Potholes")
+LIVE = timedelta(minutes=1)
+
+
+async def list_states(council, *titles):
+    states = await read_states(council)
+    return [states[title] for title in titles]
+
+
+async def read_current(council):
+    return await council.read(lambda tx: tx.item(tx.sitting(council.meeting).item).title)
+
+
+@pytest.mark.parametrize(
+    ("answer", "state", "following"), [({}, "done", "Roads"), ({"parts": "leave"}, "accepted", "Scouts")]
+)
+async def test_a_live_meeting_finishes_the_parts_that_the_screen_lists(tmp_path, answer, state, following):
+    async with open_write_up(tmp_path, AGENDA, delay=LIVE, part_two={"Choir": "Personal"}) as (council, screen):
+        await start(screen)
+        await screen.submit(interests="none")
+        await screen.choose("next", "note")
+        assert "3.1 Scouts" in screen.text
+        assert "Choir" not in screen.text
+        await screen.submit(**answer)
+        assert await list_states(council, "Grants", "Scouts", "Choir") == ["done", state, "accepted"]
+        assert await read_current(council) == following
+
+
+async def test_the_descriptions_of_standing_items_are_not_steps(tmp_path):
+    opening = ("1. Apologies", "To hear who is away", "2. Declarations of interest", "Members are reminded")
+    async with open_write_up(tmp_path, (*opening, *AGENDA), delay=LIVE) as (council, screen):
+        await start(screen)
+        await screen.submit(interests="none")
+        assert await read_current(council) == "Grants"
+
+
+async def test_closing_a_live_meeting_finishes_the_parts_of_a_decided_heading(tmp_path):
+    async with open_write_up(tmp_path, AGENDA, delay=LIVE) as (council, screen):
+        await start(screen)
+        await screen.submit(interests="none")
+        await screen.submit(next="agreed", text="That both be supported")
+        assert "3.2 Choir" in screen.text
+        await screen.fill_in("meeting.close")
+        assert await list_states(council, "Scouts", "Choir", "Potholes") == ["done", "done", "accepted"]
+
+
+@pytest.mark.parametrize(
+    ("answers", "carried"),
+    [
+        ({"untouched": "Not reached"}, ["Roads", "Potholes"]),
+        ({"untouched": "Dealt with", "parts": "leave"}, ["Scouts", "Choir"]),
+    ],
+)
+async def test_a_write_up_carries_over_only_what_was_not_reached(tmp_path, answers, carried):
+    async with open_write_up(tmp_path, AGENDA) as (council, screen):
+        await start(screen)
+        await screen.add_decision("Grants", "That both be supported")
+        await close(screen, **answers)
+        following = (await read_record(council)).agendas[0]
+        assert [title for title in ("Grants", "Scouts", "Choir", "Roads", "Potholes") if title in following] == carried
+
+
+async def test_parts_follow_their_heading_in_the_minutes_and_when_it_is_deferred_after_all(tmp_path):
+    async with open_write_up(tmp_path, AGENDA) as (council, screen):
+        await start(screen)
+        for heading in ("Roads", "Grants"):
+            await screen.tap_row(heading, "Decision")
+            await screen.choose("next", "note")
+            await screen.submit()
+        await screen.tap_row("Grants", "Decision")
+        assert await list_states(council, "Scouts", "Potholes") == ["accepted", "done"]
+        await screen.choose("next", "deferred")
+        assert screen.field("parts") is None
+        await screen.submit()
+        assert await list_states(council, "Scouts", "Choir") == ["deferred", "deferred"]
+        await close(screen, untouched="Dealt with", order="entered")
+        record = await read_record(council)
+        order = [title.split()[0] for title in record.minutes if title.startswith(("3", "4"))]
+        assert order == ["4.", "4.1", "3.", "3.1", "3.2"]
+        assert "NOTED" in record.find("Roads")
+
+
+async def test_a_part_that_the_screen_did_not_list_is_not_finished(tmp_path):
+    async with open_write_up(tmp_path, AGENDA) as (council, screen):
+        await start(screen)
+        await screen.tap_row("Roads", "Decision")
+        await screen.choose("next", "note")
+        roads = await council.find_item("Roads")
+        await council.run(add_missing_item, AddMissingItem, ANN, after=roads, title="Drains", is_sub_item=True)
+        await screen.submit()
+        assert await list_states(council, "Roads", "Drains") == ["done", "accepted"]
