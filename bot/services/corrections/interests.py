@@ -12,6 +12,7 @@ from bot.services.conflicts.recording import choose_recorded_ruler
 from bot.services.conflicts.standing_rulings import get_occasion
 from bot.services.conflicts.subjects import ItemSubject
 from bot.services.corrections.timeline import find_chair, list_history
+from bot.services.decisions.late_interests import warn_of_later_bars
 from bot.services.matters.entries import copy_fields
 from bot.services.matters.headings import (
     find_scope,
@@ -91,6 +92,8 @@ def correct_interest(
     _rule(tx, meeting, item, entries, change.ruling, by=lifted_by or ruler, at=at, author=author)
     data = {"item": item.id, "correction": correction.id, "person": change.person, "ruling": change.ruling}
     tx.log(item.body, "slack:item-conflict:corrected", {**data, "nature": change.nature and tx.text(change.nature)})
+    if change.ruling is not None and change.ruling.recuses:
+        warn_of_later_bars(tx, item.matter)
 
 
 def _find_other_ruler(subject: ItemSubject, entry: Conflict | ItemConflict, ruling: Ruling) -> str | None:

@@ -271,7 +271,7 @@ def confirmation_request(brief: DecisionBrief, _data: Data, words: Words) -> Mes
     if any(step.kind == "confirmed" for step in brief.steps):
         return compose_about(brief, words, words.say("confirmation-settled"), facts=facts)
     confirm = primary(buttons.about(brief, "result.confirm", words.say("title-confirm-result"), words))
-    parts = (
+    parts: tuple[Part, ...] = (
         disputed(brief, words),
         *describe_interest_notes(brief.interest_notes, brief.id, words),
         words.say("confirmation-how"),

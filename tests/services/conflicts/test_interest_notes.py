@@ -9,6 +9,7 @@ import pytest
 from bot.papers.kept import said_in
 from bot.rules.facts.record import Channel, Choice, Ruling
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.conflicts.recording import RecordInterest, record_interest
 from bot.services.conflicts.withdrawing import AnswerWithdrawal, WithdrawInterest, answer_withdrawal, withdraw_interest
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
 from bot.services.decisions.signature import Sign, sign
@@ -17,6 +18,7 @@ from bot.text import words
 from bot.views.decisions.unchecked_rules import MET
 from bot.views.emails import write_text
 from bot.views.papers.minutes import minutes
+from storage.facts.record_corrections import InterestChange
 from tests.services.conflicts.sidesteps import (
     BARRED,
     DIFFERENT,
@@ -34,9 +36,10 @@ from tests.services.conflicts.sidesteps import (
     spend,
     start_with_deputy,
 )
+from tests.services.corrections.correcting import correct
 from tests.services.inbox import Inbox
 from tests.services.matters.questions import confirm_same
-from tests.services.meeting_world import LEAD, close, look, matters, put
+from tests.services.meeting_world import LEAD, called, close, look, matters, put
 from tests.services.meetings.proxy_world import (
     DENTIST,
     GP,
@@ -72,6 +75,7 @@ async def test_same_matter_updates_the_request_and_warns_if_the_member_was_decis
 
 
 async def test_a_request_follows_a_ruling_on_the_other_business_and_its_confidentiality(world):
+    await called(world, kind="ordinary", date="2026-12-02", matters="")  # This takes the vote's ratification.
     _, minibus, _ = await plan(world, member=DENTIST, ruling=Ruling.TAKE_PART)
     decision = await world.opened(**MINIBUS, can_ask=True, same_matter={minibus.matter: "different"})
     await world.votes(decision, SEATS)
@@ -122,6 +126,35 @@ async def test_a_withdrawn_declaration_is_mentioned(world):
     accepted(await world.do(answer_withdrawal, AnswerWithdrawal, LEAD, conflict=conflict, agree=True))
     await start(world, meeting, 9)
     assert await read_notes(world, await spend(world, meeting, minibus)) == [WITHDRAWN]
+
+
+async def test_a_recorders_mistake_that_was_corrected_is_not_a_withdrawal(world):
+    meeting, minibus, _ = await plan(world, ruling=None)
+    await start(world, meeting, 9)
+    entry = {"item": minibus.id, "person": GP}
+    accepted(
+        await world.do(
+            record_interest, RecordInterest, SECRETARY, kind="financial", nature="", ruling=Ruling.TAKE_PART, **entry
+        )
+    )
+    motion = await spend(world, meeting, minibus)
+    await finish_meeting(world, meeting)
+    assert not await correct(world, meeting, InterestChange(ruling=None, **entry))
+    assert await read_notes(world, motion) == []
+
+
+async def test_a_bar_that_a_correction_adds_is_reported_on_a_later_vote(world):
+    meeting, minibus, _ = await plan(world, member=DENTIST, ruling=Ruling.TAKE_PART)
+    await start(world, meeting, 9)
+    await finish_meeting(world, meeting)
+    decision = await world.opened(**MINIBUS, date="2026-12-08", can_ask=True, same_matter={minibus.matter: "same"})
+    await world.votes(decision, SEATS[:9])
+    await world.close(decision, (await world.brief(decision)).closes_at)
+    change = InterestChange(item=minibus.id, person=GP, ruling=Ruling.WITHDRAW, nature="Shares")
+    assert not await correct(world, meeting, change)
+    assert await read_notes(world, decision) == [BARRED]
+    (warning,) = await Inbox(world, "interest-after-decision").texts(SIGNATORY)
+    assert "is now ruled out of the same matter" in warning
 
 
 async def test_a_member_who_was_allowed_to_vote_is_mentioned_only_as_that(world):

@@ -99,6 +99,12 @@ async def test_a_vote_in_other_words_between_meetings_is_shown_only_through_the_
     assert await read_notes(world, decision) == notes
 
 
+async def test_an_unnumbered_line_keeps_the_bar(world):
+    meeting, _, line, _ = await plan(world, "5. Minibus\nQuotes received\n6. Finance report")
+    await start(world, meeting, 10)
+    await assert_bar_is_kept(world, await spend(world, meeting, line))
+
+
 async def test_a_reworded_chairs_action_is_shown_once(world):
     _, minibus, _ = await plan(world, member=LEAD)
     form = {**REWORDED, "channel": Channel.URGENT, "reason": "The offer ends today.", "can_ask": True}
