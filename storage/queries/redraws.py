@@ -39,7 +39,9 @@ MAX_RECEIPTS = 300
 """If more people than this have receipts for a vote, a change to the whole vote leaves their receipts alone."""
 COMMITTEE_TABLES = frozenset({"absences", "appointments", "bodies", "budgets", "interests", "mandates"})
 """The tables of a committee's people, register and budgets. A change to one reaches all its unfinished business."""
-MATTER_TABLES = frozenset({"agenda_items", "item_conflicts", "matter_questions", "matter_rulings"})
+MATTER_TABLES = frozenset(
+    t.table_of(model).name for model in (t.AgendaItems, t.ItemConflicts, t.MatterQuestions, t.MatterRulings)
+)
 """A request to sign or confirm can mention a bar on other business, so a change to one of these reaches them all."""
 PARTY_COLUMNS = ("person", "given_by", "holder_person", "lodged_by", "nominated_by", "declared_by", "member", "owner")
 """The columns that name the people whom a row is about."""
