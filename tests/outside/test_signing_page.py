@@ -1,37 +1,26 @@
-"""A signatory without Slack reads who took part despite an interest on the page where they sign."""
+"""The signatory's web page gives today's balance."""
 
 from __future__ import annotations
 
-from bot.rules.facts.record import Channel
-from bot.services.decisions.opening import open_decision
-from bot.services.decisions.proposal import OpenDecision
-from bot.services.interests.declarations import DeclareInterest, declare_interest
-from tests.databases import sqlite_url
-from tests.outside.test_reach import LEAD, SIGNATORY, act, find_subjects, sign_in_without_slack
-from tests.services.conflicts.sidesteps import NATURE, REWORDED
-from tests.stories.workspace import open_workspace
+from datetime import timedelta
+
+from bot.services.decisions.budget_moves import MoveSpending, move_spending
+from bot.services.decisions.budgets import EnterBudget, enter_budget
+from tests.outside.pages import act_of, demo, sign_in_as, vote
+from tests.stories.forms import read_store
+
+__all__ = ["demo"]
+SECRETARY = "U0SECRETARY"
 
 
-async def test_the_page_has_an_entry_that_was_registered_after_the_request(tmp_path):
-    async with open_workspace(sqlite_url(tmp_path), with_email=True) as workspace:
-        phone = await sign_in_without_slack(workspace, SIGNATORY)
-        body, *_ = await find_subjects(workspace)
-        action = {"channel": Channel.URGENT, "reason": "The offer ends today.", "decision_class": "financial"}
-        await act(
-            workspace,
-            LEAD,
-            open_decision,
-            OpenDecision,
-            body=body.id,
-            amount="£900",
-            can_ask=True,
-            **action,
-            **REWORDED,
-        )
-        entry = {"kind": "financial", "nature": NATURE, "organisation": "Valley Motors"}
-        await act(workspace, LEAD, declare_interest, DeclareInterest, body=body.id, **entry)
-        await phone.request("GET", phone.home)
-        page = await phone.press("Sign")
-        assert "took part and declared no interest" in page.text
-        assert NATURE not in page.text
-        assert page.button("Decline to sign")
+async def test_the_page_gives_the_budget_that_spending_was_moved_to_after_the_request(demo):
+    await vote(demo, ["U0PHARMACY", "U0OPTOMETRY", "U0AHP", "U0THIRDSECTOR", "U0MENTALHEALTH"])
+    await demo.advance(timedelta(days=5, hours=9))
+    await demo.told("U0SIGNATORY", "Signature needed")
+    store, decision = demo.demo.bot.store, await read_store(demo, lambda tx: tx.decisions()[0])
+    form = {"name": "Clinics", "source": "Grant", "amount": "12,000", "begins": "2026-04-01", "ends": "2027-03-31"}
+    entered = await store.run(enter_budget, EnterBudget(act=act_of(demo, SECRETARY), body=decision.body, **form))
+    move = {"body": decision.body, "decision": decision.id, "budget": entered.budget, "reason": "It is a clinic."}
+    await store.run(move_spending, MoveSpending(act=act_of(demo, SECRETARY), **move))
+    phone = await sign_in_as(demo, "U0SIGNATORY", f"decision/{decision.id}")
+    assert "Clinics: £500 over budget after this." in phone.page.text
