@@ -211,6 +211,7 @@ def _rule(
                     ruled_by=by,
                     ruled_at=at,
                     recorded_by=author,
+                    lifted=None,
                     is_mistake=is_mistake,
                 )
             )

@@ -395,3 +395,13 @@ async def test_a_recorders_word_does_not_let_the_lead_take_chairs_action(world):
     title = await world.look(lambda tx: tx.item(item).title)
     action = await world.opened(title=title, channel=Channel.URGENT, reason="It can't wait.")
     assert await get_result(world, action) == ("undetermined", "ruling")
+
+
+async def test_the_member_is_not_counted_while_the_correction_waits(world):
+    meeting, item, _ = await sit(world)
+    await rule_out(world, item, GP)
+    assert await correct(world, meeting, erase(item, GP))
+    motion = await count_hands(world, meeting, item)
+    assert await get_count(world, motion) == ("lost", 8, 0)
+    assert not accepted(await confirm(world, meeting)).is_waiting
+    assert await get_count(world, motion) == ("lost", 8, 0)
