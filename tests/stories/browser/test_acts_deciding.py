@@ -342,3 +342,22 @@ async def test_a_decision_is_rescinded_on_the_page(demo, visit):
         Step(who=GP, sees=(f"If carried, this rescinds {REF}",)),
     )
     await play(await visit(), steps)
+
+
+async def test_a_lead_who_is_ruled_out_names_a_member_to_stand_in(demo, visit):
+    await demo.tap("U0LEAD", "conflict.declare")
+    await demo.fill_in("U0LEAD", kind="financial", nature="My practice would host it.")
+    await demo.answer("U0SECRETARY", "My practice would host it.", "conflict.rule.withdraw")
+    await demo.told("U0LEAD", "Name a member to stand in")
+    steps = (
+        Step(
+            who=LEAD,
+            at=MESSAGES,
+            on=("Name a member to stand in",),
+            taps="stand-in.name",
+            fills={"member": DENTIST},
+            sees=("stands in for you",),
+        ),
+        Step(who=DENTIST, at=MESSAGES, sees=("The Lead has named you to stand in.",)),
+    )
+    await play(await visit(), steps)
