@@ -15,8 +15,11 @@ from tests.services.agenda.test_next_agenda import get_first_meeting
 from tests.services.agenda.test_pasted import EN, OTHER, ids, titles
 from tests.services.agenda.test_sub_items import list_rulings
 from tests.services.conflicts.test_item_conflicts import declare, rule
+from tests.services.corrections.correcting import get_count
 from tests.services.meeting_world import LEAD, add, agree, called, look
+from tests.services.meetings.proxy_world import start as start_meeting
 from tests.services.world import SEATS, SECRETARY, Query
+from tests.services.write_up_world import enter_motion
 
 OPENING = ["1. Apologies", "2. Declarations of interest"]
 RATIFYING = [*OPENING, "3. Decisions since October", "4. Roof", "5. AOB"]
@@ -56,6 +59,18 @@ async def test_the_line_that_starts_part_two_is_a_main_item(world, start, shown)
     changes = {"Which line starts Part II (confidential)?": start}
     meeting = await paste_checked(world, "3. Roof", "Part II", "Pay", changes=changes)
     assert (await titles(world, meeting))[3:] == shown
+
+
+async def test_a_member_who_is_barred_from_the_item_cannot_carry_spending_under_its_description(world):
+    """Spending needs 9 of the 11 who may vote (clauses 3.2.4 and 3.2.7)."""
+    meeting = await paste_checked(world, "3. Sight tests", "To agree the fee.", "4. Roof")
+    await rule(world, await declare(world, (await ids(world, meeting))["3"], "optometry"), Ruling.WITHDRAW)
+    await start_meeting(world, meeting, 9)
+    assert await get_count(world, await enter_motion(world, meeting, 1, amount="6000", decision_class="financial")) == (
+        "lost",
+        8,
+        0,
+    )
 
 
 async def test_letters_alone_do_not_make_a_numbered_agenda(world):

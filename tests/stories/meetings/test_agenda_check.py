@@ -68,7 +68,7 @@ async def test_a_refusal_keeps_the_lines_and_the_answers(workspace):
     await called(workspace)
     screen = await paste(workspace, AGENDA)
     twice = {find_row(screen, label): "2. Roof" for label in ("Winter", "Flu")}
-    assert "Two items can’t share" in await screen.try_submit(**twice)
+    assert "These items can’t share" in await screen.try_submit(**twice)
     await screen.submit(titles=f"{AGENDA}\n3. Hall")
     assert get_preset(screen, "Winter") == "2. Roof"
     await workspace.move(to=f"{day(workspace, 10)}T14:00:00+00:00")
