@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.agenda.coming import update_agendas
 from bot.services.agenda.standing import is_welcome
-from bot.services.meetings.running import find_following
+from bot.services.meetings.running import find_next_item
 from bot.services.meetings.seat_returns import return_seats
 from bot.services.meetings.untouched import finish_untouched
 from bot.services.people.at_meeting import change, load_meeting, unsettled
@@ -35,6 +35,6 @@ def finish_with_heading(tx: Transaction, heading_id: str, parts: Collection[str]
         return
     finish_untouched(tx, meeting, parts)
     if meeting.sitting.item in parts:
-        following = find_following(tx.items(heading.meeting), heading)
+        following = find_next_item(tx, heading)
         return_seats(tx, change(tx, meeting, item=following), following)
     update_agendas(tx, meeting.body.id)

@@ -64,6 +64,7 @@ from bot.services.people.meeting_hours import before_its_time
 from bot.services.people.meeting_times import NO_TIMES, EnteredTimes, check_times, record_times
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.confirmation_requests import request_confirmations
+from bot.services.record.decided_parts import find_deciding_motion
 from bot.services.record.missed_told import tell_missed
 from bot.services.record.outcomes import A_WORD, decided_under, ended, list_motions
 from bot.services.record.ratification_meetings import name_next_meeting
@@ -182,7 +183,7 @@ def settle_item(tx: Transaction, command: SettleItem) -> ItemSettled | Refusal |
         tx.log(meeting.body.id, "slack:agenda:item-deferred-until", {"item": item.id, "until": until})
     pass_on_deferral(tx, item)
     save_meeting_drafts(tx, meeting)
-    following = find_following(tx.items(meeting.meeting.id), item)
+    following = find_next_item(tx, item)
     meeting = return_seats(tx, change(tx, meeting, item=following), following)
     update_agendas(tx, meeting.body.id)
 
@@ -193,6 +194,11 @@ def settle_item(tx: Transaction, command: SettleItem) -> ItemSettled | Refusal |
         following=following,
         has_joined_notes=is_joined(note, command.note, item.note),
     )
+
+
+def find_next_item(tx: Transaction, item: AgendaItem) -> str:
+    """Like `find_following`, but pass over the parts that a motion under their heading has dealt with."""
+    return find_following([other for other in tx.items(item.meeting) if find_deciding_motion(tx, other) is None], item)
 
 
 def find_following(items: Sequence[AgendaItem], item: AgendaItem) -> str:

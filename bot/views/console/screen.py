@@ -352,7 +352,11 @@ def _offer_change(console: Console, words: Words) -> Block | None:
 
 def _describe_next(console: Console, words: Words, *, is_alone: bool) -> str:
     brief, item = console.meeting, console.item
-    others = [entry.item for entry in brief.items if entry.item.id not in console.untouched_parts]
+    others = [
+        entry.item
+        for entry in brief.items
+        if entry.item.id not in console.untouched_parts and not entry.dealt_with_under
+    ]
     next_id = find_following(others, item.item) if item and not is_alone else ""
     following = next((entry for entry in brief.items if entry.item.id == next_id), None)
     key = "console-parts.following" if console.untouched_parts else "console-following"
