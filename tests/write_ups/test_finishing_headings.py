@@ -102,3 +102,36 @@ async def test_a_part_that_the_screen_did_not_list_is_not_finished(tmp_path):
         await council.run(add_missing_item, AddMissingItem, ANN, after=roads, title="Drains", is_sub_item=True)
         await screen.submit()
         assert await list_states(council, "Roads", "Drains") == ["done", "accepted"]
+
+
+async def record_withdrawal(screen, title):
+    await screen.submit(interests="yes")
+    await screen.submit(member=screen.options("member")[-1], item=title, kind="personal", ruling="withdraw")
+
+
+@pytest.mark.parametrize(("covers", "following"), [(["Scouts", "Choir"], "4. Roads"), (["Scouts"], "3.2 Choir")])
+async def test_a_live_meeting_skips_the_parts_that_a_motion_covered(tmp_path, covers, following):
+    async with open_write_up(tmp_path, AGENDA, delay=LIVE) as (_, screen):
+        await start(screen)
+        await record_withdrawal(screen, "Scouts")
+        assert "must withdraw from 3.1." in await screen.submit(interests="none")
+        await screen.submit(next="agreed", text="That they be supported")
+        assert f"Next: {following}" in await screen.submit(covers=covers)
+        await screen.submit()
+        assert screen.title == following
+        assert "Scouts" not in await screen.press("meeting.close")
+
+
+async def test_a_public_heading_does_not_say_who_withdraws_from_a_confidential_part(tmp_path):
+    async with open_write_up(tmp_path, AGENDA, delay=LIVE, part_two={"Choir": "Personal"}) as (_, screen):
+        await start(screen)
+        await record_withdrawal(screen, "Choir")
+        assert "must withdraw" not in await screen.submit(interests="none")
+        assert screen.title == "3. Grants"
+
+
+async def test_the_declarations_list_an_interest_in_a_heading_once(tmp_path):
+    async with open_write_up(tmp_path, AGENDA, delay=LIVE) as (_, screen):
+        await start(screen)
+        await record_withdrawal(screen, "Grants")
+        assert screen.text.count("must withdraw") == 1

@@ -187,10 +187,11 @@ def render_chair(console: Console, _entered: Entered, words: Words) -> Middle:
 
 def render_declarations(console: Console, _entered: Entered, words: Words) -> Middle:
     brief = console.meeting
+    lines = {item.item.id: declared_on(item, brief, words) for item in brief.items if item.item.state != "not-taken"}
     declared = [
         words.say("colon", label=listed_title(item, brief, words), said=line)
         for item in brief.items
-        if item.item.state != "not-taken" and (line := declared_on(item, brief, words))
+        if (line := lines.get(item.item.id)) and line != lines.get(item.item.heading or "")
     ]
     field = Field(name="interests", label=words.say("console-interests-more" if declared else "console-interests"))
     blocks = [form.picked(field, list_choices("console-interests", ("none", "yes"), words))]

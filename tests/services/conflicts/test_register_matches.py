@@ -71,6 +71,18 @@ async def test_an_item_starts_with_a_match_and_then_with_who_must_withdraw(world
     assert await read_top(world, meeting) == f"Person {GP} must withdraw."
 
 
+async def test_a_heading_says_once_who_must_withdraw_from_its_parts(world):
+    meeting = await gathered(world, MEMBERS, matters="3. Bids\n(a) Van\nTo buy one\n(b) Hall\n(c) Roof\n4. Fees")
+    items, dentist = {item.title: item.id for item in await matters(world, meeting)}, PEOPLE["dental"]
+    for title, who in (("Bids", dentist), ("Van", GP), ("Roof", GP), ("Fees", GP)):
+        await rule_out(world, items[title], who)
+    accepted(await world.do(take_item, TakeItem, LEAD, item=items["Bids"]))
+    assert (await read_top(world, meeting)).splitlines() == [
+        f"Person {dentist} must withdraw.",
+        f"Person {GP} must withdraw from 3(a) and 3(c).",
+    ]
+
+
 async def test_a_chair_who_must_withdraw_from_a_confidential_item_is_shown_no_match(world):
     await register(world)
     meeting, item = await reach_item(world, confidential="Commercial")
