@@ -8,6 +8,7 @@ import pytest
 from bot.evidence.verifier.doubts import decided
 from bot.evidence.verifier.terms import Terms
 from bot.rules.decision.stand_in import allows_stand_in, lacks_chair
+from bot.rules.engine.alike import make_seat_key
 from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Alternate, Ballot, Capacity, Channel, Choice, Proxy, Record
 from bot.rules.forecast.standing import outlook
@@ -83,3 +84,8 @@ def test_the_forecast_waits_for_the_stand_in():
 @pytest.mark.parametrize("rules", [{}, {"stand_in": None}, {"decide": IN_PERSON}, {"decide": None}])
 def test_only_a_quorum_that_accepts_a_stand_in_allows_one(rules):
     assert allows_stand_in(*prepare(rules, {})) is (not rules)
+
+
+def test_the_stand_in_is_not_interchangeable_with_other_members():
+    key = make_seat_key(*prepare({}, {}))
+    assert key("s2") != key("s3") == key("s4")

@@ -10,6 +10,7 @@ from bot.services.interests.declarations import DeclareInterest, declare_interes
 from bot.services.meetings.attendance import NoteActing, note_acting
 from bot.text import words
 from bot.views.messages import render
+from tests.services.deciding import adopt
 from tests.services.meeting_world import LEAD, attended, called, matters
 from tests.services.meetings.proxy_world import (
     GP,
@@ -17,7 +18,7 @@ from tests.services.meetings.proxy_world import (
     start,
 )
 from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, SEATS, SIGNATORY
+from tests.services.world import COLLEAGUE, SEATS, SIGNATORY, terms_data
 from tests.views.reading import read
 
 NATURE = "His brother sells them"
@@ -77,3 +78,9 @@ async def start_with_deputy(world, meeting):
     await start(world, meeting, 1)
     await attended(world, meeting, SEATS[2:])
     accepted(await world.do(note_acting, NoteActing, LEAD, meeting=meeting, seat="gp", person=COLLEAGUE))
+
+
+async def make_ballots_secret(world):
+    terms = terms_data()
+    terms["ballots"] |= {"shown": "never"}
+    await adopt(world, terms, meetings=())

@@ -8,22 +8,16 @@ import pytest
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Channel, Ruling
-from bot.services.common.write_ups import MAX_HOLD
 from bot.services.conflicts.changed_rulings import ChangeRuling, change_ruling
 from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
 from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
-from bot.services.conflicts.recording import RecordInterest, record_interest
 from bot.services.conflicts.withdrawing import AnswerWithdrawal, WithdrawInterest, answer_withdrawal, withdraw_interest
-from bot.services.corrections.drafts import DraftVotes, draft_votes
-from bot.services.corrections.interest_changes import ChangeRecordedInterest, change_recorded_interest
 from bot.services.corrections.settling import SettleDoubt, settle_doubt
 from bot.services.corrections.waiting import DropCorrection, drop_correction
 from bot.services.duties.owed import to_do
 from bot.services.interests.register import declared_on
-from bot.services.matters.interests import list_interests, list_ruled_out
 from bot.services.matters.ruling_sources import is_mistaken_entry
 from bot.services.meetings.beginning import Begin, Preside, begin, preside
-from bot.services.meetings.running import SettleItem, settle_item
 from bot.services.read_models.correcting import CorrectingQuery, read_correcting
 from bot.services.read_models.ruling_request import RequestQuery, read_ruling_request
 from bot.services.record.confirmation_requests import map_other_entries
@@ -36,9 +30,23 @@ from bot.views.meetings.item_conflicts import ruling_asked
 from bot.views.messages import render
 from bot.views.votes.decided import render_modal
 from bot.views.votes.ruling_request import conflict_ruling
-from storage.facts import ItemState
 from storage.facts.record_corrections import InterestChange
-from tests.services.corrections.correcting import LEAD, confirm, correct, draft, get_count, list_told, read, save, voted
+from tests.services.conflicts.lifting import (
+    INTEREST,
+    PHARMACIST,
+    change,
+    count_in,
+    defer_and_close,
+    erase,
+    get_interest,
+    list_barred,
+    record,
+    record_again,
+    record_and_send,
+    rule_out,
+    sit,
+)
+from tests.services.corrections.correcting import LEAD, confirm, correct, get_count, list_told, read, save
 from tests.services.meeting_world import HELD, called, here
 from tests.services.meetings.proxy_world import (
     GP,
@@ -49,7 +57,6 @@ from tests.services.meetings.proxy_world import (
     ask_to_ratify,
     count_hands,
     get_confirmers,
-    plan,
     plan_parts,
     plan_ratification,
     start,
@@ -57,72 +64,8 @@ from tests.services.meetings.proxy_world import (
 )
 from tests.services.past_meeting_world import read_minutes
 from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SECRETARY, refused, terms_data
+from tests.services.world import SECRETARY, refused, terms_data
 from tests.services.write_up_world import LATER, answer, audit, finish_meeting, get_result
-
-PHARMACIST = PEOPLE["pharmacy"]
-INTEREST = {"kind": "financial", "nature": "Owns the van"}
-
-
-async def sit(world, present=9, **when):
-    meeting, item, other = await plan(world)
-    await start(world, meeting, present, **when)
-    world.now += timedelta(minutes=1)
-    return meeting, item, other
-
-
-async def rule_out(world, item, member):
-    declared = accepted(await world.do(declare_on_item, DeclareOnItem, member, item=item, **INTEREST))
-    accepted(
-        await world.do(rule_on_item, RuleOnItem, declared.asked, conflict=declared.conflict, ruling=Ruling.WITHDRAW)
-    )
-    return declared.conflict
-
-
-async def record(world, item, ruling, member=GP, by=SECRETARY):
-    return await world.do(record_interest, RecordInterest, by, item=item, person=member, ruling=ruling, **INTEREST)
-
-
-async def record_and_send(world, item, member=GP):
-    recorded = accepted(await record(world, item, Ruling.WITHDRAW, member))
-    world.now += MAX_HOLD
-    return recorded.conflict
-
-
-async def record_again(world, item):
-    conflict = await record_and_send(world, item)
-    accepted(await record(world, item, Ruling.TAKE_PART))
-    return conflict
-
-
-async def change(world, conflict, by, **form):
-    return accepted(
-        await world.do(change_recorded_interest, ChangeRecordedInterest, by, conflict=conflict, **INTEREST, **form)
-    )
-
-
-async def defer_and_close(world, meeting, item):
-    accepted(await world.do(settle_item, SettleItem, SECRETARY, item=item, outcome=ItemState.DEFERRED))
-    await finish_meeting(world, meeting)
-
-
-async def list_barred(world, item):
-    return await world.look(lambda tx: list_ruled_out(tx, tx.item(item).matter))
-
-
-async def get_interest(world, item):
-    return await world.look(lambda tx: list_interests(tx, tx.item(item).matter)[0])
-
-
-def erase(item, member):
-    return InterestChange(item=item, person=member, ruling=None)
-
-
-async def count_in(world, meeting, item, motion, seat):
-    """The Lead says that a member declared nothing and voted in favour. Return whether that waits."""
-    accepted(await draft(world, meeting, erase(item, PEOPLE[seat]), LEAD))
-    accepted(await world.do(draft_votes, DraftVotes, LEAD, meeting=meeting, votes=voted(motion, **{seat: "for"}).votes))
-    return accepted(await save(world, meeting, LEAD)).is_waiting
 
 
 async def test_only_the_ruler_changes_a_ruling(world):
