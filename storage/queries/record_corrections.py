@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from sqlalchemy import bindparam, delete
+from sqlalchemy import bindparam, delete, select
 
 from storage import tables as t
 from storage.database.connection import Prepared
@@ -16,6 +16,12 @@ from storage.queries.scope import TransactionScope
 RECORD_CORRECTIONS = RowMapper(RecordCorrection, t.RecordCorrections)
 _c = RECORD_CORRECTIONS.table.c
 _SELECT_OF_MEETING = of_meeting(RECORD_CORRECTIONS, "number")
+_SELECT_WAITING_MEETINGS = Prepared(
+    select(_c.meeting)
+    .where(_c.team == bindparam("by_team"), _c.body == bindparam("by_body"), _c.state == CorrectionState.WAITING)
+    .distinct()
+    .order_by(_c.meeting)
+)
 _DELETE_DRAFT = Prepared(
     delete(RECORD_CORRECTIONS.table).where(
         _c.team == bindparam("by_team"), _c.id == bindparam("by_id"), _c.state == CorrectionState.DRAFT
@@ -34,6 +40,9 @@ class RecordCorrectionQueries(TransactionScope):
         """Return a meeting's corrections, oldest first."""
         corrections = self._all(RECORD_CORRECTIONS, _SELECT_OF_MEETING, meeting=meeting)
         return tuple(correction for correction in corrections if state in (None, correction.state))
+
+    def meetings_with_waiting_corrections(self, body: str) -> list[str]:
+        return [meeting for (meeting,) in self._link.rows(_SELECT_WAITING_MEETINGS, by_team=self.team, by_body=body)]
 
     def update_record_correction(self, correction: str, **changes: Any) -> None:
         RECORD_CORRECTIONS.update(self._link, self.team, correction, changes)

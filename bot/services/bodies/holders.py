@@ -20,6 +20,7 @@ from bot.services.bodies.office_moves import OFFICE_PLACES, is_office_move, list
 from bot.services.bodies.seating import find_free_seat, find_promised, get_title, list_coming_elections, outlasts_office
 from bot.services.bodies.signatory_contacts import end_appointed_contacts
 from bot.services.common.messages import describe_body, notify_about_body
+from bot.services.corrections.waiting import forward_correction_requests
 from bot.services.decisions.proposals import reassign_proposals
 from bot.services.decisions.successors import reseat_interests
 from bot.services.meetings.agreement_requests import forward_agreement_requests
@@ -176,6 +177,7 @@ def leave(
         retire_past_cover(tx, appointment.body, member=appointment.person)
     if not has_successor:  # A successor is asked on taking the place.
         forward_all_requests(tx, appointment.body)
+        forward_correction_requests(tx, appointment.body)
 
 
 def _leave_meeting(tx: Transaction, appointment: Appointment) -> None:
@@ -428,6 +430,7 @@ def pass_on_requests(tx: Transaction, appointment: Appointment) -> None:
             reseat_interests(tx, decision)
             ask_for_stand_in(tx, decision)
     forward_all_requests(tx, appointment.body)
+    forward_correction_requests(tx, appointment.body)
     reassign_requests(tx, appointment.body)
     reassign_proposals(tx, appointment.body, appointment.person)
     refresh_handover_requests(tx, appointment)

@@ -258,6 +258,16 @@ def ask_again(tx: Transaction, meeting: MeetingFacts, store_copies: StoreCopies 
         notices.ask(tx, meeting, waiting, stored, fingerprint(waiting, stored))
 
 
+def forward_correction_requests(tx: Transaction, body: str) -> None:
+    """After a role has changed hands, ask anyone who can now answer a waiting correction and has had no request."""
+    for ident in tx.meetings_with_waiting_corrections(body):
+        if (meeting := load_meeting(tx, ident, lock=False)) is not None:
+            waiting = list_waiting(tx, ident)
+            preview = get_preview(waiting)
+            notices.ask(tx, meeting, waiting, preview, fingerprint(waiting, preview))
+            tx.changed(meeting=ident)
+
+
 def carry_out(
     tx: Transaction,
     meeting: MeetingFacts,
@@ -296,7 +306,10 @@ def answer_corrections(
     if not waiting or not any(person in group for group in (confirmers, stored.set_aside, *rulers)):
         code = "not-asked-to-confirm" if waiting else "nothing-to-confirm"
         return refuse_at(tx, "confirmation", not_met(meeting.terms, code, "meeting"), meeting)
-    current = fingerprint(waiting, preview_corrections(tx, meeting.meeting, waiting))
+    latest = preview_corrections(tx, meeting.meeting, waiting)
+    if not latest.lifting and all(person in group for group in rulers):
+        latest = replace(latest, lifting=stored.lifting)  # An author who has become the ruler confirms as one.
+    current = fingerprint(waiting, latest)
     if current != fingerprint(waiting, stored):
         review_waiting(tx, meeting, store_copies, before=stored)
     if current != command.shown:
