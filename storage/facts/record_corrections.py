@@ -211,6 +211,8 @@ class Effect:
     """The people who are now recorded as having voted differently."""
     givers: tuple[str, ...] = ()
     """Those of `Preview.givers` who are asked because of this decision."""
+    took_part: tuple[tuple[str, bool], ...] = ()
+    """Each person whom the corrected record counts, and whether that is through a deputy."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -106,6 +106,15 @@ def _select_unconfirmed_meetings() -> Any:
     )
 
 
+def _select_meetings_being_corrected() -> Any:
+    """Select those committees' meetings that have a correction to be confirmed."""
+    corrections = t.table_of(t.RecordCorrections).c
+    is_waiting = corrections.state == literal_column("'waiting'")
+    return select(corrections.meeting).where(
+        corrections.team == _team, corrections.body.in_(_select_changed_bodies()), is_waiting
+    )
+
+
 def _select_unsigned() -> Any:
     """Select those committees' unsigned decisions."""
     bodies, signatures = _select_changed_bodies(), t.table_of(t.Signatures).c
@@ -135,6 +144,7 @@ def _prepare_mark_all() -> Prepared:
             _o.decision.in_(_select_unsigned()), text("kind IN ('signature-request', 'confirmation-request')")
         ),
         numbers.where(_o.meeting.in_(_select_unconfirmed_meetings()), text("kind = 'write-up-request'")),
+        numbers.where(_o.meeting.in_(_select_meetings_being_corrected()), text("kind = 'correction-request'")),
     )
     to_channel = text("""substr("to", 1, 1) IN ('C', 'G')""")
     others: Any = literal_column(str(Redraw.OTHERS.value))

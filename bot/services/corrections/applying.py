@@ -27,7 +27,8 @@ from bot.services.people.confidence import decision_told
 from bot.services.record.confirmers import choose_meeting_confirmers
 from bot.services.record.disputes import changes_result, matters
 from bot.services.record.named_votes import mark_recorded_vote
-from bot.services.record.outcomes import list_motions
+from bot.services.record.outcomes import list_motions, outcome_now
+from bot.services.record.participants import list_participants, list_ratifiers
 from bot.services.record.ratification_roll import load_as_held
 from bot.services.record.referrals import find_passing_result, is_taken_over
 from bot.services.record.rules_input import load_facts
@@ -303,7 +304,20 @@ def _describe_effect(
         is_secret=bool(recount.set_aside) and tx.terms_on(decision).ballots.shown == "never",
         is_in_doubt=bool(recount.set_aside) and len(corrections) > 1,
         revoted=tuple(sorted(recount.revoted)),
+        took_part=_list_counted(tx, decision, corrections[-1].meeting),
     )
+
+
+def _list_counted(tx: Transaction, decision: Decision, meeting_id: str) -> tuple[tuple[str, bool], ...]:
+    """Return who took part in a meeting's motion or ratification. Their order doesn't depend on the votes."""
+    facts, meeting = load_facts(tx, decision).as_confirmed, tx.meeting(meeting_id)
+    answer, participants = facts.ratification, []
+    if facts.room is not None and facts.room.meeting == meeting_id:
+        if (outcome := outcome_now(tx, facts)) is not None:
+            participants = list_participants(tx.terms_on(decision), facts, outcome)
+    elif meeting is not None and answer is not None and answer.meeting == meeting_id and answer.vote is not None:
+        participants = list_ratifiers(tx, meeting, answer.vote, answer.at)
+    return tuple(sorted({(participant.person, participant.through_deputy) for participant in participants}))
 
 
 def _ignore_signature(standing: Standing) -> Standing:

@@ -23,6 +23,7 @@ from bot.services.people.confidence import decision_told, is_item_hidden
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import meeting_brief
 from bot.services.record.chosen_budget import find_motion_preset, list_offered_budgets
+from bot.services.record.interest_notes import list_correction_notes
 from bot.services.record.overspending import list_overspent_by_corrections
 from bot.services.record.ratification_roll import load_as_held
 from storage.facts.record_corrections import (
@@ -91,7 +92,13 @@ def read_correcting(tx: Transaction, query: CorrectingQuery) -> MeetingBrief | N
     )
     people = {row.person for row in correcting.options.attendance} if correcting.options else set()
     names = {ident: person.name for ident, person in tx.people(people).items()}
-    return replace(brief, correcting=correcting, names={**names, **brief.names})
+    is_confirming = reader in stored.confirmers or stored.is_ruler(reader)
+    notes = {
+        effect.decision: list_correction_notes(tx, current.meeting, effect, (row.change for row in waiting))
+        for effect in get_preview(waiting).effects
+        if is_confirming and effect.decision not in hidden
+    }
+    return replace(brief, correcting=correcting, interest_notes=notes, names={**names, **brief.names})
 
 
 def _list_decisions(tx: Transaction, meeting: str) -> list[Decision]:
@@ -161,7 +168,7 @@ def _list_subjects(change: Change) -> Collection[str]:
 def _redact_preview(tx: Transaction, preview: Preview, hidden: frozenset[str]) -> Preview:
     return replace(
         preview,
-        effects=tuple(_redact_effect(effect, hidden) for effect in preview.effects),
+        effects=tuple(_redact_effect(replace(effect, took_part=()), hidden) for effect in preview.effects),
         missing=tuple(list_missing(tx, preview, tx.act.person)),
         later=tuple(decision.ref for decision in map(tx.decision, preview.later) if decision),
     )

@@ -5,7 +5,7 @@ These notes are kept apart from `HowReached`, because the minutes and logs must 
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from typing import TYPE_CHECKING
 
@@ -20,19 +20,21 @@ from bot.services.people.recusals import list_declared_on
 from bot.services.record.facts import get_entry
 from bot.services.record.meeting_entries import is_waiting, list_entries
 from bot.services.record.outcomes import outcome_now
-from bot.services.record.participants import list_participants, list_ratifiers
+from bot.services.record.participants import Participant, list_participants, list_ratifiers
 from bot.services.record.rules_input import load_facts
+from bot.services.record.settled_lifts import list_cleared_by_interested
 from bot.services.record.similar_matters import describe_with_number, find_occasion
 from storage.facts import DecisionState, InError, ItemState
+from storage.facts.record_corrections import InterestChange, WordingChange
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Iterator, Mapping
 
     from bot.services.matters.interests import MatterInterest
-    from bot.services.record.participants import Participant
     from bot.services.record.similar_matters import Occasion
     from storage.facts import AgendaItem, Decision, Meeting
     from storage.facts.meeting_entries import MeetingEntry
+    from storage.facts.record_corrections import Change, Effect
     from storage.transaction import Transaction
 
 
@@ -40,6 +42,8 @@ class Reason(StrEnum):
     BARRED = "barred"
     LIFTED = "lifted"
     """Only a recorder's changed account has lifted their bar."""
+    SETTLED = "settled"
+    """A meeting cleared them, on the word of someone with an interest."""
     DIFFERENT_MATTER = "different-matter"
     WITHDRAWN = "withdrawn"
     REGISTER = "register"
@@ -88,6 +92,27 @@ def list_ratification_notes(tx: Transaction, decision: Decision, entry: MeetingE
     return _build_notes(tx, participants, _list_signs(tx, decision, meeting, declarers))
 
 
+def list_correction_notes(
+    tx: Transaction, meeting: Meeting, effect: Effect, changes: Iterable[Change]
+) -> tuple[InterestNote, ...]:
+    """Return the notes on a motion or ratification, as it will be once these waiting changes are confirmed."""
+    decision = tx.decision(effect.decision)
+    if decision is None:
+        return ()
+    matters, corrected = _list_matters(tx, decision), set()
+    for change in changes:
+        if isinstance(change, WordingChange) and change.decision == decision.id:
+            decision = replace(decision, title=change.title, text=change.text)
+        elif isinstance(change, InterestChange) and (item := tx.item(change.item)) and item.matter in matters:
+            corrected.add(change.person)
+    declarers = corrected | {interest.declared_by for interest in list_current_interests(tx, decision)}
+    signs = (
+        replace(sign, reason=Reason.LIFTED) if sign.reason is Reason.BARRED and sign.person in corrected else sign
+        for sign in _list_signs(tx, decision, meeting, declarers)
+    )
+    return _build_notes(tx, [Participant("", person, by_deputy) for person, by_deputy in effect.took_part], signs)
+
+
 def _build_notes(tx: Transaction, participants: list[Participant], signs: Iterable[_Sign]) -> tuple[InterestNote, ...]:
     """Keep the signs that concern someone who took part. Their order doesn't depend on the votes."""
     everyone = {participant.person for participant in participants}
@@ -121,6 +146,7 @@ def _list_signs(tx: Transaction, decision: Decision, meeting: Meeting | None, de
     yield from list_bars(Reason.BARRED, interests)
     lifted = (interest for interest in interests if find_recorded_lift(tx, interest, decision.matter))
     yield from (_Sign(Reason.LIFTED, interest.declared_by) for interest in lifted)
+    yield from (_Sign(Reason.SETTLED, person) for person in list_cleared_by_interested(tx, matters))
     seen.update(interest.id for interest in interests)  # A heading's bar may have been lifted for this part.
     for other in _list_called_different(tx, decision, matters):
         yield from list_bars(Reason.DIFFERENT_MATTER, list_interests(tx, other.matter), other)

@@ -64,6 +64,7 @@ took-part-different-matter = { $who } took part, and { $count ->
    *[other] are
  } ruled out of business that was said to be a different matter: { $business }.
 took-part-lifted = { $who } took part, although first recorded as unable to vote on this.
+took-part-settled = { $who } took part. A meeting cleared them to do so, as recorded by someone with an interest in this matter.
 took-part-withdrawn = { $who } took part. Their declaration of an interest in this matter was withdrawn.
 took-part-register = { $who } took part and declared no interest. Their entry in the register of interests may relate to this.
 took-part-other-item = { $who } took part, and { $count ->

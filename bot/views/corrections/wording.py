@@ -9,6 +9,7 @@ from bot.rules.facts.record import Choice
 from bot.services.people.stays import ARRIVED
 from bot.text.marks import own, own_lines, person, strong
 from bot.text.naming import body_words, holder_of
+from bot.views.decisions.interest_notes import describe_interest_notes
 from bot.views.meetings.items import add_number, item_title
 from bot.views.meetings.motions import describe_support
 from bot.views.papers.minute_order import list_moments
@@ -205,7 +206,12 @@ def describe_effects(brief: MeetingBrief, corrections: CorrectionSet, words: Wor
     ]
     changes = (row.change for row in corrections.corrections)
     texts = {change.decision: change.text for change in changes if isinstance(change, WordingChange)}
-    paragraphs = [_describe_effect(brief, effect, texts.get(effect.decision), words) for effect in changed]
+    notes = brief.interest_notes if corrections is get_correcting(brief).waiting else {}
+    paragraphs = [
+        _describe_effect(brief, effect, texts.get(effect.decision), words)
+        + describe_interest_notes(notes, effect.decision, words)
+        for effect in changed
+    ]
     return [*paragraphs, [line for line in rest if line]] if any(rest) else paragraphs
 
 

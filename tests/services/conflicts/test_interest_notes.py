@@ -11,14 +11,21 @@ from bot.rules.facts.record import Channel, Choice, Ruling
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.conflicts.recording import RecordInterest, record_interest
 from bot.services.conflicts.withdrawing import AnswerWithdrawal, WithdrawInterest, answer_withdrawal, withdraw_interest
+from bot.services.corrections.drafts import DraftVotes, draft_votes
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
+from bot.services.corrections.wording import DraftWording, draft_wording
 from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.running import CloseMeeting, close_meeting
+from bot.services.read_models.correcting import CorrectingQuery, read_correcting
+from bot.services.votes.consensus import AnswerConsensus, answer_consensus
 from bot.text import words
+from bot.views.corrections.overview import render_overview
 from bot.views.decisions.unchecked_rules import MET
 from bot.views.emails import write_text
 from bot.views.papers.minutes import minutes
-from storage.facts.record_corrections import InterestChange
+from storage.facts import Said
+from storage.facts.record_corrections import HowDecided, InterestChange, ResultChange
+from tests.services.conflicts.lifting import PHARMACIST, count_in
 from tests.services.conflicts.sidesteps import (
     BARRED,
     DIFFERENT,
@@ -27,6 +34,7 @@ from tests.services.conflicts.sidesteps import (
     REGISTER,
     REWORDED,
     WITHDRAWN,
+    make_ballots_secret,
     pick_notes,
     plan,
     read_notes,
@@ -36,13 +44,16 @@ from tests.services.conflicts.sidesteps import (
     spend,
     start_with_deputy,
 )
-from tests.services.corrections.correcting import correct
+from tests.services.corrections.correcting import correct, draft, never_there, save, voted, was_there
+from tests.services.cost_world import with_bands
+from tests.services.deciding import seeking_agreement
 from tests.services.inbox import Inbox
 from tests.services.matters.questions import confirm_same
 from tests.services.meeting_world import LEAD, called, close, look, matters, put
 from tests.services.meetings.proxy_world import (
     DENTIST,
     GP,
+    OTHERS,
     SPENDING,
     agree,
     ask_to_ratify,
@@ -260,3 +271,136 @@ async def test_a_request_to_confirm_a_ratification_has_the_line(world):
     assert pick_notes(*await inbox.texts(LEAD)) == []
     await register(world)
     assert pick_notes(*await inbox.texts(LEAD)) == [REGISTER]
+
+
+async def test_a_request_to_confirm_a_correction_names_whom_it_adds_and_is_kept_up_to_date(either):
+    world = either
+    meeting, minibus, _ = await plan(world, ruling=None)
+    await start(world, meeting, 8)
+    motion = await spend(world, meeting, minibus)
+    await finish_meeting(world, meeting)
+    accepted(await draft(world, meeting, was_there("dental")))
+    accepted(
+        await world.do(draft_votes, DraftVotes, SECRETARY, meeting=meeting, votes=voted(motion, dental="for").votes)
+    )
+    assert (await save(world, meeting)).is_waiting
+    inbox = Inbox(world, "correction-request")
+    assert pick_notes(*await inbox.texts(LEAD)) == []
+    await register(world, DENTIST)
+    assert pick_notes(*await inbox.texts(LEAD)) == [REGISTER.replace(GP, DENTIST)]
+    assert "register" not in (await inbox.messages(LEAD))[0].text
+
+
+@pytest.mark.parametrize("is_confidential", [False, True])
+async def test_a_correction_names_only_those_still_counted_and_only_to_its_confirmer(world, is_confidential):
+    for member in (GP, PHARMACIST):
+        await register(world, member)
+    meeting, minibus, _ = await plan(world, ruling=None)
+    if is_confidential:
+        accepted(await world.do(keep_confidential, KeepConfidential, SECRETARY, item=minibus.id, reason="Commercial"))
+    await start(world, meeting, 9)
+    await spend(world, meeting, minibus)
+    await finish_meeting(world, meeting)
+    assert await correct(world, meeting, never_there("pharmacy"))
+    assert pick_notes(*await Inbox(world, "correction-request").texts(LEAD)) == [REGISTER] * (not is_confidential)
+    for reader in (LEAD, SECRETARY):
+        brief = await world.ask(read_correcting, CorrectingQuery, reader, meeting=meeting, reader=reader)
+        assert (REGISTER in str(render_overview(brief, words()))) is (reader == LEAD)
+
+
+async def test_a_correction_that_counts_a_barred_member_says_so(world):
+    meeting, minibus, _ = await plan(world)
+    await start(world, meeting, 9)
+    motion = await spend(world, meeting, minibus)
+    await finish_meeting(world, meeting)
+    assert await count_in(world, meeting, minibus.id, motion, "gp")
+    (request,) = await Inbox(world, "correction-request").texts(PHARMACIST)
+    assert pick_notes(request) == ["Person U02 took part, although first recorded as unable to vote on this."]
+
+
+async def test_corrected_wording_is_matched_with_the_register(world):
+    await register(world)
+    meeting, minibus, _ = await plan(world, ruling=None)
+    await start(world, meeting, 9)
+    motion = await spend(world, meeting, minibus, **MINIBUS)
+    await finish_meeting(world, meeting)
+    form = {"decision": motion, **REWORDED, **SPENDING, "amount": "£7,000"}
+    accepted(await world.do(draft_wording, DraftWording, SECRETARY, **form))
+    assert (await save(world, meeting)).is_waiting
+    assert pick_notes(*await Inbox(world, "correction-request").texts(LEAD)) == [REGISTER]
+
+
+async def test_a_corrected_ratification_names_those_at_the_meeting(world):
+    for member in (GP, PHARMACIST):
+        await register(world, member)
+    decision, meeting, _ = await plan_ratification(world, **REWORDED, **SPENDING)
+    await start(world, meeting, 10)
+    accepted(await ask_to_ratify(world, decision))
+    await finish_meeting(world, meeting)
+    against = voted(decision, **dict.fromkeys(("lead", *OTHERS), "against") | {"pharmacy": None})
+    assert await correct(world, meeting, against)
+    assert pick_notes(*await Inbox(world, "correction-request").texts(LEAD)) == [REGISTER]
+
+
+async def find_next_item(world, decision):
+    await called(world, kind="ordinary", date="2026-12-09")
+    return await world.look(lambda tx: tx.matter_items(tx.decision(decision).matter)[-1])
+
+
+async def test_in_a_secret_ballot_the_line_and_the_warning_are_the_same_for_every_voter(world):
+    await make_ballots_secret(world)
+    decision = await world.opened(**REWORDED, can_ask=True)
+    await world.votes(decision, SEATS[:9])
+    await world.vote(decision, SEATS[9], Choice.AGAINST)
+    await world.vote(decision, SEATS[10], Choice.ABSTAIN)
+    await world.close(decision)
+    members = [PEOPLE[seat] for seat in SEATS[8:11]]
+    for member in members:
+        await register(world, member)
+    assert await read_notes(world, decision) == [REGISTER.replace(GP, "{}, Person {} and Person {}".format(*members))]
+    item = await find_next_item(world, decision)
+    for member in members:
+        await rule_on(world, item, member)
+    warnings = await Inbox(world, "interest-after-decision").texts(SIGNATORY)
+    assert len({text.replace(member, "") for text, member in zip(warnings, members, strict=True)}) == 1
+
+
+async def test_a_count_without_names_mentions_only_those_who_could_be_in_it(world):
+    for member in (GP, PHARMACIST, DENTIST):
+        await register(world, member)
+    meeting, minibus, _ = await plan(world, member=PHARMACIST)
+    await start(world, meeting, 10)
+    motion = await spend(world, meeting, minibus)
+    await finish_meeting(world, meeting)
+    assert not await correct(world, meeting, ResultChange(decision=motion, how=HowDecided.COUNTED, numbers=(9, 0, 0)))
+    assert await read_notes(world, motion) == [REGISTER]
+
+
+async def test_a_request_to_confirm_the_cost_of_a_chairs_action_has_the_line(world):
+    await with_bands(world)
+    await register(world)
+    text = "That we give £2,000 towards the £30,000 minibus from Valley Motors."
+    await world.opened(text=text, amount="2,000", decision_class="small", money="some", **URGENT, can_ask=True)
+    inbox = Inbox(world, "confirmation-request")
+    assert pick_notes(*await inbox.texts(SECRETARY)) == []
+    await register(world, LEAD)
+    assert pick_notes(*await inbox.texts(SECRETARY)) == [REGISTER.replace(GP, LEAD)]
+
+
+@pytest.mark.parametrize(("member", "count"), [(LEAD, 1), (GP, 0)])
+async def test_a_late_interest_in_a_chairs_action_is_reported_if_it_is_hers(world, member, count):
+    action = await world.opened(**REWORDED, **URGENT, can_ask=True)
+    await rule_on(world, await find_next_item(world, action), member)
+    assert len(await Inbox(world, "interest-after-decision").texts(SIGNATORY)) == count
+    assert await read_notes(world, action) == [BARRED.replace(GP, LEAD)] * count
+
+
+@pytest.mark.parametrize(("member", "count"), [(LEAD, 1), (GP, 0)])
+async def test_a_late_interest_in_a_remote_consensus_is_reported_if_the_quorum_needed_them(world, member, count):
+    await seeking_agreement(world)
+    decision = await world.opened(decision_class="ordinary", amount="", text="That we meet online.", can_ask=True)
+    for seat in SEATS:
+        accepted(await world.do(answer_consensus, AnswerConsensus, PEOPLE[seat], decision=decision, answer=Said.AGREE))
+    await world.close(decision)
+    await rule_on(world, await find_next_item(world, decision), member)
+    assert [row["to"] for row in await world.parcels("interest-after-decision")] == [SECRETARY] * count

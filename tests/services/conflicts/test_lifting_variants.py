@@ -1,0 +1,189 @@
+"""The rule on lifting a bar holds whoever casts the vote, and whoever rules. Spending needs 9 (cluster 3.2.4)."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from bot.rules.facts.record import Choice, Ruling
+from bot.services.alternates.vote_stand_ins import NameVoteStandIn, name_vote_stand_in
+from bot.services.bodies.holders import Place, Term, current, enrol, leave
+from bot.services.conflicts.on_items import DeclareOnItem, declare_on_item
+from bot.services.corrections.settling import SettleDoubt, settle_doubt
+from bot.services.corrections.waiting import AnswerCorrections, answer_corrections
+from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.running import CloseMeeting, close_meeting
+from bot.services.record.settlements import CORRECTIONS
+from storage.facts import PlaceKind
+from storage.facts.record_corrections import InterestChange
+from tests.services.conflicts.lifting import (
+    INTEREST,
+    defer_and_close,
+    erase,
+    list_barred,
+    record,
+    record_and_send,
+    rule_out,
+    sit,
+)
+from tests.services.conflicts.sidesteps import make_ballots_secret, read_notes, start_with_deputy
+from tests.services.corrections.correcting import LEAD, confirm, correct, get_count, read
+from tests.services.inbox import Inbox
+from tests.services.meeting_world import close, here, put
+from tests.services.meetings.proxy_world import (
+    DENTIST,
+    GP,
+    OTHERS,
+    SIGNATURE,
+    SPENDING,
+    WAITING,
+    count_hands,
+    get_confirmers,
+    instruct,
+    plan,
+    start,
+    write,
+)
+from tests.services.secrecy.months import accepted
+from tests.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY
+from tests.services.write_up_world import answer, get_result, record_hands
+
+SETTLED = "took part. A meeting cleared them to do so, as recorded by someone with an interest in this matter."
+
+
+async def lift(world, item, member):
+    await record_and_send(world, item, member)
+    accepted(await record(world, item, Ruling.TAKE_PART, member))
+
+
+@pytest.mark.parametrize(("against", "result"), [(3, WAITING), (2, SIGNATURE)])
+async def test_a_deputys_deciding_vote_waits(world, against, result):
+    meeting, item, _ = await plan(world)
+    await start_with_deputy(world, meeting)
+    await lift(world, item, COLLEAGUE)
+    motion = accepted(await put(world, meeting, SECRETARY, item, **SPENDING, can_ask=True)).decision
+    await record_hands(world, motion, SEATS[-against:])
+    assert await get_result(world, motion) == result
+
+
+@pytest.mark.parametrize("is_confirmed", [False, True])
+@pytest.mark.parametrize(("cover", "others"), [("deputy", 11), ("proxy", 8)])
+async def test_an_absent_members_cover_counts_only_once_the_ruler_agrees(world, cover, others, is_confirmed):
+    meeting, item, _ = await plan(world)
+    member = GP if cover == "deputy" else DENTIST
+    if cover == "proxy":
+        accepted(await instruct(world, meeting, {item: "for"}))
+    await rule_out(world, item, member)
+    await (start_with_deputy(world, meeting) if cover == "deputy" else start(world, meeting, others))
+    assert await correct(world, meeting, erase(item, member))
+    if is_confirmed:
+        accepted(await confirm(world, meeting))
+    _, in_favour, _ = await get_count(world, await count_hands(world, meeting, item, can_ask=True))
+    assert in_favour == others + is_confirmed
+
+
+async def test_a_deciding_proxy_vote_waits(world):
+    meeting, item, _ = await plan(world)
+    accepted(await instruct(world, meeting, {item: "for"}))
+    await start(world, meeting, 8)
+    await lift(world, item, GP)
+    motion = await count_hands(world, meeting, item, can_ask=True)
+    assert (await get_result(world, motion), await get_confirmers(world, motion)) == (WAITING, (LEAD,))
+    accepted(await answer(world, LEAD, motion))
+    assert await get_count(world, motion) == ("carried", 9, 0)
+
+
+@pytest.mark.parametrize("choice", [Choice.FOR, Choice.AGAINST])
+async def test_a_secret_ballot_waits_whichever_way_the_member_voted(world, choice):
+    await make_ballots_secret(world)
+    meeting, item, _ = await sit(world, 10)
+    await lift(world, item, GP)
+    motion = accepted(await put(world, meeting, SECRETARY, item, **SPENDING, can_ask=True)).decision
+    await world.vote(motion, "gp", choice)
+    await world.votes(motion, ("lead", *OTHERS[1:]))
+    await close(world, motion)
+    assert (await get_result(world, motion), await get_confirmers(world, motion)) == (WAITING, (LEAD,))
+    accepted(await answer(world, LEAD, motion))
+    assert await get_result(world, motion) == SIGNATURE
+
+
+async def test_a_ruler_who_entered_the_votes_is_not_asked_again_but_the_signatory_is_told(world):
+    meeting, item, _ = await sit(world)
+    await lift(world, item, GP)
+    motion = accepted(await put(world, meeting, LEAD, item, **SPENDING, can_ask=True)).decision
+    await record_hands(world, motion, by=LEAD)
+    assert await get_result(world, motion) == SIGNATURE
+    assert await read_notes(world, motion) == [
+        "Person U02 took part, although first recorded as unable to vote on this."
+    ]
+
+
+async def test_a_confidential_item_stays_hidden_from_the_member_and_out_of_the_request(world):
+    meeting, item, _ = await sit(world)
+    await write(world, lambda tx: tx.update_item(item, confidential="Contracts"))
+    await rule_out(world, item, GP)
+    assert await correct(world, meeting, erase(item, GP))
+    inbox = Inbox(world, "correction-request")
+    (request,) = await inbox.texts(LEAD)
+    assert GP not in request
+    assert await world.look(lambda tx: tx.item(item).title) not in request
+    assert await inbox.actions(LEAD) == ["correct.open"]
+    assert item in (await read(world, meeting, GP)).hidden
+    accepted(await confirm(world, meeting))
+    assert item not in (await read(world, meeting, GP)).hidden
+
+
+@pytest.mark.parametrize("has_successor", [True, False])
+async def test_a_new_ruler_is_asked_about_a_waiting_correction(either, has_successor):
+    world, (member, author, former, ruler) = either, (GP, SECRETARY, LEAD, SECRETARY)
+    place = Place(body=world.body, kind=PlaceKind.SEAT, name="lead")
+    if has_successor:
+        member, author, former, ruler = LEAD, LEAD, SECRETARY, COLLEAGUE
+        place = Place(body=world.body, kind=PlaceKind.OFFICE, name="secretariat")
+    meeting, item, _ = await sit(world)
+    await rule_out(world, item, member)
+    await defer_and_close(world, meeting, item)
+    assert await correct(world, meeting, erase(item, member), by=author)
+    inbox = Inbox(world, "correction-request")
+    assert "correct.confirm" in await inbox.actions(former)
+    world.now += timedelta(days=1)
+
+    def hand_over(tx):
+        leave(tx, *current(tx, place), "succeeded" if has_successor else "term-over")
+        if has_successor:
+            enrol(tx, place, ruler, Term())
+
+    await write(world, hand_over)
+    assert len(await inbox.messages(ruler)) == 1
+    assert "correct.confirm" in await inbox.actions(ruler)
+    assert "correct.confirm" not in await inbox.actions(former)
+    shown = (await read(world, meeting, ruler)).waiting.fingerprint
+    accepted(await world.do(answer_corrections, AnswerCorrections, ruler, meeting=meeting, shown=shown))
+    assert not await list_barred(world, item)
+
+
+@pytest.mark.parametrize(("ruling", "is_interested"), [(None, True), (Ruling.TAKE_PART, True), (None, False)])
+async def test_the_signatory_is_told_if_an_interested_officer_settled_it(world, ruling, is_interested):
+    await write(world, lambda tx: tx.appoint(world.body, "dental", SECRETARY))
+    meeting, item, _ = await sit(world)
+    await record_and_send(world, item)
+    if is_interested:
+        await rule_out(world, item, SECRETARY)
+        accepted(await world.do(declare_on_item, DeclareOnItem, LEAD, item=item, **INTEREST))
+    await defer_and_close(world, meeting, item)
+    assert await correct(world, meeting, InterestChange(item=item, person=GP, ruling=ruling))
+    again = await world.look(lambda tx: tx.matter_items(tx.item(item).matter)[-1])
+    following = again.meeting
+    world.now = await world.look(lambda tx: tx.meeting(following).held_at)
+    accepted(await world.do(begin, Begin, LEAD, meeting=following))
+    for seat in (*OTHERS, "nursing"):
+        accepted(await here(world, following, seat))
+    form = {"meeting": meeting, "key": CORRECTIONS, "accepts": True, "votes": 7, "note": "He has no interest."}
+    accepted(await world.do(settle_doubt, SettleDoubt, SECRETARY, **form))
+    accepted(await world.do(close_meeting, CloseMeeting, SECRETARY, meeting=following, confirmed=True))
+    vote = await world.opened(title=again.title, date="2026-12-17", can_ask=True, same_matter={again.matter: "same"})
+    accepted(await world.do(name_vote_stand_in, NameVoteStandIn, LEAD, decision=vote, person=PEOPLE["nursing"]))
+    await world.votes(vote, (*OTHERS, "nursing"))
+    await world.close(vote, (await world.brief(vote)).closes_at)
+    assert await read_notes(world, vote) == [f"Person U02 {SETTLED}"] * is_interested
