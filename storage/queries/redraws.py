@@ -108,10 +108,12 @@ def _select_unconfirmed_meetings() -> Any:
 
 def _select_meetings_being_corrected() -> Any:
     """Select those committees' meetings that have a correction to be confirmed."""
-    corrections = t.table_of(t.RecordCorrections).c
-    is_waiting = corrections.state == literal_column("'waiting'")
-    return select(corrections.meeting).where(
-        corrections.team == _team, corrections.body.in_(_select_changed_bodies()), is_waiting
+    meetings, corrections = t.table_of(t.Meetings).c, t.table_of(t.RecordCorrections).c
+    waiting = select(corrections.id).where(
+        corrections.team == _team, corrections.meeting == meetings.id, corrections.state == literal_column("'waiting'")
+    )
+    return select(meetings.id).where(
+        meetings.team == _team, meetings.body.in_(_select_changed_bodies()), waiting.exists()
     )
 
 
