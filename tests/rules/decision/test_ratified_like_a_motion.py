@@ -22,6 +22,7 @@ EXCUSED = {
     **dict.fromkeys(("positions", "lacks_authority", "unreasoned"), "These are statements on an open decision."),
     **dict.fromkeys(("casting", "casting_ended"), "A ratification takes no casting vote."),
     "stand_in_unconfirmed": "A nomination counts for a ratification only once the Chair has confirmed it.",
+    "quorum_stand_in": "It is for a vote between meetings.",
     "chair_away": "It is for a chair's action.",
     "unnamed": "A ratification is always recorded by name.",
     **dict.fromkeys(("rules_met", "rules_not_met"), "They were answered for the decision itself."),

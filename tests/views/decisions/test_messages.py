@@ -217,6 +217,9 @@ NOT_VOTE_REQUESTS = {
     "matter-question",
     "quorum-warning",
     "ratification-notice",
+    "interest-suggestion",
+    "stand-in-request",
+    "vote-stand-in",
 }
 """These have their own words once they expire, and their own tests."""
 
@@ -233,6 +236,21 @@ def test_what_was_sent_and_asks_for_nothing_more_says_so_without_a_voting_button
         told = render(kind, answered, {}, tongue, again=True)
         assert told.text.startswith("Nothing more is needed from you: Wound-care clinic")
         assert [one["action_id"] for one in buttons(told.blocks)] == ["decision.needed"]
+
+
+@pytest.mark.parametrize(
+    ("kind", "opening", "controls"),
+    [
+        ("interest-suggestion", "Voting has ended.", []),
+        ("stand-in-request", "Voting has closed:", ["decision.explain"]),
+        ("vote-stand-in", "Voting has closed:", ["decision.explain"]),
+    ],
+)
+def test_a_prompt_about_a_closed_vote_is_updated_but_never_sent(kind, opening, controls):
+    assert render(kind, b.closed(), {}, (SAY,)) is None
+    updated = render(kind, b.closed(), {}, (SAY,), again=True)
+    assert updated.text.startswith(opening)
+    assert [button["action_id"] for button in buttons(updated.blocks)] == controls
 
 
 def test_the_rehearsal_begins_with_three_things_to_do():
