@@ -22,6 +22,7 @@ from bot.services.record.meeting_entries import is_waiting, list_entries
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.participants import Participant, list_participants, list_ratifiers
 from bot.services.record.rules_input import load_facts
+from bot.services.record.separate_business import is_separate_business
 from bot.services.record.settled_lifts import list_cleared_by_interested
 from bot.services.record.similar_matters import describe_with_number, find_occasion
 from storage.facts import DecisionState, InError, ItemState
@@ -159,7 +160,9 @@ def _list_signs(tx: Transaction, decision: Decision, meeting: Meeting | None, de
     for person in sorted(registered - declarers - withdrawers - barred):
         yield _Sign(Reason.REGISTER, person)
     for item in _list_undecided_items(tx, meeting) if meeting else ():
-        yield from list_bars(Reason.OTHER_ITEM, list_item_interests(tx, item, ()), item)
+        held = list_item_interests(tx, item, ())
+        relevant = (interest for interest in held if not is_separate_business(tx, decision, item, interest))
+        yield from list_bars(Reason.OTHER_ITEM, relevant, item)
 
 
 def _list_matters(tx: Transaction, decision: Decision) -> list[str]:
