@@ -56,7 +56,10 @@ took-part-different-matter = Cymerodd { $who } ran, ac { $count ->
 took-part-lifted = Cymerodd { $who } ran, er bod y cofnod cyntaf yn dweud nad oedd hawl i bleidleisio ar hyn.
 took-part-settled = Cymerodd { $who } ran. Caniataodd cyfarfod hynny, yn ôl cofnod gan rywun sydd â buddiant yn y mater hwn.
 took-part-withdrawn = Cymerodd { $who } ran. Tynnwyd eu datganiad o fuddiant yn y mater hwn yn ôl.
-took-part-register = Cymerodd { $who } ran heb ddatgan buddiant. Gall eu cofnod yn y gofrestr buddiannau fod yn berthnasol i hyn.
+took-part-register = Cymerodd { $who } ran heb ddatgan buddiant. Gall eu { $count ->
+    [one] cofnod
+   *[other] cofnodion
+ } yn y gofrestr buddiannau fod yn berthnasol i hyn.
 took-part-other-item = Cymerodd { $who } ran, ac { $count ->
     [one] mae wedi’i eithrio
    *[other] maent wedi’u heithrio

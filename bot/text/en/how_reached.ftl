@@ -66,7 +66,10 @@ took-part-different-matter = { $who } took part, and { $count ->
 took-part-lifted = { $who } took part, although first recorded as unable to vote on this.
 took-part-settled = { $who } took part. A meeting cleared them to do so, as recorded by someone with an interest in this matter.
 took-part-withdrawn = { $who } took part. Their declaration of an interest in this matter was withdrawn.
-took-part-register = { $who } took part and declared no interest. Their entry in the register of interests may relate to this.
+took-part-register = { $who } took part and declared no interest. Their { $count ->
+    [one] entry
+   *[other] entries
+ } in the register of interests may relate to this.
 took-part-other-item = { $who } took part, and { $count ->
     [one] is
    *[other] are

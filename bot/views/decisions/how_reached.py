@@ -37,8 +37,9 @@ def list_for_signatory(brief: DecisionBrief, words: Words) -> list[str]:
         if conflict.ruled_by in (None, conflict.declared_by) and conflict.in_error is not InError.AGREED
     }
     interests = {"reached-barred": barred, "reached-allowed.ruled": [], "reached-allowed": []}
+    is_chairs_action = brief.terms.channels[brief.channel].alone
     for person in reached.allowed:
-        key = "reached-allowed" if person in unruled else "reached-allowed.ruled"
+        key = "reached-allowed" if person in unruled or is_chairs_action else "reached-allowed.ruled"
         interests[key].append(by_names(brief, [person], words))
     count = _describe_count(brief, outcome, words) if outcome else ""
     return [

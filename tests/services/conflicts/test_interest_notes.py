@@ -357,7 +357,8 @@ async def test_in_a_secret_ballot_the_line_and_the_warning_are_the_same_for_ever
     members = [PEOPLE[seat] for seat in SEATS[8:11]]
     for member in members:
         await register(world, member)
-    assert await read_notes(world, decision) == [REGISTER.replace(GP, "{}, Person {} and Person {}".format(*members))]
+    names = "{}, Person {} and Person {}".format(*members)
+    assert await read_notes(world, decision) == [REGISTER.replace(GP, names).replace("entry", "entries")]
     item = await find_next_item(world, decision)
     for member in members:
         await rule_on(world, item, member)
