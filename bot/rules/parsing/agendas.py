@@ -34,8 +34,9 @@ _NUMBER = re.compile(
     )(?:(?:\ ?[-–:])?\ (?P<title>.+)|(?<=[.)])(?P<joined>[A-Z][a-z].*))?""",
     re.VERBOSE | re.ASCII,
 )
+_MARKER = r"^\W*((part|rhan) (ii|2|two|dau|b)|confidential|exempt)\b|\b[cg]yfrinachol\b|(closed|private) session"
 _PART_TWO = re.compile(
-    r"^\W*((part|rhan) (ii|2|two|dau|b)|confidential|exempt)\b|\b[cg]yfrinachol\b|(closed|private) session"
+    rf"{_MARKER}"
     r"|\b(exclu|g?wahardd).* (public|cyhoedd)\b|\bpublic .*excluded",
     re.IGNORECASE,
 )
@@ -302,6 +303,14 @@ def can_mean_day(title: str, day: date) -> bool:
 def may_start_part_two(line: AgendaLine) -> bool:
     """Return whether a line looks like the start of confidential business. That only ever prompts a question."""
     return _PART_TWO.search(line.title) is not None
+
+
+def is_part_two_marker(line: AgendaLine) -> bool:
+    """Return whether a line has no number, and no words but those that mark Part II, as in "Part II: confidential"."""
+    rest, found = line.title, 1
+    while found:
+        rest, found = re.subn(_MARKER, "", rest, flags=re.IGNORECASE)
+    return not line.label and rest != line.title and not any(map(str.isalnum, rest))
 
 
 def is_whole_agenda(lines: Sequence[AgendaLine]) -> bool:

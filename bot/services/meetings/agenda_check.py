@@ -13,7 +13,7 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
-from bot.rules.parsing.agendas import is_whole_agenda, may_start_part_two
+from bot.rules.parsing.agendas import is_part_two_marker, is_whole_agenda, may_start_part_two
 from bot.services.agenda.leftovers import take_off
 from bot.services.agenda.line_matching import (
     Match,
@@ -29,6 +29,7 @@ from bot.services.agenda.shared_lines import mark_shared, suggest_shared
 from bot.services.agenda.sub_items import can_put_under, find_named_heading, must_keep_heading
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.common.permissions import check_role
+from bot.services.matters.labels import is_relative
 from bot.services.meetings.agenda_renaming import check_title, find_title_links, rename
 from bot.services.people.at_meeting import roles_at
 from bot.services.people.proxy_instructions import list_voted_items
@@ -131,6 +132,22 @@ class AgendaCheck:
         """Return the index of the line that was chosen to start Part II."""
         return next((at for at, key in enumerate(self.lines) if answers and key == answers.part_two), None)
 
+    def drop_divider(self, answers: LineAnswers) -> tuple[AgendaCheck, LineAnswers]:
+        """If the line that was chosen to start Part II only marks it, leave that line out and start at the next.
+
+        It stays if it was taken as an item, or if it heads lines such as "a)", which would join the item above.
+        """
+        start, keys = self.find_part_two(answers), list(self.lines)
+        if start is None or not is_part_two_marker(self.lines[keys[start]]):
+            return self, answers
+        following = next(iter(keys[start + 1 :]), None)
+        labels = [line.label for line in self.lines.values()]
+        is_heading = following is not None and is_relative(self.lines[following].label, labels)
+        if is_heading or any(match.line == start for match in self.list_matches(answers)):
+            return self, answers
+        lines = {key: line for key, line in self.lines.items() if key != answers.part_two}
+        return replace(self, lines=lines), replace(answers, part_two=following)
+
     def map_sensitive_lines(self, answers: LineAnswers) -> dict[str, str]:
         """Return each public line that a confidential item is to share, by its key, with that item's reason."""
         keys = list(self.lines)
@@ -218,6 +235,7 @@ def check_answers(tx: Transaction, check: AgendaCheck, answers: LineAnswers | No
         unchecked = FieldErrors(errors={name: Finding(code=UNCHECKED, met=False, reading="entry")})
         if answers.version != check.version or answers.part_two not in (None, PUBLIC, *check.lines):
             return unchecked
+        check, answers = check.drop_divider(answers)
         if (errors := _check_part_two(tx, check, answers)) is not None:
             return errors
         if (errors := _check_rows(tx, check, answers)) is not None:
@@ -347,11 +365,13 @@ def _list_matches(tx: Transaction, check: AgendaCheck, answers: LineAnswers | No
 class Pasted:
     added: list[AgendaItem]
     has_waiting_title: bool
-    has_shared_line: bool = False
+    has_matched_line: bool = False
 
 
 def apply_answers(tx: Transaction, check: AgendaCheck, answers: LineAnswers | None, *, late: bool = False) -> Pasted:
     """Enter the lines, once `check_answers` has passed. Without answers, nothing is renamed or left off."""
+    if answers is not None:
+        check, answers = check.drop_divider(answers)
     lines = list(check.lines.values())
     matches = _list_matches(tx, check, answers)
     for row in check.rows:
@@ -369,4 +389,5 @@ def apply_answers(tx: Transaction, check: AgendaCheck, answers: LineAnswers | No
         rename(tx, check.meeting, tx.item(item.id) or item, title, links, can_wait=late)
         for item, title, links in renamed
     ]
-    return Pasted(added=added, has_waiting_title=any(waiting), has_shared_line=any(match.is_part for match in matches))
+    has_matched_line = any(match.line is not None for match in matches)
+    return Pasted(added=added, has_waiting_title=any(waiting), has_matched_line=has_matched_line)

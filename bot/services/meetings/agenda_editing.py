@@ -149,7 +149,7 @@ def add_items(tx: Transaction, command: AddItems) -> AgendaEdited | Refusal | Fi
     late = [item.id for item in added if item.late]
     if late:
         ask_setters(tx, meeting, late[-1])
-    if (pasted.has_shared_line or len(added) < len(check.lines)) and tx.items(command.meeting) != before:
+    if pasted.has_matched_line and tx.items(command.meeting) != before:
         note_edit(tx, meeting)
     update_agendas(tx, meeting.body.id, revived=meeting.meeting.id)
     return AgendaEdited(meeting=command.meeting, needs_agreement=bool(late), has_waiting_title=pasted.has_waiting_title)
