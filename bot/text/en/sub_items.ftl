@@ -1,6 +1,7 @@
 ## Sub-items and their headings
 
 sub-item-of = { $title } (part of item { $number })
+sub-item-under = { $title } (part of { $heading })
 sub-item-of-removed = Part of a removed item: { $title }
 sub-items-to-part-two = Its sub-items move to Part II with it.
 sub-items-to-part-one = Its sub-items move to Part I too, except any that were made confidential separately.

@@ -38,7 +38,7 @@ def ruling_asked(about: object, data: Data, words: Words) -> Message:
     parts = _describe_parts(data, words)
     request = Request(
         conflict=conflict,
-        title=words.called(own(text_of(data, "title"), TITLE)),
+        title=_name_item(data, words),
         public_title=meeting,
         summary=[recorded or words.say("ruling-was-asked.item", who=member), meeting],
         is_confidential=bool(data.get("confidential")),
@@ -62,6 +62,12 @@ def ruling_asked(about: object, data: Data, words: Words) -> Message:
         is_for_directors=is_for_directors,
     )
     return render_request(request, words)
+
+
+def _name_item(data: Data, words: Words) -> str:
+    title = words.called(own(text_of(data, "title"), TITLE))
+    heading = own(text_of(data, "heading"), TITLE)
+    return words.say("sub-item-under", title=title, heading=heading) if text_of(data, "heading") else title
 
 
 def _describe_parts(data: Data, words: Words) -> list[str]:

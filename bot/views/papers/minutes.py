@@ -181,26 +181,29 @@ def _make_heading(title: str, words: Words) -> Heading:
 
 
 def _list_business(brief: MeetingBrief, words: Words) -> list[Part]:
-    """Return Part I's items in the order taken, with a line in place of each confidential one."""
+    """Return Part I's items in the order taken, with a line in place of each confidential one.
+
+    A sub-item has no line if it would repeat its heading's.
+    """
     parts, items = _list_views("", brief, words), sort_as_taken(brief.agenda, brief)
     if [number for number, _ in items] != [number for number, _ in brief.agenda]:
         parts.insert(0, _make_sentence("minute-order-changed", words))
+    references = {item.item.id: _refer_to_part_two(item, words) for _, item in items if item.confidential is not None}
     for number, item in _put_other_business_first(items):
         if item.confidential is None:
             parts += _minute_item(number, item, brief, words)
-        else:
-            parts.append(_refer_to_part_two(item, brief, words))
+        elif references[item.item.id] != references.get(item.item.heading or ""):
+            parts.append(_make_heading(add_number(references[item.item.id], item, brief), words))
     for item in brief.left_off:
         facts = {"title": item_title(item, words), "who": name_person(item.item.left_off_by or "", brief, words)}
         parts += _make_paragraphs([words.say("minute-left-off", **facts)], words)
     return parts or [_make_sentence("paper-no-items", words)]
 
 
-def _refer_to_part_two(item: ItemBrief, brief: MeetingBrief, words: Words) -> Heading:
+def _refer_to_part_two(item: ItemBrief, words: Words) -> str:
     was_reached = item.item.state is not ItemState.ACCEPTED or bool(item.put)
     key = "minute-taken-in-part-two" if was_reached else "minute-listed-for-part-two"
-    title = words.say(key, reason=_format_reason(item.confidential or ""))
-    return _make_heading(add_number(title, item, brief), words)
+    return words.say(key, reason=_format_reason(item.confidential or ""))
 
 
 def _put_other_business_first(items: list[tuple[int, ItemBrief]]) -> list[tuple[int, ItemBrief]]:

@@ -10,16 +10,19 @@ from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
 from bot.services.meetings.agenda_check import UNCHECKED
 from bot.services.meetings.agenda_editing import EditItem, edit_item
 from bot.views.meetings.agenda_lines import add_last_agenda
+from bot.views.papers.minutes import minutes
 from tests.services.agenda.test_agenda_check import KEPT, LEFT_OFF, list_codes, show
 from tests.services.agenda.test_next_agenda import get_first_meeting
-from tests.services.agenda.test_pasted import EN, OTHER, ids, titles
+from tests.services.agenda.test_pasted import EN, OTHER, finish, ids, titles
 from tests.services.agenda.test_sub_items import list_rulings
 from tests.services.conflicts.test_item_conflicts import declare, rule
 from tests.services.corrections.correcting import get_count
+from tests.services.inbox import Inbox
 from tests.services.meeting_world import LEAD, add, agree, called, look
 from tests.services.meetings.proxy_world import start as start_meeting
-from tests.services.world import SEATS, SECRETARY, Query
+from tests.services.world import PEOPLE, SEATS, SECRETARY, Query
 from tests.services.write_up_world import enter_motion
+from tests.views.papers.reading import lines as read_lines
 
 OPENING = ["1. Apologies", "2. Declarations of interest"]
 RATIFYING = [*OPENING, "3. Decisions since October", "4. Roof", "5. AOB"]
@@ -53,12 +56,69 @@ async def test_her_answer_and_not_its_words_makes_a_line_a_standing_item(world, 
 
 @pytest.mark.parametrize(
     ("start", "shown"),
-    [("Part II", ["4. Part II", "4.1 Pay"]), ("None: new items are public", ["3.1 Part II", "3.2 Pay"])],
+    [("Part II", ["4. Pay"]), ("None: new items are public", ["3.1 Part II", "3.2 Pay"])],
 )
 async def test_the_line_that_starts_part_two_is_a_main_item(world, start, shown):
     changes = {"Which line starts Part II (confidential)?": start}
     meeting = await paste_checked(world, "3. Roof", "Part II", "Pay", changes=changes)
     assert (await titles(world, meeting))[3:] == shown
+
+
+@pytest.mark.parametrize(
+    ("lines", "confidential"),
+    [
+        (["PART II – CONFIDENTIAL", "4. Pay", "To agree it."], ["Pay", "To agree it."]),
+        (["Rhan II", "Pay"], ["Pay"]),
+        (["Part II"], []),
+        (["Part II: grievance", "4. Pay"], ["Part II: grievance", "Pay"]),
+        (["Exclusion of the public", "4. Pay"], ["Exclusion of the public", "Pay"]),
+        (["4. Part II", "5. Pay"], ["Part II", "Pay"]),
+        (["Part II", "a) Pay"], ["Part II", "Pay"]),
+    ],
+)
+async def test_only_a_bare_marker_is_a_divider(world, lines, confidential):
+    changes = {"Which line starts Part II (confidential)?": lines[0]}
+    meeting = await paste_checked(world, "3. Roof", *lines, changes=changes)
+    before = await ids(world, meeting)
+    brief = await look(world, meeting, SECRETARY)
+    assert [entry.item.title for _, entry in brief.part_two] == confidential
+    assert len(before) == 3 + len(confidential)
+    assert (await (await show(world, meeting, *OPENING, "3. Roof", *lines)).answer(changes)).meeting == meeting
+    assert await ids(world, meeting) == before
+
+
+async def test_a_marker_that_she_takes_as_an_item_stays(world):
+    meeting = await called(world, matters="Pay")
+    check = await show(world, meeting, *OPENING, "Part II")
+    await check.answer({"Which line starts Part II (confidential)?": "Part II", "Pay": "Part II"})
+    assert [entry.item.title for _, entry in (await look(world, meeting, SECRETARY)).part_two] == ["Part II"]
+
+
+async def test_part_one_of_the_minutes_does_not_repeat_a_headings_line(world):
+    meeting = await paste_checked(world, "3. Staff", "To agree pay.", "Leave", "4. Roof", "Tenders")
+    numbers = await ids(world, meeting)
+    for number in ("3", "4.1"):
+        await world.do(keep_confidential, KeepConfidential, SECRETARY, item=numbers[number], reason="Personal")
+    await rule(world, await declare(world, numbers["3"], "gp"), Ruling.WITHDRAW)
+    await start_meeting(world, meeting, 9)
+    await finish(world, meeting, "4", "3", "3.1", "4.1")
+    for reader in (SECRETARY, PEOPLE["gp"]):
+        text = read_lines(minutes(await look(world, meeting, reader), EN))
+        references = {line.split()[1]: "was taken" in line for line in text if "One item" in line}
+        assert references == {"3.": True, "3.2": False, "4.1": True}
+
+
+@pytest.mark.parametrize("is_confidential", [False, True])
+async def test_a_request_for_a_ruling_on_a_part_names_its_heading(world, is_confidential):
+    numbers = await ids(world, await paste_checked(world, "3. Sight tests", "To agree the fee"))
+    inbox = Inbox(world, "item-ruling")
+    await declare(world, numbers["3.1"])
+    await inbox.deliver()
+    if is_confidential:
+        await world.do(keep_confidential, KeepConfidential, SECRETARY, item=numbers["3"], reason="Personal")
+    (request,) = await inbox.messages(LEAD)
+    assert "To agree the fee (part of Sight tests)" in (await inbox.texts(LEAD))[0]
+    assert ("Sight tests" in request.text) is not is_confidential
 
 
 async def test_a_member_who_is_barred_from_the_item_cannot_carry_spending_under_its_description(world):
