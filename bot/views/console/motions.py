@@ -8,11 +8,13 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding, Result, Waiting
 from bot.rules.facts.record import Channel, Choice
 from bot.rules.parsing.links import PAPERS_LIMIT
+from bot.services.agenda.line_matching import is_about_decision
 from bot.services.common.fields import parse_amount
 from bot.services.console.steps import Stage
 from bot.services.console.ways import list_ways
 from bot.services.decisions.amounts import is_not_stated, money_named
 from bot.services.decisions.decision_types import fit_type_to_cost, infer_type, is_type_decided_by_cost, is_type_settled
+from bot.services.matters.headings import list_parts
 from bot.services.meetings.covered_parts import COVERS
 from bot.services.meetings.running import is_split
 from bot.services.record.decision_status import State
@@ -109,10 +111,19 @@ def render_discussion(console: Console, entered: Entered, words: Words) -> Middl
 def _suggest_next(console: Console, entered: Entered, text: str) -> str:
     """Preset agreement in a write-up, unless one tap could carry wording that was left there for another reason."""
     item = get_item(console)
+    if not text and _heads_only_decisions(console):
+        return NOTE
     if not console.meeting.is_recorded_afterwards or AGREED not in _list_shortcuts(console):
         return PUT
     is_summary = text == item.item.words and not (item.put or item.item.motion_text or item.returning)
     return AGREED if not text or (is_summary and entered.position.mode is Mode.ITEM) else PUT
+
+
+def _heads_only_decisions(console: Console) -> bool:
+    """Return whether the item has had no motion, and all its parts ratify or note decisions in steps of their own."""
+    heading = get_item(console)
+    parts = list_parts((entry.item for entry in console.meeting.items), heading.item.id)
+    return bool(parts) and not heading.put and all(map(is_about_decision, parts))
 
 
 def _list_next_steps(console: Console, words: Words) -> list[tuple[str, str, str]]:
