@@ -173,6 +173,11 @@ correct-needs = Rhaid i { $who } gadarnhau hyn. Tan hynny, ni cheir gwario ar ga
 correct-needs-any = Rhaid i { $who } neu aelod arall a oedd yn bresennol gadarnhau hyn. Tan hynny, ni cheir gwario ar ganlyniad y mae’n ei newid.
 correct-needs-ruler = Rhaid i { $who } gadarnhau hyn. Tan hynny, mae’r cofnod cynharach yn dal mewn grym.
     .you = Gofynnir i chi am mai chi sy’n dyfarnu ar y buddiant hwn. Mae’r buddiant ac unrhyw ddyfarniad mewn grym nes i chi gadarnhau.
+correct-needs-each = { $count ->
+    [2] Mae angen y ddau gadarnhad.
+   *[other] Mae angen pob cadarnhad.
+}
+    .you = Mae angen eich ateb, ond nid yw’n ddigon ar ei ben ei hun.
 correct-needs-meeting = Ni all neb gadarnhau hyn, felly mae’n aros tan y cyfarfod nesaf.
 correct-needs-member = Mae hyn yn diystyru pleidlais neu wrthwynebiad gan { $who }, a rhaid iddynt gytuno. Fel arall, y cyfarfod nesaf fydd yn penderfynu.
 

@@ -182,6 +182,11 @@ correct-needs = { $who } must confirm this. Until then, nothing may be spent on 
 correct-needs-any = { $who } or another member who was present must confirm this. Until then, nothing may be spent on a result that it changes.
 correct-needs-ruler = { $who } must confirm this. Until then, the earlier record still applies.
     .you = You’re asked because you rule on this interest. The interest and any ruling apply until you confirm.
+correct-needs-each = { $count ->
+    [2] Both confirmations are needed.
+   *[other] All these confirmations are needed.
+}
+    .you = Your answer is needed, but is not enough on its own.
 correct-needs-meeting = No one can confirm this, so it waits for the next meeting.
 correct-needs-member = This sets aside a vote or an objection by { $who }, who must agree. Otherwise the next meeting decides.
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.services.corrections.waiting import get_subject
@@ -164,6 +165,8 @@ def render_waiting(brief: MeetingBrief, words: Words, *, can_answer: bool = True
     warning = "correct-your-proxy" if reader in waiting.preview.givers else "correct-your-vote"
     blocks += [section(words.say(warning))] if is_own_vote else []
     blocks += [section(words.say("correct-needs-ruler.you"))] if waiting.is_ruler(reader) else []
+    if others := describe_awaited(brief, replace(waiting, agreed_by=(*waiting.agreed_by, reader)), words):
+        blocks.append(section(words.say("correct-needs-each.you"), *others))
     agree = primary(
         button("correct.confirm", words.say(f"button-correct-{'agree' if is_own_vote else 'confirm'}"), value)
     )

@@ -249,6 +249,15 @@ def _describe_standing(standing: Standing, words: Words, *, is_to_ratify: bool) 
     return " · ".join(filter(None, (result, figures, cost)))
 
 
+def _needs_several_people(corrections: CorrectionSet) -> bool:
+    """Return whether the outstanding confirmations can be given, but not all by one person."""
+    groups = [*corrections.rulers.values()]
+    if corrections.preview.needs_second_person:
+        groups.append(corrections.confirmers)
+    awaited = [group for group in map(set, groups) if group.isdisjoint(corrections.agreed_by)]
+    return bool(awaited) and all(awaited) and not set.intersection(*awaited)
+
+
 def describe_awaited(brief: MeetingBrief, corrections: CorrectionSet, words: Words, *, author: str = "") -> list[str]:
     """Say whose word a set needs, apart from that of anyone who has given it."""
     preview, done = (
@@ -264,6 +273,8 @@ def describe_awaited(brief: MeetingBrief, corrections: CorrectionSet, words: Wor
         if set(corrections.agreed_by).isdisjoint(rulers) and not (lines and rulers == corrections.confirmers):
             who = words.listing([name_person(brief, ruler) for ruler in rulers], of_choices=True)
             lines.append(words.say("correct-needs-ruler", who=who) if rulers else words.say("correct-needs-meeting"))
+    if _needs_several_people(corrections):
+        lines.append(words.say("correct-needs-each", count=len(lines)))
     waiting = [who for who in preview.set_aside if who not in done]
     for who in waiting:
         key = "correct-needs-giver" if who in preview.givers else "correct-needs-member"
