@@ -314,7 +314,7 @@ def _list_counted(tx: Transaction, decision: Decision, meeting_id: str) -> tuple
     answer, participants = facts.ratification, []
     if facts.room is not None and facts.room.meeting == meeting_id:
         if (outcome := outcome_now(tx, facts)) is not None:
-            participants = list_participants(tx.terms_on(decision), facts, outcome)
+            participants = list_participants(tx, tx.terms_on(decision), facts, outcome)
     elif meeting is not None and answer is not None and answer.meeting == meeting_id and answer.vote is not None:
         participants = list_ratifiers(tx, meeting, answer.vote, answer.at)
     return tuple(sorted({(participant.person, participant.through_deputy) for participant in participants}))

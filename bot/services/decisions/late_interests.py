@@ -68,7 +68,7 @@ def _find_result_resting_on(tx: Transaction, facts: DecisionFacts, member: str, 
     terms, record, closed_at = tx.terms_on(facts.decision), build_record(facts), facts.decision.closed_at
     outcome = judge_votes(terms, record, at=closed_at)
     result = outcome.result
-    participants = [participant for participant in list_participants(terms, facts, outcome) if participant.seat]
+    participants = [participant for participant in list_participants(tx, terms, facts, outcome) if participant.seat]
     seats = {
         participant.seat
         for participant in participants

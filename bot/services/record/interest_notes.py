@@ -79,7 +79,7 @@ def list_interest_notes(tx: Transaction, decision: Decision) -> tuple[InterestNo
         return ()
     meeting = tx.meeting(facts.room.meeting) if facts.room else None
     declarers = {conflict.declared_by for conflict in list_declared_on(tx, decision.id)}
-    participants = list_participants(tx.terms_on(decision), facts, outcome)
+    participants = list_participants(tx, tx.terms_on(decision), facts, outcome)
     return _build_notes(tx, participants, _list_signs(tx, decision, meeting, declarers))
 
 

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Capacity
 from bot.services.record.ratification_roll import load_as_held
+from storage.facts import InError
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -30,8 +31,9 @@ class Participant:
     """They are the seat's member, and a deputy acted for them."""
 
 
-def list_participants(terms: Terms, facts: DecisionFacts, outcome: Outcome) -> list[Participant]:
+def list_participants(tx: Transaction, terms: Terms, facts: DecisionFacts, outcome: Outcome) -> list[Participant]:
     """Return who took part in a closed decision, except those whom a ruling kept out of the count."""
+    facts = _drop_cleared_after_count(tx, facts)
     barred, ruled_out = facts.recused | facts.set_aside, facts.ruled.people
     acted = [
         participant
@@ -42,6 +44,17 @@ def list_participants(terms: Terms, facts: DecisionFacts, outcome: Outcome) -> l
     deputised = {participant.seat for participant in acted if _is_deputy(facts, participant)}
     members = ((seat, facts.holders.get(seat)) for seat in sorted(deputised))
     return [*acted, *(Participant(seat, member, through_deputy=True) for seat, member in members if member)]
+
+
+def _drop_cleared_after_count(tx: Transaction, facts: DecisionFacts) -> DecisionFacts:
+    """Removing an interest does not put its member's hand in an earlier count, unless the numbers need it."""
+    stored = tx.unnamed_count(facts.decision.id) if facts.unnamed else None
+    if stored is None or stored.count is None:
+        return facts
+    cleared = {entry.seat for entry in tx.conflicts(facts.decision.id) if entry.in_error is InError.AGREED}
+    uncounted = cleared.difference(stored.seats.split(","))
+    voters = {seat: person for seat, person in facts.count_voters.items() if seat not in uncounted}
+    return replace(facts, count_voters=voters) if stored.count.total <= len(voters) else facts
 
 
 def _list_actors(terms: Terms, facts: DecisionFacts, outcome: Outcome) -> Iterator[Participant]:

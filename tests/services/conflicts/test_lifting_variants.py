@@ -14,11 +14,19 @@ from bot.services.corrections.settling import SettleDoubt, settle_doubt
 from bot.services.corrections.waiting import AnswerCorrections, answer_corrections
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
+from bot.services.meetings.show_of_hands import record_count
+from bot.services.read_models.correcting import CorrectingQuery, read_correcting
 from bot.services.record.settlements import CORRECTIONS
+from bot.services.votes.counts import RecordCount, find_count_form
+from bot.services.votes.show_of_hands import HandsQuery, find_show_of_hands
+from bot.text import words
+from bot.views.corrections.overview import render_waiting
 from storage.facts import PlaceKind
-from storage.facts.record_corrections import InterestChange
+from storage.facts.record_corrections import HowDecided, InterestChange, ResultChange
 from tests.services.conflicts.lifting import (
     INTEREST,
+    PHARMACIST,
+    count_in,
     defer_and_close,
     erase,
     list_barred,
@@ -27,10 +35,10 @@ from tests.services.conflicts.lifting import (
     rule_out,
     sit,
 )
-from tests.services.conflicts.sidesteps import make_ballots_secret, read_notes, start_with_deputy
-from tests.services.corrections.correcting import LEAD, confirm, correct, get_count, read
+from tests.services.conflicts.sidesteps import WITHDRAWN, make_ballots_secret, read_notes, start_with_deputy
+from tests.services.corrections.correcting import LEAD, confirm, correct, get_count, never_there, read
 from tests.services.inbox import Inbox
-from tests.services.meeting_world import close, here, put
+from tests.services.meeting_world import attended, close, here, put
 from tests.services.meetings.proxy_world import (
     DENTIST,
     GP,
@@ -47,7 +55,7 @@ from tests.services.meetings.proxy_world import (
 )
 from tests.services.secrecy.months import accepted
 from tests.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY
-from tests.services.write_up_world import answer, get_result, record_hands
+from tests.services.write_up_world import answer, finish_meeting, get_result, record_hands
 
 SETTLED = "took part. A meeting cleared them to do so, as recorded by someone with an interest in this matter."
 
@@ -187,3 +195,42 @@ async def test_the_signatory_is_told_if_an_interested_officer_settled_it(world, 
     await world.votes(vote, (*OTHERS, "nursing"))
     await world.close(vote, (await world.brief(vote)).closes_at)
     assert await read_notes(world, vote) == [f"Person U02 {SETTLED}"] * is_interested
+
+
+@pytest.mark.parametrize(("also", "notes"), [("nothing", []), ("count", [WITHDRAWN]), ("attendance", [WITHDRAWN])])
+async def test_removing_an_interest_does_not_put_a_hand_in_an_earlier_count(world, also, notes):
+    meeting, item, _ = await sit(world, 10)
+    await attended(world, meeting, ["dental"])
+    await rule_out(world, item, GP)
+    motion = accepted(await put(world, meeting, SECRETARY, item, **SPENDING, can_ask=True)).decision
+    listed = await world.ask(find_show_of_hands, HandsQuery, SECRETARY, decision=motion)
+    form = await world.look(lambda tx: find_count_form(tx, listed))
+    entered = dict(zip(map(form.name_field, Choice), ("9", "1", "0"), strict=True))
+    accepted(
+        await world.do(
+            record_count, RecordCount, SECRETARY, decision=motion, entered=entered, closes_for_chair=True, can_ask=True
+        )
+    )
+    await finish_meeting(world, meeting)
+    changes = {
+        "count": [ResultChange(decision=motion, how=HowDecided.COUNTED, numbers=(10, 0, 0))],
+        "attendance": [never_there("pharmacy")],
+    }
+    assert await correct(world, meeting, erase(item, GP), *changes.get(also, []))
+    assert not accepted(await confirm(world, meeting)).is_waiting
+    assert await read_notes(world, motion) == notes
+
+
+async def test_a_correction_that_needs_two_people_says_so_until_one_has_confirmed(world):
+    meeting, item, _ = await sit(world)
+    motion = await count_hands(world, meeting, item)
+    await finish_meeting(world, meeting)
+    assert await correct(world, meeting, InterestChange(item=item, person=LEAD, ruling=Ruling.SPEAK, nature="Van"))
+    accepted(await confirm(world, meeting, PHARMACIST))
+    assert await count_in(world, meeting, item, motion, "lead")
+    inbox = Inbox(world, "correction-request")
+    for person, needs_both in ((PHARMACIST, True), (SECRETARY, False)):
+        brief = await world.ask(read_correcting, CorrectingQuery, LEAD, meeting=meeting, reader=LEAD)
+        assert ("Both confirmations are needed." in str(render_waiting(brief, words().at(world.now)))) is needs_both
+        assert ("not enough on its own" in (await inbox.texts(person))[-1]) is needs_both
+        accepted(await confirm(world, meeting, person))
