@@ -246,7 +246,7 @@ class DecisionQueries(PeopleQueries):
         return [ident for (ident,) in self._link.rows(_SELECT_IDS, team=self.team, alike=listed([body]))]
 
     def removed_motions(self, body: str) -> tuple[Decision, ...]:
-        """List the motions that were slips. Only the audit log and its checks have any use for them."""
+        """List the motions that were slips. They are shown only in the audit log."""
         return self._in_languages(self._all(DECISIONS, _SELECT_REMOVED, body=body))
 
     def decision_texts(self, bodies: Iterable[str]) -> list[tuple[str, ...]]:

@@ -24,7 +24,18 @@ def is_separate_business(tx: Transaction, decision: Decision, other: AgendaItem,
         return False
     own = find_motion_scope(tx, tabled).item
     was_already_listed = not own.late and (own.renamed_at or own.proposed_at) <= interest.declared_at
-    return was_already_listed and _are_listed_apart(tx, own, other) and _keeps_to_item(decision, own, other)
+    is_apart = was_already_listed and _are_listed_apart(tx, own, other) and _keeps_to_item(decision, own, other)
+    return is_apart and not _was_moved_from(tx, decision, other)
+
+
+def _was_moved_from(tx: Transaction, decision: Decision, other: AgendaItem) -> bool:
+    """Return whether a motion with this wording or cost was entered under the other item, and then taken back."""
+    for removed in tx.removed_motions(decision.body):
+        has_same_cost = bool(decision.amount_pence) and removed.amount_pence == decision.amount_pence
+        tabled = tx.tabled(removed.id) if has_same_cost or removed.text == decision.text else None
+        if tabled is not None and tabled.item == other.id:
+            return True
+    return False
 
 
 def _are_listed_apart(tx: Transaction, own: AgendaItem, other: AgendaItem) -> bool:

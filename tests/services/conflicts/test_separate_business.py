@@ -8,6 +8,7 @@ import pytest
 
 from bot.services.agenda.agenda import AddItem, add_item
 from bot.services.console.commands import FinishItem, finish_item
+from bot.services.console.entering_again import RemoveMotion, remove_motion
 from bot.services.meetings.agenda_editing import EditItem, RemoveItem, edit_item, remove_item
 from storage.facts import ItemState
 from tests.services.conflicts.sidesteps import (
@@ -81,3 +82,21 @@ async def test_a_motion_under_the_items_heading_keeps_the_line(world):
     await start(world, meeting, 9)
     await finish(world, minibus)
     assert await read_notes(world, await spend(world, meeting, heading, covers=(van.id,))) == [OTHER_ITEM]
+
+
+@pytest.mark.parametrize(
+    ("under", "first", "notes"),
+    [
+        (0, {**WEBSITE, "amount": "500"}, [OTHER_ITEM]),
+        (0, {"amount": "900"}, [OTHER_ITEM]),
+        (0, {"amount": "500"}, []),
+        (1, {**WEBSITE, "amount": "900"}, []),
+    ],
+)
+async def test_a_motion_that_was_first_entered_under_the_other_item_keeps_the_line(world, under, first, notes):
+    meeting, *items = await plan(world, AGENDA)
+    await start(world, meeting, 10)
+    slip = await spend(world, meeting, items[under], is_in_slack=False, **first)
+    accepted(await world.do(remove_motion, RemoveMotion, SECRETARY, decision=slip))
+    await finish(world, items[0])
+    assert await read_notes(world, await spend(world, meeting, items[1], **WEBSITE, amount="900")) == notes
