@@ -383,10 +383,12 @@ def at_meeting(terms: Terms, record: Any, kind: str, vote: Any) -> Any:
         if seat not in vote.get("not_voting", ())
     ]
     plain = {"notified": True, **dict.fromkeys(("cleared", "unruled", "recused", "unconfirmed", "attends"), False)}
+    casting = vote["casting"] if vote.get("casting") and vote["casting"]["seat"] in vote["present"] else {}
+    presiding = casting.get("seat", vote.get("presiding"))
     motion = {
         **record,
         **dict.fromkeys(("lacks_authority", "unsure", "seconds", "vouched", "unruled"), ()),
-        **dict.fromkeys(("opened_at", "closes_at", "casting", "signed", "ratified", "decided_by")),
+        **dict.fromkeys(("opened_at", "closes_at", "signed", "ratified", "decided_by")),
         **{name: vote.get(name, ()) for name in ("vacant", "doubled", "proxies", "officer_seats")},
         "recused": [*vote["recused"], *(seat for seat, alternate in details.items() if alternate["cleared"])],
         "decision_class": kind,
@@ -398,8 +400,9 @@ def at_meeting(terms: Terms, record: Any, kind: str, vote: Any) -> Any:
         "unnamed": None,
         "present": [seat for seat in vote["present"] if seat not in acting],
         "alternates": [details.get(seat, {"seat": seat, **plain}) for seat in acting],
-        "presiding": vote.get("presiding") or None,
-        "stands_in": vote.get("stands_in", False),
+        "presiding": presiding or None,
+        "stands_in": vote.get("stands_in", False) and presiding == vote.get("presiding"),
+        "casting": casting.get("choice"),
         "had_quorum": vote.get("had_quorum", False),
         "lapsed": vote.get("lapsed", {}),
         "ballots": [{**ballot, "cast_at": None} for ballot in ballots],

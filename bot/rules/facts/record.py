@@ -32,6 +32,15 @@ class Choice(StrEnum):
     ABSTAIN = "abstain"
 
 
+class CastingReply(StrEnum):
+    """What the recorder of a tied ratification says about the casting vote."""
+
+    FOR = "for"
+    AGAINST = "against"
+    NOT_USED = "none"
+    UNANSWERED = "unanswered"
+
+
 class CastingEnd(StrEnum):
     """Why a tie ended without a casting vote. `no-voter` means that no one was left who could give it."""
 
@@ -245,6 +254,15 @@ class Record:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class CastingVote:
+    """Who had the casting vote on a tied ratification. `choice` is None if they did not use it."""
+
+    seat: str
+    person: str
+    choice: Choice | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class MeetingVote:
     """The seats present when a meeting was asked to ratify, and how they voted.
 
@@ -290,6 +308,8 @@ class MeetingVote:
     """As in `Record`."""
     unruled_seconds: tuple[tuple[str, str], ...] = ()
     """As in `Record`."""
+    casting: CastingVote | None = None
+    """Set only on a tie."""
 
     @property
     def barred(self) -> tuple[str, ...]:

@@ -4,12 +4,23 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from bot.rules.conduct.acting import find_casting_only
 from bot.rules.conduct.actors import IN_ORDER, not_met
 from bot.rules.decision.franchise import build_roll, find_proxies_against
 from bot.rules.decision.rights import find_voteless
 from bot.rules.engine.decide import MAX_MISSING_ANSWERS, enumerate_rulings, judge_votes
 from bot.rules.facts.findings import Finding, Outcome, Result
-from bot.rules.facts.record import EDITION, Alternate, Ballot, Capacity, Channel, Choice, MeetingVote, Record
+from bot.rules.facts.record import (
+    EDITION,
+    Alternate,
+    Ballot,
+    Capacity,
+    CastingVote,
+    Channel,
+    Choice,
+    MeetingVote,
+    Record,
+)
 from bot.rules.forecast.unanimous import find_consensus_question
 from bot.rules.terms.parts import Terms
 
@@ -70,6 +81,51 @@ def judge_ratification_vote(
     return judge_votes(terms, _as_agreed(terms, record, vote))
 
 
+def find_casting_seat(
+    terms: Terms,
+    decision_class: str,
+    vote: MeetingVote,
+    *,
+    opened_as: str = "",
+    edition: int = EDITION,
+    cost_pence: int | None = None,
+) -> str | None:
+    """Return the seat whose casting vote would decide a ratification, or None if there is no tie or no such seat.
+
+    The hands are taken as they were raised, so an interest with no ruling bars no one.
+    """
+    if not (terms.tie.casting_vote and vote.is_counted):
+        return None
+    raised = replace(
+        vote,
+        unruled=(),
+        alternates=tuple(replace(alternate, unruled=False) for alternate in vote.alternates),
+        proxies=tuple(replace(proxy, unruled=False) for proxy in vote.proxies),
+    )
+
+    def judge(casting: CastingVote | None) -> Result:
+        trial = replace(raised, casting=casting)
+        return judge_ratification_vote(
+            terms, decision_class, trial, opened_as=opened_as, edition=edition, cost_pence=cost_pence
+        ).result
+
+    seat = _find_free_chair(terms, vote)
+    if seat is None or judge(None) is not Result.TIED:
+        return None
+    return seat if judge(CastingVote(seat=seat, person="", choice=Choice.FOR)) is Result.CARRIED else None
+
+
+def _find_free_chair(terms: Terms, vote: MeetingVote) -> str | None:
+    """Return the seat in the chair, or else the next free officer's. Standing in gives no one a first vote."""
+    counting_seats = dict(vote.officer_seats)
+    officers = [counting_seats.get(seat, seat) for seat in terms.may_preside]
+    candidates = [vote.presiding, *(seat for seat in officers if seat not in vote.acting)]
+    if only := find_casting_only(terms, vote.presiding):
+        candidates = [seat for seat in candidates if seat == only]
+    chair = next((seat for seat in candidates if seat in vote.counted), None)
+    return chair if terms.ballots.unit == "organisation" or chair in (*terms.voters, *officers) else None
+
+
 def count_proxy_votes(terms: Terms, vote: MeetingVote) -> dict[str, Choice | None]:
     """Return the choice of each seat whose proxy counts in a meeting's vote on a ratification."""
     counted = build_roll(terms, _build_record("", vote)).proxied
@@ -95,6 +151,8 @@ def count_votes(terms: Terms, vote: MeetingVote) -> dict[Choice, int]:
 def _build_record(decision_class: str, vote: MeetingVote) -> Record:
     """Convert a meeting's stored roll and answers back to the input of `decide`."""
     details = {alternate.seat: alternate for alternate in vote.alternates}
+    casting = vote.casting if vote.casting and vote.casting.seat in vote.counted else None
+    presiding = casting.seat if casting else vote.presiding
     return Record(
         decision_class=decision_class,
         channel=Channel.MEETING,
@@ -109,8 +167,9 @@ def _build_record(decision_class: str, vote: MeetingVote) -> Record:
         recused=frozenset(vote.recused).union(alternate.seat for alternate in vote.alternates if alternate.cleared),
         unruled=frozenset(vote.unruled),
         proxies=vote.proxies,
-        presiding=vote.presiding or None,
-        stands_in=vote.stands_in,
+        presiding=presiding or None,
+        stands_in=vote.stands_in and presiding == vote.presiding,
+        casting=casting.choice if casting else None,
         ballots=tuple(
             Ballot(
                 seat=seat,

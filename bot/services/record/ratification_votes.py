@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import asdict, dataclass, field
+from dataclasses import asdict, dataclass, field, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.lodged import can_cast_free_proxy
@@ -12,6 +12,7 @@ from bot.rules.facts.record import MeetingVote, Proxy
 from bot.rules.forecast.ratified import (
     RULING_NEEDED,
     count_proxy_votes,
+    find_casting_seat,
     find_ratification_question,
     judge_ratification_vote,
     ratified_there,
@@ -37,7 +38,7 @@ EVERYBODY = "everybody"
 THERE = frozenset({PresenceState.PRESENT, PresenceState.ACTING})
 _LATER_FIELDS = (
     "unruled", "terms", "stands_in", "proxies", "alternates", "voted", "not_voting", "needs_majority", "had_quorum",
-    "lapsed", "officer_seats", "unruled_seconds",
+    "lapsed", "officer_seats", "unruled_seconds", "casting",
 )  # fmt: skip
 
 
@@ -115,6 +116,21 @@ def find_question(tx: Transaction, decision: Decision, vote: MeetingVote) -> Fin
     return find_ratification_question(
         terms, judged, vote, opened_as=own_class, edition=decision.edition, cost_pence=decision.rule_cost_pence
     )
+
+
+def find_tie_breaker(tx: Transaction, decision: Decision, vote: MeetingVote) -> str | None:
+    """Return the seat that has the casting vote, if this vote is tied."""
+    terms, judged, own_class = _find_rules(tx, decision, vote)
+    return find_casting_seat(
+        terms, judged, vote, opened_as=own_class, edition=decision.edition, cost_pence=decision.rule_cost_pence
+    )
+
+
+def drop_void_casting_vote(tx: Transaction, decision: Decision, vote: MeetingVote) -> MeetingVote:
+    """Remove the casting vote if a change in who counts has ended the tie, or has barred its holder."""
+    if vote.casting is None or find_tie_breaker(tx, decision, vote) == vote.casting.seat:
+        return vote
+    return replace(vote, casting=None)
 
 
 def count_refusal(tx: Transaction, decision: Decision, answer: Ratification) -> Outcome | None:

@@ -7,7 +7,17 @@ from dataclasses import fields, replace
 import pytest
 
 from bot.rules.engine.decide import judge_votes
-from bot.rules.facts.record import FIRST_EDITION, Alternate, Ballot, Channel, Choice, MeetingVote, Proxy, Record
+from bot.rules.facts.record import (
+    FIRST_EDITION,
+    Alternate,
+    Ballot,
+    CastingVote,
+    Channel,
+    Choice,
+    MeetingVote,
+    Proxy,
+    Record,
+)
 from bot.rules.forecast import ratified
 from tests.rules.small_body import SEATS, changed
 
@@ -20,7 +30,7 @@ EXCUSED = {
     **dict.fromkeys(("seconds", "unsure", "weighed", "entry"), "Doubts about the answer are settled on the answer."),
     "vouched": "Everyone present is recorded as voting or not, so no proxy competes with their presence.",
     **dict.fromkeys(("positions", "lacks_authority", "unreasoned"), "These are statements on an open decision."),
-    **dict.fromkeys(("casting", "casting_ended"), "A ratification takes no casting vote."),
+    "casting_ended": "A casting vote is entered with the hands, so none is awaited.",
     "stand_in_unconfirmed": "A nomination counts for a ratification only once the Chair has confirmed it.",
     "quorum_stand_in": "It is for a vote between meetings.",
     "chair_away": "It is for a chair's action.",
@@ -53,6 +63,7 @@ def test_every_field_of_a_record_is_taken_or_excused(monkeypatch):
         proxies=(Proxy(grantor=third, holder=chair, instruction=Choice.FOR),),
         presiding=chair,
         stands_in=True,
+        casting=CastingVote(seat=chair, person="U1", choice=Choice.FOR),
         had_quorum=True,
     )
     records = []
