@@ -7,7 +7,7 @@ from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from bot.papers import Para
-from bot.rules.terms.counting_seats import list_own_seats
+from bot.rules.terms.counting_seats import list_own_seats, map_second_seats
 from bot.rules.terms.offices import is_named_after_office, map_attached_offices
 from bot.services.people.meeting_times import was_during
 from bot.services.people.places import list_ordinary_seats
@@ -23,6 +23,7 @@ from bot.views.papers.minute_names import (
     name_person,
 )
 from bot.views.papers.minute_order import list_moments
+from bot.views.papers.representation import describe_representation
 from bot.views.papers.runs import labelled, runs
 
 if TYPE_CHECKING:
@@ -46,7 +47,7 @@ def list_attendance(brief: MeetingBrief, words: Words) -> list[Part]:
         "present": [_describe_member(stays, brief, words) for stays in _group_present(brief)],
         "attending": _list_attending(brief, words),
         "apologies": _list_apologies(brief, words),
-        "absent": [name_member(seat, brief, words) for seat in _find_absent(brief)],
+        "absent": [_describe_absent(seat, brief, words) for seat in _find_absent(brief)],
         "proxies": _list_proxies(brief, words),
         "vacant": [] if has_numbered_vacancy else [words.called(seat.shown_title) for seat in vacant],
         "taken-by": [name_person(who, brief, words) for who in filter(None, [brief.minuted.taken_by])],
@@ -141,6 +142,7 @@ def _describe_member(stays: Sequence[Stay], brief: MeetingBrief, words: Words) -
         details += [] if any(role.endswith(office) for role in details) else [office]
     if stays[0].is_deputy and is_named(who, brief):
         details.append(words.say("minute-as-deputy", member=name_member(seat, brief, words), **own_words))
+    details += _describe_represented(seat, brief, words)
     times = _describe_times(stays, brief, words)
     places = (stay for stay in brief.attendance.stays if stay.person == who and _is_attendee(stay, brief))
     others = []
@@ -195,7 +197,17 @@ def _describe_role(place: str, who: str, brief: MeetingBrief, words: Words) -> l
 
 def _name_with_role(place: str, who: str, brief: MeetingBrief, words: Words) -> str:
     is_own = who in (brief.holders.get(place), brief.attendees.get(place))
-    return _add_details(person(who), _describe_roles(place, who, brief, words) if is_own else [], words)
+    details = [*_describe_roles(place, who, brief, words), *_describe_represented(place, brief, words)]
+    return _add_details(person(who), details if is_own else [], words)
+
+
+def _describe_absent(seat: str, brief: MeetingBrief, words: Words) -> str:
+    return _add_details(name_member(seat, brief, words), _describe_represented(seat, brief, words), words)
+
+
+def _describe_represented(place: str, brief: MeetingBrief, words: Words) -> list[str]:
+    """Someone with two roles represents the organisation of the role that counts."""
+    return describe_representation(brief.terms, map_second_seats(brief.terms, brief.holders).get(place, place), words)
 
 
 def _list_attending(brief: MeetingBrief, words: Words) -> list[str]:
@@ -216,6 +228,7 @@ def _list_attending(brief: MeetingBrief, words: Words) -> list[str]:
         details = []
         if is_named(who, brief) and (place or is_secretary):
             details.append(words.called(title_of(brief.terms, place)) if place else words.say("minute-as-secretary"))
+        details += _describe_represented(place, brief, words)
         times = _describe_invitation(who, brief, words) or _describe_times(group, brief, words)
         lines.append(_add_details(name_person(who, brief, words), [*details, *times], words))
     return [*lines, words.say("minute-guests", count=guests)] if guests else lines
