@@ -151,6 +151,9 @@ class Console:
             await self.choose(group["block_id"].partition("~")[0], list(matches.values()))
             left -= matches.keys()
         assert not left, f"not listed: {left}"
+        if self.field("in-chair"):  # Where two take turns to chair, it is the first one's turn.
+            errors = await self.try_submit()
+            return await self.submit(**{"in-chair": self.options("in-chair")[0]}) if errors else self.text
         return await self.submit()
 
     async def next_item(self, notes: str = "") -> str:

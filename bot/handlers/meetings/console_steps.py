@@ -34,7 +34,7 @@ from bot.services.console.commands import (
 )
 from bot.services.console.overtaken import MotionNoted, PutOrNote, put_or_note
 from bot.services.console.reading import read_console
-from bot.services.console.starting import StartMeeting, start_meeting
+from bot.services.console.starting import CHAIR_FIELD, StartMeeting, start_meeting
 from bot.services.console.steps import Stage
 from bot.services.decisions.amounts import SOME
 from bot.services.decisions.casting_vote import (
@@ -328,7 +328,13 @@ def _plan_start(console: Console, tap: Interaction, words: Words) -> Plan:
     if names := [own(entry.name) for entry in came if entry.key in apologies]:
         return Mistake(APOLOGIES, plainly(words.say("attendance-both", names=words.listing(names))))
     command = StartMeeting(
-        act=tap.act, meeting=tap.value, present=tuple(ticked), apologies=apologies, notes=tap.entered(WELCOME)
+        act=tap.act,
+        meeting=tap.value,
+        present=tuple(ticked),
+        apologies=apologies,
+        notes=tap.entered(WELCOME),
+        chair=tap.entered(CHAIR_FIELD),
+        can_ask=any(block.get("block_id") == CHAIR_FIELD for block in tap.view.get("blocks", ())),
     )
     return Call(start_meeting, command)
 

@@ -425,6 +425,7 @@ CODES: Mapping[str, str] = {
     "count-empty": "A count without names has no votes, or no figure for those in favour. Facts: none.",
     "count-of-people": "A count without names does not show how many organisations voted each way.",
     "count-incomplete": "A count without names leaves out people who could change the result. Facts: missing.",
+    "choose-chair": "Two roles take turns to chair, and no one who is present has been chosen. Facts: none.",
     "hands-most": "The recorder has not said how most voted. Facts: none.",
     "hands-unseen": "The names on each side have not been shown yet. Facts: none.",
     "hands-proxy": "A free proxy has no answer in a show of hands. Facts: none.",

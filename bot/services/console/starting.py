@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Refusal
-from bot.rules.schema.basics import Office
+from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.order import is_listed
+from bot.services.common.fields import FieldErrors
 from bot.services.common.refusals import refuse_unknown
 from bot.services.console.notes import SaveNotes, save_notes
 from bot.services.corrections.opening_list import correct_opening_list
@@ -15,7 +15,7 @@ from bot.services.meetings.attendance import NoteActing, Noted, NoteOthers, gues
 from bot.services.meetings.beginning import Begin, Preside, begin, preside
 from bot.services.people.at_meeting import list_notified_seats, load_meeting
 from bot.services.people.attendance import load_attendance_list
-from bot.services.people.chair_order import rank_chairs
+from bot.services.people.chair_order import find_alternate_chairs, has_equal_chairs, rank_chairs
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.room import THERE
 from bot.services.record.roll import list_mandates
@@ -27,6 +27,8 @@ if TYPE_CHECKING:
 
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.transaction import Transaction
+
+CHAIR_FIELD = "in-chair"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -44,6 +46,8 @@ class Expected:
     """They were already reported to have been present."""
     is_only_named: bool = False
     """They are a named deputy who was not asked to cover this meeting, but may have come instead."""
+    shares_chair: bool = False
+    """Their role takes turns with another to chair."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -57,6 +61,10 @@ class StartMeeting:
     """For the minutes of the first item, which is usually the welcome."""
     apologies: tuple[str, ...] = ()
     """The keys of the members and attendees whose apologies were given at the meeting."""
+    chair: str = ""
+    """The key of the person in the chair, where roles take turns to chair."""
+    can_ask: bool = False
+    """The form can ask who is in the chair."""
 
 
 def list_expected(tx: Transaction, meeting: MeetingFacts, reader: str) -> tuple[Expected, ...]:
@@ -77,6 +85,7 @@ def list_expected(tx: Transaction, meeting: MeetingFacts, reader: str) -> tuple[
     rows += [(place, person, place, False) for place, person in tx.attendees(meeting.body.id).items()]
     rows += [(guest_key(guest), guest, "", False) for guest in tx.guests(meeting.meeting.id)]
     people = tx.people([person for _, person, _, _ in rows])
+    chairs = find_alternate_chairs(meeting)
     return tuple(
         Expected(
             key=key,
@@ -87,6 +96,7 @@ def list_expected(tx: Transaction, meeting: MeetingFacts, reader: str) -> tuple[
             is_away=not is_deputy and (seat or person) in away | deputised,
             is_recorded=(seat, person) in recorded,
             is_only_named=is_deputy and (seat, person) not in covering,
+            shares_chair=seat in chairs and len(chairs) > 1,
         )
         for key, person, seat, is_deputy in rows
     )
@@ -112,7 +122,7 @@ def _list_deputies(tx: Transaction, meeting: MeetingFacts, away: set[str], reade
             yield mandate
 
 
-def start_meeting(tx: Transaction, command: StartMeeting) -> Noted | Refusal:
+def start_meeting(tx: Transaction, command: StartMeeting) -> Noted | Refusal | FieldErrors:
     """Start the meeting with exactly the people who were ticked, and put the senior office holder in the chair.
 
     The person who starts it is not recorded as present if they are listed and were not ticked. If a deputy is refused,
@@ -125,9 +135,13 @@ def start_meeting(tx: Transaction, command: StartMeeting) -> Noted | Refusal:
     ticked = {meeting.holders.get(key) or key for key in command.present}  # Either of a member's roles will do.
     arrived = [entry for entry in expected if (meeting.holders.get(entry.key) or entry.key) in ticked]
     own = [entry for entry in expected if entry.person == act.person]
-    result = begin(
-        tx, Begin(act=act, meeting=command.meeting, attends=not own or any(entry in arrived for entry in own))
-    )
+    chair = next((entry for entry in arrived if entry.shares_chair and entry.key == command.chair), None)
+    must_ask = command.can_ask and has_equal_chairs(meeting, ((entry.seat, entry.person) for entry in arrived))
+    if chair is None and (command.chair or must_ask):
+        return FieldErrors(errors={CHAIR_FIELD: Finding(code="choose-chair", met=False, reading="entry")})
+    attends = not own or any(entry in arrived for entry in own)
+    takes_chair = chair is None or chair in own
+    result = begin(tx, Begin(act=act, meeting=command.meeting, attends=attends, takes_chair=takes_chair))
     if isinstance(result, Refusal):
         return result
     if any(entry.is_recorded for entry in expected):
@@ -147,7 +161,7 @@ def start_meeting(tx: Transaction, command: StartMeeting) -> Noted | Refusal:
         for entry in arrived
         if entry.is_deputy
     ]
-    _fill_chair(tx, command)
+    _fill_chair(tx, command, chair.seat if chair else "")
     if command.notes and (first := next(filter(is_listed, tx.items(command.meeting)), None)) is not None:
         save_notes(tx, SaveNotes(act=act, item=first.id, shown="", typed=command.notes))
     return next((result for result in results if isinstance(result, Refusal)), results[-1])
@@ -179,16 +193,14 @@ def _list_differences(
     return changes
 
 
-def _fill_chair(tx: Transaction, command: StartMeeting) -> None:
+def _fill_chair(tx: Transaction, command: StartMeeting, chosen: str) -> None:
     meeting = load_meeting(tx, command.meeting)
     if meeting is None:
         return
-    seat = next((seat for seat, _ in rank_chairs(meeting, meeting.there.items())), "")
+    seat = chosen or next((seat for seat, _ in rank_chairs(meeting, meeting.there.items())), "")
     in_person = {held for held, person in meeting.there.items() if person == meeting.holders.get(held)}
-    alternate_chairs = in_person.intersection(
-        map(meeting.officers.get, meeting.terms.offices.get(Office.ALTERNATE_CHAIR, ()))
-    )
+    alternate_chairs = in_person & find_alternate_chairs(meeting)
     is_chair_there = meeting.officers.get(meeting.terms.chair or "") in in_person
-    keeps_chair = meeting.chair_seat in alternate_chairs and not is_chair_there
+    keeps_chair = meeting.chair_seat in alternate_chairs and not (is_chair_there or chosen)
     if seat and seat != meeting.chair_seat and not keeps_chair:
         preside(tx, Preside(act=command.act, meeting=command.meeting, seat=seat))

@@ -50,6 +50,8 @@ class Begin:
     act: Act
     meeting: str
     attends: bool = True
+    takes_chair: bool = True
+    """False if they have said that someone else is in the chair."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -81,9 +83,8 @@ def begin(tx: Transaction, command: Begin) -> Noted | Refusal:
     complete_welcome(tx, meeting.meeting.id)
     own_seats = {*meeting.seats_of(command.act.person), *named_for(tx, meeting, command.act.person)}
     meeting = replace(meeting, elected=list_elected(tx, meeting.terms, meeting.meeting))
-    chair = next(
-        (seat for seat in (*meeting.officers.values(), meeting.stand_in) if seat in own_seats and command.attends), ""
-    )
+    eligible = (*meeting.officers.values(), meeting.stand_in) if command.attends and command.takes_chair else ()
+    chair = next((seat for seat in eligible if seat in own_seats), "")
     items = unsettled(tx.items(meeting.meeting.id))
     for pending in items:  # an item from before revision 0063 lacks its matter's earlier rulings
         apply_to_item(tx, pending, announce=False)

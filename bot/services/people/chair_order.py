@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from bot.rules.schema.basics import Office
 from bot.rules.terms.offices import map_offices
 from bot.services.common.cover import list_current_cover
 from bot.services.people.attendance import load_attendance_list
@@ -20,6 +21,19 @@ def rank_chairs(meeting: MeetingFacts, people: Iterable[tuple[str, str]]) -> lis
     members = {seat: person for seat, person in places if person == meeting.holders.get(seat)}
     nominated = presiding if presiding in meeting.put_there else ""
     return rank_officers(meeting.terms, members, places, nominated, meeting.officers)
+
+
+def find_alternate_chairs(meeting: MeetingFacts) -> set[str]:
+    """Return the seats of the members who take turns to chair."""
+    offices = meeting.terms.offices.get(Office.ALTERNATE_CHAIR, ())
+    return {seat for office, seat in meeting.officers.items() if office in offices}
+
+
+def has_equal_chairs(meeting: MeetingFacts, people: Iterable[tuple[str, str]]) -> bool:
+    """Return whether the first two in line for the chair are both alternate Chairs, or both their deputies."""
+    first = rank_chairs(meeting, people)[:2]
+    capacities = {person == meeting.holders.get(seat) for seat, person in first}
+    return len(find_alternate_chairs(meeting).intersection(seat for seat, _ in first)) > 1 and len(capacities) == 1
 
 
 def find_late_officer(tx: Transaction, meeting: MeetingFacts) -> str:

@@ -50,6 +50,9 @@ console-deputy-and-member = Dewiswch { Y($alternate) } a’r aelod sy’n absenn
 ## The chair, declarations and rulings
 
 console-chair = Pwy fydd yn cadeirio?
+console-who-chaired = Pwy oedd yn y gadair?
+console-chairs-equal = Mae angen ateb os oes mwy nag un ohonynt yn bresennol.
+finding-choose-chair = Dewiswch y person yn y gadair o blith y rhai a nodwyd yn bresennol
 console-officer-arrived = Mae { $who } wedi cyrraedd, ond mae rhywun arall yn dal yn y gadair.
 console-chair-changed = Newidiodd y cadeirydd yn ystod y cyfarfod hwn.
 console-chaired = Pwy gadeiriodd yr eitem hon?

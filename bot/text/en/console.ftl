@@ -53,6 +53,9 @@ console-deputy-and-member = Choose both the { $alternate } and the absent member
 ## The chair, declarations and rulings
 
 console-chair = Who will take the chair?
+console-who-chaired = Who was in the chair?
+console-chairs-equal = Needed if more than one of them is present.
+finding-choose-chair = Choose the person in the chair from those ticked as present
 console-officer-arrived = { $who } has arrived, but someone else is still in the chair.
 console-chair-changed = More than one person was in the chair at this meeting.
 console-chaired = Who was in the chair for this item?

@@ -10,6 +10,7 @@ from bot.rules.terms.interests import NOT_DESCRIBED
 from bot.rules.terms.offices import is_named_after_office, map_offices
 from bot.services.agenda.standing import is_welcome
 from bot.services.agenda.summons import Summoned
+from bot.services.console.starting import CHAIR_FIELD
 from bot.services.console.steps import Stage
 from bot.services.meetings.ratification_hands import list_hands
 from bot.services.record.dispute_stage import END, NOTICE
@@ -109,6 +110,7 @@ def render_start(console: Console, entered: Entered, words: Words) -> Middle:
         blocks.append(
             form.ticked(Field(name=f"{PRESENT}.{number}", label=label, optional=True), choices, entered=ticked)
         )
+    blocks += _ask_who_chairs(console, entered, words)
     if "deputy" in entered.values:
         blocks += _ask_about_deputy(console, entered, words)
     blocks += _ask_about_others(console, entered, words)
@@ -141,6 +143,15 @@ def _describe_expected(entry: Expected, console: Console, words: Words) -> tuple
         role = words.say("console-deputy-for", member=holder_of(terms, entry.seat, words), **body_words(terms))
     name = own(entry.name, MAX_NAME)
     return entry.key, name or role, words.say("console-away") if entry.is_away else role if name else ""
+
+
+def _ask_who_chairs(console: Console, entered: Entered, words: Words) -> Iterator[Block]:
+    """Ask whose turn it is. An answer is needed only if two of them are ticked."""
+    choices = [_describe_expected(entry, console, words) for entry in console.expected if entry.shares_chair]
+    if len(choices) > 1:
+        key = "console-who-chaired" if console.has_dispersed else "console-chair"
+        field = Field(name=CHAIR_FIELD, label=words.say(key), hint=words.say("console-chairs-equal"), optional=True)
+        yield form.chosen(field, [choice[:2] for choice in choices], entered=entered.values.get(CHAIR_FIELD, ""))
 
 
 def _ask_about_deputy(console: Console, entered: Entered, words: Words) -> Iterator[Block]:
