@@ -40,6 +40,17 @@ class MeetingEntry:
     answered_at: datetime | None = None
     nominee: str | None = None
     """The seat of the member whose nomination to chair it depends on, until the Chair confirms that."""
+    deputy_seats: str | None = None
+    """The seats of the unconfirmed deputies on whom it depends, separated by spaces."""
+
+    @property
+    def awaited_deputies(self) -> tuple[str, ...]:
+        return tuple((self.deputy_seats or "").split())
+
+    @property
+    def awaits_member(self) -> bool:
+        """Whether a nomination or a deputy must be confirmed before anything else can give it effect."""
+        return bool(self.nominee or self.deputy_seats)
 
     @property
     def is_ratification(self) -> bool:

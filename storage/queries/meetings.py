@@ -328,6 +328,11 @@ class MeetingQueries(OutcomeQueries):
     def clear_entry_nominee(self, entry: str) -> None:
         ENTRIES.update(self._link, self.team, entry, {"nominee": None})
 
+    def set_awaited_deputies(self, entry: MeetingEntry, seats: tuple[str, ...]) -> MeetingEntry:
+        updated = replace(entry, deputy_seats=" ".join(seats) or None)
+        ENTRIES.update(self._link, self.team, entry.id, {"deputy_seats": updated.deputy_seats})
+        return updated
+
     def add_action(self, action: ActionPoint) -> None:
         self._add(ACTIONS, action)
 

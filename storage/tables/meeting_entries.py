@@ -27,6 +27,7 @@ class MeetingEntries(Row, table=True):
     answered_by: str | None
     answered_at: datetime | None = column(Instant(), nullable=True)
     nominee: str | None = None
+    deputy_seats: str | None = None
     __table_args__ = (
         UniqueConstraint("team", "id"),
         ForeignKeyConstraint(("team", "meeting"), ("meetings.team", "meetings.id")),

@@ -21,6 +21,7 @@ class Corrections:
         self.agreed: dict[tuple[str, ...], set[str]] = {}
         self.applied: Any = None
         self.settled: Any = None
+        self.member_answered: Any = None
         self.authors: set[str] = set()
         self.agreeing: set[str] = set()
         self.by_meeting = False
@@ -33,8 +34,10 @@ class Corrections:
         kind, data, person = said["type"], said["data"], said["actor"]["user"]
         if kind in ACTS and not self.covers(said):
             self.acted_on.setdefault(data.get("decision"), set()).add(person)
-        elif kind in ANSWERS and not self.covers(said):
+        elif kind in ANSWERS and not self.covers(said) and self.member_answered != (said["at"], person):
             self.answered_by[data.get("decision")] = person
+        elif kind == "slack:alternate:confirmation":  # What this releases or recounts is still its recorder's answer.
+            self.member_answered = said["at"], person
         elif kind == "slack:meeting:closed":
             self.closed_meetings.add(data.get("meeting"))
         elif kind == "slack:correction:entered":

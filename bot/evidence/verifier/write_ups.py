@@ -1,6 +1,6 @@
 """Checks that a meeting which was entered afterwards decided nothing without due notice and a second person.
 
-An outcome that waited for the Chair to confirm a nomination must not take effect before that.
+An outcome that waited for a nomination or a deputy to be confirmed must not take effect before that.
 """
 
 from __future__ import annotations
@@ -23,10 +23,12 @@ class WriteUps:
         self.confirmed: set[tuple[str, str]] = set()
         self.nominees: dict[tuple[str, str], str] = {}
         self.nominated: set[tuple[str, str]] = set()
+        self.sent: set[tuple[str, str]] = set()
 
     def add(self, kind: str, said: Any, *, is_corrected: bool = False) -> list[str]:
         """Process the next log entry, and return what is wrong with it. Corrections have their own check."""
-        return self.check_nomination(kind, said["data"]) or self.check_entry(kind, said, is_corrected=is_corrected)
+        problems = self.check_nomination(kind, said["data"]) or self.check_deputies(kind, said["data"])
+        return problems or self.check_entry(kind, said, is_corrected=is_corrected)
 
     def check_entry(self, kind: str, said: Any, *, is_corrected: bool) -> list[str]:
         data = said["data"]
@@ -64,12 +66,29 @@ class WriteUps:
             if "nominee" in entry:
                 is_early = (entry["meeting"], entry["nominee"]) not in self.nominated
             else:
-                is_early = kind == "slack:write-up:released"
+                is_early = kind == "slack:write-up:released" and "deputies" not in entry
         elif kind in SETTLING:
-            settled = tuple(data.get(name) for name in SETTLING[kind])
-            held = (entry for entry in self.waiting.values() if "nominee" in entry)
-            is_early = any((entry["meeting"], entry["about"]) == settled for entry in held)
+            is_early = self.is_held(kind, data, "nominee")
         return ["A meeting settled something under a nomination that the Chair had not confirmed."] if is_early else []
+
+    def check_deputies(self, kind: str, data: Any) -> list[str]:
+        """Return what is wrong if something that waited for deputies took effect before any of them was confirmed."""
+        is_early = False
+        if kind in ("slack:alternate:confirmation", "slack:alternate:vouched-for"):
+            if data.get("sent") or data.get("named"):
+                self.sent.add((data["meeting"], data["of_seat"]))
+        elif kind in ("slack:write-up:confirmed", "slack:write-up:released"):
+            entry = self.waiting.get(data["entry"], {})
+            awaited = {(entry["meeting"], seat) for seat in entry.get("deputies", ())}
+            is_early = bool(awaited) and awaited.isdisjoint(self.sent)
+        elif kind in SETTLING:
+            is_early = self.is_held(kind, data, "deputies")
+        return ["A meeting settled something through a deputy whom the member had not confirmed."] if is_early else []
+
+    def is_held(self, kind: str, data: Any, reason: str) -> bool:
+        """Return whether the business that a log entry settles still waits for its "nominee" or "deputies"."""
+        settled = tuple(data.get(name) for name in SETTLING[kind])
+        return any((entry["meeting"], entry["about"]) == settled for entry in self.waiting.values() if reason in entry)
 
     def agrees(self, motion: str, record: Any, result: str) -> bool:
         """Return whether a motion's record and announced result follow from how its meeting was called."""

@@ -73,6 +73,7 @@ async def record(desk: HandlerContext, tap: Interaction) -> Answer:
         return await respond_to_form(desk, tap, result, "")
     key, answer = f"ratification-{'waits' if result.waits else 'recorded'}-done", "yes" if result.ratified else "no"
     key = "write-up-unconfirmed-done" if result.is_unconfirmed else key
+    key = "deputy-held" if result.awaits_deputy else key
     key = "nomination-held" if result.awaits_nomination else key
     if await _return_to_meeting(desk, tap, result.meeting, (await desk.words(tap)).say(key, ratified=answer)):
         return None

@@ -242,9 +242,8 @@ async def _render_next(desk: HandlerContext, tap: Interaction, result: object) -
     if isinstance(result, MeetingClosed) and (closed := await desk.read(meeting_brief, _build_query(tap))) is not None:
         return drafted.minutes(closed, words, words.say("meeting-closed-done"))
     if isinstance(result, Ratified | MinutesApproved) and result.is_unconfirmed:
-        return await render_current(
-            desk, tap, done=words.say("nomination-held" if result.awaits_nomination else "write-up-unconfirmed-done")
-        )
+        key = "deputy-held" if result.awaits_deputy else "write-up-unconfirmed-done"
+        return await render_current(desk, tap, done=words.say("nomination-held" if result.awaits_nomination else key))
     if isinstance(result, Ratified):
         key = "ratification-waits-done" if result.waits else "ratification-recorded-done"
         return await render_current(desk, tap, done=words.say(key, ratified="yes" if result.ratified else "no"))

@@ -190,6 +190,7 @@ async def approve(desk: HandlerContext, tap: Interaction) -> Answer:
     """Approve a meeting's minutes, and store the approved version."""
     result = await desk.run(approve_and_store, ApproveMinutes(act=tap.act_on_page, meeting=tap.value))
     done = "write-up-unconfirmed-done" if getattr(result, "is_unconfirmed", False) else "minutes-approved-done"
+    done = "deputy-held" if getattr(result, "awaits_deputy", False) else done
     done = "nomination-held" if getattr(result, "awaits_nomination", False) else done
     await refresh_current_modal(desk, tap, result, done)
     return None

@@ -21,6 +21,8 @@ from bot.services.people.meeting_hours import dispersed
 from bot.services.people.recusals import recusals_on, recusals_on_item
 from bot.services.people.seats import judged_as_of
 from bot.services.people.unconfirmed_alternates import latest, unsent
+from bot.services.record.confirmation_requests import request_confirmations
+from bot.services.record.meeting_entries import is_waiting, list_entries
 from storage.facts import DecisionState, MandateKind, Nomination, OfferState
 from storage.facts.around_meetings import Sending
 
@@ -82,6 +84,19 @@ def named_since(tx: Transaction, house: MeetingFacts, seat: str, person: str, no
         return
     if not sending.sent or (sending.attends and _is_authorised(tx, house, sending)):
         _record_sending(tx, house, seat, person, now, sent=True)
+        _stop_waiting(tx, house, seat)
+
+
+def _stop_waiting(tx: Transaction, meeting: MeetingFacts, seat: str) -> None:
+    """The member no longer has a question to answer, so a second person confirms what waited for their deputy."""
+    if any(row.seat == seat and row.sent is None for row in latest(tx.sendings(meeting.meeting.id)).values()):
+        return
+    for entry in list_entries(tx, meeting.meeting):
+        if seat in entry.awaited_deputies and is_waiting(tx, entry):
+            tx.set_awaited_deputies(entry, tuple(other for other in entry.awaited_deputies if other != seat))
+            request_confirmations(tx, entry.meeting)
+            if entry.is_ratification:
+                tx.changed(decision=entry.about)
 
 
 def _record_sending(

@@ -43,7 +43,9 @@ _PUBLIC_FIELDS = {
         set_aside_by
     """,
     "Marked": "team id body item calls person marked_by at closed_by closed_at",
-    "MeetingEntry": "team id meeting kind about recorded_by at vote is_correct answered_by answered_at nominee",
+    "MeetingEntry": """
+        team id meeting kind about recorded_by at vote is_correct answered_by answered_at nominee deputy_seats
+    """,
     "Nomination": """
         team id body decision seat person nominated_by nominated_at state answered_at mandate authority standing
     """,

@@ -13,7 +13,7 @@ from bot.services.agenda.declarations import undeclared
 from bot.services.agenda.summons import check_business_notified
 from bot.services.decisions.casting_vote import awaits_chair
 from bot.services.meetings.hand_over import list_earlier_item_chairs
-from bot.services.meetings.quorum import inquorate, inquorate_there, without_unsent_deputies
+from bot.services.meetings.quorum import inquorate, inquorate_there
 from bot.services.meetings.ratification import is_awaiting_ratification
 from bot.services.people.at_meeting import open_at
 from bot.services.people.chair_order import rank_chairs
@@ -232,7 +232,7 @@ def _is_quorate(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> boo
     For a motion, a quorum for any one type of decision is enough.
     """
     if item.kind is ItemKind.MINUTES:
-        return inquorate_there(without_unsent_deputies(tx, meeting)) is None
+        return inquorate_there(meeting) is None
     if item.kind is ItemKind.RATIFICATION and (decision := tx.decision(item.decision)) is not None:
         facts = load_facts(tx, decision)
         return too_few(tx, facts, asked_at(tx, facts, meeting.meeting, with_nominee=True)) is None

@@ -9,22 +9,21 @@ from bot.rules.facts.record import Choice
 from bot.services.corrections.business import Recount
 from bot.services.corrections.early_answers import find_counting_time, map_reported
 from bot.services.corrections.timeline import list_history
-from bot.services.decisions.ratification import hold_answer, release_answer
+from bot.services.decisions.ratification import hold_answer, needs_confirming, release_answer
 from bot.services.meetings.ratification_hands import list_hands
 from bot.services.record.confirmation_requests import request_confirmations
-from bot.services.record.confirmers import list_answer_givers
+from bot.services.record.deputy_doubts import list_awaited_deputies
 from bot.services.record.meeting_entries import is_waiting, list_entries, read_held_answer
 from bot.services.record.proxy_doubts import list_awaited_on_answer
 from bot.services.record.ratification_log import build_vote_fields
-from bot.services.record.ratification_roll import asked_at, cast_free_proxies, find_awaited_nominee, load_as_held
+from bot.services.record.ratification_roll import asked_at, cast_free_proxies, load_as_held
 from bot.services.record.ratification_votes import judged_there
 from bot.services.record.rules_input import load_facts
-from bot.services.record.second_person import is_answer_unchecked
 from storage.facts import ItemKind, ItemState, Ratification
 from storage.facts.record_corrections import HowDecided, MissingVote
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Collection, Iterator
     from datetime import datetime
 
     from bot.rules.facts.record import MeetingVote, Proxy
@@ -124,6 +123,7 @@ def recount_ratification(tx: Transaction, before: Question, after: Question, edi
     choices = known | edits.votes if how is HowDecided.COUNTED else {}
     proxies = tuple(_follow_proxies(start, before.asked.vote, after.asked.vote, edits))
     vote = replace(_follow_roll(start, before.roll, after.asked.vote), proxies=proxies)
+    vote = _add_voters(vote, after.asked.vote, edits.votes if how is HowDecided.COUNTED else ())
     vote = _enter_votes(vote, after, how, choices)
     listed = {(voter.seat, voter.person) for hand in before.hands for voter in hand.voters}
     uncounted = set(before.asked.vote.present) - set(before.roll.present)
@@ -197,6 +197,24 @@ def _follow_roll(vote: MeetingVote, before: MeetingVote, after: MeetingVote) -> 
     return replace(vote, **changes)
 
 
+def _add_voters(vote: MeetingVote, roll: MeetingVote, entered: Collection[str]) -> MeetingVote:
+    """Count everyone on the roll whose vote the correction enters, even if the stored answer left them out."""
+    added = [seat for seat in roll.counted if seat in entered and seat not in vote.present]
+    details = {alternate.seat: alternate for alternate in vote.alternates}
+    details |= {alternate.seat: alternate for alternate in roll.alternates if alternate.seat in added}
+    return replace(
+        vote,
+        present=(*vote.present, *added),
+        acting=(*vote.acting, *(seat for seat in roll.acting if seat in added)),
+        alternates=tuple(details.values()),
+        vacant=tuple(seat for seat in vote.vacant if seat not in added),
+        doubled=tuple(seat for seat in vote.doubled if seat not in added),
+        recused=tuple(
+            seat for seat in vote.recused if not (seat in added and seat in details and details[seat].cleared)
+        ),
+    )
+
+
 def _enter_votes(
     vote: MeetingVote, question: Question, how: HowDecided, choices: dict[str, Choice | None]
 ) -> MeetingVote:
@@ -223,25 +241,28 @@ def _enter_votes(
 def _store_answer(
     tx: Transaction, question: Question, answer: Ratification | None, correction: str, *, is_slip: bool = False
 ) -> Recount:
-    """Replace an answer. It waits if the last one did or, after a slip, if it would have when first entered."""
+    """Replace an answer. It waits if the last one did, or if it depends on an unconfirmed deputy.
+
+    After a slip, it waits only if it would have when first entered.
+    """
     decision, earlier, entry = question.decision, question.answer, question.waiting
     if answer == earlier:
         return Recount()
-    meeting = load_as_held(tx, question.asked.meeting, question.at if is_slip else None)
-    data: dict[str, object] = {"meeting": meeting.meeting.id, "correction": correction}
+    meeting = load_as_held(tx, question.asked.meeting, question.at)
     if entry is not None:
         tx.answer_meeting_entry(entry.id, tx.act.person, is_correct=False)
         tx.log(decision.body, "slack:write-up:refused", {"entry": entry.id}, decision=decision.id)
     elif earlier is not None:
-        tx.add_ratification(replace(earlier, note="", vote=None, at=tx.now(), voided_by=correction))
-        tx.log(decision.body, VOIDED, data, decision=decision.id)
-    must_wait = _needs_confirming(tx, decision, meeting, answer) if is_slip and answer else entry is not None
-    if answer is not None and must_wait:
-        hold_answer(tx, decision, meeting, answer)
-    elif answer is not None:
-        tx.add_ratification(answer)
-        data |= {"ratified": answer.ratified, "note": None, **build_vote_fields(tx, decision, answer.vote)}
-        tx.log(decision.body, "slack:ratification:recorded", data, decision=decision.id)
+        void_answer(tx, decision, earlier, "correction", correction)
+    if answer is not None:
+        if is_slip:
+            must_wait = needs_confirming(tx, decision, meeting, answer)
+        else:
+            must_wait = entry is not None or bool(list_awaited_deputies(tx, decision, meeting, answer))
+        if must_wait:
+            hold_answer(tx, decision, meeting, answer)
+        else:
+            log_answer(tx, decision, answer, "correction", correction)
     if entry is not None:
         release_answer(tx, meeting.meeting, entry, is_correct=False)
         request_confirmations(tx, entry.meeting)
@@ -249,9 +270,18 @@ def _store_answer(
     return Recount(is_changed=True)
 
 
-def _needs_confirming(tx: Transaction, decision: Decision, meeting: MeetingFacts, answer: Ratification) -> bool:
-    is_awaited = find_awaited_nominee(tx, decision, meeting, answer.vote) or list_answer_givers(tx, decision, answer)
-    return bool(is_awaited) or is_answer_unchecked(tx, meeting, answer)
+def void_answer(tx: Transaction, decision: Decision, answer: Ratification, cause: str, cause_id: str) -> None:
+    """Take an answer off the record. `cause` is "correction", or "sending" for a member's word on their deputy."""
+    tx.add_ratification(replace(answer, note="", vote=None, at=tx.now(), voided_by=cause_id))
+    tx.log(decision.body, VOIDED, {"meeting": answer.meeting, cause: cause_id}, decision=decision.id)
+
+
+def log_answer(tx: Transaction, decision: Decision, answer: Ratification, cause: str, cause_id: str) -> None:
+    """Store an answer that has been counted again, without announcing it. `cause` is as for `void_answer`."""
+    tx.add_ratification(answer)
+    data: dict[str, object] = {"meeting": answer.meeting, cause: cause_id, "ratified": answer.ratified, "note": None}
+    data |= build_vote_fields(tx, decision, answer.vote)
+    tx.log(decision.body, "slack:ratification:recorded", data, decision=decision.id)
 
 
 def _update_item(tx: Transaction, meeting: MeetingFacts, question: Question, *, is_answered: bool) -> None:

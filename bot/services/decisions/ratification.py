@@ -18,6 +18,8 @@ from bot.services.people.items_done import tick
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.seats import seated_under, signing_under
 from bot.services.record.awaited_rulings import answered, ask_to_rule
+from bot.services.record.confirmers import list_answer_givers
+from bot.services.record.deputy_doubts import list_awaited_deputies
 from bot.services.record.disputes import disputed, is_stopped
 from bot.services.record.entries import hold_entry
 from bot.services.record.meeting_entries import has_waiting_refusal, read_held_answer
@@ -31,6 +33,7 @@ from bot.services.record.ratification_meetings import (
 from bot.services.record.ratification_roll import find_awaited_nominee
 from bot.services.record.ratification_votes import hangs
 from bot.services.record.rules_input import load_facts
+from bot.services.record.second_person import is_answer_unchecked
 from storage.facts import ItemKind, ItemState, Ratification
 from storage.facts.meeting_entries import EntryKind, MeetingEntry
 
@@ -82,12 +85,30 @@ def announce_answer(tx: Transaction, decision: Decision, meeting: Meeting, answe
         send_stop_notices(tx, decision, meeting, f"{meeting.id}:{corrected}" if corrected else meeting.id)
 
 
+def needs_confirming(tx: Transaction, decision: Decision, meeting: MeetingFacts, answer: Ratification) -> bool:
+    """Return whether an answer must wait for anyone's word. `meeting` has the attendance on which it was counted."""
+    return bool(
+        find_awaited_nominee(tx, decision, meeting, answer.vote)
+        or list_awaited_deputies(tx, decision, meeting, answer)
+        or is_answer_unchecked(tx, meeting, answer)
+        or list_answer_givers(tx, decision, answer)
+    )
+
+
 def hold_answer(tx: Transaction, decision: Decision, meeting: MeetingFacts, answer: Ratification) -> None:
-    """Keep a meeting's answer until it, or the nomination that it rests on, is confirmed. A refusal stops spending."""
+    """Keep a meeting's answer until it, or a nominee or deputy in it, is confirmed. A refusal stops spending."""
     kind = EntryKind.RATIFIED if answer.ratified else EntryKind.NOT_RATIFIED
     nominee = find_awaited_nominee(tx, decision, meeting, answer.vote) or None
     entry = hold_entry(
-        tx, meeting, kind, decision.id, note=answer.note, vote=answer.vote, by=answer.recorded_by, nominee=nominee
+        tx,
+        meeting,
+        kind,
+        decision.id,
+        note=answer.note,
+        vote=answer.vote,
+        by=answer.recorded_by,
+        nominee=nominee,
+        deputies=list_awaited_deputies(tx, decision, meeting, answer),
     )
     if not answer.ratified:
         send_stop_notices(tx, decision, meeting.meeting, entry.id, is_unconfirmed=True)

@@ -97,8 +97,9 @@ def answer_sending(tx: Transaction, command: AnswerSending) -> SendingAnswered |
     recipients = {decision.ref: _list_told_of_result(tx, decision) for decision in decided}
     settled = [decision.ref for decision in decided if _settle_result(tx, decision, before[decision.id])]
     update_agendas(tx, meeting.body.id)
-    if answer.sent:
+    if answer.sent and answer.stand_in:
         _prompt_ratifications(tx, meeting)
+    if answer.sent:
         request_confirmations(tx, meeting.meeting.id)  # The deputy may now be the second person.
 
     retell_at(tx, "alternate-noted", meeting, answer.member, sending.id, sending=sending.id, settled=settled)
@@ -128,7 +129,7 @@ def _remove_alternate(tx: Transaction, meeting: MeetingFacts, answer: Sending) -
 
 
 def _prompt_ratifications(tx: Transaction, facts: MeetingFacts) -> None:
-    """Prompt again for ratifications that the meeting could not record while alternates were unconfirmed."""
+    """Prompt again for ratifications that the meeting could not record while a nomination was unconfirmed."""
     for decision, meeting in find_pending_ratifications(tx, facts.body.id, tx.now()):
         if meeting.id == facts.meeting.id:
             ask_for_outcome(tx, decision, meeting, f"{meeting.id}:confirmed")

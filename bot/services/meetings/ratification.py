@@ -14,7 +14,7 @@ from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, c
 from bot.services.common.permissions import check_permission, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
-from bot.services.decisions.ratification import ask_to_record, hold_answer, record_answer
+from bot.services.decisions.ratification import ask_to_record, hold_answer, needs_confirming, record_answer
 from bot.services.matters.interests import list_interests, list_ruled_out
 from bot.services.meetings.hand_over import check_chair_is_free
 from bot.services.meetings.ratification_notices import has_notices_due, send_notices
@@ -23,8 +23,8 @@ from bot.services.meetings.seat_returns import return_seats
 from bot.services.people.at_meeting import has_changed_hands, load_meeting
 from bot.services.people.on_decision import ROLE_SECRETARIAT, SECRETARIAT, actors, offices
 from bot.services.people.presiding import in_the_chair
-from bot.services.record.confirmers import list_answer_givers
 from bot.services.record.disputes import disputed, list_successors
+from bot.services.record.meeting_entries import find_entry
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.presence_denials import denials, is_undermined, ratified_since
 from bot.services.record.ratification_meetings import days, find_acting_chair, may_be_asked, meeting_since, no_meeting
@@ -42,7 +42,6 @@ from bot.services.record.ratification_votes import (
 )
 from bot.services.record.roll import take_roll
 from bot.services.record.rules_input import load_facts
-from bot.services.record.second_person import is_answer_unchecked
 from bot.services.votes.show_of_hands import CONSENSUS_FIELD, ConsensusReply
 from storage.facts import Act, DecisionState, Ratification, SittingState
 from storage.queries.inbox import service_result
@@ -109,6 +108,8 @@ class Ratified:
     """It has no effect, except to stop spending, until a second person confirms it."""
     awaits_nomination: bool = False
     """It is unconfirmed because the Chair has yet to confirm nominating the member in the chair."""
+    awaits_deputy: bool = False
+    """It is unconfirmed because a member has yet to confirm sending their deputy."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -258,14 +259,13 @@ def store_answer(tx: Transaction, checked: Checked) -> Ratified:
         without = replace(answer.vote, stands_in=False)
         if judged_there(tx, decision, without, ratified=answer.ratified).met:
             answer, awaits_nomination = replace(answer, vote=without, waits=False), False
-    is_unconfirmed = held is not None and (
-        awaits_nomination or is_answer_unchecked(tx, held, answer) or bool(list_answer_givers(tx, decision, answer))
-    )
+    is_unconfirmed = held is not None and needs_confirming(tx, decision, held, answer)
     if held is not None and is_unconfirmed:
         hold_answer(tx, decision, held, answer)
     else:
         record_answer(tx, decision, meeting, answer)
     _end_item(tx, meeting)
+    entry = find_entry(tx, meeting, decision.id) if is_unconfirmed else None
     return Ratified(
         decision=decision.id,
         ref=decision.ref,
@@ -275,6 +275,7 @@ def store_answer(tx: Transaction, checked: Checked) -> Ratified:
         waits=answer.waits,
         is_unconfirmed=is_unconfirmed,
         awaits_nomination=awaits_nomination,
+        awaits_deputy=entry is not None and bool(entry.deputy_seats),
     )
 
 

@@ -122,7 +122,10 @@ class RecordOutcomes:
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OutcomesRecorded:
     outcomes: tuple[tuple[str, str], ...]
-    """Each decision's reference, with `ratified`, `refused`, `waits` (for a ruling), `unconfirmed` or `not-reached`."""
+    """Each decision's reference, with `ratified`, `refused`, `waits` (for a ruling), `unconfirmed` or `not-reached`.
+
+    `deputy` means that it waits for a member to confirm their deputy.
+    """
 
 
 def name_field(field: str, decision: str) -> str:
@@ -217,7 +220,9 @@ def record_outcomes(tx: Transaction, command: RecordOutcomes) -> OutcomesRecorde
         if isinstance(entry, Checked):
             stored = store_answer(tx, entry)
             state = "waits" if stored.waits else "ratified" if stored.ratified else "refused"
-            recorded.append((stored.ref, "unconfirmed" if stored.is_unconfirmed else state))
+            if stored.is_unconfirmed:
+                state = "deputy" if stored.awaits_deputy else "unconfirmed"
+            recorded.append((stored.ref, state))
         else:
             _defer(tx, entry, command)
             recorded.append((entry.ref, Answer.NOT_REACHED.value))

@@ -26,6 +26,7 @@ from bot.services.people.at_meeting import (
     retell_at,
     tell_at,
     unfit_at,
+    without_unconfirmed_nominee,
 )
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.covered_business import map_meeting_deputies
@@ -34,6 +35,7 @@ from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import before_its_time
 from bot.services.people.meeting_notices import list_members_and_deputies
 from bot.services.record.approved_drafts import refresh_approval_requests
+from bot.services.record.deputy_doubts import list_unconfirmed_seats
 from bot.services.record.entries import hold_entry
 from bot.services.record.meeting_entries import find_entry
 from bot.services.record.second_person import find_meeting_doubt, list_newcomer_seats, map_leavers
@@ -80,6 +82,7 @@ class MinutesApproved:
     meeting: str
     is_unconfirmed: bool = False
     awaits_nomination: bool = False
+    awaits_deputy: bool = False
 
 
 def send_minutes(
@@ -138,8 +141,8 @@ def approve_minutes(
 ) -> MinutesApproved | Refusal:
     """Record that the quorate meeting in progress approved the minutes, and complete its agenda item for them.
 
-    They stay a draft until the person in the chair confirms it, if someone else records it, and until the Chair
-    confirms any nomination that the quorum rests on. Without `store_copies`, the approved text is stored when Quorate
+    They stay a draft until the person in the chair confirms it, if someone else records it, and until any nominee or
+    deputy whom the quorum needs is confirmed. Without `store_copies`, the approved text is stored when Quorate
     next starts. With `count_doubts`, whatever the meeting can settle about them comes first.
     """
     meeting = load_meeting(tx, command.meeting)
@@ -156,16 +159,22 @@ def approve_minutes(
     if count_doubts is not None and count_doubts(tx, command.meeting, tx.act.person):
         return refuse_at(tx, "minutes-approval", not_met(meeting.terms, "record-unsettled", "minutes"), meeting)
     nominee = _find_awaited_nominee(tx, approving)
+    deputies = list_deputies_for_quorum(tx, approving if nominee else without_unconfirmed_nominee(tx, approving))
     is_unconfirmed = will_approval_wait(tx, approving, tx.act.person)
     save_meeting_drafts(tx, meeting)  # Minutes that were read outside Quorate have never been sent.
     tick(tx, approving.meeting.id, ItemKind.MINUTES, meeting.meeting.id, tx.now())
     _tell_approvers(tx, approving, meeting)
     if is_unconfirmed:
         kind = EntryKind.OUTSIDE_MINUTES if command.is_outside else EntryKind.MINUTES
-        hold_entry(tx, approving, kind, meeting.meeting.id, nominee=nominee)
+        hold_entry(tx, approving, kind, meeting.meeting.id, nominee=nominee, deputies=deputies)
     else:
         record_approval(tx, meeting, approving, store_copies, is_outside=command.is_outside)
-    return MinutesApproved(meeting=meeting.meeting.id, is_unconfirmed=is_unconfirmed, awaits_nomination=bool(nominee))
+    return MinutesApproved(
+        meeting=meeting.meeting.id,
+        is_unconfirmed=is_unconfirmed,
+        awaits_nomination=bool(nominee),
+        awaits_deputy=bool(deputies),
+    )
 
 
 def _check_approver(tx: Transaction, meeting: MeetingFacts) -> Finding | None:
@@ -179,12 +188,18 @@ def _check_approver(tx: Transaction, meeting: MeetingFacts) -> Finding | None:
 
 def will_approval_wait(tx: Transaction, meeting: MeetingFacts, author: str) -> bool:
     """Return whether minutes would stay a draft for now, if this person recorded that the meeting approved them."""
-    return is_approval_unchecked(tx, meeting, author) or _find_awaited_nominee(tx, meeting) is not None
+    return is_approval_unchecked(tx, meeting, author) or inquorate_there(without_unsent(tx, meeting)) is not None
+
+
+def list_deputies_for_quorum(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:
+    """Return the seats of the unconfirmed deputies, unless the meeting is quorate without them."""
+    is_quorate = inquorate_there(without_unsent_deputies(tx, meeting)) is None
+    return () if is_quorate else list_unconfirmed_seats(tx, meeting)
 
 
 def _find_awaited_nominee(tx: Transaction, meeting: MeetingFacts) -> str | None:
     """Return the seat of the member whose unconfirmed nomination a quorate meeting depends on, if there is one."""
-    if inquorate_there(without_unsent(tx, meeting)) is None:
+    if inquorate_there(without_unconfirmed_nominee(tx, meeting)) is None:
         return None
     return meeting.chair_seat if meeting.chair_seat in meeting.put_there else meeting.sitting.presiding
 
@@ -216,7 +231,7 @@ def _check_can_approve(tx: Transaction, approving: MeetingFacts, meeting: Meetin
         return Finding(code="approval-unconfirmed", met=False, reading="state")
     if tx.record_corrections(meeting.meeting.id, CorrectionState.WAITING):
         return not_met(meeting.terms, "corrections-waiting", "minutes")
-    return before_its_time(approving, tx.now()) or inquorate_there(without_unsent_deputies(tx, approving))
+    return before_its_time(approving, tx.now()) or inquorate_there(approving)
 
 
 def record_approval(

@@ -80,24 +80,39 @@ def settle_nominated(
         return
     for entry in waiting:
         if is_confirmed:
-            _release(tx, meeting, replace(entry, nominee=None), store_copies)
+            tx.clear_entry_nominee(entry.id)
+            release_entry(tx, meeting, replace(entry, nominee=None), store_copies)
         else:
-            _record_answer(tx, meeting, entry, is_correct=False)
-            _follow_answer(tx, meeting, entry, store_copies, is_correct=False)
+            void_entry(tx, meeting, entry)
     request_confirmations(tx, meeting.meeting.id)
     update_draft(tx, meeting.meeting.id, store_copies)
 
 
-def _release(tx: Transaction, meeting: MeetingFacts, entry: MeetingEntry, store_copies: StoreCopies | None) -> None:
-    """Give effect to an entry whose nomination is confirmed, unless it needs someone else's word as well."""
-    tx.clear_entry_nominee(entry.id)
+def void_entry(tx: Transaction, meeting: MeetingFacts, entry: MeetingEntry, *, sending: str = "") -> None:
+    """End an entry that does not stand without its nominee, or after the member's answer `sending` on a deputy."""
+    _record_answer(tx, meeting, entry, is_correct=False)
+    _follow_answer(tx, meeting, entry, None, is_correct=False, sending=sending)
+
+
+def is_from_correction(tx: Transaction, meeting: MeetingFacts, entry: MeetingEntry) -> bool:
+    """Return whether an entry may have been changed after the close, so that it needs a second person."""
+    closed_at = meeting.sitting.closed_at
+    if closed_at is None or entry.at < closed_at:
+        return False
+    return any(not row.is_slip for row in tx.record_corrections(entry.meeting, CorrectionState.APPLIED))
+
+
+def release_entry(
+    tx: Transaction, meeting: MeetingFacts, entry: MeetingEntry, store_copies: StoreCopies | None
+) -> None:
+    """Give effect to an entry whose nominee or deputy is confirmed, unless it needs someone else's word as well."""
     decision = tx.decision(entry.about) if entry.is_ratification else None
     if decision is None:
         is_barred = _check_approval(tx, meeting, entry, ()) is not None
         needs_more = is_barred or is_approval_unchecked(tx, meeting, entry.recorded_by)
     else:
         needs_more = is_answer_unchecked(tx, meeting, read_held_answer(entry)) or bool(list_entry_givers(tx, entry))
-    if not needs_more and can_take_effect(tx, entry):
+    if not (needs_more or entry.awaits_member or is_from_correction(tx, meeting, entry)) and can_take_effect(tx, entry):
         tx.answer_meeting_entry(entry.id, tx.act.person, is_correct=True)
         about = decision.id if decision else None
         tx.log(meeting.body.id, "slack:write-up:released", {"entry": entry.id}, decision=about)
@@ -154,7 +169,13 @@ def _record_answer(tx: Transaction, meeting: MeetingFacts, entry: MeetingEntry, 
 
 
 def _follow_answer(
-    tx: Transaction, meeting: MeetingFacts, entry: MeetingEntry, store_copies: StoreCopies | None, *, is_correct: bool
+    tx: Transaction,
+    meeting: MeetingFacts,
+    entry: MeetingEntry,
+    store_copies: StoreCopies | None,
+    *,
+    is_correct: bool,
+    sending: str = "",
 ) -> None:
     if not is_correct and meeting.sitting.state is SittingState.SITTING:
         reopen_refused_items(tx, meeting.meeting)
@@ -165,6 +186,7 @@ def _follow_answer(
     if not is_correct and entry.recorded_by != tx.act.person:
         data = {"by": tx.act.person, "what": entry.kind.value, "member": entry.about}
         data |= {"nominee": entry.nominee} if entry.nominee else {}
+        data |= {"sending": sending} if sending else {}
         tell_at(tx, "write-up-refused", meeting, entry.recorded_by, entry.id, **data)
 
 

@@ -127,7 +127,7 @@ def list_entry_confirmers(tx: Transaction, entry: MeetingEntry) -> tuple[str, ..
     """Return who is asked to confirm a ratification, an approval of minutes or an appointment, as for a motion."""
     meeting, sitting = tx.meeting(entry.meeting), tx.sitting(entry.meeting)
     decision = tx.decision(entry.about) if entry.is_ratification else None
-    if meeting is None or sitting is None or entry.nominee or not can_take_effect(tx, entry):
+    if meeting is None or sitting is None or entry.awaits_member or not can_take_effect(tx, entry):
         return ()
     if entry.is_approval and (chair := _find_signing_chair(tx, meeting, entry)):
         return (chair,)

@@ -91,9 +91,11 @@ def hold_entry(
     vote: MeetingVote | None = None,
     by: str = "",
     nominee: str | None = None,
+    deputies: tuple[str, ...] = (),
 ) -> MeetingEntry:
     """Store a ratification or an approval of minutes as to be confirmed, and ask for that."""
     entry = replace(_build_entry(tx, meeting, kind, about, by or tx.act.person), note=note, vote=vote, nominee=nominee)
+    entry = replace(entry, deputy_seats=" ".join(deputies) or None)
     hold_appointments(tx, meeting)
     _store_entry(tx, meeting, entry)
     add_to_batch(tx, meeting.body.id, entry.meeting, about)
@@ -124,6 +126,7 @@ def _store_entry(tx: Transaction, meeting: MeetingFacts, entry: MeetingEntry) ->
     details = build_vote_fields(tx, tx.decision(decision) if decision else None, entry.vote)
     details["note"] = tx.text(entry.note) if entry.note else None
     details |= {"nominee": entry.nominee} if entry.nominee else {}
+    details |= {"deputies": list(entry.awaited_deputies)} if entry.deputy_seats else {}
     tx.log(
         meeting.body.id, "slack:write-up:to-confirm", {**data, **details, "by": entry.recorded_by}, decision=decision
     )

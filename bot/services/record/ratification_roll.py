@@ -19,7 +19,7 @@ from bot.services.people.at_meeting import load_meeting, put_there, without_unco
 from bot.services.people.came import begun_for
 from bot.services.people.missed import lapsed_by
 from bot.services.people.seats import judged_as_of, seated_at, terms_on
-from bot.services.people.unconfirmed_alternates import map_nominees, only_attends, unsent
+from bot.services.people.unconfirmed_alternates import map_nominees, not_sent
 from bot.services.record.ratification_votes import MeetingAsked, find_ratification_item
 from bot.services.record.roll import list_mandates, take_roll
 from storage.facts import MandateKind
@@ -67,7 +67,7 @@ def asked_at(
     unconfirmed = _find_unconfirmed(tx, held, decision, recorded.acting if recorded else ())
     roll = take_roll(tx, held, item, list_interests(tx, decision.matter), unconfirmed=unconfirmed)
     judged = find_current_class(held.terms, tx.terms_on(decision).decision_class(decision.judged_as))
-    vote = _convert_roll(tx, roll, judged.id)
+    vote = _convert_roll(roll, judged.id)
     vote = replace(vote, terms="" if held.body.terms == decision.terms else held.body.terms)
     people = {seat.id: held.there.get(seat.id) or held.holders.get(seat.id) for seat in held.terms.seats}
     counted = {seat: person for seat, person in people.items() if person and seat not in (*vote.vacant, *vote.barred)}
@@ -128,7 +128,7 @@ def list_named_deputies(tx: Transaction, meeting: MeetingFacts) -> tuple[tuple[s
 
 
 def load_as_held(tx: Transaction, meeting: Meeting, moment: datetime | None = None) -> MeetingFacts:
-    """Load a meeting with the terms and members of its day, leaving out alternates whom no member has confirmed."""
+    """Load a meeting with the terms and members of its day, leaving out deputies whom the member denies sending."""
     facts = load_meeting(tx, meeting.id, lock=False)
     if facts is None:
         raise LookupError(meeting.id)
@@ -136,7 +136,7 @@ def load_as_held(tx: Transaction, meeting: Meeting, moment: datetime | None = No
     until = (sitting.closed_at if begun else meeting.held_at) or tx.now()
     at = judged_as_of(meeting, until)
     body = replace(facts.body, terms=terms_on(tx, meeting.body, at))
-    terms, unconfirmed = tx.terms(body.terms), unsent(tx, meeting.id)
+    terms, denied = tx.terms(body.terms), not_sent(tx.sendings(meeting.id))
     present = tx.present_seats(meeting.id, until=moment or sitting.closed_at) if begun else {}
     holders = seated_at(tx, meeting, terms, until)
     return replace(
@@ -145,21 +145,16 @@ def load_as_held(tx: Transaction, meeting: Meeting, moment: datetime | None = No
         terms=terms,
         holders=holders,
         begun=begun_for(tx, terms, meeting.id, holders, moment or sitting.closed_at),
-        there={seat: person for seat, person in present.items() if (seat, person) not in unconfirmed},
+        there={seat: person for seat, person in present.items() if (seat, person) not in denied},
         lapses=lapsed_by(tx, meeting.body, terms, at) if begun else NO_LAPSES,
     )
 
 
-def _convert_roll(tx: Transaction, roll: MeetingRoll, decision_class: str) -> MeetingVote:
+def _convert_roll(roll: MeetingRoll, decision_class: str) -> MeetingVote:
     """Convert a roll to the form in which a ratification stores it."""
     meeting, record = roll.meeting, roll.to_record(decision_class)
-    voteless = {
-        nomination.seat
-        for nomination in roll.facts.nominations
-        if nomination.authority is False or only_attends(tx, meeting.meeting.id, nomination.seat, nomination.person)
-    }
     alternates = [
-        replace(alternate, attends=alternate.seat in voteless or are_deputies_voteless(meeting.terms))
+        replace(alternate, attends=alternate.attends or are_deputies_voteless(meeting.terms))
         for alternate in record.alternates
     ]
 
@@ -189,13 +184,13 @@ def _convert_roll(tx: Transaction, roll: MeetingRoll, decision_class: str) -> Me
 def cast_free_proxies(vote: MeetingVote, choices: Mapping[str, Choice], unused: Collection[str] = ()) -> MeetingVote:
     """Cast each free proxy whose holder is present: as `choices` says, or else as its holder voted.
 
-    The proxies of the seats in `unused` are not cast.
+    The proxies of the seats in `unused` are not cast, and nor are those that a deputy has replaced.
     """
     holders = (proxy.holder for proxy in vote.proxies if can_cast_free_proxy(proxy.holder, vote.counted, vote.acting))
     own = {seat: None if seat in vote.not_voting else vote.get_choice(seat) for seat in holders}
     proxies = (
         replace(proxy, instruction=choices.get(proxy.grantor, own[proxy.holder]))
-        if proxy.instruction is None and proxy.holder in own and proxy.grantor not in unused
+        if proxy.instruction is None and proxy.holder in own and proxy.grantor not in (*unused, *vote.acting)
         else proxy
         for proxy in vote.proxies
     )

@@ -128,7 +128,11 @@ def take_roll(
     at_item = replace(meeting.at_item(item_id), put_there=stand_ins)
     scope = find_scope(tx, item) if item else None
     mandates = apply_instructions(tx, list_mandates(tx, meeting), meeting.meeting.id, scope)
-    return assemble_roll(at_item, interests, mandates, unconfirmed=unconfirmed)
+    roll = assemble_roll(at_item, interests, mandates, unconfirmed=unconfirmed)
+    # Until the member answers, a deputy counts here. Whatever depends on that waits when it is recorded.
+    sendings = tx.sendings(meeting.meeting.id) if roll.facts.nominations else ()
+    answers = tuple(sending for sending in sendings if sending.sent is not None and not sending.stand_in)
+    return replace(roll, facts=replace(roll.facts, sendings=answers)) if answers else roll
 
 
 def find_unconfirmed_at(tx: Transaction, meeting: MeetingFacts, item: AgendaItem | None) -> frozenset[str]:

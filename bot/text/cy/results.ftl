@@ -599,6 +599,7 @@ outcome-recorded = { $ref }: { $outcome ->
     [refused] heb ei gadarnhau, ac mae pawb wedi cael neges i stopio
     [waits] yn dibynnu ar ddyfarniad, ac mae’r cais wedi’i anfon
     [unconfirmed] i’w gadarnhau gan ail berson
+    [deputy] yn aros i aelod gadarnhau pwy oedd yn dirprwyo
    *[not-reached] yn symud i’r cyfarfod nesaf
  }
 

@@ -630,6 +630,7 @@ outcome-recorded = { $ref }: { $outcome ->
     [refused] not ratified, and everyone has been told to stop
     [waits] depends on a ruling, which has been requested
     [unconfirmed] to be confirmed by a second person
+    [deputy] waits for a member to confirm who deputised for them
    *[not-reached] moves to the next meeting
  }
 

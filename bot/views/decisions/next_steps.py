@@ -264,6 +264,9 @@ class NextSteps:
             if answer.nominee:
                 nominee = holder_of(brief.terms, answer.nominee, words)
                 return [words.say("nomination-step", what=answer.kind.value, seats=nominee, **body_words(brief.terms))]
+            if answer.deputy_seats:
+                members = words.listing(holder_of(brief.terms, seat, words) for seat in answer.awaited_deputies)
+                return [words.say("deputy-step", what=answer.kind.value, seats=members, **body_words(brief.terms))]
             return [words.say("step-confirm-answer", what=answer.kind.value)]
         if brief.answered is not None and brief.answered.waits:
             if any(conflict.asked for conflict in brief.conflicts):

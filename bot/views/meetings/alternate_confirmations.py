@@ -53,11 +53,12 @@ def noted(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
 
 
 def _list_held_items(brief: MeetingBrief, request: Sending, words: Words) -> list[str]:
-    """Name each ratification and approval of minutes that waits for a nomination, with its recorded outcome."""
+    """Name each ratification and approval of minutes that waits for this answer, with its recorded outcome."""
     return [
         words.say("colon", label=item_title(item, words), said=words.say(f"write-up-{entry.kind}"))
         for item in brief.items
-        if (entry := item.unconfirmed_entry) is not None and entry.nominee and entry.nominee == request.stand_in
+        if (entry := item.unconfirmed_entry) is not None
+        if (entry.nominee == request.stand_in if request.stand_in else request.seat in entry.awaited_deputies)
     ]
 
 
@@ -75,11 +76,19 @@ def confirmed(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
     answer = _find_sending(brief, text_of(data, "sending"))
     if answer is None:
         return None
-    facts = {"by": who(brief, answer.member), "who": who(brief, answer.person)}
-    lead = words.say(f"alternate-answer-{_name_answer(answer)}", **facts)
+    lead = describe_answer(brief, answer.id, words)
     return render_about_meeting(
         brief, words, lead, [*_describe_effect(answer, words), *_list_settled(brief, data, words)]
     )
+
+
+def describe_answer(brief: MeetingBrief, sending_id: str, words: Words) -> str:
+    """Say what a member answered about their deputy, or return "" if there is no such answer."""
+    answer = _find_sending(brief, sending_id)
+    if answer is None:
+        return ""
+    facts = {"by": who(brief, answer.member), "who": who(brief, answer.person)}
+    return words.say(f"alternate-answer-{_name_answer(answer)}", **facts)
 
 
 def _name_answer(answer: Sending) -> str:

@@ -18,6 +18,7 @@ from bot.views.decisions.entries import (
 )
 from bot.views.decisions.interest_notes import describe_interest_notes
 from bot.views.decisions.layout import MAX_NAME, MAX_TITLE, Heading, compose, join_facts
+from bot.views.meetings.alternate_confirmations import describe_answer
 from bot.views.meetings.meeting import render_message
 
 if TYPE_CHECKING:
@@ -93,7 +94,9 @@ def render_refused(brief: MeetingBrief, data: Data, words: Words) -> Message:
         words.say("entry-refused", who=person(text_of(data, "by"))),
         words.say("write-up-refused-effect", what=what, member=member),
     ]
-    if nominee := brief.holders.get(text_of(data, "nominee")):
+    if answer := describe_answer(brief, text_of(data, "sending"), words):
+        lines = [answer, words.say("deputy-void", what=what)]
+    elif nominee := brief.holders.get(text_of(data, "nominee")):
         lines = [
             words.say("nomination-denied", member=person(text_of(data, "by")), person=person(nominee)),
             words.say("nomination-void", what=what),

@@ -447,7 +447,7 @@ def _describe_earlier_decision(item: ItemBrief, decision: Decision, brief: Meeti
     if (entry := item.unconfirmed_entry) is not None:
         label = words.say("paper-result", result=words.say("minute-result-unconfirmed"))
         subject = words.say("minute-to-ratify" if entry.kind == "ratified" else "minute-not-to-ratify", day=day)
-        details.append(_describe_awaited_nomination(item, brief, words))
+        details.append(_describe_awaited_member(item, brief, words))
         return [_quote_decision(label, subject, decision, words), *_make_paragraph(details, words)]
     if _is_held_up(item, brief) or is_unanswered(item, brief):
         details += [] if _is_held_up(item, brief) else [words.say("minute-unanswered")]
@@ -463,11 +463,14 @@ def _describe_earlier_decision(item: ItemBrief, decision: Decision, brief: Meeti
     return [_quote_decision(label, subject, decision, words), *_make_paragraph(details, words)]
 
 
-def _describe_awaited_nomination(item: ItemBrief, brief: MeetingBrief, words: Words) -> str:
-    seat = item.unconfirmed_entry.nominee if item.unconfirmed_entry else None
-    if not seat:
+def _describe_awaited_member(item: ItemBrief, brief: MeetingBrief, words: Words) -> str:
+    entry = item.unconfirmed_entry
+    if entry is None or not entry.awaits_member:
         return ""
-    needed = words.say("finding-stand-in-needed", seats=name_member(seat, brief, words), **body_words(brief.terms))
+    key = "finding-stand-in-needed" if entry.nominee else "finding-confirmation-needed"
+    seats = (entry.nominee,) if entry.nominee else entry.awaited_deputies
+    names = words.listing(name_member(seat, brief, words) for seat in seats)
+    needed = words.say(key, seats=names, seats_count=len(seats), **body_words(brief.terms))
     return words.say("full-stop", sentence=needed)
 
 
@@ -548,7 +551,7 @@ def _describe_ending(item: ItemBrief, brief: MeetingBrief, words: Words) -> list
         label = words.say("paper-result", result=words.say(f"minute-result-{result}"))
         approval = "minute-to-approve-amended" if item.minutes_amended else "minute-to-approve"
         approval = "minute-to-approve-outside" if item.minutes_outside else approval
-        awaited = _make_paragraph([_describe_awaited_nomination(item, brief, words)], words)
+        awaited = _make_paragraph([_describe_awaited_member(item, brief, words)], words)
         return [_make_line(label, words.say(approval, day=day), words), *awaited]
     last = next((put.outcome.result for put in reversed(item.put) if put.outcome is not None), None)
     is_formality = item.item.kind is ItemKind.DECLARATIONS or item.item.standing == "welcome"

@@ -223,18 +223,18 @@ async def test_only_the_member_says_whether_they_sent_them(world):
         refused(await answers(world, "medicines", by=other), "not-the-member", "3.2.2")
 
 
-async def test_what_could_not_be_ratified_for_want_of_a_confirmed_alternate_is_asked_again_once_there_is_one(world):
+async def test_a_ratification_that_needs_an_unconfirmed_alternate_is_entered_once(world):
     decision = await carried(world, decision_class="ordinary", amount="")
     (meeting,) = [one.id for one in await world.look(lambda tx: tx.meetings(world.body))]
     world.now = MEETING
     await world.do(begin, Begin, LEAD, meeting=meeting)
     await attended(world, meeting, SEVEN[:4])
     await acts(world, meeting, "medicines")
-    assert "present" in (await ratifies(world, decision)).errors
-    assert await world.parcels("ratification-prompt") == []
+    assert (await ratifies(world, decision)).awaits_deputy
+    assert (await world.brief(decision)).ratification is None
     await answers(world, "medicines")
-    assert LEAD in [one["to"] for one in await world.parcels("ratification-prompt")]
-    assert (await ratifies(world, decision)).ratified
+    assert (await world.brief(decision)).ratification.ratified
+    assert await world.parcels("ratification-prompt") == []
 
 
 @pytest.mark.parametrize("after_the_close", [True, False])
