@@ -96,7 +96,7 @@ def list_record(brief: MeetingBrief, words: Words) -> list[Part]:
     business: list[Part] = []
     for number, item in sort_as_taken(brief.agenda, brief):
         if item.confidential is not None:
-            business.append(_refer_to_part_two(item, brief, words))
+            business.append(_make_heading(add_number(_refer_to_part_two(item, words), item, brief), words))
         elif _is_on_record(item):
             business += _open_item(number, item, brief, words, is_extract=True)
             # The notes on an approval say how the minutes were amended, so they are part of its result.
