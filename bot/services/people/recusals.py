@@ -87,6 +87,11 @@ def list_declared_on(tx: Transaction, decision: str) -> tuple[Conflict, ...]:
     return tuple(conflict for conflict in tx.conflicts(decision) if conflict.in_error is not InError.AGREED)
 
 
+def list_withdrawn_on(tx: Transaction, decision: str) -> tuple[Conflict, ...]:
+    """Return the interests in a vote that were withdrawn, or removed by a correction."""
+    return tuple(conflict for conflict in tx.conflicts(decision) if conflict.in_error is InError.AGREED)
+
+
 def list_unanswered(tx: Transaction, decision: str) -> list[Conflict]:
     """Return the interests in a vote that need a ruling, or an answer to the request to withdraw them."""
     return [entry for entry in tx.conflicts(decision) if awaits_answer(entry)]

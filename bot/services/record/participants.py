@@ -6,8 +6,8 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Capacity
+from bot.services.people.recusals import list_withdrawn_on
 from bot.services.record.ratification_roll import load_as_held
-from storage.facts import InError
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -51,7 +51,7 @@ def _drop_cleared_after_count(tx: Transaction, facts: DecisionFacts) -> Decision
     stored = tx.unnamed_count(facts.decision.id) if facts.unnamed else None
     if stored is None or stored.count is None:
         return facts
-    cleared = {entry.seat for entry in tx.conflicts(facts.decision.id) if entry.in_error is InError.AGREED}
+    cleared = {entry.seat for entry in list_withdrawn_on(tx, facts.decision.id)}
     uncounted = cleared.difference(stored.seats.split(","))
     voters = {seat: person for seat, person in facts.count_voters.items() if seat not in uncounted}
     return replace(facts, count_voters=voters) if stored.count.total <= len(voters) else facts
