@@ -154,6 +154,7 @@ def test_only_the_attendance_modules_and_the_accounts_of_its_history_read_the_ra
         "bot/services/people/attendance.py",
         "bot/services/people/came.py",
         "bot/services/people/room.py",
+        "bot/services/people/seats.py",
         "bot/services/people/stays.py",
         "bot/services/corrections/timeline.py",
         "bot/services/duties/reading_ahead.py",

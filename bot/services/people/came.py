@@ -17,8 +17,8 @@ from bot.rules.terms.by_class import as_for
 from bot.rules.terms.counting_seats import list_officer_seats, map_second_seats
 from bot.services.people.held_meetings import list_held
 from bot.services.people.moves import find_movers, rekey
-from bot.services.people.seats import seated_at
-from bot.services.people.stays import has_departures, load_attendance
+from bot.services.people.seats import find_minuted_members, seated_at
+from bot.services.people.stays import find_attenders, has_departures, load_attendance
 from storage.facts import AppointmentState, PlaceKind, PresenceState
 
 if TYPE_CHECKING:
@@ -80,6 +80,25 @@ def came_by_member(tx: Transaction, meeting: Meeting) -> dict[str, Came]:
     shared = share_between_roles(tx, meeting, filled, holders)
     new_seats = {seat for seat, _ in find_newcomers(tx, meeting)}
     return {seat: how for seat, how in shared.items() if seat not in new_seats or how is not Came.NEITHER}
+
+
+def mark_members(tx: Transaction, meeting: Meeting) -> dict[tuple[str, str], Came]:
+    """Return the attendance of each member in a meeting's minutes, by seat and person. It is the same in each role."""
+    filled, attenders = came(tx, meeting.id), find_attenders(tx, meeting.id)
+    members = find_minuted_members(tx, meeting)
+    for seat, person, state in tx.attendance_history(meeting.id):
+        if state is PresenceState.PRESENT and (seat, person) in attenders:
+            members[seat] = person  # They may have left the committee before the meeting closed.
+    seats = {seat: person for seat, person in members.items() if person}
+    marks = {person: Came.MEMBER for seat, person in attenders if seat in members}
+    for seat, person in seats.items():
+        marks[person] = min(filled.get(seat, Came.NEITHER), marks.get(person, Came.NEITHER), key=list(Came).index)
+    newcomers = find_newcomers(tx, meeting)
+    return {
+        (seat, person): marks[person]
+        for seat, person in seats.items()
+        if marks[person] is not Came.NEITHER or (seat, person) not in newcomers
+    }
 
 
 def share_between_roles(

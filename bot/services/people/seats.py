@@ -132,6 +132,21 @@ def seated_at(tx: Transaction, meeting: Meeting, terms: Terms, until: datetime) 
     return holders | {post.place: post.person for post in posts if post.place in vacant}
 
 
+def find_minuted_members(tx: Transaction, meeting: Meeting) -> dict[str, str | None]:
+    """Map each seat to its member at a meeting, as both the minutes and the attendance register give them."""
+    sitting = tx.sitting(meeting.id)
+    closed = sitting.closed_at if sitting else None
+    at = judged_as_of(meeting, closed or tx.now())
+    terms = tx.terms(terms_on(tx, meeting.body, at))
+    seated = seated_at(tx, meeting, terms, closed or tx.now())
+    if closed is None or (holders := held_at_meeting(tx, meeting, terms, at)) == seated:
+        return seated
+    # Earlier releases left out a backdated member, and their minutes must not change, so only one who is listed counts.
+    listed = {(presence.seat, presence.person) for presence in tx.presences(meeting.id, until=closed)}
+    holders |= dict(seated.items() & listed)
+    return holders | {seat: seated.get(seat) for seat in map_departures(tx, meeting, terms, closed)}
+
+
 def sitting_still(tx: Transaction, body: str, seats: Collection[str]) -> dict[str, str | None]:
     """Map each seat to its current member.
 

@@ -10,14 +10,15 @@ from zoneinfo import ZoneInfo
 from bot.rules.days.local_times import day_of
 from bot.rules.terms.labels import label_seats
 from bot.services.common.visibility import Shown, can_see
-from bot.services.people.came import Came, came_by_member, find_newcomers, seated_since
+from bot.services.people.came import Came, mark_members
 from bot.services.people.held_meetings import list_held
 from bot.services.people.in_body import bodies_for, body_asked
+from bot.services.people.moves import find_movers
 from bot.services.people.places import roles_in
 from storage.facts import Act
 
 if TYPE_CHECKING:
-    from storage.facts import Body, Meeting
+    from storage.facts import Body
     from storage.transaction import Transaction
 
 A_YEAR = timedelta(days=365)
@@ -34,7 +35,7 @@ class AttendanceQuery:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AttendanceLine:
-    """The attendance of a seat's current member at each meeting since they took the seat."""
+    """The attendance of a seat's current member at each meeting at which they were a member."""
 
     seat: str
     title: str
@@ -66,25 +67,14 @@ def attendance(tx: Transaction, query: AttendanceQuery) -> AttendanceBrief | Non
     everybody = can_see(Shown.ATTENDANCE, roles_in(tx, body.id, terms, person))
     begins = tx.now() - A_YEAR
     meetings = tuple(meeting for meeting in list_held(tx, body.id) if meeting.held_at > begins)
-    noted = {meeting.id: came_by_member(tx, meeting) for meeting in meetings}
-    zone = ZoneInfo(terms.time_zone)
-    since = seated_since(tx, body.id, zone)
-    labels = label_seats(terms)
-    newcomers = {meeting.id: find_newcomers(tx, meeting) for meeting in meetings}
-
-    def list_meetings(seat: str, holder: str) -> tuple[Meeting, ...]:
-        return tuple(
-            held
-            for held in meetings
-            if (seat, holder) not in newcomers[held.id] or noted[held.id].get(seat, Came.NEITHER) is not Came.NEITHER
-        )
-
+    noted = [mark_members(tx, meeting) for meeting in meetings]
+    zone, labels, movers = ZoneInfo(terms.time_zone), label_seats(terms), find_movers(tx, body.id)
     lines = tuple(
         AttendanceLine(
             seat=seat,
             title=labels[seat],
             person=holder,
-            came=_list_seat_attendance(seat, list_meetings(seat, holder), noted, since.get(seat, date.min), zone),
+            came=_list_marks(noted, None if holder in movers else seat, holder),
         )
         for seat, holder in tx.holders(body.id).items()
         if holder is not None and seat in terms.seat_by_id and (everybody or holder == person)
@@ -101,13 +91,7 @@ def attendance(tx: Transaction, query: AttendanceQuery) -> AttendanceBrief | Non
     )
 
 
-def _list_seat_attendance(
-    seat: str,
-    meetings: tuple[Meeting, ...],
-    noted: dict[str, dict[str, Came]],
-    since: date,
-    zone: ZoneInfo,
-) -> tuple[Came, ...]:
-    """Return a seat's attendance at each meeting from the day its member took it."""
-    eligible = (meeting for meeting in meetings if day_of(meeting.held_at, zone) >= since)
-    return tuple(noted[meeting.id].get(seat, Came.NEITHER) for meeting in eligible)
+def _list_marks(meetings: list[dict[tuple[str, str], Came]], seat: str | None, person: str) -> tuple[Came, ...]:
+    """Return a person's attendance at each meeting at which they held this seat or, with None, any seat."""
+    by_person = ({who: mark for (held, who), mark in marks.items() if seat in (None, held)} for marks in meetings)
+    return tuple(marks[person] for marks in by_person if person in marks)

@@ -25,7 +25,11 @@ from bot.services.people.meeting_hours import EARLY, dispersed, has_day_passed, 
 from bot.services.people.officer_seats import Elected, map_officers, map_opening_officers
 from bot.services.people.proxy_instructions import list_live_instructions
 from bot.services.people.room import THERE
-from bot.services.people.seats import held_at_meeting, judged_as_of, map_departures, seated_at, terms_on
+from bot.services.people.seats import (
+    find_minuted_members,
+    judged_as_of,
+    terms_on,
+)
 from bot.services.people.short_notice import ShortNotice, read_short_notice
 from bot.services.people.stays import Attendance, Business, build_attendance
 from bot.services.people.unconfirmed_alternates import not_sent
@@ -491,11 +495,7 @@ def as_held(tx: Transaction, house: MeetingFacts) -> MeetingFacts:
     at = judged_as_of(house.meeting, closed)
     terms = tx.terms(terms_on(tx, house.body.id, at))
     present = {presence.seat: presence.person for presence in presences_held(tx, house) if presence.state in THERE}
-    # Earlier releases left out a backdated member, and their minutes must not change, so only one who is listed counts.
-    listed = {(presence.seat, presence.person) for presence in tx.presences(house.meeting.id, until=closed)}
-    seated = seated_at(tx, house.meeting, terms, closed)
-    holders = held_at_meeting(tx, house.meeting, terms, at) | dict(seated.items() & listed)
-    holders |= {seat: seated.get(seat) for seat in map_departures(tx, house.meeting, terms, closed)}
+    holders = find_minuted_members(tx, house.meeting)
     elected = house.elected and list_elected(tx, terms, house.meeting)  # An office may since be in another seat.
     return replace(house, terms=terms, holders=holders, there=present, elected=elected)
 

@@ -6,22 +6,22 @@ from collections import Counter
 from dataclasses import dataclass
 from datetime import date
 from typing import TYPE_CHECKING
-from zoneinfo import ZoneInfo
 
 from bot.rules.facts.record import Channel
 from bot.services.common.visibility import Shown
-from bot.services.people.came import Came, came, find_members_at, find_newcomers, seated_since, share_between_roles
+from bot.services.people.came import (
+    Came,
+    mark_members,
+)
 from bot.services.people.held_meetings import list_held
 from bot.services.people.moves import find_movers
-from bot.services.people.seats import find_start, map_departures
 from storage.facts import AppointmentState, DecisionState, OfferState, PlaceKind
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
+    from collections.abc import Mapping
 
     from bot.services.registers.asked import Asked
     from bot.services.registers.decisions import DecisionLine
-    from storage.facts import Appointment, Meeting
     from storage.transaction import Transaction
 
 
@@ -65,29 +65,17 @@ def part_lines(tx: Transaction, asked: Asked, decided: tuple[DecisionLine, ...])
     meetings = [meeting for meeting in list_held(tx, asked.body.id) if asked.holds(meeting.held_at)]
     tx.together("meetings", [meeting.id for meeting in meetings])
     last_seats = _find_last_seats(tx, asked.body.id)
-    # Anyone who has changed office is looked up by person, because their seat may then have been someone else's.
-    unmoved = {seat: person for seat, person in holders.items() if person not in last_seats}
     noted = [
         (
             asked.day(meeting.held_at),
-            share_between_roles(tx, meeting, came(tx, meeting.id), unmoved),
-            _find_past_holders(tx, asked, meeting),
+            {(last_seats.get(who, seat), who): mark for (seat, who), mark in mark_members(tx, meeting).items()},
         )
         for meeting in meetings
     ]
-    sat = [find_members_at(tx, meeting, asked.terms) for meeting in meetings] if last_seats else []
-    since = seated_since(tx, asked.body.id, ZoneInfo(asked.terms.time_zone))
-    newcomers = [find_newcomers(tx, meeting) for meeting in meetings]
     votes, voted = _count_votes(tx, asked, decided, last_seats)
 
     def build_line(seat: str, person: str) -> PartLine:
-        marks: list[tuple[date, Came | None]] = []
-        for index, (day, how, past) in enumerate(noted):
-            holder = past.get(seat) or (holders.get(seat) if day >= since.get(seat, date.min) else None)
-            mark = _find_mark(how, sat[index] if person in last_seats else {seat: holder}, person)
-            if mark is Came.NEITHER and (seat, person) in newcomers[index]:
-                mark = None
-            marks.append((day, mark))
+        marks = [(day, members.get((seat, person))) for day, members in noted]
         return PartLine(
             seat=seat,
             person=person,
@@ -98,15 +86,9 @@ def part_lines(tx: Transaction, asked: Asked, decided: tuple[DecisionLine, ...])
             has_left=holders.get(seat) != person,
         )
 
-    former = [place for _, _, past in noted for place in past.items()] if everybody else []
+    former = [place for _, members in noted for place in members] if everybody else []
     places = ((last_seats.get(person, seat), person) for seat, person in (*shown.items(), *former))
     return tuple(build_line(seat, person) for seat, person in dict.fromkeys(places))
-
-
-def _find_mark(filled: Mapping[str, Came], members: Mapping[str, str | None], person: str) -> Came | None:
-    """Return how a person's seat was filled at a meeting, or None if they were not among its `members`."""
-    own = [filled.get(seat, Came.NEITHER) for seat, member in members.items() if member == person]
-    return min(own, key=list(Came).index, default=None)
 
 
 def _find_last_seats(tx: Transaction, body: str) -> dict[str, str]:
@@ -115,34 +97,6 @@ def _find_last_seats(tx: Transaction, body: str) -> dict[str, str]:
     posts = (post for post in tx.appointments(body) if post.kind is PlaceKind.SEAT and post.person in movers)
     begun = [post for post in posts if post.state is not AppointmentState.COMING and not post.moved_to]
     return {post.person: post.place for post in sorted(begun, key=lambda post: post.ended_at is None)}
-
-
-def _find_past_holders(tx: Transaction, asked: Asked, meeting: Meeting) -> dict[str, str]:
-    """Return, by seat, who held it at a meeting under an appointment that has since ended."""
-    day = asked.day(meeting.held_at).isoformat()
-    departed = {post.id for post in map_departures(tx, meeting, asked.terms, asked.now).values()}
-    posts, zone = tx.appointments(asked.body.id), ZoneInfo(asked.terms.time_zone)
-    return {
-        post.place: post.person
-        for post in reversed(posts)
-        if post.kind is PlaceKind.SEAT
-        and post.state is AppointmentState.ENDED
-        and post.id not in departed
-        and post.ended_at is not None
-        and (post.began_at or meeting.held_at) <= meeting.held_at < post.ended_at
-        and (post.since or asked.day(post.entered_at).isoformat()) <= day <= (post.until or day)
-        and not _was_succeeded(post, posts, meeting, zone)
-    }
-
-
-def _was_succeeded(post: Appointment, posts: Iterable[Appointment], meeting: Meeting, zone: ZoneInfo) -> bool:
-    """Return whether a successor had started by a meeting. If Quorate was stopped, the post's end is dated later."""
-    return any(
-        find_start(post, zone) < find_start(other, zone) <= meeting.held_at
-        for other in posts
-        if other.place == post.place and other.kind is post.kind and other.state is not AppointmentState.COMING
-        if other.ended_at is None or meeting.held_at < other.ended_at
-    )
 
 
 def _count_votes(

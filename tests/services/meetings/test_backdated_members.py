@@ -6,11 +6,12 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.bodies.appointments import EndAppointment, end_appointment
+from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.minutes.minutes import is_approval_unchecked
 from bot.services.people.at_meeting import load_meeting
+from bot.services.read_models.attendance import AttendanceQuery, attendance
 from bot.services.read_models.documents import Document, DocumentQuery, document
 from tests.services import meeting_world as m
 from tests.services.bodies.boards import ANN, BOB, CAT, DAN, EVE, MEMBERS, ask, make_board, sweep
@@ -151,3 +152,15 @@ async def test_a_ratification_that_depends_on_the_departure_needs_a_second_perso
     count = {"against": tuple(SEATS[in_favour:9]), "declared": "Asked aloud."}  # Six is a majority of 11, not of 12.
     recorded = await world.do(ratify, Ratify, SECRETARY, decision=vote, ratified=True, **count)
     assert accepted(recorded).is_unconfirmed is waits
+
+
+async def test_a_vacancy_that_is_filled_after_the_close_is_not_an_absence(world):
+    await adopt(world, terms_data(), fill=FILL, seats={seat: who for seat, who in PEOPLE.items() if seat != "dental"})
+    meeting = await m.gathered(world, [seat for seat in SEATS if seat != "dental"])
+    await finish_meeting(world, meeting)
+    world.now += timedelta(days=4)
+    post = {"place": "seat:dental", "person": COLLEAGUE, "agreed": "Elected", "since": "2026-12-02"}
+    accepted(await world.do(appoint, Appoint, m.LEAD, body=world.body, **post))
+    assert await read_register(world) == await read_members(world, meeting) == set(PEOPLE.values()) - {PEOPLE["dental"]}
+    summary = await world.ask(attendance, AttendanceQuery, SECRETARY, body=world.body)
+    assert [line.came for line in summary.lines if line.person == COLLEAGUE] == [()]
