@@ -8,7 +8,7 @@ from enum import StrEnum
 from typing import Literal
 
 from bot.rules.facts.findings import Outcome
-from bot.rules.facts.record import Choice, Ruling
+from bot.rules.facts.record import CastingReply, Choice, Ruling
 from storage.facts.meetings import ItemState, PresenceState
 
 
@@ -96,6 +96,8 @@ class ResultChange:
     votes: tuple[SeatVote, ...] = ()
     numbers: tuple[int, int, int] | None = None
     """The votes for, against and abstaining, if they were counted without names."""
+    casting: CastingReply | None = None
+    """How the casting vote was used, if a ratification is tied. None keeps what is on record."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

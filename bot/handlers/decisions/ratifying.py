@@ -27,9 +27,11 @@ from bot.services.meetings.ratification_outcomes import (
 )
 from bot.services.people import meeting_facts
 from bot.services.read_models import meeting as meetings
+from bot.services.record.ratification_casting import CASTING_FIELD
 from bot.services.votes.show_of_hands import CONSENSUS_FIELD
 from bot.views.components import pages
 from bot.views.components.fields import render_undeclared
+from bot.views.meetings.casting_question import read_casting_reply
 from bot.views.meetings.consensus_question import add_to_ratification_form, read_reply
 from bot.views.votes import decision_forms, outcome_form
 from storage.facts import SittingState
@@ -63,6 +65,7 @@ async def record(desk: HandlerContext, tap: Interaction) -> Answer:
         declared=tap.entered("declared"),
         proxy_votes=read_proxy_votes(tap),
         consensus=read_reply(tap.entered(CONSENSUS_FIELD)) if is_ratified else None,
+        casting=read_casting_reply(tap.entered(CASTING_FIELD)),
     )
     result = await desk.run(ratify, command)
     if isinstance(result, FieldErrors):
@@ -166,6 +169,7 @@ def _read_outcome(tap: Interaction, decision: str, fields: Sequence[str]) -> Ite
         abstained=read_seats(tap, name_field("abstained", decision)),
         proxy_votes=tuple((name[len(prefix) : -len(suffix)], Choice(tap.entered(name))) for name in proxies),
         consensus=read_reply(tap.entered(name_field(CONSENSUS_FIELD, decision))),
+        casting=read_casting_reply(tap.entered(name_field(CASTING_FIELD, decision))),
     )
 
 

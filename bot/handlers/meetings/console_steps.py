@@ -59,6 +59,7 @@ from bot.services.meetings.tabling import DecisionPut, PutDecision
 from bot.services.minutes.minutes import ApproveMinutes, MinutesApproved, MinutesSent, SendMinutes
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import meeting_brief
+from bot.services.record.ratification_casting import CASTING_FIELD
 from bot.services.record.ratification_votes import needs_secret_vote
 from bot.services.votes.counts import MISSING_FIELD, RecordCount
 from bot.services.votes.show_of_hands import (
@@ -86,6 +87,7 @@ from bot.views.console.screen import (
     render_console,
 )
 from bot.views.decisions.money import MONEY
+from bot.views.meetings.casting_question import read_casting_reply
 from bot.views.meetings.consensus_question import read_reply, render_questions
 from bot.views.meetings.count_form import ask_about_missing, has_count_fields
 from bot.views.meetings.forms import read_replaces
@@ -435,6 +437,7 @@ def _plan_ratification(console: Console, tap: Interaction, words: Words) -> Plan
     for field, finding in check_answers(listed, entered, resolve_answers(listed.hands, entered)).items():
         return Mistake(field, words.field_error(finding, asked.terms))
     command = replace(command, consensus=read_reply(tap.entered(CONSENSUS_FIELD)))
+    command = replace(command, casting=read_casting_reply(tap.entered(CASTING_FIELD)))
     return Call(ratify, add_hands(command, asked, entered))
 
 

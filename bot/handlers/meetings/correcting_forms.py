@@ -5,12 +5,14 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from bot.rules.facts.findings import Finding
-from bot.rules.facts.record import Choice, Ruling
+from bot.rules.facts.record import CastingReply, Choice, Ruling
 from bot.services.common.fields import FieldErrors
 from bot.services.corrections.drafts import DraftChange, DraftVotes, draft_change, draft_votes
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
 from bot.services.corrections.wording import DraftWording, draft_wording
+from bot.services.record.ratification_casting import CASTING_FIELD
 from bot.views.corrections.forms import EXCEPTIONS, FIRST, NEW_GUEST, NO_VOTE, NUMBERS, YES, get_key
+from bot.views.meetings.casting_question import read_casting_reply
 from storage.facts import ItemState, PresenceState
 from storage.facts.record_corrections import (
     AttendanceChange,
@@ -130,7 +132,9 @@ def _read_result(tap: Interaction, options: Options) -> Change | FieldErrors | N
         for hand, picked in sides.items()
         for voter in hand.voters
     )
-    return ResultChange(decision=decision, how=HowDecided(how), votes=votes if needs else ())
+    reply = read_casting_reply(tap.entered(CASTING_FIELD))
+    casting = reply if needs and reply is not CastingReply.UNANSWERED else None
+    return ResultChange(decision=decision, how=HowDecided(how), votes=votes if needs else (), casting=casting)
 
 
 def _read_recorded(tap: Interaction, _options: Options) -> Change | None:

@@ -641,6 +641,7 @@ CODES: Mapping[str, str] = {
     ),
     "already-signed": "The decision has already been signed. Facts: person.",
     "no-ratification-wanted": "The decision is not waiting for ratification. Facts: ref, result.",
+    "ratification-tied": "The recorder must say how the casting vote was used. Facts: name, own.",
     "denied-before": "The outcome depends on members who said that the earlier record was wrong. Facts: seats.",
     "vote-unclear": "A listed voter was not present, or is listed more than once. Facts: seats.",
     "no-meeting-yet": "No meeting has been held since the decision closed. Facts: next_meeting (ISO, or empty).",

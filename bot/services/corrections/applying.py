@@ -172,10 +172,18 @@ def _apply_change(
         case WordingChange():
             edits[change.decision].wording = change
         case ResultChange():
-            edits[change.decision].how, edits[change.decision].numbers = change.how, change.numbers
-            edits[change.decision].author = correction.author
+            _add_result(edits[change.decision], change, correction.author)
     for vote in change.votes if isinstance(change, ResultChange | VotesChange) else ():
         edits[vote.decision].votes[vote.seat], edits[vote.decision].author = vote.choice, correction.author
+
+
+def _add_result(edits: Edits, change: ResultChange, author: str) -> None:
+    edits.how = change.how
+    edits.numbers = change.numbers
+    edits.author = author
+    if change.casting is not None:
+        edits.casting = change.casting
+        edits.casting_author = author
 
 
 def _mark_recorded_votes(tx: Transaction, meeting: str, changes: Sequence[Change]) -> None:

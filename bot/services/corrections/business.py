@@ -16,7 +16,7 @@ from storage.facts import DecisionState
 from storage.facts.record_corrections import Standing
 
 if TYPE_CHECKING:
-    from bot.rules.facts.record import Choice
+    from bot.rules.facts.record import CastingReply, Choice
     from bot.rules.terms.parts import Terms
     from bot.services.record.facts import DecisionFacts
     from bot.services.votes.show_of_hands import Hand
@@ -37,6 +37,8 @@ class Edits:
     is_slip: bool = False
     proxies: list[Mandate] = field(default_factory=list)
     """The proxies whose votes were lodged or changed after it was decided."""
+    casting: CastingReply | None = None
+    casting_author: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

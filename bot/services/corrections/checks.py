@@ -171,6 +171,7 @@ def _check_result(tx: Transaction, meeting: MeetingFacts, change: ResultChange) 
     if numbers is not None and (not business.takes_numbers or min(numbers) < 0 or not any(numbers)):
         return _error("for", "correction-numbers")
     is_same = (change.how, numbers) == (business.how, business.numbers) and not business.is_refused
+    is_same = is_same and change.casting in (None, business.casting)
     if is_same and all(business.choices.get(vote.seat) is vote.choice for vote in change.votes):
         return _error("how" if numbers is None else "for", UNCHANGED)
     return {}

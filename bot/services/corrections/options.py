@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
+from bot.rules.facts.record import CastingReply
 from bot.rules.terms.counting_seats import map_second_seats
 from bot.services.agenda.order import is_listed
 from bot.services.corrections.agreement import is_consensus
@@ -17,6 +18,7 @@ from bot.services.people.stays import ARRIVED
 from bot.services.record.disputes import disputed
 from bot.services.record.named_votes import can_name_voters, is_recorded_vote, was_agreed_without_count
 from bot.services.record.outcomes import list_motions
+from bot.services.record.ratification_casting import get_casting_vote
 from bot.services.record.ratification_roll import list_named_deputies
 from bot.services.record.rules_input import load_facts
 from bot.services.votes.show_of_hands import allows_show_of_hands
@@ -66,6 +68,8 @@ class Business:
     has_names: bool = False
     """The record says how each person voted, and the ballot was not secret, so it can be a recorded vote."""
     is_recorded: bool = False
+    takes_casting_vote: bool = False
+    casting: CastingReply | None = None
 
     @property
     def takes_numbers(self) -> bool:
@@ -134,7 +138,16 @@ def _can_be_answered(tx: Transaction, question: Question) -> bool:
 def _describe_question(question: Question) -> Business:
     how = find_how(question.answer)
     choices = question.choices if how is HowDecided.COUNTED else {}
-    return Business(decision=question.decision, how=how, ways=tuple(HowDecided), hands=question.hands, choices=choices)
+    casting = get_casting_vote(question.answer)
+    return Business(
+        decision=question.decision,
+        how=how,
+        ways=tuple(HowDecided),
+        hands=question.hands,
+        choices=choices,
+        takes_casting_vote=question.asked.terms.tie.casting_vote,
+        casting=CastingReply(casting.choice or CastingReply.NOT_USED) if casting else None,
+    )
 
 
 def _describe_motion(tx: Transaction, motion: Decision) -> Business:

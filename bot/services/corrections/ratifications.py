@@ -15,9 +15,15 @@ from bot.services.record.confirmation_requests import request_confirmations
 from bot.services.record.deputy_doubts import list_awaited_deputies
 from bot.services.record.meeting_entries import is_waiting, list_entries, read_held_answer
 from bot.services.record.proxy_doubts import list_awaited_on_answer
+from bot.services.record.ratification_casting import (
+    apply_casting_reply,
+    find_casting_vote,
+    get_casting_vote,
+    is_casting_second_hand,
+)
 from bot.services.record.ratification_log import build_vote_fields
 from bot.services.record.ratification_roll import asked_at, cast_free_proxies, load_as_held
-from bot.services.record.ratification_votes import judged_there
+from bot.services.record.ratification_votes import find_tie_breaker, judged_there
 from bot.services.record.rules_input import load_facts
 from storage.facts import ItemKind, ItemState, Ratification
 from storage.facts.record_corrections import HowDecided, MissingVote
@@ -26,7 +32,7 @@ if TYPE_CHECKING:
     from collections.abc import Collection, Iterator
     from datetime import datetime
 
-    from bot.rules.facts.record import MeetingVote, Proxy
+    from bot.rules.facts.record import CastingVote, MeetingVote, Proxy
     from bot.services.corrections.business import Edits
     from bot.services.people.meeting_facts import MeetingFacts
     from bot.services.record.ratification_votes import MeetingAsked
@@ -141,8 +147,11 @@ def recount_ratification(tx: Transaction, before: Question, after: Question, edi
         and set(before.roll.counted) <= set(after.asked.vote.present)
     ):
         return Recount()
+    vote = replace(vote, casting=_follow_casting_vote(tx, before, after, vote, edits))
     answers = (True, False) if how is HowDecided.COUNTED else (how is HowDecided.AGREED,)
     ratified = next((given for given in answers if judged_there(tx, after.decision, vote, ratified=given).met), None)
+    if _is_open_tie(tx, after.decision, vote) and not _is_open_tie(tx, after.decision, start):
+        ratified = None  # As with a motion, a tie that a correction reveals decides nothing.
     answer = None
     if ratified is not None:
         blank = Ratification(
@@ -155,11 +164,38 @@ def recount_ratification(tx: Transaction, before: Question, after: Question, edi
             at=after.at,
         )
         answer = replace(earlier or blank, ratified=ratified, vote=vote)
-        if before.waiting is not None and answer != earlier:
-            answer = replace(answer, recorded_by=edits.author)
+        answer = replace(answer, recorded_by=_find_recorder(before, answer, edits))
     givers = list_awaited_on_answer(tx, after.decision, answer) if answer and before.waiting is None else {}
     recount = _store_answer(tx, before, answer, correction, is_slip=edits.is_slip)
     return replace(recount, missing=missing, givers=frozenset(givers.values()))
+
+
+def _follow_casting_vote(
+    tx: Transaction, before: Question, after: Question, vote: MeetingVote, edits: Edits
+) -> CastingVote | None:
+    """Return the casting vote on a corrected count. One that is on record never passes to another person."""
+    casting = find_casting_vote(tx, after.decision, after.asked, vote)
+    if casting is None:
+        return None
+    if edits.casting is not None:
+        return apply_casting_reply(casting, edits.casting)
+    recorded = get_casting_vote(before.answer)
+    return replace(casting, choice=recorded.choice) if recorded and recorded.person == casting.person else None
+
+
+def _is_open_tie(tx: Transaction, decision: Decision, vote: MeetingVote) -> bool:
+    return vote.casting is None and find_tie_breaker(tx, decision, vote) is not None
+
+
+def _find_recorder(before: Question, answer: Ratification, edits: Edits) -> str:
+    """Return whose entry a corrected answer is. Correcting something else does not confirm one's own casting vote."""
+    casting = get_casting_vote(answer)
+    if casting is not None and edits.casting is not None and casting != get_casting_vote(before.answer):
+        return edits.casting_author
+    is_by_holder = casting is not None and is_casting_second_hand(answer) and casting.person == edits.author
+    if before.waiting is None or answer == before.answer or is_by_holder:
+        return answer.recorded_by
+    return edits.author
 
 
 def find_how(answer: Ratification | None) -> HowDecided:
@@ -241,7 +277,7 @@ def _enter_votes(
 def _store_answer(
     tx: Transaction, question: Question, answer: Ratification | None, correction: str, *, is_slip: bool = False
 ) -> Recount:
-    """Replace an answer. It waits if the last one did, or if it depends on an unconfirmed deputy.
+    """Replace an answer. It waits if the last one did, or if it depends on an unconfirmed deputy or casting vote.
 
     After a slip, it waits only if it would have when first entered.
     """
@@ -259,7 +295,8 @@ def _store_answer(
             must_wait = needs_confirming(tx, decision, meeting, answer)
         else:
             must_wait = entry is not None or bool(list_awaited_deputies(tx, decision, meeting, answer))
-        if must_wait:
+        has_new_casting_vote = get_casting_vote(answer) != get_casting_vote(earlier)
+        if must_wait or (has_new_casting_vote and is_casting_second_hand(answer)):
             hold_answer(tx, decision, meeting, answer)
         else:
             log_answer(tx, decision, answer, "correction", correction)

@@ -39,7 +39,13 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 SAID = (Denies.ABSENT, Denies.AGREEING)
-_RATIFIERS_CHOICES = {"agreed": Claim.FOR, "against": Claim.AGAINST, "abstained": Claim.ABSTAIN, "no-vote": Claim.NONE}
+_RATIFIERS_CHOICES = {
+    "agreed": Claim.FOR,
+    "against": Claim.AGAINST,
+    "abstained": Claim.ABSTAIN,
+    "no-vote": Claim.NONE,
+    "casting": Claim.NONE,
+}
 
 
 class Counts(StrEnum):
@@ -263,8 +269,16 @@ def _has_no_vote(tx: Transaction, decision: Decision, vote: MeetingVote, seat: s
     return vote.voted and seat == find_casting_only(tx.terms(vote.terms or decision.terms), vote.presiding)
 
 
+def _gave_only_casting_vote(tx: Transaction, decision: Decision, vote: MeetingVote, seat: str) -> bool:
+    if vote.casting is None or vote.casting.choice is None or vote.casting.seat != seat:
+        return False
+    return seat in vote.not_voting or _has_no_vote(tx, decision, vote, seat)
+
+
 def _name_answer(tx: Transaction, decision: Decision, answer: Ratification, seat: str) -> str:
     vote = answer.vote
+    if vote is not None and _gave_only_casting_vote(tx, decision, vote, seat):
+        return "casting"
     if vote is not None and _has_no_vote(tx, decision, vote, seat):
         return "present" if answer.ratified else "refused"
     if vote is None or not (answer.ratified or vote.voted):

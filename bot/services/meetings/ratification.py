@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_ratify
 from bot.rules.facts.findings import Finding, Refusal, Waiting
-from bot.rules.facts.record import Choice, MeetingVote
+from bot.rules.facts.record import CastingReply, CastingVote, Choice, MeetingVote
 from bot.rules.forecast.ratified import RULING_NEEDED
 from bot.services.agenda.declarations import declarations_first
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
@@ -27,6 +27,7 @@ from bot.services.record.disputes import disputed, list_successors
 from bot.services.record.meeting_entries import find_entry
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.presence_denials import denials, is_undermined, ratified_since
+from bot.services.record.ratification_casting import CASTING_FIELD, apply_casting_reply, ask_how_used, find_casting_vote
 from bot.services.record.ratification_meetings import days, find_acting_chair, may_be_asked, meeting_since, no_meeting
 from bot.services.record.ratification_roll import asked_at, cast_free_proxies, find_awaited_nominee
 from bot.services.record.ratification_votes import (
@@ -91,6 +92,8 @@ class Ratify:
     """The seats whose free proxy was not cast."""
     consensus: ConsensusReply | None = None
     """As for `RecordHands`. If the question applies, its answer takes the place of `ratified` and `voted`."""
+    casting: CastingReply | None = None
+    """Read only on a tie, when anything but a vote for is a refusal. None means that the caller can't be asked."""
 
 
 @service_result
@@ -212,6 +215,11 @@ def check_answer(tx: Transaction, command: Ratify) -> Checked | Refusal | FieldE
         if command.consensus is ConsensusReply.UNANSWERED:
             return FieldErrors(errors={CONSENSUS_FIELD: question})
         command = _apply_consensus_reply(command)
+    asked = find_as_reported(tx, facts, meeting, command)
+    if (casting := _enter_casting_vote(tx, decision, asked, command)) is not None:
+        if command.casting is CastingReply.UNANSWERED:
+            return FieldErrors(errors={CASTING_FIELD: ask_how_used(asked, casting, command.act.person)})
+        command = replace(command, ratified=command.ratified and casting.choice is Choice.FOR, voted=True)
     vote = build_meeting_vote(tx, facts, meeting, command)
     vote = declarations_first(tx, meeting, command.declared, vote)
     if isinstance(vote, FieldErrors):
@@ -227,9 +235,7 @@ def check_answer(tx: Transaction, command: Ratify) -> Checked | Refusal | FieldE
         vote=vote,
         waits=hangs(tx, facts, vote, ratified=command.ratified),
     )
-    checked = Checked(
-        decision=decision, asked=find_as_reported(tx, facts, meeting, command), answer=answer, reported=command.present
-    )
+    checked = Checked(decision=decision, asked=asked, answer=answer, reported=command.present)
     return _check_denials(tx, decision, answer) or checked
 
 
@@ -406,6 +412,7 @@ def build_meeting_vote(
     if said.ratified and not is_counted and needs_secret_vote(asked):
         return FieldErrors(errors={"against": Finding(code="proxy-needs-vote", met=False, reading="state")})
     uncounted, vote = vote, replace(vote, voted=said.voted, needs_majority=said.voted)
+    vote = replace(vote, casting=_enter_casting_vote(tx, facts.decision, asked, said))
     checks = (("present", uncounted, False), ("against" if said.ratified else "outcome", vote, said.ratified))
     for field, judged, ratified in checks:
         finding = judged_there(tx, facts.decision, judged, ratified=ratified)
@@ -417,6 +424,14 @@ def build_meeting_vote(
 def _enter_votes(asked: MeetingAsked, said: Ratify) -> MeetingVote:
     vote = replace(asked.vote, against=said.against, abstained=said.abstained, not_voting=said.not_voting)
     return cast_free_proxies(vote, dict(said.proxy_votes), said.unused_proxies) if said.ratified or said.voted else vote
+
+
+def _enter_casting_vote(tx: Transaction, decision: Decision, asked: MeetingAsked, said: Ratify) -> CastingVote | None:
+    vote = replace(_enter_votes(asked, said), voted=said.voted)
+    if said.casting is None or _list_unclear(vote):
+        return None
+    casting = find_casting_vote(tx, decision, asked, vote)
+    return apply_casting_reply(casting, said.casting) if casting else None
 
 
 def _list_unclear(vote: MeetingVote) -> tuple[str, ...]:

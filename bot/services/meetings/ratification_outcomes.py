@@ -7,7 +7,7 @@ from enum import StrEnum
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.rules.facts.record import Choice
+from bot.rules.facts.record import CastingReply, Choice
 from bot.services.agenda.coming import update_agendas
 from bot.services.agenda.items import enter_item, note_outcome
 from bot.services.common.fields import FieldErrors
@@ -104,6 +104,7 @@ class ItemOutcome:
     abstained: tuple[str, ...] = ()
     proxy_votes: tuple[tuple[str, Choice], ...] = ()
     consensus: ConsensusReply | None = None
+    casting: CastingReply | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -250,7 +251,12 @@ def _check_outcome(
     is_counted_refusal = outcome.answer is Answer.REFUSED and (outcome.against or outcome.abstained)
     if outcome.answer is Answer.VOTES or is_counted_refusal:
         ratify = replace(
-            ratify, voted=True, against=outcome.against, abstained=outcome.abstained, consensus=outcome.consensus
+            ratify,
+            voted=True,
+            against=outcome.against,
+            abstained=outcome.abstained,
+            consensus=outcome.consensus,
+            casting=outcome.casting,
         )
     return check_answer(tx, ratify)
 

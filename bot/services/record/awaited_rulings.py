@@ -17,7 +17,7 @@ from bot.services.record.facts import find_stopped_seats
 from bot.services.record.outcomes import opened_again, outcome_now
 from bot.services.record.ratification_meetings import may_be_asked
 from bot.services.record.ratification_roll import apply_later_rulings, asked_at
-from bot.services.record.ratification_votes import judged_there
+from bot.services.record.ratification_votes import drop_void_casting_vote, judged_there
 from bot.services.record.rules_input import find_unruled_seats, load_facts
 from bot.services.record.ties import find_casting_voter, is_tied_as_recorded, list_unruled_interests
 from storage.facts import DecisionState
@@ -75,7 +75,7 @@ def answered(tx: Transaction, facts: DecisionFacts) -> Answered | None:
     if meeting is None or answers[-1].vote is None:
         return None
     asked = asked_at(tx, facts, meeting, recorded=answers[-1].vote)
-    vote = apply_later_rulings(answers[-1].vote, asked.vote)
+    vote = drop_void_casting_vote(tx, facts.decision, apply_later_rulings(answers[-1].vote, asked.vote))
     finding = judged_there(tx, facts.decision, vote, ratified=answers[-1].ratified)
     return Answered(answer=answers[-1], meeting=meeting, vote=vote, finding=finding, people=asked.people)
 

@@ -18,6 +18,7 @@ from bot.services.record.facts import ENTRY_STEPS
 from bot.services.record.meeting_entries import is_waiting, read_held_answer
 from bot.services.record.outcomes import is_unconfirmed, opened_again
 from bot.services.record.proxy_doubts import list_awaited_on_answer, list_awaited_on_motion
+from bot.services.record.ratification_casting import is_casting_second_hand, list_casting_confirmer
 from bot.services.record.recorded_lifts import find_answer_lift, find_motion_lift
 from bot.services.record.rules_input import load_facts
 from bot.services.record.second_person import (
@@ -131,8 +132,14 @@ def list_entry_confirmers(tx: Transaction, entry: MeetingEntry) -> tuple[str, ..
         return ()
     if entry.is_approval and (chair := _find_signing_chair(tx, meeting, entry)):
         return (chair,)
-    lift = find_answer_lift(tx, decision, read_held_answer(entry)) if decision else None
-    return tuple(list_entry_givers(tx, entry).values()) or choose_meeting_confirmers(
+    if givers := list_entry_givers(tx, entry):
+        return tuple(givers.values())
+    answer = read_held_answer(entry)
+    lift = find_answer_lift(tx, decision, answer) if decision else None
+    if decision is not None and is_casting_second_hand(answer):
+        casters = list_casting_confirmer(tx, decision, meeting, answer)
+        return tuple(person for person in casters if lift is None or person in lift.rulers)
+    return choose_meeting_confirmers(
         tx,
         meeting,
         sitting,

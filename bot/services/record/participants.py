@@ -103,6 +103,8 @@ def list_ratifiers(tx: Transaction, meeting: Meeting, vote: MeetingVote, at: dat
             participants.append(Participant(seat, member, through_deputy=seat in vote.acting))
         if seat in vote.acting and seat in there:
             participants.append(Participant(seat, there[seat]))
+    if vote.casting is not None and vote.casting.choice is not None:
+        participants.append(Participant(vote.casting.seat, vote.casting.person))
     for proxy in vote.proxies:
         is_used = proxy.instruction is not None and not proxy.recused
         if is_used and proxy.grantor not in (*vote.present, *vote.barred):

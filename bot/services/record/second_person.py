@@ -19,6 +19,7 @@ from bot.services.common.write_ups import has_card
 from bot.services.matters.interests import has_interest
 from bot.services.matters.shared_interests import has_stake
 from bot.services.people.seats import map_departures
+from bot.services.record.ratification_casting import is_casting_second_hand
 from bot.services.record.ratification_votes import judged_there
 from bot.services.record.recorded_lifts import find_answer_lift, find_motion_lift
 from bot.services.record.rules_input import build_record
@@ -98,6 +99,8 @@ def is_answer_unchecked(tx: Transaction, meeting: MeetingFacts, answer: Ratifica
     decision = tx.decision(answer.decision) if answer else None
     if find_meeting_doubt(meeting) or answer is None or decision is None:
         return bool(find_meeting_doubt(meeting))
+    if is_casting_second_hand(answer):
+        return True
     if has_interest(tx, decision.matter, answer.recorded_by) or find_answer_lift(tx, decision, answer):
         return True
     if answer.ratified and _find_stake(tx.terms_on(decision), decision, Channel.MEETING):

@@ -77,3 +77,21 @@ finding-hands-unseen = Gwiriwch yr enwau ar bob ochr, yna cofnodwch y pleidleisi
 finding-hands-proxy = Dewiswch sut pleidleisiodd y procsi hwn
 finding-unanimous-but-short = Nodwch a gytunwyd ar hyn drwy gonsensws. Mae pawb sy’n bresennol o blaid, ond nid yw hynny’n ddigon mewn pleidlais
 finding-hands-twice = Dewiswch bob enw unwaith yn unig
+
+## A tied ratification
+
+finding-ratification-tied = Nodwch sut y defnyddiwyd y bleidlais fwrw. Mae’r bleidlais yn gyfartal
+ratify-casting-own = Mae’r bleidlais yn gyfartal. Sut ydych chi’n defnyddio eich pleidlais fwrw?
+ratify-casting-of = Mae’r bleidlais yn gyfartal. Sut y defnyddiodd { $who } y bleidlais fwrw?
+ratified-casting-unused = Roedd y bleidlais yn gyfartal, ac ni ddefnyddiwyd y bleidlais fwrw.
+write-up-casting = Pleidlais fwrw { $who }: { $choice ->
+    [for] O blaid
+   *[against] Yn erbyn
+ }
+correct-casting = Os oedd yn gyfartal, sut y defnyddiwyd y bleidlais fwrw?
+    .hint = Os nodwch bleidlais fwrw rhywun arall, gofynnir iddynt ei chadarnhau.
+correct-casting-entered = Pleidlais fwrw, os yn gyfartal: { $choice ->
+    [for] O blaid
+    [against] Yn erbyn
+   *[none] Heb ei defnyddio
+ }

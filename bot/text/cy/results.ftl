@@ -664,6 +664,7 @@ counted-ratified = Yn ôl y cofnod, { $answer ->
     [refused-agreed] gwnaethoch bleidleisio o blaid cadarnhau. Ni chafodd y penderfyniad ei gadarnhau
     [refused-against] gwnaethoch bleidleisio yn erbyn. Ni chafodd y penderfyniad ei gadarnhau
     [refused-abstained] gwnaethoch ymatal. Ni chafodd y penderfyniad ei gadarnhau
+    [casting] rhoesoch y bleidlais fwrw ar y cadarnhau, a dim pleidlais arall
     [no-vote] roeddech yn bresennol ond heb bleidleisio ar y cadarnhau
     [against] gwnaethoch bleidleisio yn erbyn. Cafodd y penderfyniad ei gadarnhau
     [abstained] gwnaethoch ymatal. Cafodd y penderfyniad ei gadarnhau

@@ -80,3 +80,21 @@ finding-hands-unseen = Check the names on each side, then record the votes again
 finding-hands-proxy = Choose how this proxy voted
 finding-unanimous-but-short = Say whether this was agreed by consensus. Everyone present is in favour, but that is not enough for a vote
 finding-hands-twice = Choose each name only once
+
+## A tied ratification
+
+finding-ratification-tied = Say how the casting vote was used. The vote is tied
+ratify-casting-own = The vote is tied. How do you use your casting vote?
+ratify-casting-of = The vote is tied. How did { $who } use the casting vote?
+ratified-casting-unused = The vote was tied, and the casting vote was not used.
+write-up-casting = { $who }’s casting vote: { $choice ->
+    [for] For
+   *[against] Against
+ }
+correct-casting = If it was tied, how was the casting vote used?
+    .hint = If you enter someone else’s casting vote, they will be asked to confirm it.
+correct-casting-entered = Casting vote, if tied: { $choice ->
+    [for] For
+    [against] Against
+   *[none] Not used
+ }

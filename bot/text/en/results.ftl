@@ -695,6 +695,7 @@ counted-ratified = You’re recorded as { $answer ->
     [refused-agreed] voting to ratify. The decision was not ratified
     [refused-against] voting against. The decision was not ratified
     [refused-abstained] abstaining. The decision was not ratified
+    [casting] giving the casting vote on the ratification, and no other vote
     [no-vote] present but not voting on the ratification
     [against] voting against. The decision was ratified
     [abstained] abstaining. The decision was ratified

@@ -14,6 +14,7 @@ from bot.services.matters.headings import add_related
 from bot.services.minutes.corrections import WORDS_LIMIT
 from bot.services.people.stays import ARRIVED
 from bot.services.record.chosen_budget import NO_BUDGET
+from bot.services.record.ratification_casting import CASTING_FIELD
 from bot.text.marks import own
 from bot.text.naming import body_words, holder_of, title_of
 from bot.views.components import form
@@ -30,6 +31,7 @@ from bot.views.corrections.wording import (
 )
 from bot.views.decisions.rule import name_class
 from bot.views.meetings.attendance import make_attender_key
+from bot.views.meetings.casting_question import render_casting_field
 from bot.views.meetings.meeting import which
 from storage.facts import ItemKind, ItemState, PresenceState
 from storage.facts.record_corrections import HowDecided
@@ -219,7 +221,11 @@ class ChangeForm:
             for side in EXCEPTIONS
         ]
         own_votes = [context(self.words.say("correct-own-votes"))] if business.has_own_votes else []
-        return [*fields, context(self.words.say("correct-others-for", count=len(hands))), *own_votes]
+        fields += [context(self.words.say("correct-others-for", count=len(hands))), *own_votes]
+        if business.takes_casting_vote:
+            field = self._field(CASTING_FIELD, "correct-casting", optional=True)
+            fields.append(render_casting_field(field, self.words, business.casting or ""))
+        return fields
 
     def _name_hand(self, hand: Hand) -> str:
         voter = hand.voters[0]

@@ -182,6 +182,8 @@ def _describe_result(brief: MeetingBrief, change: ResultChange | VotesChange, wo
     for decision in decisions[:MAX_LISTED]:
         votes = [vote for vote in change.votes if vote.decision == decision]
         lines += [strong(name_decision(brief, decision, words)), *_list_sides(brief, votes, words)]
+    if isinstance(change, ResultChange) and change.casting is not None:
+        lines.append(words.say("correct-casting-entered", choice=change.casting.value))
     more = len(decisions) - MAX_LISTED
     return [*lines, words.say("correct-more-votes", count=more)] if more > 0 else lines
 

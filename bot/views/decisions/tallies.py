@@ -162,6 +162,9 @@ def ratified_how(answer: Ratification, terms: Terms, words: Words, count: Outcom
         if explains_result(count):
             figures = words.say("figures-needed", figures=figures, needed=count.needed)
         summary = f"{summary} {words.say('full-stop', sentence=figures)}"
+    if answer.vote.casting is not None:
+        key = "minute-casting-vote-used" if answer.vote.casting.choice else "ratified-casting-unused"
+        summary = f"{summary} {words.say(key)}"
     choices = list(count_proxy_votes(terms, answer.vote).values())
     if not choices:
         return summary

@@ -1,4 +1,4 @@
-"""The question that a form gains when everyone is in favour, but too few are present to carry a vote."""
+"""The questions that a form gains when the hands settle nothing: all are in favour but too few, or they are tied."""
 
 from __future__ import annotations
 
@@ -7,11 +7,13 @@ from typing import Any
 
 from bot.rules.facts.findings import Finding
 from bot.rules.forecast.unanimous import UNANIMOUS_BUT_SHORT
-from bot.services.votes.show_of_hands import CONSENSUS_FIELD, ConsensusReply
+from bot.services.record.ratification_casting import RATIFICATION_TIED
+from bot.services.votes.show_of_hands import ConsensusReply
 from bot.text import Words
 from bot.views.components import form
 from bot.views.components.blocks import Block
 from bot.views.components.form import Field
+from bot.views.meetings.casting_question import render_casting_question
 
 _REPLIES = {ConsensusReply.YES.value: "hands-consensus-yes", ConsensusReply.NO.value: "hands-consensus-no"}
 
@@ -28,6 +30,8 @@ def render_questions(errors: Mapping[str, Finding], words: Words, *, is_ratifica
             label = words.say("hands-consensus", needed=finding.facts["needed"])
             choices = [(value, words.say(key), words.say(f"{key}.gloss", kind=kind)) for value, key in _REPLIES.items()]
             blocks.append(form.picked(Field(name=name, label=label, hint=words.say("hands-consensus.hint")), choices))
+        elif finding.code == RATIFICATION_TIED:
+            blocks.append(render_casting_question(name, finding, words))
     return blocks
 
 
@@ -38,7 +42,8 @@ def add_to_ratification_form(view: Mapping[str, Any], errors: Mapping[str, Findi
         return None
     blocks = form.list_filled_blocks(view)
     for question in questions:
-        abstained = question["block_id"].replace(CONSENSUS_FIELD, "abstained")
+        _, separator, decision = question["block_id"].partition(".")
+        abstained = f"abstained{separator}{decision}"
         names = [block.get("block_id") for block in blocks]
         blocks.insert(names.index(abstained) + 1 if abstained in names else len(blocks), question)
     return form.replace_blocks(view, blocks)

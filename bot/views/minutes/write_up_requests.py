@@ -72,12 +72,16 @@ def _describe(other: OtherEntry, brief: MeetingBrief, words: Words) -> tuple[str
         return words.say("write-up-minutes-title", date=day), recorded
     if decision is None or entry.vote is None:
         return person(entry.about), recorded
+    casting = entry.vote.casting
     votes = count_votes(brief.terms, entry.vote)
     figures = words.say("figures-votes", **{choice.value: votes[choice] for choice in Choice})
     return words.called(own(decision.title, MAX_TITLE)), join_facts(
         words.money(decision.amount_pence) if decision.amount_pence else "",
         recorded,
         figures if entry.vote.voted else words.say("write-up-present", count=count_present(brief.terms, entry.vote)),
+        words.say("write-up-casting", who=person(casting.person), choice=casting.choice.value)
+        if casting and casting.choice
+        else "",
         decision.ref,
     )
 

@@ -327,9 +327,7 @@ def _add_figures(
     if has_casting_vote(outcome):
         seat = next(str(finding.facts["presiding"]) for finding in outcome.findings if finding.code == "casting-vote")
         who = find_occupant(seat, brief, put.decision.closed_at)
-        if not who or is_own_chair(who, brief):
-            return words.say("minute-by-casting-vote", result=label, figures=figures, **body_words(brief.terms))
-        return words.say("minute-by-casting-vote-of", result=label, figures=figures, who=name_person(who, brief, words))
+        return _label_casting_vote(label, figures, who, brief, words)
     dispute = find_dispute(put.dispute, put.disputed_at, brief)
     is_opposed = outcome.votes_against or outcome.abstentions or (dispute is not None and _list_objectors(dispute))
     if result == "resolved" and not is_opposed and outcome.votes_for - len(put.proxies) >= (outcome.present or 0):
@@ -337,6 +335,12 @@ def _add_figures(
     if result != "resolved" and outcome.votes_for > outcome.votes_against and explains_result(outcome):
         figures = words.say("minute-figures-required", figures=figures, needed=outcome.needed)
     return words.say("minute-by-vote", result=label, figures=figures)
+
+
+def _label_casting_vote(result: str, figures: str, who: str | None, brief: MeetingBrief, words: Words) -> str:
+    if not who or is_own_chair(who, brief):
+        return words.say("minute-by-casting-vote", result=result, figures=figures, **body_words(brief.terms))
+    return words.say("minute-by-casting-vote-of", result=result, figures=figures, who=name_person(who, brief, words))
 
 
 def _format_votes(in_favour: int, against: int, abstained: int, words: Words) -> str:
@@ -498,6 +502,9 @@ def _describe_ratification(
             voted = False
             figures = words.say("uncounted-figures", present=count_present(terms, vote), against=against)
             attendance = words.say("full-stop", sentence=figures)
+        elif vote.casting is not None and vote.casting.choice is not None and kind != "disputed":
+            figures = _format_votes(in_favour, against, abstained, words)
+            label = _label_casting_vote(result, figures, vote.casting.person, brief, words)
         elif voted:
             label = words.say(
                 "minute-by-vote", result=result, figures=_format_votes(in_favour, against, abstained, words)
@@ -506,6 +513,7 @@ def _describe_ratification(
             # An earlier record is the same for consensus and for a vote with everyone in favour.
             label = words.say("minute-no-one-against", result=result)
         details.append(attendance)
+        details.append(words.say("ratified-casting-unused") if vote.casting and not vote.casting.choice else "")
         used = {seat: holders[seat] for seat in proxied if proxied[seat]}
         details += _describe_proxies(used, brief, words, voted=voted)
     if status == "unsigned":

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.record import Choice
 from bot.rules.forecast.unanimous import UNANIMOUS_BUT_SHORT
 from bot.services.meetings.ratification_outcomes import Answer, name_field
+from bot.services.record.ratification_casting import RATIFICATION_TIED
 from bot.services.record.ratification_votes import list_free_proxies
 from bot.text import Words, body_words, own, plainly, title_of
 from bot.views.components import form
@@ -161,7 +162,7 @@ def describe_errors(
     """Word each error, at its own field or else at the first."""
     words, described = words.naming(pending.members), {}
     for name, finding in errors.items():
-        if finding.code == UNANIMOUS_BUT_SHORT:  # It is asked once the errors are corrected.
+        if finding.code in (UNANIMOUS_BUT_SHORT, RATIFICATION_TIED):  # It is asked once the errors are corrected.
             continue
         text = words.why(finding, pending.terms)
         if name == PRESENT:

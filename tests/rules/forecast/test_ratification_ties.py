@@ -7,6 +7,8 @@ import pytest
 from bot.rules.facts.record import Alternate, CastingVote, Choice, MeetingVote, Proxy
 from bot.rules.forecast.ratified import RULING_NEEDED, find_casting_seat, ratified_there
 from bot.terms.reading import parse_terms
+from tests.model.counting import PCPG, Roll, count_vote
+from tests.rules.bodies import pcpg
 from tests.rules.small_body import HALF, RULES, SEATS, TEXT
 
 TIE = MeetingVote(present=SEATS, against=("union", "owner"), presiding="chair", voted=True, needs_majority=True)
@@ -91,3 +93,15 @@ def test_a_tie_is_ratified_only_by_a_casting_vote_from_someone_who_counts(vote, 
 
 def test_a_casting_vote_waits_for_a_ruling_on_its_holder():
     assert ratified_there(make_terms(), "ordinary", cast(Choice.FOR, unruled=("chair",))).code == RULING_NEEDED
+
+
+@pytest.mark.parametrize("opposed", range(len(PCPG.voters)))
+def test_the_planning_groups_ties_are_those_of_the_reference_model(opposed):
+    """Organisations vote, so the tie is among them and not among the people (clause 6)."""
+    against, abstained = PCPG.voters[:opposed], PCPG.voters[-1:]
+    vote = replace(TIE, present=PCPG.voters, against=against, abstained=abstained, presiding=PCPG.chair)
+    votes = {seat: vote.get_choice(seat).value for seat in PCPG.voters}
+    expected = count_vote(PCPG, Roll(in_post=set(PCPG.seats), present=set(votes), votes=votes)).result
+    assert find_casting_seat(pcpg(), "ordinary", vote) == (PCPG.chair if expected == "tied" else None)
+    vote = replace(vote, casting=CastingVote(seat=PCPG.chair, person="U1", choice=Choice.FOR))
+    assert ratified_there(pcpg(), "ordinary", vote).met is (expected != "lost")

@@ -37,7 +37,7 @@ def answered(workspace, user, channel, words):
     return next((m for m in reversed(workspace.slack.messages(channel, user)) if words in str(m)), None)
 
 
-async def talks(workspace, **slots):
+async def talks(workspace, meetings_at=(), **slots):
     """Adopt a committee in #general that seeks consensus first and has a casting vote.
 
     `slots` adds to or overrides its terms.
@@ -49,7 +49,8 @@ async def talks(workspace, **slots):
     terms |= slots
     command = AdoptBody(
         act=Act(team=TEAM, person="U0LEAD", request="", via="test"), key="talks", name="The Talks", channel=GENERAL,
-        terms=terms, fill=fill, seats=SEATS, attendees={}, officers={"secretariat": ("U0SECRETARY",)}, meetings=(),
+        terms=terms, fill=fill, seats=SEATS, attendees={}, officers={"secretariat": ("U0SECRETARY",)},
+        meetings=meetings_at,
     )  # fmt: skip
     assert isinstance(await workspace.demo.bot.store.run(adopt_body, command), Adopted)
 
