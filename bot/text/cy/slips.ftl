@@ -7,6 +7,7 @@ slip-removed = Dilëwyd y penderfyniad.
 slip-back = Yn ôl i’r cynnig
 slip-which = Pa benderfyniad?
 slip-item = Eitem ar yr agenda
+slip-notes-stay = Os byddwch yn symud neu’n dileu’r penderfyniad hwn, bydd nodiadau’r eitem yn aros lle maen nhw yn y cofnodion. Newidiwch nhw ar wahân.
 slip-remove = Dileu penderfyniad
 slip-unsent = Nid yw hwn wedi’i anfon at neb eto. Dim ond y log archwilio fydd yn dangos y newid.
 slip-is-correction = Mae newid hwn yn gywiriad. Mae angen rheswm, ac efallai ail berson.

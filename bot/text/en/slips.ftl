@@ -7,6 +7,7 @@ slip-removed = Decision removed.
 slip-back = Back to the motion
 slip-which = Which decision?
 slip-item = Agenda item
+slip-notes-stay = If you move or remove this decision, the item’s notes stay where they are in the minutes. Change them separately.
 slip-remove = Remove decision
 slip-unsent = No one has been sent this yet. Only the audit log will show the change.
 slip-is-correction = Changing this is a correction. It needs a reason, and may need a second person.

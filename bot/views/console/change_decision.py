@@ -42,17 +42,21 @@ def render_change_decision(
             *(_offer(other.decision, brief, words) for other in entries[-MAX_LISTED:]),
         ]
     elif entry.can_enter_again:
-        blocks = [*questions, *_ask_again(entry, brief, words), *_offer_removal(entry, words)]
+        blocks = [*questions, *_ask_again(entry, brief, words), *_offer_removal(entry, brief, words)]
         submit = words.say("submit-save")
     else:
-        blocks = [render_quote(entry.decision.text), *_offer_corrections(entry, words), *_offer_removal(entry, words)]
+        blocks = [
+            render_quote(entry.decision.text),
+            *_offer_corrections(entry, words),
+            *_offer_removal(entry, brief, words),
+        ]
     return form.modal(
         CALLBACK,
         words.say("change-decision"),
         blocks,
         close=words.say("close-page"),
         submit=submit,
-        about=entry.decision.id,
+        about=entry.form.item if len(entries) > 1 else entry.decision.id,
     )
 
 
@@ -101,9 +105,11 @@ def _offer_corrections(entry: EnteredMotion, words: Words) -> list[Block]:
     return rows
 
 
-def _offer_removal(entry: EnteredMotion, words: Words) -> list[Block]:
+def _offer_removal(entry: EnteredMotion, brief: MeetingBrief, words: Words) -> list[Block]:
     if not entry.is_slip:
         return [context(words.say("slip-is-correction"))]
     remove = button("console.remove-decision", words.say("slip-remove"), entry.decision.id)
     moving = [] if entry.can_enter_again else [context(words.say("slip-enter-again"))]
-    return [actions("remove", remove), *moving, context(words.say("slip-unsent"))]
+    has_notes = any(row.item.note for row in brief.items if row.item.id == entry.form.item)
+    notes = [section(words.say("slip-notes-stay"))] if has_notes else []
+    return [*notes, actions("remove", remove), *moving, context(words.say("slip-unsent"))]
