@@ -24,6 +24,7 @@ from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.agenda.items import is_late, is_other_business, set_title
 from bot.services.agenda.order import gather_parts, place_item
 from bot.services.agenda.other_business import can_raise, find_waiting_item, take_raised_item
+from bot.services.agenda.removing import check_remover
 from bot.services.agenda.sub_items import store_added_heading, store_headings
 from bot.services.agenda.typed_items import add_linked_item, find_item_links, find_numbered_heading
 from bot.services.common.fields import (
@@ -290,6 +291,7 @@ def leave_out(tx: Transaction, command: LeaveOut) -> LeftOut | Refusal:
     finding = check_may_agree(tx, meeting, command.act.person) or out_of_phase(meeting, Phase.OPEN)
     if finding is None and item.state not in (ItemState.PROPOSED, ItemState.ACCEPTED):
         finding = not_met(meeting.terms, "item-settled", "meeting", title=item_told(tx, item, tx.act.person).title)
+    finding = finding or check_remover(tx, meeting.terms, item)
     if finding is not None:
         return refuse_at(tx, "agenda-agreement", finding, meeting)
     return leave_off(tx, meeting, item)

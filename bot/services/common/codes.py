@@ -90,6 +90,7 @@ AT_MEETINGS: Mapping[str, str] = {
     "item-carried-over": "Unfinished business cannot be removed from the agenda.",
     "item-in-notice": "The meeting was called to consider this item, so it cannot be renamed or removed.",
     "title-in-notice": "The notice gave this title to another item.",
+    "removal-by-interested": "Business that was carried over cannot be removed by someone with an interest in it.",
     "removal-needs-setter": "The item can be removed only by those who set the agenda.",
     "agenda-unchanged": "Nothing has changed since the agenda was sent.",
     "item-number-unreadable": "What was typed as an item's number is not one. Facts: none.",

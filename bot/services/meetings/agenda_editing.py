@@ -11,8 +11,7 @@ from bot.rules.parsing.links import PAPERS_LIMIT, links_typed
 from bot.services.agenda.agenda import LeftOut, check_may_agree, leave_off
 from bot.services.agenda.agreement import ask_setters, note_edit
 from bot.services.agenda.coming import prepared, update_agendas
-from bot.services.agenda.items import is_automatic, is_late, lies_ahead
-from bot.services.agenda.leftovers import CARRIED
+from bot.services.agenda.items import is_late, lies_ahead
 from bot.services.agenda.order import is_listed, list_part, move_within_part
 from bot.services.agenda.outside_minutes import (
     add_outside_minutes,
@@ -22,6 +21,7 @@ from bot.services.agenda.outside_minutes import (
 )
 from bot.services.agenda.paper_changes import replace_links
 from bot.services.agenda.pasted import MAX_ITEMS, check_lines, clean_agenda
+from bot.services.agenda.removing import check_carried_over
 from bot.services.agenda.separating import separate_item
 from bot.services.agenda.sub_items import (
     adopt_current_numbering,
@@ -346,8 +346,8 @@ def _check_removable(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -
         return None
     if item.kind not in OWN_KINDS:
         return not_met(meeting.terms, "item-required", "meeting")
-    if _is_carried_over(tx, item):
-        return not_met(meeting.terms, "item-carried-over", "meeting")
+    if (finding := check_carried_over(tx, meeting.terms, item)) is not None:
+        return finding
     agreed_at = [agreement.at for agreement in tx.agreements(item.meeting) if agreement.about is Consent.AGENDA]
     is_own_and_unagreed = item.proposed_by == tx.act.person and all(at <= item.proposed_at for at in agreed_at)
     needs_setter = bool(agreed_at) if is_listed(item) else not is_own_and_unagreed
@@ -355,17 +355,6 @@ def _check_removable(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -
     if needs_setter and check_may_agree(tx, meeting, tx.act.person) is not None:
         return not_met(meeting.terms, "removal-needs-setter", "meeting")
     return check_not_in_notice(meeting, item)
-
-
-def _is_carried_over(tx: Transaction, item: AgendaItem) -> bool:
-    """Return whether this is the only item here for a matter that an earlier meeting or vote left unfinished."""
-    if item.kind is not ItemKind.MATTER:
-        return False
-    others = [other for other in tx.matter_items(item.matter) if other.id != item.id and other.kind is item.kind]
-    if any(other.meeting == item.meeting and is_listed(other) for other in others):
-        return False
-    earlier = [other for other in others if other.meeting != item.meeting and other.proposed_at <= item.proposed_at]
-    return is_automatic(item) or bool(item.decision) or any(other.state in CARRIED for other in earlier[-1:])
 
 
 def _build_error(code: str, **facts: int) -> Finding:
