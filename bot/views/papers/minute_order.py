@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from itertools import groupby
 from typing import TYPE_CHECKING
 
-from bot.services.matters.headings import is_done_with_heading
 from bot.services.people.item_times import list_item_times
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Mapping, Sequence
     from datetime import datetime
 
     from bot.services.read_models.items import ItemBrief
@@ -43,18 +43,49 @@ def list_moments(brief: MeetingBrief) -> list[Moment]:
 
 
 def sort_as_taken(items: Sequence[tuple[int, ItemBrief]], brief: MeetingBrief) -> list[tuple[int, ItemBrief]]:
-    """Return numbered items in the order in which they were first taken. One that was not reached keeps its place.
+    """Return numbered items in the order in which they were first taken.
 
-    A part that was finished with its heading stays after the line above it.
+    A heading with no motion comes before its parts. An item with no time, such as one that was not reached, goes where
+    it best fits the agenda's order. A part with no time stays after the line above it.
     """
     by_number = dict(items)
-    taken = dict.fromkeys(moment.number for moment in list_moments(brief) if moment.number in by_number)
-    in_order = iter(taken)
-    groups: dict[int, list[int]] = {}
+    order = list(dict.fromkeys(moment.number for moment in list_moments(brief) if moment.number in by_number))
+    mains = _map_main_items(items)
+    for number, entry in reversed(items):
+        own = (
+            at for at, other in enumerate(order) if other == number or by_number[other].item.heading == entry.item.id
+        )
+        first = next((at for at in own if mains[order[at]] == mains[number]), None)
+        if first is not None and not entry.put:
+            order = [other for other in order if other != number]
+            order.insert(first, number)
+    above = 0
+    for number in by_number:
+        if number not in order:
+            order.insert(
+                _find_place(number, order, mains) if mains[number] == number else order.index(above) + 1, number
+            )
+        above = number
+    return [(number, by_number[number]) for number in order]
+
+
+def _map_main_items(items: Sequence[tuple[int, ItemBrief]]) -> dict[int, int]:
+    """Map each item's number to that of the main item that it is listed under, or else to itself."""
+    mains: dict[int, int] = {}
+    group: dict[str, int] = {}
     for number, entry in items:
-        if groups and number not in taken and is_done_with_heading(entry.item):
-            groups[next(reversed(groups))].append(number)
-        else:
-            groups[number] = [number]
-    firsts = [next(in_order) if number in taken else number for number in groups]
-    return [(number, by_number[number]) for first in firsts for number in groups[first]]
+        if entry.item.heading not in group:
+            group = {}
+        mains[number] = group[entry.item.id] = group.get(entry.item.heading or "", number)
+    return mains
+
+
+def _find_place(number: int, order: Sequence[int], mains: Mapping[int, int]) -> int:
+    """Return the index with the fewest main items on the wrong side of this one. Of equals, follow the closest."""
+    places = [(0, 0, 0)]
+    misplaced = index = 0
+    for main, group in groupby(mains[other] for other in order):
+        misplaced += 1 if main > number else -1
+        index += len(list(group))
+        places.append((misplaced, -main, index))
+    return min(places)[2]
