@@ -8,7 +8,7 @@ import pytest
 
 from bot.services.agenda.missing_items import AddMissingItem, add_missing_item
 from tests.write_ups.meetings.committees import ANN
-from tests.write_ups.models import close, open_write_up, read_record, read_states, start
+from tests.write_ups.models import STARTS, close, open_write_up, read_record, read_states, start
 
 pytestmark = pytest.mark.e2e
 AGENDA = ("3. Grants", "Scouts", "Choir", "4. Roads", "Potholes")
@@ -55,6 +55,37 @@ async def test_closing_a_live_meeting_finishes_the_parts_of_a_decided_heading(tm
         assert "3.2 Choir" in screen.text
         await screen.fill_in("meeting.close")
         assert await list_states(council, "Scouts", "Choir", "Potholes") == ["done", "done", "accepted"]
+
+
+@pytest.mark.parametrize(
+    ("answers", "states"),
+    [
+        ({"taken": "done"}, ["done", "done", "accepted"]),
+        ({"taken": "done", "parts": "leave"}, ["done", "accepted", "accepted"]),
+        ({"untouched": "Dealt with"}, ["accepted", "accepted", "done"]),
+    ],
+)
+async def test_parts_follow_an_undecided_heading_on_the_live_closing_form(tmp_path, answers, states):
+    async with open_write_up(tmp_path, AGENDA, delay=LIVE) as (council, screen):
+        await start(screen)
+        await screen.submit(interests="none")
+        await screen.fill_in("meeting.close", **answers)
+        assert await list_states(council, "Grants", "Scouts", "Potholes") == states
+
+
+async def test_the_parts_of_an_unreached_standing_item_go_under_the_next_one(tmp_path):
+    agenda = ("2. Declarations of interest", "Members are reminded", "3. Roads", "4. Any other business", "Bins")
+    async with open_write_up(tmp_path, agenda) as (council, screen):
+        await start(screen)
+        await close(screen, untouched="Not reached")
+        following = await council.call(STARTS + timedelta(weeks=3))
+        items = await council.read(lambda tx: tx.items(following))
+        names = {item.id: item.title or item.standing or item.kind.value for item in items}
+        assert [(item.title, names.get(item.heading)) for item in items if item.title] == [
+            ("Members are reminded", "declarations"),
+            ("Roads", None),
+            ("Bins", "other-business"),
+        ]
 
 
 @pytest.mark.parametrize(

@@ -43,8 +43,10 @@ from bot.services.console.note_drafts import (
     save_drafts,
 )
 from bot.services.console.notes import SaveNotes, save_notes
+from bot.services.console.opening_items import OpenItem
 from bot.services.console.reading import read_console
 from bot.services.console.steps import Stage
+from bot.services.console.undoing import undo_deferral
 from bot.services.meetings.mistaken_hands import ClearHands, clear_hands
 from bot.services.meetings.running import TakeItem, take_item
 from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
@@ -382,7 +384,12 @@ async def say_if_summoned(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def go_to_item(desk: HandlerContext, tap: Interaction) -> Answer:
-    result = await desk.run(take_item, TakeItem(act=tap.act, item=tap.entered("go_to"), reopen=True))
+    item = tap.entered("go_to").removeprefix(forms.UNDEFER)
+    if item != tap.entered("go_to"):  # If it stays deferred, going to it is refused below.
+        await desk.run(
+            undo_deferral, OpenItem(act=replace(tap.act_on_page, request=f"{tap.act.request}:undo"), item=item)
+        )
+    result = await desk.run(take_item, TakeItem(act=tap.act, item=item, reopen=True))
     return await respond_to_meeting_form(desk, tap, result, "item-taken-done")
 
 

@@ -6,6 +6,7 @@ from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING
 
+from bot.handlers.core.closing_form import submit_closing
 from bot.handlers.core.console_answers import render_current
 from bot.handlers.core.context import get_meeting_below, mark_origin
 from bot.handlers.core.meeting_answers import (
@@ -20,16 +21,14 @@ from bot.services.console.earlier_minutes import DateMinutes, date_minutes
 from bot.services.console.opening_items import OpenItem, declare_no_interests, open_item
 from bot.services.console.reading import read_closing
 from bot.services.console.undoing import undo_deferral
-from bot.services.meetings.running import CloseMeeting, ItemTaken, close_meeting
+from bot.services.meetings.running import ItemTaken
 from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
 from bot.services.read_models.meeting import meeting_of_item
 from bot.views.console.interest_form import render_declarer
 from bot.views.console.missing_item_form import render_minutes_date, render_missing_item, render_sub_item
 from bot.views.console.motions import DEFER
 from bot.views.console.position import Mode, Position
-from bot.views.console.write_up_closing import read_answers, render_closing
-from bot.views.meetings.times import read_times
-from bot.views.meetings.untouched_parts import PARTS
+from bot.views.console.write_up_closing import render_closing
 from bot.views.minutes.action_forms import render_add
 from bot.views.minutes.notes import notes
 from storage.facts import ItemKind, ItemState
@@ -149,9 +148,9 @@ async def add_item(desk: HandlerContext, tap: Interaction) -> Answer:
     return await respond_to_meeting_form(desk, tap, result, "item-added-done", get_meeting_below(tap))
 
 
-async def _render_closing(desk: HandlerContext, tap: Interaction, notice: str = "") -> Block | None:
+async def _render_closing(desk: HandlerContext, tap: Interaction) -> Block | None:
     closing = await desk.read(read_closing, MeetingQuery(act=tap.act, meeting=tap.value))
-    return None if closing is None else render_closing(*closing, await desk.words(tap), notice)
+    return None if closing is None else render_closing(*closing, await desk.words(tap))
 
 
 async def ask_to_close(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -162,20 +161,7 @@ async def ask_to_close(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def close(desk: HandlerContext, tap: Interaction) -> Answer:
-    command = CloseMeeting(
-        act=tap.act_on_page,
-        meeting=tap.value,
-        confirmed=tap.entered("confirmed") == "yes",
-        log=tap.entered("log"),
-        times=read_times(tap.all_entered),
-        write_up=read_answers(tap.all_entered),
-        parts=tap.entered(PARTS),
-    )
-    result = await desk.run(close_meeting, command)
-    is_outdated = isinstance(result, Refusal) and result.finding.code == "step-changed"
-    if is_outdated and (view := await _render_closing(desk, tap, (await desk.words(tap)).say("write-up-changed"))):
-        return {"response_action": "update", "view": view}
-    return await respond_to_meeting_form(desk, tap, result, "meeting-closed-done")
+    return await submit_closing(desk, tap, _render_closing, is_item_by_item=False)
 
 
 ACTIONS = {

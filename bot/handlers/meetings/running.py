@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from bot.handlers.core.answers import ask_about_matters, read_matter_answers
 from bot.handlers.core.check_step import check_first
+from bot.handlers.core.closing_form import submit_closing
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import (
     ask_which_meeting,
     make_meeting_handler,
-    open_meeting_modal,
     read_meeting_brief,
     refresh_current_modal,
     refresh_run_modal,
@@ -23,18 +23,17 @@ from bot.services.common.fields import clean_text
 from bot.services.console.reading import read_early_closing
 from bot.services.meetings.closing_checks import still_to_ask
 from bot.services.meetings.ending_votes import CloseVote, close_vote
-from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
+from bot.services.meetings.running import SettleItem, settle_item
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes
 from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
 from bot.services.read_models.meeting import meeting_of_decision, meeting_of_item
 from bot.services.read_models.meetings import MeetingsQuery, minutes_meant
 from bot.views.components import pages
+from bot.views.components.blocks import Block
 from bot.views.components.check_step import Check
 from bot.views.decisions.money import MONEY
 from bot.views.meetings import before_vote, closing, confidences
 from bot.views.meetings import forms as meeting_forms
-from bot.views.meetings.times import read_times
-from bot.views.meetings.untouched_parts import PARTS
 from bot.views.minutes import drafted
 from storage.facts import ItemState
 
@@ -145,29 +144,23 @@ async def end_asked(desk: HandlerContext, tap: Interaction) -> Answer:
 # --- the close and the minutes ------------------------------------------------------------------------
 
 
-async def ask_to_close(desk: HandlerContext, tap: Interaction) -> Answer:
+async def _render_closing(desk: HandlerContext, tap: Interaction) -> Block:
     console = await desk.read(read_early_closing, MeetingQuery(act=tap.act, meeting=tap.value, channel=tap.channel))
-    moving = console.moving if console else frozenset()
-    unput = console.unput_motions if console else frozenset()
-    parts = console.untouched_parts if console else ()
-    await open_meeting_modal(desk, tap, lambda brief, words: closing.closing(brief, words, unput, moving, parts))
+    words = await desk.words(tap)
+    if console is None:
+        return pages.not_found(words)
+    unput, parts = console.unput_motions, console.untouched_parts
+    return closing.closing(console.meeting, words, unput, console.moving, parts, others=console.unfinished)
+
+
+async def ask_to_close(desk: HandlerContext, tap: Interaction) -> Answer:
+    await desk.open_modal(tap, await _render_closing(desk, tap))
     return None
 
 
 async def close(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Close a meeting, from the submitted form."""
-    confirmed = tap.entered("confirmed") == "yes"
-    taken, times = tap.entered("taken") == "done", read_times(tap.all_entered)
-    command = CloseMeeting(
-        act=tap.act,
-        meeting=tap.value,
-        confirmed=confirmed,
-        log=tap.entered("log"),
-        taken=taken,
-        times=times,
-        parts=tap.entered(PARTS),
-    )
-    return await respond_to_meeting_form(desk, tap, await desk.run(close_meeting, command), "meeting-closed-done")
+    """Close a meeting, from the form that an item's screen opens."""
+    return await submit_closing(desk, tap, _render_closing, is_item_by_item=True)
 
 
 async def read_minutes(desk: HandlerContext, tap: Interaction) -> Answer:

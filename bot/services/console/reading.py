@@ -27,7 +27,7 @@ from bot.services.meetings.ratification import AskedToRatify, find_ratifying_mee
 from bot.services.meetings.recorded_casting import find_voter_to_record
 from bot.services.meetings.recorded_nominations import find_possible_nominee
 from bot.services.meetings.replacing import ask_if_replacing
-from bot.services.meetings.untouched import Unfinished, list_closing_parts, list_untouched_parts, sort_unfinished
+from bot.services.meetings.untouched import Unfinished, list_closing_parts, list_untouched_parts, sort_for_closing
 from bot.services.minutes.arising import Arising, list_arising, load_arising
 from bot.services.minutes.minutes import will_approval_wait
 from bot.services.own_minutes import can_upload, has_file
@@ -145,7 +145,9 @@ class Console:
     moving: frozenset[str] = frozenset()
     """The items that move to the next agenda. Only filled in for closing the meeting."""
     untouched_parts: tuple[str, ...] = ()
-    """The parts that are finished with the item or, on a closing form, with the headings that have a decision."""
+    """The parts that are finished with the item or, on a closing form, with their headings."""
+    unfinished: Unfinished = field(default_factory=Unfinished)
+    """The other open items. Only filled in for closing the meeting from an item's screen."""
     overspending: Balance | None = None
     """The budget that the result on the screen takes below zero."""
     register_matches: Mapping[str, tuple[RegisterMatch, ...]] = field(default_factory=dict)
@@ -233,7 +235,9 @@ def read_early_closing(tx: Transaction, query: MeetingQuery) -> Console | None:
     meeting = meeting_known_to(tx, query.meeting, query.act.person, query.channel)
     if console is None or meeting is None:
         return None
-    return replace(console, moving=list_moving(tx, query.meeting), untouched_parts=list_closing_parts(tx, meeting))
+    parts = list_closing_parts(tx, meeting, with_current=True)
+    unfinished = sort_for_closing(tx, meeting, parts, is_item_by_item=True)
+    return replace(console, moving=list_moving(tx, query.meeting), untouched_parts=parts, unfinished=unfinished)
 
 
 def read_closing(tx: Transaction, query: MeetingQuery) -> tuple[Console, Unfinished] | None:
@@ -245,7 +249,7 @@ def read_closing(tx: Transaction, query: MeetingQuery) -> tuple[Console, Unfinis
     if brief.open_votes or brief.reader is None or not brief.reader.may_run:
         return None
     console = replace(console, untouched_parts=list_closing_parts(tx, meeting))
-    return console, sort_unfinished(tx, meeting, query.act.person)
+    return console, sort_for_closing(tx, meeting, console.untouched_parts, is_item_by_item=False)
 
 
 def _find_unput_motions(tx: Transaction, meeting: MeetingBrief, reader: str) -> frozenset[str]:

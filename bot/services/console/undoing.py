@@ -1,4 +1,4 @@
-"""Undo a deferral from its row on a write-up's agenda, while the meeting is still open."""
+"""Undo a deferral while the meeting is still open."""
 
 from __future__ import annotations
 

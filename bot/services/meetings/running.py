@@ -29,6 +29,7 @@ from bot.services.common.write_ups import release_batches, reuse_summary
 from bot.services.decisions.casting_vote import review_ties
 from bot.services.decisions.signature import bring_vetoes_forward
 from bot.services.decisions.unused_proxy_votes import tell_unused
+from bot.services.matters.headings import list_parts
 from bot.services.matters.interests import list_interests
 from bot.services.meetings.attendance import note
 from bot.services.meetings.quorum import find_lost_quorum
@@ -142,7 +143,7 @@ class CloseMeeting:
     taken: bool = False
     times: EnteredTimes = NO_TIMES
     write_up: WriteUpAnswers | None = None
-    """Given if it is closed from a write-up's agenda, where items are not finished one by one."""
+    """What happened to the items that were not finished one by one. Without it, they were not reached."""
     parts: str = ""
     """The fingerprint of the parts to finish with their headings, or `LEAVE_PARTS`. Empty if none were listed."""
 
@@ -202,12 +203,10 @@ def find_next_item(tx: Transaction, item: AgendaItem) -> str:
 
 
 def find_following(items: Sequence[AgendaItem], item: AgendaItem) -> str:
-    """Return the ID of the item to take after this one, or "". If two matters were swapped, it is the other one."""
+    """Return the ID of the item to take after this one, or "". Any that were skipped follow the last, in order."""
     remaining = [other for other in unsettled(tuple(items)) if other.id != item.id]
-    is_swappable = item.kind is ItemKind.MATTER and not item.late and item.confidential is None
-    swapped = (other for other in remaining if other.place == item.place - 1 and other.kind is ItemKind.MATTER)
     later = (other for other in remaining if other.place > item.place)
-    return next((other.id for other in (*(swapped if is_swappable else ()), *later, *remaining)), "")
+    return next((other.id for other in (*later, *remaining)), "")
 
 
 def _check_return_day(meeting: MeetingFacts, until: str) -> Finding | None:
@@ -295,7 +294,8 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
     finding = _check_closer(tx, meeting, command) or out_of_phase(meeting, Phase.DURING) or not_yet(tx, meeting)
     if finding is not None:
         return refuse_at(tx, "meeting-closing", finding, meeting)
-    parts = list_closing_parts(tx, meeting) if command.parts else ()
+    has_current = command.write_up is not None and command.write_up.is_item_by_item
+    parts = list_closing_parts(tx, meeting, with_current=has_current) if command.parts else ()
     have_parts_changed = command.parts not in ("", LEAVE_PARTS, fingerprint(parts))
     if have_parts_changed or (command.write_up is not None and has_list_changed(tx, meeting, command.write_up, parts)):
         return refuse_unknown("step-changed")
@@ -311,9 +311,9 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
     meeting = record_times(tx, meeting, command.times)
     if command.write_up is not None:
         meeting = finish_write_up(tx, meeting, command.write_up, parts)
-    if command.parts == fingerprint(parts):
-        finish_untouched(tx, meeting, parts)
     _complete_items(tx, meeting, taken=command.taken)
+    if command.parts == fingerprint(parts):
+        finish_untouched(tx, meeting, _select_under_finished(tx, meeting, parts))
     _record_absentees(tx, meeting, now)
     meeting = change(
         tx, meeting, state=SittingState.CLOSED, closed_at=now, financial_log=log if command.confirmed else None, item=""
@@ -368,6 +368,14 @@ def _complete_items(tx: Transaction, meeting: MeetingFacts, *, taken: bool) -> N
             note_outcome(tx, meeting, item, find_imposed_state(tx, item) or ItemState.DONE, item.note)
         elif item.id == meeting.sitting.item and _has_lost_quorum(tx, meeting, item):
             note_outcome(tx, meeting, item, ItemState.DEFERRED, item.note)
+
+
+def _select_under_finished(tx: Transaction, meeting: MeetingFacts, parts: Iterable[str]) -> set[str]:
+    """Leave out the current item's parts, if it was not completed."""
+    current = tx.item(meeting.sitting.item) if meeting.sitting.item else None
+    if current is None or current.state is ItemState.DONE:
+        return set(parts)
+    return set(parts).difference(item.id for item in list_parts(tx.items(current.meeting), current.id))
 
 
 def _has_lost_quorum(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> bool:

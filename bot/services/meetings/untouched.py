@@ -1,4 +1,4 @@
-"""Finish the items that were not taken one by one: a heading's parts, and the rest of a write-up as it is closed."""
+"""Finish the items that were not taken one by one: a heading's parts, and the rest of a meeting as it is closed."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from bot.services.matters.labels import label_items, list_headings
 from bot.services.people.at_meeting import change, unsettled
 from bot.services.people.confidence import is_item_hidden
 from bot.services.record.decided_parts import find_deciding_motion
-from bot.services.record.outcomes import decided_under, put_before
+from bot.services.record.outcomes import decided_under, list_motions, put_before
 from bot.services.record.referrals import led_to
 from storage.facts import ItemKind, ItemState, StandingItem
 
@@ -36,11 +36,13 @@ class WriteUpAnswers:
     """The fingerprint of the untouched items, if they were dealt with. Empty if they were not reached."""
     in_agenda_order: bool = False
     """The meeting followed its agenda, although the items were entered in another order."""
+    is_item_by_item: bool = False
+    """It is closed from an item's screen, as a live meeting is, so the current item has a question of its own."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Unfinished:
-    """The IDs of the items that are still open, by what closing the write-up does with them."""
+    """The IDs of the items that are still open, by what closing the meeting does with them."""
 
     entered: tuple[str, ...] = ()
     """What was entered under them shows that they were dealt with."""
@@ -79,6 +81,25 @@ def sort_unfinished(tx: Transaction, meeting: MeetingFacts, person: str) -> Unfi
     )
 
 
+def sort_for_closing(
+    tx: Transaction, meeting: MeetingFacts, parts: Collection[str], *, is_item_by_item: bool
+) -> Unfinished:
+    """Leave out the items whose outcome is settled separately.
+
+    Those are the `parts` that follow their heading and, going item by item, the current item and any with a motion.
+    """
+    separate = set(parts)
+    if is_item_by_item:
+        separate.add(meeting.sitting.item)
+        separate.update(item.id for item in unsettled(tx.items(meeting.meeting.id)) if list_motions(tx, item))
+    unfinished = sort_unfinished(tx, meeting, tx.act.person)
+    return Unfinished(
+        entered=tuple(item for item in unfinished.entered if item not in separate),
+        untouched=tuple(item for item in unfinished.untouched if item not in separate),
+        formal=tuple(item for item in unfinished.formal if item not in separate),
+    )
+
+
 def _list_reached_headings(tx: Transaction, meeting: str, blank: set[str]) -> set[str]:
     """Return the items that have something entered under one of their sub-items."""
     headings = {item: label.heading for item, label in label_items(tx.items(meeting)).items()}
@@ -107,13 +128,15 @@ def list_untouched_parts(tx: Transaction, meeting: MeetingFacts, heading: Agenda
     return tuple(part.id for part in beside if part.id in untouched and not part.motion_text)
 
 
-def list_closing_parts(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:
-    """Return the untouched parts of the headings that closing the meeting finishes, because they have a decision."""
+def list_closing_parts(tx: Transaction, meeting: MeetingFacts, *, with_current: bool = False) -> tuple[str, ...]:
+    """Return the untouched parts of the headings that have a decision and, if asked, of the current item."""
     items = tx.items(meeting.meeting.id)
     with_parts = {item.heading for item in items}
-    headings = (item for item in unsettled(items) if item.id in with_parts)
-    decided = (item for item in headings if decided_under(tx, item) and find_imposed_state(tx, item) is None)
-    return tuple(dict.fromkeys(part for item in decided for part in list_untouched_parts(tx, meeting, item)))
+    current = meeting.sitting.item if with_current else ""
+    headings = (item for item in unsettled(items) if item.id in with_parts and find_imposed_state(tx, item) is None)
+    finished = (item for item in headings if item.id == current or decided_under(tx, item))
+    parts = (part for item in finished for part in list_untouched_parts(tx, meeting, item))
+    return tuple(dict.fromkeys(part for part in parts if part != current))
 
 
 def finish_untouched(tx: Transaction, meeting: MeetingFacts, ids: Collection[str]) -> None:
@@ -127,11 +150,8 @@ def finish_untouched(tx: Transaction, meeting: MeetingFacts, ids: Collection[str
 def has_list_changed(
     tx: Transaction, meeting: MeetingFacts, answers: WriteUpAnswers, parts: Collection[str] = ()
 ) -> bool:
-    """Return whether the untouched items are no longer those that were said to have been dealt with.
-
-    `parts` were asked about separately.
-    """
-    untouched = set(sort_unfinished(tx, meeting, tx.act.person).untouched).difference(parts)
+    """Return whether the untouched items are no longer those that were said to have been dealt with."""
+    untouched = sort_for_closing(tx, meeting, parts, is_item_by_item=answers.is_item_by_item).untouched
     return answers.dealt_with not in ("", fingerprint(untouched))
 
 
@@ -139,8 +159,8 @@ def finish_write_up(
     tx: Transaction, meeting: MeetingFacts, answers: WriteUpAnswers, parts: Collection[str] = ()
 ) -> MeetingFacts:
     """Complete the items that were dealt with, other than `parts`. The rest stay open, and so were not reached."""
-    unfinished = sort_unfinished(tx, meeting, tx.act.person)
-    dealt_with = {*unfinished.entered, *(unfinished.untouched if answers.dealt_with else ())}.difference(parts)
+    unfinished = sort_for_closing(tx, meeting, parts, is_item_by_item=answers.is_item_by_item)
+    dealt_with = {*unfinished.entered, *(unfinished.untouched if answers.dealt_with else ())}
     items = tx.items(meeting.meeting.id)
     for item in (item for item in items if item.id in dealt_with):
         if (result := led_to(tx, item)) is not None:
@@ -150,4 +170,4 @@ def finish_write_up(
         order = [item.id for item in items if is_listed(item)]
         tx.log(meeting.body.id, "slack:meeting:order-recorded", {"meeting": meeting.meeting.id, "items": order})
         meeting = change(tx, meeting, taken_order=" ".join(order))
-    return change(tx, meeting, item="")
+    return meeting if answers.is_item_by_item else change(tx, meeting, item="")

@@ -7,6 +7,7 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.terms.offices import map_attached_offices
 from bot.services.agenda.appointment_motions import find_elected_office
+from bot.services.console.undoing import can_undo_deferral
 from bot.services.meetings.running import can_reopen
 from bot.views.components import form
 from bot.views.components.blocks import Block, Message, actions, bullets, button, message, rich, section
@@ -26,6 +27,9 @@ if TYPE_CHECKING:
     from bot.services.read_models.meeting import MeetingBrief
     from bot.text import Words
 
+UNDEFER = "undefer:"
+"""The prefix of a choice that undoes an item's deferral before going to it."""
+
 
 def render_agenda(brief: MeetingBrief, words: Words, notice: str = "") -> Block:
     """Render the agenda, with a menu of the items that can be taken or reopened. A vote in progress hides the menu."""
@@ -37,6 +41,12 @@ def render_agenda(brief: MeetingBrief, words: Words, notice: str = "") -> Block:
         if item.item.state == "accepted" and item.item.id != brief.sitting.item and not brief.open_votes
     ]
     first = choices[0][0] if choices else ""  # An item that was skipped, or else the next.
+    choices += [
+        (f"{UNDEFER}{item.item.id}", words.say("console-undefer", item=number_item(item, brief, words)))
+        for item in brief.items
+        if can_undo_deferral(item.item, has_result=any(motion.outcome for motion in item.put))
+        if not (brief.open_votes or item.is_withheld)
+    ]
     choices += [
         (item.item.id, words.say("console-reopen", item=number_item(item, brief, words)))
         for item in brief.items

@@ -4,47 +4,45 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.services.meetings.untouched import WriteUpAnswers, fingerprint
+from bot.services.meetings.untouched import WriteUpAnswers
 from bot.views.components import form
-from bot.views.components.blocks import Block, bullets, paragraph, rich, section
+from bot.views.components.blocks import Block, section
 from bot.views.components.form import Field
 from bot.views.console.parts import list_choices
-from bot.views.console.screen import number_item
 from bot.views.meetings.closing import render_log, render_ties, render_unput_motions, render_unrecorded_elections
 from bot.views.meetings.meeting import which
 from bot.views.meetings.times import render_times
-from bot.views.meetings.untouched_parts import ask_about_parts
+from bot.views.meetings.untouched_parts import ask_about_parts, ask_about_untouched, list_items
 from bot.views.papers.minute_order import sort_as_taken
 from storage.facts import ItemKind
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Mapping
+    from collections.abc import Mapping
 
     from bot.services.console.reading import Console
     from bot.services.meetings.untouched import Unfinished
     from bot.services.read_models.meeting import MeetingBrief
     from bot.text import Words
 
-_DEALT_WITH, _AGENDA = "done", "agenda"
+_AGENDA = "agenda"
 
 
 def render_closing(console: Console, unfinished: Unfinished, words: Words, notice: str = "") -> Block:
     words = words.in_currency(console.meeting.terms.currency)
     brief = console.meeting
-    untouched = [item for item in unfinished.untouched if item not in console.untouched_parts]
     blocks = [section(notice)] if notice else []
     blocks += [
         which(brief, words),
         *render_ties(brief, words),
         *render_unput_motions(brief, console.unput_motions, words),
         *render_unrecorded_elections(brief, words),
-        *_ask_about_untouched(untouched, words),
+        *ask_about_untouched(unfinished.untouched, words),
         *ask_about_parts("closing-parts", console.untouched_parts, brief, words),
         *_describe_formal(unfinished, brief, words),
         *_ask_about_order(brief, words),
         *render_times(brief, words),
         *(render_log(brief, words) if brief.terms.meetings.closing.financial_log else ()),
-        *_list_items("write-up-untouched-list", untouched, brief, words),
+        *list_items("write-up-untouched-list", unfinished.untouched, brief, words),
     ]
     return form.sheet("console.close", "closing", blocks, words, about=brief.meeting.id)
 
@@ -53,24 +51,10 @@ def _describe_formal(unfinished: Unfinished, brief: MeetingBrief, words: Words) 
     """Say how the formal items that have nothing entered will be minuted."""
     formal = set(unfinished.formal)
     declarations = formal & {entry.item.id for entry in brief.items if entry.item.kind is ItemKind.DECLARATIONS}
-    blocks = _list_items("write-up-formal", formal - declarations, brief, words)
+    blocks = list_items("write-up-formal", formal - declarations, brief, words)
     if declarations and not any(entry.interests for _, entry in brief.part_one):
         blocks.append(section(words.say("write-up-no-declarations")))
     return blocks
-
-
-def _list_items(key: str, items: Collection[str], brief: MeetingBrief, words: Words) -> list[Block]:
-    titles = [number_item(entry, brief, words) for entry in brief.items if entry.item.id in items]
-    return [rich(paragraph(words.say(key), bold=True), bullets(titles))] if titles else []
-
-
-def _ask_about_untouched(items: Collection[str], words: Words) -> list[Block]:
-    """The answer names the list that it is about, so that it never covers an item that is added meanwhile."""
-    if not items:
-        return []
-    (_, label, gloss), later = list_choices("write-up-untouched", (_DEALT_WITH, "later"), words)
-    field = Field(name="untouched", label=words.say("write-up-untouched", count=len(items)))
-    return [form.picked(field, [(f"{_DEALT_WITH}:{fingerprint(items)}", label, gloss), later])]
 
 
 def _ask_about_order(brief: MeetingBrief, words: Words) -> list[Block]:

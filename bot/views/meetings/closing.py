@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
 from bot.services.console.elections import list_unrecorded_elections
+from bot.services.meetings.untouched import Unfinished
 from bot.services.record.decision_status import SUPERSEDED
 from bot.text import Words, own
 from bot.text.urgent import choose_variant
@@ -18,7 +19,7 @@ from bot.views.meetings.items import TITLE, listed_title
 from bot.views.meetings.meeting import which
 from bot.views.meetings.result_status import name_ratification
 from bot.views.meetings.times import render_times
-from bot.views.meetings.untouched_parts import ask_about_parts
+from bot.views.meetings.untouched_parts import ask_about_parts, ask_about_untouched, list_items
 
 if TYPE_CHECKING:
     from collections.abc import Collection
@@ -39,13 +40,15 @@ def closing(
     unput_motions: Collection[str] = (),
     moving: Collection[str] | None = None,
     parts: Collection[str] = (),
+    *,
+    others: Unfinished | None = None,
 ) -> Block:
     """Render the form that closes a meeting.
 
     It asks whether the current item is finished, asks for the times and any financial log that the terms require, and
     lists the unfinished items. `unput_motions` has the items under which a motion was typed and not put.
     `moving` has those that go on the next agenda, by default all that are still open. `parts` has those that are
-    finished with their headings, unless the reader says not.
+    finished with their headings, unless the reader says not. `others` are treated as in a write-up.
     """
     words = words.in_currency(brief.terms.currency)
     unfinished = [
@@ -53,8 +56,11 @@ def closing(
     ]
     if moving is None:
         moving = {entry.item.id for entry in unfinished}
-    moving = set(moving).difference(parts)
-    unfinished = [entry for entry in unfinished if entry.item.id in moving or entry.item.kind != "matter"]
+    others = others or Unfinished()
+    entered = set(moving).intersection(others.entered)
+    moving = set(moving).difference(parts, others.untouched, entered)
+    asked = moving | {entry.item.heading for entry in brief.items if entry.item.id in parts}
+    unfinished = [entry for entry in unfinished if entry.item.id in asked or entry.item.kind != "matter"]
     current = next(
         (entry for entry in unfinished if entry.item.id == brief.sitting.item and entry.item.kind.value in ASKED), None
     )
@@ -67,9 +73,12 @@ def closing(
         is_waiting = bool(outcomes) and outcomes[-1].result == "undetermined"  # It was put, and waits for an answer.
         blocks.append(form.picked(field, choices, entered="done" if is_waiting else "later"))
     blocks += ask_about_parts("closing-parts", parts, brief, words)
+    blocks += ask_about_untouched(others.untouched, words, preset="later")
+    blocks += list_items("write-up-untouched-list", others.untouched, brief, words)
     blocks += render_times(brief, words)
     if brief.terms.meetings.closing.financial_log:
         blocks += render_log(brief, words)
+    blocks += list_items("closing-entered", entered, brief, words)
     blocks += render_moving(brief, moving, words)
     return form.sheet("meeting.close", "closing", blocks, words, about=brief.meeting.id)
 

@@ -49,6 +49,7 @@ async def enter(clerk: Secretary) -> None:
 
     await clerk.take("Public questions")
     await clerk.note("Public questions", PAUSE)
+    await clerk.take("Reports")
     await clerk.note("Reports")
     for site, supporters in (("Mill Lane", (CAT, DAN)), ("Top Field", (EVE, HAL))):
         await clerk.move(site, f"That the council objects to the houses at {site}.", "agreed", *supporters)
