@@ -198,7 +198,8 @@ async def test_minutes_that_nobody_can_deny_any_more_are_approved_by_none_whom_n
             await answers(world, seat)
     approved = await world.do(approve_minutes, ApproveMinutes, LEAD, meeting=meeting)
     if sent:
-        assert isinstance(approved, MinutesApproved)
+        assert approved == MinutesApproved(meeting=meeting)
     else:
-        refused(approved, "inquorate")
+        assert approved.awaits_deputy
+        assert not (await world.look(lambda tx: tx.sitting(meeting))).has_approved_minutes
         assert (await says(world, decision, "gp")).disputed

@@ -20,19 +20,23 @@ from bot.services.people.unconfirmed_alternates import doubted
 from bot.services.record import ratification_roll
 from bot.services.record.confirmation_requests import map_other_entries
 from bot.text import words
+from bot.views.decisions.result import result as result_card
 from bot.views.meetings.alternate_confirmations import noted
 from bot.views.minutes.write_up_requests import render_refused
 from storage.facts import ItemKind, ItemState
+from tests.services.alternates.naming import meeting as next_meeting
 from tests.services.alternates.test_acting_here import acts
 from tests.services.alternates.test_alternate_confirmations import answers, asked
 from tests.services.corrections.correcting import confirm, correct, never_there, voted
+from tests.services.deciding import adopt, casting_terms
 from tests.services.meeting_world import LEAD, gathered, look
-from tests.services.meetings.test_ratification_interests import records
+from tests.services.meetings.test_everybody_heard import sits
+from tests.services.meetings.test_ratification_interests import item_of, records
 from tests.services.meetings.test_ratification_roll import carry, convene, give_proxies
 from tests.services.meetings.test_recorded_nominations import read_minutes
-from tests.services.meetings.test_roll import assert_verifies
+from tests.services.meetings.test_roll import assert_verifies, name_deputy
 from tests.services.secrecy.months import accepted
-from tests.services.world import OTHER, PEOPLE, SEATS, SECRETARY
+from tests.services.world import MEETING, OTHER, PEOPLE, SEATS, SECRETARY
 from tests.services.write_up_world import audit, get_result
 
 AWAY, ALSO_AWAY = SEATS[-1], SEATS[-2]
@@ -130,6 +134,45 @@ async def test_two_deputies(world, tmp_path, members, first, between):
     await answers(world, ALSO_AWAY)
     assert await get_result(world, decision) == RATIFIED
     await verify(world, tmp_path)
+
+
+async def test_a_waiting_ratification_names_the_member_and_goes_to_the_next_meeting(world):
+    decision, meeting = await meet(world, 5)
+    await records(world, decision)
+    await close(world, meeting)
+    assert "to say whether they sent" in str(result_card(await world.brief(decision), words()).blocks)
+    await world.meets(later := MEETING + timedelta(days=30))
+    following = (await world.look(lambda tx: tx.meetings(world.body)))[-1].id
+    await sits(world, following, seats=SEATS[1:7], at=later)
+    assert (await item_of(world, following)).decision == decision
+    accepted(await records(world, decision, ratified=False))
+    await answers(world, AWAY)
+    assert await get_result(world, decision) == REFUSED
+
+
+@pytest.mark.parametrize(("against", "ratified"), [(SEATS[4:8], True), ((*SEATS[4:8], AWAY), False)])
+async def test_a_vote_that_is_tied_without_the_deputy_is_taken_again(world, against, ratified):
+    terms, fill = casting_terms()
+    del terms["confirmation"]
+    await adopt(world, terms, seats=PEOPLE, fill=fill)
+    decision = await world.opened(decision_class="ordinary", amount="", text="That we meet monthly.")
+    await world.votes(decision, SEATS)
+    await world.close(decision)
+    meeting = await next_meeting(world)
+    await convene(world, meeting, 8)
+    await acts(world, meeting, AWAY)
+    assert (await records(world, decision, ratified=ratified, voted=True, against=tuple(against))).awaits_deputy
+    await answers(world, AWAY, sent=False)
+    assert (await world.brief(decision)).ratification is None
+    assert (await item_of(world, meeting)).state is ItemState.ACCEPTED
+
+
+async def test_a_second_person_confirms_if_the_member_names_the_deputy_instead_of_answering(world):
+    decision, meeting = await meet(world, 5)
+    await records(world, decision)
+    await name_deputy(world, meeting, AWAY)
+    accepted(await acts(world, meeting, AWAY))
+    assert await world.look(lambda tx: map_other_entries(tx, meeting))
 
 
 async def test_a_refusal_stops_spending_until_the_deputy_is_denied(world):
