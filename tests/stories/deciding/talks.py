@@ -37,7 +37,7 @@ def answered(workspace, user, channel, words):
     return next((m for m in reversed(workspace.slack.messages(channel, user)) if words in str(m)), None)
 
 
-async def talks(workspace, meetings_at=(), **slots):
+async def talks(workspace, scheduled=(), **slots):
     """Adopt a committee in #general that seeks consensus first and has a casting vote.
 
     `slots` adds to or overrides its terms.
@@ -50,7 +50,7 @@ async def talks(workspace, meetings_at=(), **slots):
     command = AdoptBody(
         act=Act(team=TEAM, person="U0LEAD", request="", via="test"), key="talks", name="The Talks", channel=GENERAL,
         terms=terms, fill=fill, seats=SEATS, attendees={}, officers={"secretariat": ("U0SECRETARY",)},
-        meetings=meetings_at,
+        meetings=scheduled,
     )  # fmt: skip
     assert isinstance(await workspace.demo.bot.store.run(adopt_body, command), Adopted)
 

@@ -23,7 +23,12 @@ AGAINST = PRESENT[4:]
 async def decision(workspace):
     """A decision that was carried between meetings. The meeting that is to ratify it is due to start."""
     held_at = datetime.fromisoformat((await workspace.move(seconds=1))["now"]) + timedelta(days=5)
-    await talks(workspace, meetings_at=(held_at,), consensus=casting_terms()[0]["consensus"], confirmation=None)
+    await talks(
+        workspace,
+        scheduled=(("ordinary", held_at.isoformat()),),
+        consensus=casting_terms()[0]["consensus"],
+        confirmation=None,
+    )
     await opens(workspace, GENERAL)
     store = workspace.demo.bot.store
     (opened,) = (row for row in await store.open_decisions() if row.ref.startswith("talks"))
@@ -54,7 +59,7 @@ async def test_the_chair_gives_a_casting_vote_and_the_minutes_say_so(workspace, 
     assert "RESOLVED, on the Lead’s casting vote (4 for, 4 against)" in await screen.close_meeting(confirmed="yes")
 
 
-async def test_the_secretary_changes_a_casting_vote_that_was_not_used(workspace, decision):
+async def test_the_secretary_changes_a_casting_vote_to_not_used(workspace, decision):
     screen = await enter_tie(workspace, SECRETARY)
     assert "will be asked to confirm" in await screen.submit(casting="For")
     await screen.press("correct.entry")
@@ -76,7 +81,7 @@ async def test_the_chair_confirms_a_casting_vote_from_a_meeting_that_was_not_run
         screen.show_earlier_page(button("ratification.ratified", "Ratified", decision))
         await screen.press("ratification.ratified")
         await screen.choose("present", PRESENT)
-    assert "The vote is tied. How did Dr" in await screen.submit(**{f"against{suffix}": AGAINST})
+    assert "How did Carys Llewellyn use the casting vote?" in await screen.submit(**{f"against{suffix}": AGAINST})
     await screen.submit(**{f"casting{suffix}": "For"})
     assert await read_store(workspace, lambda tx: tx.ratification(decision)) is None
     assert "casting vote: For" in shown(await workspace.told(LEAD, "final until you confirm"))
