@@ -38,7 +38,6 @@ if TYPE_CHECKING:
 
 AGREEMENT = "agreement-"
 """Starts the ID of the unchecked rule by which a role must agree to a chair's action."""
-_TAKERS = {"chair": ["chair"], "if-away": ["chair"], "officers": ["chair", "vice-chair"], "secretary": ["secretariat"]}
 _WITH_VICE_CHAIR = ("if-away", "officers")
 _WAITS = {"wait": 5, "at-once": 0}
 """The answers by which a vote closes when everyone has voted, each with its wait in minutes."""
@@ -49,7 +48,7 @@ _PLANNED_DEFAULT = "planned-open-for-a-day"
 
 def list_actors(source: Source) -> list[str]:
     """Return those who can be given a power. An office is offered only if the committee has it."""
-    offices = (office.value for office in Office if office in source.terms.offices and office != "alternate-chair")
+    offices = (office.value for office in Office if office in source.terms.offices)
     return [*offices, "member", "secretariat"]
 
 
@@ -60,7 +59,7 @@ def is_agreement_rule(rule: UncheckedForm) -> bool:
 def _ask_remote(source: Source) -> Iterator[Question]:
     channel = source.terms.channels[Channel.REMOTE]
     yield choose("carries", read_remote_mode(source.data) if channel.allowed else NO, (NO, SAME, HALF, EVERYONE))
-    starters = channel.opened_by if channel.allowed else channel.opened_by or ("chair", "secretariat")
+    starters = channel.opened_by if channel.allowed else channel.opened_by or (source.chair_office, "secretariat")
     yield tick("starters", starters, list_actors(source), optional=True)
     if channel.open_for.at_least_hours is None:
         yield ask_number("days", channel.open_for.at_least_days or None, unit=channel.open_for.days)
@@ -140,11 +139,18 @@ def _list_agreements(data: Data) -> list[Data]:
     ]
 
 
+def _map_takers(source: Source) -> dict[str, list[str]]:
+    """Return who can take an urgent decision under each answer."""
+    chair = source.chair_office
+    return {"chair": [chair], "if-away": [chair], "officers": [chair, "vice-chair"], "secretary": ["secretariat"]}
+
+
 def _ask_urgent(source: Source) -> Iterator[Question]:
     terms, channel = source.terms, source.terms.channels[Channel.URGENT]
-    takers = next((name for name, actors in _TAKERS.items() if actors == sorted(channel.opened_by)), None)
+    known = _map_takers(source)
+    takers = next((name for name, actors in known.items() if actors == sorted(channel.opened_by)), None)
     takers = "if-away" if takers == "chair" and channel.vice_chair_if_away else takers
-    options = [name for name in _TAKERS if name not in _WITH_VICE_CHAIR or terms.vice_chair or takers == name]
+    options = [name for name in known if name not in _WITH_VICE_CHAIR or terms.vice_chair or takers == name]
     named = {entry["id"] for entry in source.data["seats"] if (entry.get("number") or 1) == 1 and "each" not in entry}
     titles = {seat.id: seat.shown_title for seat in terms.seats if seat.id in named}
     others = [name for name in titles if name != terms.chair][:90]
@@ -163,7 +169,8 @@ def _write_urgent(source: Source, answers: Answers) -> None:
         raise UnfitAnswerError("taker", "not-allowed")
     if answers.has_changed("taker", "ratified"):
         old = channels.get("urgent") or {}
-        keys = {"opened_by": _TAKERS[answers["taker"]], "alone": True} if answers["taker"] in _TAKERS else {}
+        takers = _map_takers(source).get(answers["taker"])
+        keys = {"opened_by": takers, "alone": True} if takers else {}
         channel = answers.cite(old if old.get("allowed") else {"needs_reason": True}, allowed=True, **keys)
         put(channel, "needs_ratification", answers["ratified"] == YES)
         if keys:

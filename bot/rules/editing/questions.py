@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any, Literal
 
 from bot.rules.parsing.currencies import PENCE, names_other_currency
 from bot.rules.parsing.sums import sum_typed
-from bot.rules.schema.basics import MAX_NUMBER, OWN_RULE
+from bot.rules.schema.basics import MAX_NUMBER, OWN_RULE, Office
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
@@ -71,6 +71,12 @@ class Source:
     """Whether the topic's rules only stand in until the committee gives its own."""
     phrases: Mapping[str, str] = field(default_factory=dict)
     """Wording in the author's language, for anything that a form adds to the terms."""
+
+    @property
+    def chair_office(self) -> str:
+        """The office that a form means by "the Chair". A committee may have only Chairs who take turns."""
+        takes_turns = Office.ALTERNATE_CHAIR in self.terms.offices and Office.CHAIR not in self.terms.offices
+        return Office.ALTERNATE_CHAIR.value if takes_turns else Office.CHAIR.value
 
 
 @dataclass(frozen=True, slots=True)

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 GROUPS = (("needs", "needed"), ("also-needs", "also-needed"))
 """The two questions about each group: who is in it, and how many of them."""
 _CHAIR, _EVERY, _ROLE, _ORGANISATION = "chair", "organisations", "role:", "organisation:"
-_FIXED: dict[str, Data] = {_CHAIR: {"who": {"office": "chair"}}, _EVERY: {"each": "organisation"}}
+_FIXED = (_CHAIR, _EVERY)
 _MAX_OPTIONS = 100
 
 
@@ -33,6 +33,11 @@ class Group(NamedTuple):
 
 Groups = tuple[Group, Group]
 NO_GROUPS: Groups = (Group(), Group())
+
+
+def _map_fixed(source: Source) -> dict[str, Data]:
+    """Return the keys of the condition for each option that is not a role or an organisation."""
+    return {_CHAIR: {"who": {"office": source.chair_office}}, _EVERY: {"each": "organisation"}}
 
 
 def _list_seats(source: Source) -> dict[str, list[Seat]]:
@@ -64,7 +69,7 @@ def _read_group(condition: Data, source: Source) -> Group | None:
     rest = {key: value for key, value in condition.items() if key not in ("count", "at_least")}
     if condition.get("count") != "present" or not isinstance(number, int) or not number:
         return None
-    if fixed := [name for name, keys in _FIXED.items() if keys == rest and number == 1]:
+    if fixed := [name for name, keys in _map_fixed(source).items() if keys == rest and number == 1]:
         return Group(tuple(fixed))
     if rest.keys() != {"who"} or who.keys() not in ({"seats"}, {"organisations"}):
         return None
@@ -143,7 +148,7 @@ def _find_members(source: Source, names: Sequence[str]) -> list[Seat]:
     """Return the seats that some options stand for, in the order of the terms."""
     options = _list_seats(source)
     chosen = {seat.id for name in names for seat in options.get(name, ())}
-    chosen |= set(source.terms.offices.get(Office.CHAIR, ())) if _CHAIR in names else set()
+    chosen |= set(source.terms.offices.get(Office(source.chair_office), ())) if _CHAIR in names else set()
     return [seat for seat in source.terms.seats if seat.id in chosen]
 
 
@@ -158,7 +163,7 @@ def _check_number(source: Source, names: Sequence[str], number: int, question: s
 
 def _build_condition(source: Source, names: Sequence[str], number: int) -> Data:
     if len(names) == 1 and names[0] in _FIXED:
-        keys = _FIXED[names[0]]
+        keys = _map_fixed(source)[names[0]]
     elif all(name.startswith(_ORGANISATION) for name in names):
         keys = {"who": {"organisations": [name.removeprefix(_ORGANISATION) for name in names]}}
     else:
