@@ -37,6 +37,7 @@ from bot.views.papers.books import (
     title_for_export,
 )
 from bot.views.papers.minute_results import describe_urgency
+from bot.views.papers.representation import list_represented
 from storage.facts import DecisionState, InError
 
 if TYPE_CHECKING:
@@ -97,6 +98,7 @@ def registers(found: Registers, words: Words) -> Book:
     if found.attendance and found.attendance[0].by_meeting and words.release is not Compatibility.V0_1:
         after = next(place for place, table in enumerate(sheets, 1) if table.key == "attendance")
         sheets.insert(after, _render_attendance_grid(found.attendance, found, words))
+    sheets += _list_organisations(found, words)
     sheets += list_wordings(found.decisions or (), found.asked, words)
     return book(found.asked, name, sheets, words, is_confidential=found.is_confidential)
 
@@ -364,6 +366,32 @@ def _render_attendance_grid(lines: tuple[PartLine, ...], data: Registers, words:
     by_meeting = zip(*([came for _, came in line.by_meeting] for line in lines), strict=True)
     coded = tuple((f"meeting_{number}_code", column) for number, column in enumerate(by_meeting, 1))
     return replace(grid, columns=(*grid.columns, *meetings), is_grid=True, codes=coded)
+
+
+def _list_organisations(data: Registers, words: Words) -> list[Sheet]:
+    """Return a sheet of whom each member represents, if organisations vote. CSV keeps its released files."""
+    terms = data.asked.terms
+    if not data.attendance or terms.ballots.unit != "organisation" or for_export(words).release is Compatibility.V0_1:
+        return []
+    rows = (
+        (
+            _get_name(line.person, data, words),
+            _describe_seat(line, data, words),
+            "; ".join(list_represented(terms, line.seat, words)) or None,
+            words.say("role-is-voting" if line.seat in terms.voters else "role-is-non-voting"),
+        )
+        for line in data.attendance
+        if line.seat in terms.seat_ids
+    )
+    table = sheet(
+        "organisations",
+        (("name", 22, "text"), ("seat", 40, "text"), ("organisation", 40, "text"), ("voting-role", 14, "text")),
+        rows,
+        data.asked,
+        words,
+        said=words.say("organisations-said"),
+    )
+    return [replace(table, is_in_csv=False)]
 
 
 def _describe_seat(line: PartLine, data: Registers, words: Words) -> str | None:
