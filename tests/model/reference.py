@@ -527,10 +527,8 @@ class Model:
             return [(seat,) for seat in self.committee.voters if seat in able]
         hands = []
         for lead, *colleagues in PCPG_ORGANISATIONS:  # Clause 6: one vote each, which is the lead's if they give it.
-            if lead in able:
-                hands.append((lead,))
-            elif voted.isdisjoint((lead, *colleagues)) and not able.isdisjoint(colleagues):
-                hands.append(tuple(seat for seat in colleagues if seat in able))
+            if lead not in voted:
+                hands += [(seat,) for seat in (lead, *colleagues) if seat in able]
         return hands
 
     def show_hands(
