@@ -11,6 +11,7 @@ from bot.services.corrections.drafts import DraftChange, DraftVotes, draft_chang
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
 from bot.services.corrections.wording import DraftWording, draft_wording
 from bot.services.record.ratification_casting import CASTING_FIELD
+from bot.views.components.blocks import get_options
 from bot.views.corrections.forms import EXCEPTIONS, FIRST, NEW_GUEST, NO_VOTE, NUMBERS, YES, get_key
 from bot.views.meetings.casting_question import read_casting_reply
 from storage.facts import ItemState, PresenceState
@@ -124,6 +125,8 @@ def _read_result(tap: Interaction, options: Options) -> Change | FieldErrors | N
     if how == NUMBERS:
         votes_for, against, abstained = (read_number(tap.entered(side)) for side in Choice)
         return ResultChange(decision=decision, how=HowDecided.COUNTED, numbers=(votes_for, against, abstained))
+    if needs and not _list_offered(tap, needs) >= {hand.key for hand in business.hands if hand.organisation}:
+        return None  # An older form had one row for an organisation. Its other members must not default to For.
     sides = {hand: [side for side in EXCEPTIONS if hand.key in _read_list(tap, side)] for hand in business.hands}
     if twice := next((picked[-1] for picked in sides.values() if len(picked) > 1), None):
         return FieldErrors(errors={twice: Finding(code="hands-twice", met=False, reading="entry")})
@@ -135,6 +138,11 @@ def _read_result(tap: Interaction, options: Options) -> Change | FieldErrors | N
     reply = read_casting_reply(tap.entered(CASTING_FIELD))
     casting = reply if needs and reply is not CastingReply.UNANSWERED else None
     return ResultChange(decision=decision, how=HowDecided(how), votes=votes if needs else (), casting=casting)
+
+
+def _list_offered(tap: Interaction, name: str) -> set[str]:
+    fields = (block["element"] for block in tap.view.get("blocks", ()) if block.get("block_id") == name)
+    return {option["value"] for field in fields for option in get_options(field)}
 
 
 def _read_recorded(tap: Interaction, _options: Options) -> Change | None:

@@ -200,20 +200,30 @@ def _get_organisations(terms: Terms, seats: AbstractSet[str]) -> frozenset[str]:
 
 
 def _count_by_organisation(facts: Facts, counted: Mapping[str, Choice]) -> dict[str, Choice]:
-    """Give each organisation one vote: its lead's or, if the lead did not vote, the one its other members agree on."""
+    votes, refused = combine_votes(facts.terms, counted)
+    facts.refused.update(refused)
+    return votes
+
+
+def combine_votes(terms: Terms, counted: Mapping[str, Choice]) -> tuple[dict[str, Choice], dict[str, str]]:
+    """Give each organisation one vote: its lead's or, if the lead did not vote, the one its other members agree on.
+
+    Also return the reason for each seat whose vote that leaves out.
+    """
     seats: dict[str, list[str]] = {}
     for seat in counted:
-        organisation = facts.terms.seat_by_id[seat].organisation
+        organisation = terms.seat_by_id[seat].organisation
         if organisation is not None:
             seats.setdefault(organisation, []).append(seat)
     votes: dict[str, Choice] = {}
+    refused: dict[str, str] = {}
     for organisation, members in seats.items():
-        lead = facts.terms.leads.get(organisation)
+        lead = terms.leads.get(organisation)
         if lead in members:
             votes[organisation] = counted[lead]
-            facts.refused.update({seat: NOT_THE_LEAD for seat in members if seat != lead})
+            refused.update({seat: NOT_THE_LEAD for seat in members if seat != lead})
         elif len({counted[seat] for seat in members}) == 1:
             votes[organisation] = counted[members[0]]
         else:
-            facts.refused.update(dict.fromkeys(members, ORGANISATION_SPLIT))
-    return votes
+            refused.update(dict.fromkeys(members, ORGANISATION_SPLIT))
+    return votes, refused

@@ -10,7 +10,7 @@ from bot.rules.conduct.acting import find_casting_only
 from bot.rules.facts.record import Capacity, Choice
 from bot.rules.forecast.ratified import count_proxy_votes, find_voteless_in
 from bot.services.record.ratification_votes import list_free_proxies
-from bot.services.votes.show_of_hands import NO_VOTE, Hand, ShowOfHands, Voter, resolve_answers
+from bot.services.votes.show_of_hands import NO_VOTE, ShowOfHands, Voter, build_hands, resolve_answers
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -22,7 +22,8 @@ if TYPE_CHECKING:
 
 def list_hands(decision: str, asked: MeetingAsked) -> ShowOfHands:
     """List everyone present who may vote on the ratification, and each free proxy that they hold."""
-    hands = _group_voters(asked, tuple(_list_voters(asked)))
+    voted = [seat for seat, choice in count_proxy_votes(asked.terms, asked.vote).items() if choice is not None]
+    hands = build_hands(asked.terms, tuple(_list_voters(asked)), voted)
     listed = {voter.person for hand in hands for voter in hand.voters}
     return ShowOfHands(
         decision=decision,
@@ -31,7 +32,7 @@ def list_hands(decision: str, asked: MeetingAsked) -> ShowOfHands:
         fingerprint=sha256(repr((decision, [astuple(hand) for hand in hands])).encode()).hexdigest()[:16],
         names={person: name for person, name in asked.names.items() if person in listed},
         members={seat: asked.names.get(person, "") for seat, person in asked.holders.items()},
-        votes_in=sum(choice is not None for choice in count_proxy_votes(asked.terms, asked.vote).values()),
+        votes_in=len(voted),
     )
 
 
@@ -68,18 +69,3 @@ def _list_voters(asked: MeetingAsked) -> Iterator[Voter]:
             yield Voter(seat=seat, person=people[seat], capacity=capacity)
     for proxy in list_free_proxies(asked, vote.present):
         yield Voter(seat=proxy.grantor, person=people[proxy.holder], proxy=proxy.grantor)
-
-
-def _group_voters(asked: MeetingAsked, voters: tuple[Voter, ...]) -> tuple[Hand, ...]:
-    """Where organisations vote, list each one with its lead or, without the lead, with its members."""
-    terms = asked.terms
-    if terms.ballots.unit != "organisation":
-        return tuple(Hand(voters=(voter,)) for voter in voters)
-    hands = []
-    for organisation in terms.units:
-        members = [voter for voter in voters if terms.seat(voter.seat).organisation == organisation]
-        speaking = [voter for voter in members if voter.seat == terms.leads.get(organisation)] or members
-        if in_person := tuple(voter for voter in speaking if not voter.proxy):
-            hands.append(Hand(voters=in_person, organisation=organisation))
-        hands += [Hand(voters=(voter,), organisation=organisation) for voter in speaking if voter.proxy]
-    return tuple(hands)

@@ -84,12 +84,13 @@ def find_count_form(tx: Transaction, listed: ShowOfHands) -> CountForm | None:
     voters = tuple(list_voters(tx, listed.terms, facts))
     if {voter.seat for voter in voters} != set(list_entitled(listed.terms, build_record(facts))):
         return None
+    votes = len({hand.organisation or hand.key for hand in listed.hands})
     return CountForm(
         voters=voters,
         fingerprint=sha256(repr((listed.decision, voters)).encode()).hexdigest()[:16],
         votes_in=listed.votes_in,
-        has_shared_votes=len(voters) > len(listed.hands),
-        votes=len(listed.hands),
+        has_shared_votes=len(voters) > votes,
+        votes=votes,
     )
 
 

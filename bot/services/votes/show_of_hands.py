@@ -36,7 +36,7 @@ from storage.facts import Act, CastBallotFact, ProxyVote, ReceivedBy, RecordedVo
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Sequence
+    from collections.abc import Collection, Iterator, Mapping, Sequence
     from datetime import datetime
 
     from bot.rules.terms.parts import Terms
@@ -76,9 +76,9 @@ class Voter:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Hand:
-    """One entry on the list: a member, a deputy, a free proxy or an organisation.
+    """One row of the list: a member, a deputy or a free proxy, with their organisation if organisations vote.
 
-    An organisation's voter is its lead or, if the lead cannot vote, each of its members who can.
+    `voters` holds that one voter.
     """
 
     voters: tuple[Voter, ...]
@@ -313,7 +313,9 @@ def _list_present_voters(tx: Transaction, terms: Terms, facts: DecisionFacts) ->
 
 def group_hands(terms: Terms, facts: DecisionFacts, voters: Sequence[Voter]) -> tuple[Hand, ...]:
     """Return the list for these voters, without any whose vote would not count."""
-    return _group_voters(terms, facts, _keep_countable(terms, facts, voters))
+    roll = build_roll(terms, build_record(facts))
+    voted = (facts.answered.keys() - roll.refused.keys()).union(roll.proxied)
+    return build_hands(terms, _keep_countable(terms, facts, voters), voted)
 
 
 def _keep_countable(terms: Terms, facts: DecisionFacts, voters: Sequence[Voter]) -> list[Voter]:
@@ -330,21 +332,17 @@ def build_trial_record(facts: DecisionFacts, votes: Mapping[Voter, Choice]) -> R
     return build_record(replace(facts, ballots=ballots, proxy_votes=proxy_votes))
 
 
-def _group_voters(terms: Terms, facts: DecisionFacts, voters: Sequence[Voter]) -> tuple[Hand, ...]:
+def build_hands(terms: Terms, voters: Sequence[Voter], voted: Collection[str]) -> tuple[Hand, ...]:
+    """Give each voter a row, beside their colleagues. An organisation whose lead is among `voted` is not asked."""
     if terms.ballots.unit != "organisation":
         return tuple(Hand(voters=(voter,)) for voter in voters)
-    roll = build_roll(terms, build_record(facts))
-    split = {terms.seat(seat).organisation for seat, reason in roll.refused.items() if reason == ORGANISATION_SPLIT}
-    hands = []
-    for organisation in terms.units:
-        members = [voter for voter in voters if terms.seat(voter.seat).organisation == organisation]
-        lead = [voter for voter in members if voter.seat == terms.leads.get(organisation)]
-        # The lead's vote is the organisation's, so the lead is asked even if a colleague has voted in Slack.
-        speaking = lead or ([] if organisation in {*roll.votes, *split} else members)
-        if in_person := tuple(voter for voter in speaking if not voter.proxy):
-            hands.append(Hand(voters=in_person, organisation=organisation))
-        hands += [Hand(voters=(voter,), organisation=organisation) for voter in speaking if voter.proxy]
-    return tuple(hands)
+    return tuple(
+        Hand(voters=(voter,), organisation=organisation)
+        for organisation in terms.units
+        if terms.leads.get(organisation) not in voted
+        for voter in voters
+        if terms.seat(voter.seat).organisation == organisation
+    )
 
 
 def check_answers(

@@ -15,6 +15,9 @@ hands-recorded = Recorded vote
 hands-twice = Chosen more than once
 hands-unanswered = To be recorded
 hands-count = { $ayes } for, { $noes } against
+    .organisations = By organisation: { $ayes } for, { $noes } against
+hands-divided = { $organisation }: no vote, because its members voted differently.
+hands-lead-cast = { $organisation }: its vote was cast by its lead, { $who }.
 hands-votes-in = { $count ->
     [one] Not counting 1 vote already cast.
    *[other] Not counting { $count } votes already cast.

@@ -229,9 +229,11 @@ class ChangeForm:
 
     def _name_hand(self, hand: Hand) -> str:
         voter = hand.voters[0]
-        if len(hand.voters) > 1:
-            return self.words.listing(name_person(self.brief, each.person) for each in hand.voters)
-        return self._name_voter(voter.seat, voter.person, is_proxy=bool(voter.proxy))
+        name = self._name_voter(voter.seat, voter.person, is_proxy=bool(voter.proxy))
+        if not hand.organisation:
+            return name
+        organisation = self.words.called(title_of(self.brief.terms, hand.organisation))
+        return self.words.say("hands-organisation", organisation=organisation, people=name)
 
     def _name_voter(self, seat: str, who: str, *, is_proxy: bool) -> str:
         name = name_person(self.brief, who)

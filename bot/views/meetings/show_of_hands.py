@@ -10,7 +10,8 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
-from bot.rules.facts.record import Capacity
+from bot.rules.decision.franchise import combine_votes
+from bot.rules.facts.record import Capacity, Choice
 from bot.services.votes.show_of_hands import ANSWERS, NO_VOTE, SIDES, HandsEntered, name_field, resolve_answers
 from bot.text import Words, body_words, own, strong, title_of
 from bot.views.components import form
@@ -89,7 +90,7 @@ def read_show_of_hands(view: Mapping[str, Any]) -> HandsEntered:
 
 
 def describe_hand(listed: ShowOfHands, hand: Hand, words: Words) -> str:
-    """Name a member, a deputy or proxy with the member they act for, or an organisation with who speaks for it."""
+    """Name a member, or a deputy or proxy with the member they act for. Any organisation comes first."""
     people = words.listing([_describe_voter(listed, voter, words) for voter in hand.voters])
     if not hand.organisation:
         return people
@@ -131,15 +132,40 @@ def _render_sides(
     answers = resolve_answers(listed.hands, entered)
     groups = {answer: [labels[key] for key, picked in answers.items() if picked == (answer,)] for answer in ANSWERS}
     if entered.most or all(hand.is_proxy for hand in listed.hands):
-        count = words.say("hands-count", ayes=len(groups["for"]), noes=len(groups["against"]))
         others = words.say("hands-votes-in", count=listed.votes_in) if listed.votes_in else ""
-        yield {**section(strong(count), others), "block_id": name_field(f"sides.{entered.most}", listed.fingerprint)}
+        count = section(*_describe_count(listed, answers, words), others)
+        yield {**count, "block_id": name_field(f"sides.{entered.most}", listed.fingerprint)}
     lines = {name_answer(answer, words): names for answer, names in groups.items()}
     lines[words.say("hands-twice")] = [labels[key] for key, picked in answers.items() if len(picked) > 1]
     lines[words.say("hands-unanswered")] = [labels[key] for key, picked in answers.items() if not picked]
     for label, names in lines.items():
         for start in range(0, len(names), NAMES_IN_BLOCK):
             yield rich(label_and(f"{label}:", ", ".join(names[start : start + NAMES_IN_BLOCK]), last=True))
+
+
+def _describe_count(listed: ShowOfHands, answers: Mapping[str, tuple[str, ...]], words: Words) -> list[str]:
+    """Total the hands or, where organisations vote, the organisations."""
+    votes = {seat: Choice(picked[0]) for seat, picked in answers.items() if len(picked) == 1 and NO_VOTE not in picked}
+    key, notes = "hands-count", []
+    if listed.terms.ballots.unit == "organisation":
+        key = "hands-count.organisations"
+        notes = list(_explain_differences(listed, votes, words))
+        votes, _ = combine_votes(listed.terms, votes)
+    choices = list(votes.values())
+    return [strong(words.say(key, ayes=choices.count(Choice.FOR), noes=choices.count(Choice.AGAINST))), *notes]
+
+
+def _explain_differences(listed: ShowOfHands, votes: Mapping[str, Choice], words: Words) -> Iterator[str]:
+    """Say what becomes of the vote of each organisation whose members differ."""
+    terms, voters = listed.terms, {hand.key: hand.voters[0] for hand in listed.hands}
+    for organisation in terms.units:
+        if len({choice for seat, choice in votes.items() if terms.seat(seat).organisation == organisation}) <= 1:
+            continue
+        title, lead = words.called(title_of(terms, organisation)), terms.leads.get(organisation, "")
+        if lead in votes:
+            yield words.say("hands-lead-cast", organisation=title, who=_describe_voter(listed, voters[lead], words))
+        else:
+            yield words.say("hands-divided", organisation=title)
 
 
 def name_answer(answer: str, words: Words) -> str:

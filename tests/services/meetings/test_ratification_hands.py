@@ -57,16 +57,24 @@ async def test_a_refusal_by_one_vote_is_disputed_and_still_applies_if_that_voter
     assert (outcome.result, outcome.waiting_for) == ("not-ratified", set())
 
 
-def test_where_organisations_vote_each_is_listed_and_counted_once():
+@pytest.mark.parametrize(
+    ("against", "silent", "figures"),
+    [
+        ("county-director", (), (6, 1)),
+        ("director-of-planning", (), (7, 0)),
+        ("director-of-planning", ("county-director",), (6, 0)),
+    ],
+)
+def test_where_organisations_vote_each_person_is_listed_and_each_organisation_counted_once(against, silent, figures):
     terms = pcpg()
     people = {seat.id: seat.id for seat in terms.seats}
     vote = MeetingVote(present=tuple(people))
     asked = MeetingAsked(meeting=None, noted=True, people=people, vote=vote, names={}, terms=terms)
     hands = list_hands("D1", asked).hands
-    assert [hand.organisation for hand in hands] == list(terms.units)
-    entered = HandsEntered(most="for", exceptions={"against": (hands[0].key,)})
+    assert sorted(hand.key for hand in hands) == sorted(terms.voters)
+    entered = HandsEntered(most="for", exceptions={"against": (against,), "none": silent})
     command = add_hands(Ratify(act=None, decision="D1", ratified=True), asked, entered)
     tally = count_votes(
         terms, MeetingVote(present=vote.present, against=command.against, not_voting=command.not_voting)
     )
-    assert (tally[Choice.FOR], tally[Choice.AGAINST]) == (6, 1)  # Its thirteen members are from seven organisations.
+    assert (tally[Choice.FOR], tally[Choice.AGAINST]) == figures  # Its thirteen members are from seven organisations.

@@ -98,7 +98,7 @@ def test_the_cluster_needs_7_of_its_12_or_9_for_spending(amount, in_favour, resu
 @pytest.mark.parametrize(("against", "result"), [(4, "lost"), (3, "tied"), (2, "carried")])
 def test_the_planning_group_counts_one_vote_for_each_organisation(against, result):
     motion = Motion("pcpg")
-    assert len(motion.list_seats()) == 7
+    assert len(motion.list_seats()) == 9  # The Health Board has three of them.
     motion.record(motion.enter(against=OTHER_LEADS[:against], abstain=["head-of-partnerships"]))
     assert motion.tally == (result, 6 - against, against, 1)
 
@@ -134,18 +134,20 @@ def test_a_partners_deputy_without_authority_is_not_listed_and_the_item_is_defer
     assert motion.record(motion.enter()).result == "deferred"
 
 
-def test_an_organisation_without_its_lead_votes_once_through_its_other_members():
-    motion = Motion("pcpg", absent=["county-director"])
-    assert ("director-of-planning", "director-of-primary-care") in motion.list_seats()
-    motion.record(motion.enter(against=["director-of-planning"]))
-    assert motion.tally == ("carried", 6, 1, 0)
+@pytest.mark.parametrize("is_lead_absent", [True, False])
+@pytest.mark.parametrize(("against", "figures"), [(0, (7, 0)), (1, (6, 0)), (2, (6, 1))])
+def test_without_its_leads_vote_an_organisation_votes_only_if_its_other_members_agree(is_lead_absent, against, figures):
+    lead, others = ["county-director"], ["director-of-planning", "director-of-primary-care"]
+    motion = Motion("pcpg", absent=lead if is_lead_absent else [])
+    motion.record(motion.enter(against=others[:against], none=[] if is_lead_absent else lead))
+    assert motion.tally == ("carried", *figures, 0)
 
 
-@pytest.mark.parametrize(("absent", "tally"), [([], ("carried", 7, 0, 0)), (["county-director"], ("carried", 6, 1, 0))])
-def test_only_its_lead_is_asked_once_a_member_of_an_organisation_has_voted_in_slack(absent, tally):
+@pytest.mark.parametrize(("absent", "tally"), [([], ("carried", 7, 0, 0)), (["county-director"], ("carried", 6, 0, 0))])
+def test_a_members_vote_in_slack_does_not_silence_their_colleagues(absent, tally):
     motion = Motion("pcpg", absent=absent)
     motion.life.vote("against", ["director-of-planning"])
-    assert len(motion.list_seats()) == 7 - len(absent)
+    assert len(motion.list_seats()) == 8 - len(absent)
     motion.record(motion.enter())
     assert motion.tally == tally
 
