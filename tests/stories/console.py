@@ -156,6 +156,16 @@ class Console:
             return await self.submit(**{"in-chair": self.options("in-chair")[0]}) if errors else self.text
         return await self.submit()
 
+    async def tie_organisations(self) -> str:
+        """Put half of the organisations against. If their number is odd, the last one abstains."""
+        rows = {row: row.partition(" \N{EN DASH} ")[0] for row in self.options("against")}
+        names = list(dict.fromkeys(rows.values()))
+        half = len(names) // 2
+        for side, chosen in (("against", names[:half]), ("abstain", names[half * 2 :])):
+            if chosen:
+                await self.choose(side, [row for row, name in rows.items() if name in chosen])
+        return self.text
+
     async def next_item(self, notes: str = "") -> str:
         """Finish the current item without deciding anything more."""
         answers = {"interests": "none", "next": "note", "unfinished": "done"}

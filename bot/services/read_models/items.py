@@ -6,6 +6,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any, TypeVar
 
+from bot.rules.decision.rights import NOT_THE_LEAD, ORGANISATION_SPLIT
 from bot.rules.terms.interests import NOT_DESCRIBED
 from bot.services.agenda.items import is_withdrawn, not_in_notice
 from bot.services.agenda.summons import Summoned, map_summoned
@@ -112,6 +113,8 @@ class PutBrief:
     """False for a secret ballot."""
     hands: tuple[tuple[str, Choice], ...] = ()
     """Each person and their counted vote, if a show of hands was divided. A proxy's vote is under its giver."""
+    organisation_hands: tuple[tuple[str, str, Choice], ...] = ()
+    """Where organisations vote, `hands` as (seat, person, vote), with any that a colleague's overrode or cancelled."""
     is_recorded: bool = False
     """It is marked as a recorded vote, so everyone who may read it sees `hands`, however the votes were cast."""
     rescinds: str = ""
@@ -332,11 +335,27 @@ def _find_counted_proxies(tx: Transaction, decision: Decision, outcome: Outcome 
 def _list_hands(
     tx: Transaction, decision: Decision, tabled: Tabled, outcome: Outcome | None, *, is_recorded: bool
 ) -> tuple[tuple[str, Choice], ...]:
-    if outcome is None or not (is_recorded or tabled.counted or outcome.votes_against or outcome.abstentions):
+    if outcome is None:
         return ()
+    is_named = is_recorded or tabled.counted or outcome.votes_against or outcome.abstentions
+    if not is_named and all(choice is Choice.FOR for *_, choice in _list_organisation_hands(tx, decision, outcome)):
+        return ()
+    return tuple((person, choice) for _, person, choice in _list_named_votes(tx, decision, outcome))
+
+
+def _list_organisation_hands(
+    tx: Transaction, decision: Decision, outcome: Outcome
+) -> tuple[tuple[str, str, Choice], ...]:
+    if tx.terms_on(decision).ballots.unit != "organisation":
+        return ()
+    refused = {seat: why for seat, why in outcome.refused.items() if why not in (NOT_THE_LEAD, ORGANISATION_SPLIT)}
+    return _list_named_votes(tx, decision, replace(outcome, refused=refused))
+
+
+def _list_named_votes(tx: Transaction, decision: Decision, outcome: Outcome) -> tuple[tuple[str, str, Choice], ...]:
     seats = seat_briefs(load_facts(tx, decision), tx.terms_on(decision), outcome)
-    votes = ((seat.person if seat.via is Via.PROXY else seat.cast_by, seat.voted) for seat in seats)
-    return tuple((person, choice) for person, choice in votes if person and choice is not None)
+    votes = ((seat.seat, seat.person if seat.via is Via.PROXY else seat.cast_by, seat.voted) for seat in seats)
+    return tuple((seat, person, choice) for seat, person, choice in votes if person and choice is not None)
 
 
 def _find_decliner(tx: Transaction, decision: Decision, outcome: Outcome | None) -> str:
@@ -386,6 +405,7 @@ def _load_motion(tx: Transaction, meeting: MeetingFacts, tabled: Tabled, decisio
         reached=reached,
         by_show_of_hands=by_show_of_hands,
         hands=hands,
+        organisation_hands=_list_organisation_hands(tx, decision, outcome) if hands and outcome else (),
         is_recorded=is_recorded,
         names_voters=tx.terms_on(decision).ballots.shown != "never",
         took_part=_list_participants(tx, decision, tabled),

@@ -105,7 +105,12 @@ def last_closed(tx: Transaction, body: str) -> str:
 
 def _hide_voters(item: ItemBrief) -> ItemBrief:
     is_open = item.confidential is None
-    return replace(item, put=tuple(put if put.is_recorded and is_open else replace(put, hands=()) for put in item.put))
+    return replace(
+        item,
+        put=tuple(
+            put if put.is_recorded and is_open else replace(put, hands=(), organisation_hands=()) for put in item.put
+        ),
+    )
 
 
 def _drop_joining_details(venue: str) -> str:

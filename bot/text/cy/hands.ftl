@@ -49,6 +49,13 @@ hands-receipt-for = Mae { $who } wedi cofnodi eich pleidlais ar ran { $member }:
 hands-receipt-own-for = Rydych wedi cofnodi eich pleidlais ar ran { $member }: { $choice } (drwy godi dwylo).
 hands-meeting-date = Cynhaliwyd y bleidlais yn y cyfarfod ar { $date }.
 hands-enter-own = Dewiswch sut y gwnaethoch bleidleisio yn y cyfarfod ar { $date }.
+minute-hand = { $name } ({ $choice ->
+    [for] o blaid
+    [against] yn erbyn
+   *[abstain] ymatal
+ })
+minute-hands-divided = Ni fwriodd { $organisation } bleidlais, am fod ei aelodau’n anghytuno: { $hands }.
+minute-hands-overridden = Heb eu cyfrif, am mai arweinydd { $organisation } a fwriodd ei bleidlais: { $hands }.
 hands-my-vote = Cofnodwyd drwy godi dwylo.
 hands-all = Pleidleisiwyd drwy godi dwylo.
 hands-some = Pleidleisiwyd yn rhannol drwy godi dwylo.

@@ -52,6 +52,13 @@ hands-receipt-for = { $who } recorded your vote on behalf of { $member } as { $c
 hands-receipt-own-for = You recorded your vote on behalf of { $member } as { $choice } (show of hands).
 hands-meeting-date = The vote was taken at the meeting on { $date }.
 hands-enter-own = Choose how you voted at the meeting on { $date }.
+minute-hand = { $name } ({ $choice ->
+    [for] for
+    [against] against
+   *[abstain] abstained
+ })
+minute-hands-divided = { $organisation } cast no vote, because its members differed: { $hands }.
+minute-hands-overridden = Not counted, because the lead for { $organisation } cast its vote: { $hands }.
 hands-my-vote = Recorded by show of hands.
 hands-all = Voted by show of hands.
 hands-some = Voted partly by show of hands.

@@ -32,6 +32,7 @@ from bot.views.decisions.unchecked_rules import describe_answers, quote_rule
 from bot.views.meetings.motions import describe_support
 from bot.views.meetings.result_status import classify_ratification
 from bot.views.papers.minute_names import find_occupant, is_own_chair, name_member, name_person
+from bot.views.papers.representation import name_organisation_voters
 from bot.views.papers.runs import NAME, labelled, runs, typed
 from storage.facts import ItemKind, ItemState, SittingState
 
@@ -264,12 +265,16 @@ def describe_standing(put: PutBrief, words: Words) -> str:
 
 def _name_voters(put: PutBrief, brief: MeetingBrief, words: Words) -> list[str]:
     """Say who voted for, who voted against and who abstained in a show of hands or a recorded vote."""
-    sides = {choice: [name_person(who, brief, words) for who, vote in put.hands if vote is choice] for choice in Choice}
-    sentences = [
-        words.say("minute-voters", choice=choice.value, names=words.listing(names))
-        for choice, names in sides.items()
-        if names
-    ]
+    if put.organisation_hands:
+        hands = [(seat, name_person(who, brief, words), vote) for seat, who, vote in put.organisation_hands]
+        sentences = name_organisation_voters(put.terms or brief.terms, hands, words)
+    else:
+        sides = {side: [name_person(who, brief, words) for who, vote in put.hands if vote is side] for side in Choice}
+        sentences = [
+            words.say("minute-voters", choice=side.value, names=words.listing(names))
+            for side, names in sides.items()
+            if names
+        ]
     return [words.say("minute-recorded-vote"), *sentences] if put.is_recorded and sentences else sentences
 
 

@@ -2,13 +2,21 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 
 from bot.rules.facts.record import Choice
+from bot.services.common.visibility import Readers
 from bot.services.read_models.documents import Document
 from bot.services.votes.ballots import CastBallot, cast_ballot
+from bot.text import words
+from bot.views.meetings.show_of_hands import render_show_of_hands
+from bot.views.papers.documents import drawn
+from tests.model.product import find_hands
 from tests.services.meetings.test_show_of_hands import Motion
-from tests.services.minutes.test_one_status import close, read
+from tests.services.minutes.test_one_status import close, load, read
+from tests.views.reading import read as read_blocks
 
 BY_ORGANISATION = "Votes were counted by organisation."
 SPLIT = "members of the same organisation voted differently."
@@ -28,7 +36,7 @@ def test_only_a_divided_vote_of_organisations_is_explained(committee, against, i
 
 def test_the_minutes_say_why_an_organisation_lost_its_vote():
     motion = Motion("pcpg", absent=["county-director"])
-    first, second, *_ = max(motion.list_seats(), key=len)
+    first, second = "director-of-planning", "director-of-primary-care"
     for person, choice in ((first, Choice.FOR), (second, Choice.AGAINST)):
         motion.life.run(cast_ballot, CastBallot, person, decision=motion.id, choice=choice)
     motion.record(motion.enter())
@@ -36,3 +44,49 @@ def test_the_minutes_say_why_an_organisation_lost_its_vote():
     assert BY_ORGANISATION in text
     assert SPLIT in text
     assert "unanimously" not in text
+
+
+def read_form(motion, entered):
+    return "\n".join(read_blocks(render_show_of_hands(find_hands(motion.database, motion.id), entered, words())))
+
+
+def test_a_divided_organisation_leaves_a_tie_and_its_dissenter_is_named_as_against():
+    motion = Motion("pcpg", absent=["county-director"])
+    entered = motion.enter(against=["director-of-planning", "cluster-lead", "cvc-chief-officer", "chc-representative"])
+    form = read_form(motion, entered)
+    assert "By organisation: 3 for, 3 against" in form
+    assert "Health Board: no vote" in form
+    motion.record(entered)
+    assert motion.tally == ("tied", 3, 3, 0)
+    text = read(motion.life, Document.MINUTES, close(motion.life))
+    assert list_side(text, "For") == ["Local Authority", "Public Health Wales", "RPB Partnership Organisation"]
+    assert list_side(text, "Against") == ["Clusters", "Community Health Council", "Third Sector"]
+    assert re.search(r"Health Board cast no vote, because its members differed: .+ \(against\) and .+ \(for\)", text)
+
+
+def test_a_member_who_differs_from_their_lead_is_not_named_on_the_leads_side():
+    motion = Motion("pcpg")
+    entered = motion.enter(against=["director-of-planning"])
+    assert "Health Board: its vote was cast by its lead" in read_form(motion, entered)
+    motion.record(entered)
+    assert motion.tally == ("carried", 7, 0, 0)
+    meeting = close(motion.life)
+    text = read(motion.life, Document.MINUTES, meeting)
+    assert len(list_side(text, "For")) == 7
+    assert re.search(r"Not counted, because the lead for Health Board cast its vote: [^(]+ \(against\)\.", text)
+    assert "(against)" not in read(motion.life, Document.MINUTES, meeting, readers=Readers.PUBLIC, owed=True)
+
+
+def list_side(minutes, side):
+    names = minutes.partition(f"{side}: ")[2].partition(".")[0]
+    return [entry.partition(" \N{EN DASH} ")[0] for entry in names.split("; ")]
+
+
+@pytest.mark.parametrize("committee", ["pmg", "cluster"])
+def test_the_register_says_whom_members_represent_only_where_organisations_vote(committee):
+    life = Motion(committee).life
+    book = drawn(load(life, Document.ATTENDANCE), words())
+    rows = [row[1:] for sheet in book.sheets if sheet.key == "organisations" for row in sheet.rows]
+    partners = [("Council Chief Executive", "City Council", "Yes"), ("Council s151 Officer", "City Council", "No")]
+    assert rows[2:4] == (partners if committee == "pmg" else [])
+    assert [sheet.key for sheet in book.csv_sheets] == ["attendance"]

@@ -83,7 +83,7 @@ async def test_a_motion_with_one_against_takes_few_taps_from_putting_it_to_movin
     assert (motion.text, motion.outcome.votes_for, motion.outcome.votes_against) == (MOTION, 9, 1)
 
 
-async def test_a_three_all_tie_with_a_casting_vote_takes_twelve_taps(workspace):
+async def test_a_three_all_tie_with_a_casting_vote_takes_fourteen_taps(workspace):
     await workspace.slack.command(CHAIR, PCPG, "/quorate agenda")
     chair = console(workspace, CHAIR, PCPG)
     await chair.fill_in("agenda.add", title="Falls service")
@@ -98,12 +98,12 @@ async def test_a_three_all_tie_with_a_casting_vote_takes_twelve_taps(workspace):
     await chair.submit()
     await chair.submit(how="Show of hands")
     await chair.choose("most", "For")
-    assert "3 for, 3 against" in await chair.choose("against", chair.options("against")[:3])
+    assert "3 for, 3 against" in await chair.tie_organisations()
     assert "You have the casting vote." in await chair.submit()
     assert "casting vote" in await chair.submit(casting="For")
     await chair.submit()
     assert not chair.title.endswith("Falls service")
-    assert chair.taps == 12
+    assert chair.taps == 14  # One for each person against, of whom the Health Board has three.
 
 
 async def test_starting_records_only_those_who_were_ticked(workspace):
@@ -402,9 +402,7 @@ async def test_the_casting_vote_and_the_confirmation_are_steps_for_the_chair(con
     await chair.go_to("Falls service")
     await chair.put("That the falls service continues.", "hands")
     await chair.choose("most", "For")
-    organisations = chair.options("against")
-    await chair.choose("against", organisations[: len(organisations) // 2])
-    await chair.choose("abstain", organisations[len(organisations) // 2 * 2 :])
+    await chair.tie_organisations()
     assert "You have the casting vote." in await chair.submit()
     assert "initial_option" not in chair.field("casting")["element"]
     assert "Dr Kwame Boateng has the casting vote." in await secretary.open()
@@ -540,7 +538,7 @@ async def test_a_handover_after_a_tie_says_who_keeps_the_casting_vote(workspace)
     await chair.go_to("Falls service")
     await chair.put("To commission the falls service.", "hands")
     await chair.choose("most", "For")
-    await chair.choose("against", chair.options("against")[:3])
+    await chair.tie_organisations()
     await chair.submit()
     secretary = console(workspace, SECRETARY, PCPG)
     await secretary.open()
