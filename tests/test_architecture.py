@@ -155,10 +155,11 @@ def test_only_the_attendance_modules_and_the_accounts_of_its_history_read_the_ra
         "bot/services/people/came.py",
         "bot/services/people/room.py",
         "bot/services/people/seats.py",
+        "bot/services/people/secretaries.py",
         "bot/services/people/stays.py",
         "bot/services/corrections/timeline.py",
         "bot/services/duties/reading_ahead.py",
-        "bot/services/meetings/seat_returns.py",
+        "bot/services/alternates/seat_returns.py",
         "bot/services/read_models/meeting.py",
         "bot/services/read_models/minuted.py",
     }, "Ask people/attendance.py or people/stays.py, because the list also holds slips and former members' replies."

@@ -148,7 +148,10 @@ class Console:
                 for name in left
                 if name == option["value"] or (name != name.lower() and name in str(option))
             }
-            await self.choose(group["block_id"].partition("~")[0], list(matches.values()))
+            preset = (option["value"] for option in group["element"].get("initial_options", ()))
+            secretary = [value for value in preset if value.startswith("guest.") and value not in matches.values()]
+            await self.choose(group["block_id"].partition("~")[0], [*matches.values(), *secretary])
+            self.taps -= len(secretary)
             left -= matches.keys()
         assert not left, f"not listed: {left}"
         if self.field("in-chair"):  # Where two take turns to chair, it is the first one's turn.

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from bot.services.meetings.attendance import guest_key
+from bot.services.people.attendance import load_attendance_list
 from tests.databases import sqlite_url
 from tests.outside.phone import Phone
 from tests.stories.console import Console
@@ -165,11 +167,31 @@ async def open_with_shared_deputy(away):
     return screen
 
 
-async def test_a_deputy_who_is_ticked_for_two_members_is_queried_before_the_meeting_starts(away):
+async def test_a_deputy_who_is_named_by_two_members_is_queried_before_the_meeting_starts(away):
     screen = await open_with_shared_deputy(away)
-    await screen.choose("present.0", ["lead", f"dental:{DEPUTY}", f"optometry:{DEPUTY}"])
-    assert "Choose 1 member for Dr Ffion Morris" in await screen.try_submit()
+    assert [*screen.options("present.0"), *screen.options("present.1")].count("Dr Ffion Morris") == 1
+    await screen.choose("present.0", ["lead", "Ffion"])
+    assert "Is Dr Ffion Morris deputising" in await screen.submit()
     assert await away.query(lambda tx: tx.sitting_now(away.body.id)) is None
+    await screen.submit(**{f"cover.{DEPUTY}": "optometry"})
+    assert await away.query(lambda tx: tx.present_seats(away.meeting.id)) == {"lead": CHAIR, "optometry": DEPUTY}
+
+
+async def test_a_secretary_who_deputises_has_one_line_for_arriving_and_leaving(away):
+    await away.enter(MEMBER, "/apologies")
+    await away.choose(MEMBER, cover="deputy")
+    await away.send(MEMBER, person=SECRETARY)
+    await away.workspace.answer(SECRETARY, "Siân Maddocks", "mandate.accept")
+    await away.workspace.move(to=away.meeting.held_at.isoformat())
+    screen = Console(away.slack, CHAIR, CHANNEL)
+    await screen.start("lead", "gp")
+    for ticks, places in (([guest_key(SECRETARY)], {"optometry", SECRETARY}), ([], set())):
+        await screen.press("meeting.attendance")
+        (line,) = (label for label in screen.options("present") if "Mair Hopkin" in label)
+        assert "(deputy)" in line
+        await screen.submit(present=["lead", "gp", *ticks], why="moved")
+        present = await away.query(lambda tx: load_attendance_list(tx, away.meeting.id).present)
+        assert present.keys() == {"lead", "gp", *places}
 
 
 async def test_a_refused_deputy_does_not_hide_that_the_meeting_started(away):

@@ -24,8 +24,9 @@ from bot.services.console.reading import read_console
 from bot.services.console.steps import Stage
 from bot.services.corrections.late_entries import BackdateArrivals
 from bot.services.corrections.mistaken_ticks import CorrectTicks, correct_ticks, save_attendance
-from bot.services.meetings.attendance import NoteActing, Noted, NoteOthers, note_acting
+from bot.services.meetings.attendance import NoteActing, Noted, NoteOthers, guest_key, note_acting
 from bot.services.meetings.beginning import Preside, preside
+from bot.services.meetings.deputy_cover import NO_ONE, find_plain_cover
 from bot.services.meetings.everybody import NobodyDeclares, NoteEverybody, nobody_declares, note_everybody
 from bot.services.meetings.recorded_nominations import RecordNomination, record_nomination
 from bot.services.people.meeting_facts import MeetingQuery
@@ -35,6 +36,7 @@ from bot.views.components import pages
 from bot.views.console.parts import name_person
 from bot.views.meetings import attendance as views
 from bot.views.meetings.attendance import APOLOGIES, ARRIVING, DEPARTURE, DEPUTY, FROM_START, HERE, NEVER_THERE
+from bot.views.meetings.cover_question import COVER
 from storage.facts import PresenceState
 
 
@@ -56,6 +58,35 @@ def _make_people_form_opener(render: Callable[[NamedMeeting, Words], Mapping[str
     return ask
 
 
+def _add_other_capacities(meeting: NamedMeeting, tap: Interaction, removed: set[str]) -> set[str]:
+    """Return the unticked options, with each capacity of the same people that has no line of its own."""
+    attenders = views.map_attenders(meeting)
+    people = {attenders[value][1] for value in removed if value in attenders}
+    there = {(row.seat, row.person) for row in meeting.brief.presences if row.state in views.THERE}
+    shown = {option["value"] for option in _find_element(tap, HERE).get("options", ())}
+    return removed | (
+        {value for value, (seat, who) in attenders.items() if who in people and (seat, who) in there} - shown
+    )
+
+
+def _add_cover(meeting: NamedMeeting, tap: Interaction, added: set[str]) -> tuple[set[str], list[str]]:
+    """Return the new ticks with the seat that each deputy covers, and the fields that still need an answer."""
+    attenders, ticks, unanswered = views.map_attenders(meeting), set(added), []
+    for value in sorted(added & attenders.keys()):
+        who, has_own_role = attenders[value][1], not value.startswith(ARRIVING)
+        taken = {attenders[other][0] for other in ticks - {value} if other in attenders}
+        covers = [cover for cover in meeting.covers if cover.person == who and cover.seat not in taken]
+        plain = find_plain_cover(covers, has_own_role=has_own_role)
+        seat = tap.entered(COVER + who) or (plain.seat if plain else "")
+        if covers and not seat and _find_element(tap, COVER + who):
+            unanswered.append(COVER + who)
+        if covers and seat and not has_own_role:
+            ticks.remove(value)
+            ticks |= {guest_key(who)} if seat == NO_ONE else set()
+        ticks |= {ARRIVING + cover.key for cover in covers if cover.seat == seat}
+    return ticks, unanswered
+
+
 async def note_attendance(desk: HandlerContext, tap: Interaction) -> Answer:
     """Save only the attendance that was changed in the form, because someone else may have changed the rest."""
     if any(block["block_id"].startswith(DEPARTURE) for block in tap.view["blocks"]):
@@ -66,27 +97,48 @@ async def note_attendance(desk: HandlerContext, tap: Interaction) -> Answer:
     gone = was_present - present - away
     if errors := _check_changes(tap, (present - was_present) & (away - was_away), gone, await desk.words(tap)):
         return {"response_action": "errors", "errors": errors}
+    meeting = await desk.read(named_meeting, MeetingQuery(act=tap.act, meeting=tap.value, reader=tap.act.person))
+    if meeting is None:
+        return await respond_to_meeting_form(desk, tap, refuse_unknown("no-such-meeting-here"), "attendance-done")
+    added, unanswered = _add_cover(meeting, tap, present - was_present)
+    if unanswered:
+        text = (await desk.words(tap)).say("attendance-cover.needed")
+        return {"response_action": "errors", "errors": dict.fromkeys(unanswered, text)}
+    present = (present & was_present) | added
+    excused = _add_other_capacities(meeting, tap, (was_present - present) & away)
+    gone = _add_other_capacities(meeting, tap, gone)
+    was_present |= gone | excused
     if tap.entered(views.WHY) == views.WAS_WRONG:
         states = dict.fromkeys((was_present - present) | (was_away - away), PresenceState.EXPECTED)
         states |= dict.fromkeys(away - was_away, PresenceState.APOLOGIES)
         states |= dict.fromkeys(present - was_present, PresenceState.PRESENT)
-        return await _correct_lists(desk, tap, states)
+        return await _correct_lists(desk, tap, meeting, states)
     seats = {seat.removeprefix(DEPUTY): "left" for seat in was_present - present}
+    seats |= {seat.removeprefix(DEPUTY): "expected" for seat in excused}
     seats |= dict.fromkeys(was_away - away, "expected") | dict.fromkeys(away - was_away, "apologies")
     arriving = {value for value in present if value.startswith(ARRIVING)}
     seats |= dict.fromkeys(present - was_present - arriving, "present")
     _, never_there = _read_ticked(tap, NEVER_THERE)
     seats |= {seat.removeprefix(DEPUTY): "expected" for seat in never_there - away}
     departed = tuple(seat.removeprefix(DEPUTY) for seat in sorted(gone) if tap.entered(views.WHY) == views.HAS_MOVED)
-    result = await desk.run(save_attendance, NoteOthers(act=tap.act, meeting=tap.value, seats=seats, departed=departed))
-    doubts = result.doubts if isinstance(result, Noted) and not departed else ()
+    return await _save_lists(
+        desk, tap, NoteOthers(act=tap.act, meeting=tap.value, seats=seats, departed=departed), arriving
+    )
+
+
+async def _save_lists(desk: HandlerContext, tap: Interaction, changes: NoteOthers, arriving: set[str]) -> Answer:
+    """Save the changes, seat the deputies who are `arriving`, and ask about any departure that is unclear."""
+    _, from_start = _read_ticked(tap, FROM_START)
+    present = _read_ticked(tap, HERE)[1] | from_start
+    result = await desk.run(save_attendance, changes)
+    doubts = result.doubts if isinstance(result, Noted) and not changes.departed else ()
     for number, value in enumerate(sorted(arriving)):
         if not isinstance(result, Noted):
             break
         seat, _, person = value.removeprefix(ARRIVING).partition(":")
         act = replace(tap.act, request=f"{tap.act.request}:{seat}")
         result = await desk.run(note_acting, NoteActing(act=act, meeting=tap.value, seat=seat, person=person))
-        if isinstance(result, Refusal) and (seats or number):
+        if isinstance(result, Refusal) and (changes.seats or number):
             text = await explain_partial_save(desk, tap, result, "attendance-done.partly")
             await refresh_parent_modal(desk, tap, text)
             return {"response_action": "update", "view": pages.page(await desk.words(tap), "attendance", [text])}
@@ -116,9 +168,10 @@ def _check_changes(tap: Interaction, both: set[str], gone: set[str], words: Word
     return {}
 
 
-async def _correct_lists(desk: HandlerContext, tap: Interaction, states: Mapping[str, PresenceState]) -> Answer:
-    meeting = await desk.read(named_meeting, MeetingQuery(act=tap.act, meeting=tap.value, reader=tap.act.person))
-    attenders = views.map_attenders(meeting) if meeting else {}
+async def _correct_lists(
+    desk: HandlerContext, tap: Interaction, meeting: NamedMeeting, states: Mapping[str, PresenceState]
+) -> Answer:
+    attenders = views.map_attenders(meeting)
     if not states.keys() <= attenders.keys():
         return await respond_to_draft(desk, tap, refuse_unknown("step-changed"), tap.value)
     ticks = tuple((*attenders[value], state) for value, state in sorted(states.items()))

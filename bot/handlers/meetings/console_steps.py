@@ -34,7 +34,7 @@ from bot.services.console.commands import (
 )
 from bot.services.console.overtaken import MotionNoted, PutOrNote, put_or_note
 from bot.services.console.reading import read_console
-from bot.services.console.starting import CHAIR_FIELD, StartMeeting, start_meeting
+from bot.services.console.starting import CHAIR_FIELD, StartMeeting, Ticks, start_meeting
 from bot.services.console.steps import Stage
 from bot.services.decisions.amounts import SOME
 from bot.services.decisions.casting_vote import (
@@ -48,6 +48,7 @@ from bot.services.decisions.decision_types import fit_type_to_cost, infer_type
 from bot.services.meetings.attendance import NoteActing, note_acting
 from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.covered_parts import COVERS
+from bot.services.meetings.deputy_cover import NO_ONE
 from bot.services.meetings.ending_votes import CloseVote, close_vote
 from bot.services.meetings.everybody import NobodyDeclares, nobody_declares
 from bot.services.meetings.guests_invited import NAME_LIMIT, InviteGuest, invite_guest
@@ -72,7 +73,7 @@ from bot.text import body_words, own, plainly
 from bot.views.components import form
 from bot.views.components.boxes import read_boxes
 from bot.views.console import motions
-from bot.views.console.business import APOLOGIES, PRESENT, WELCOME, list_apologies, list_ticked
+from bot.views.console.business import APOLOGIES, PRESENT, WELCOME, list_apologies, list_ticked, read_start_ticks
 from bot.views.console.interest_form import render_declarer
 from bot.views.console.overtaken import write_overtaken_note
 from bot.views.console.parts import Entered, get_item, get_motion
@@ -90,6 +91,7 @@ from bot.views.decisions.money import MONEY
 from bot.views.meetings.casting_question import read_casting_reply
 from bot.views.meetings.consensus_question import read_reply, render_questions
 from bot.views.meetings.count_form import ask_about_missing, has_count_fields
+from bot.views.meetings.cover_question import COVER
 from bot.views.meetings.forms import read_replaces
 from bot.views.meetings.times import read_times
 from bot.views.meetings.untouched_parts import PARTS
@@ -157,7 +159,7 @@ async def submit_step(desk: HandlerContext, tap: Interaction, *, has_saved_notes
     if plan is None:
         return _update(await render_current(desk, tap))
     if isinstance(plan, Mistake):
-        return _show_errors(tap, {plan.field: plan.text}, has_saved_notes=has_saved_notes)
+        return await _show_mistake(desk, tap, plan, has_saved_notes=has_saved_notes)
     typed = read_typed_person(tap, "deputy", note_acting, _read_deputy(tap))
     if typed is not None and (errors := await desk.read(check_new_person, typed)) is not None:
         return _show_field_errors(tap, console, errors, words, has_saved_notes=has_saved_notes)
@@ -177,6 +179,13 @@ async def submit_step(desk: HandlerContext, tap: Interaction, *, has_saved_notes
     if isinstance(result, ProgressSet) and tap.entered("next") in (motions.AGREED, motions.HANDS):
         return await _put_at_once(desk, tap, result.item)
     return _update(await _render_next(desk, tap, result))
+
+
+async def _show_mistake(desk: HandlerContext, tap: Interaction, mistake: Mistake, *, has_saved_notes: bool) -> Answer:
+    """Show the error on its field. A question about cover depends on the ticks, so the form is redrawn to ask it."""
+    if mistake.field.startswith(COVER):
+        return _update(await render_current(desk, tap, done=mistake.text, entered=read_entered(tap)))
+    return _show_errors(tap, {mistake.field: mistake.text}, has_saved_notes=has_saved_notes)
 
 
 async def _finish_start(desk: HandlerContext, tap: Interaction, result: object) -> Block:
@@ -309,7 +318,8 @@ def _add_above_notes(view: Block, blocks: list[Block], added: list[Block]) -> Bl
 
 def _plan_start(console: Console, tap: Interaction, words: Words) -> Plan:
     ticked, own_words = list_ticked(read_entered(tap)), body_words(console.meeting.terms)
-    if not ticked:
+    secretaries = {entry.key for entry in console.expected if entry.is_secretary}
+    if secretaries.issuperset(ticked):
         return Mistake(f"{PRESENT}.0", words.say("console-tick-someone"))
     if bool(tap.entered("deputy")) != bool(tap.entered("absent")):
         field = "absent" if tap.entered("deputy") else "deputy"
@@ -317,27 +327,42 @@ def _plan_start(console: Console, tap: Interaction, words: Words) -> Plan:
     if any(len(guest) > NAME_LIMIT for guest in _read_guests(tap)):
         return Mistake("guest", words.say("console-guest.long", limit=NAME_LIMIT))
     came = [entry for entry in console.expected if entry.key in ticked]
-    covered = {tap.entered("absent"), *(entry.seat for entry in came if entry.is_deputy)} - {""}
-    if (both := next((entry for entry in came if not entry.is_deputy and entry.seat in covered), None)) is not None:
-        field = next(name for name, value in tap.all_entered.items() if both.key in value.split(","))
-        return Mistake(field, plainly(words.say("console-member-and-deputy", name=own(both.name), **own_words)))
-    deputies = [tap.entered("deputy"), *(entry.person for entry in came if entry.is_deputy)]
-    if twice := next((entry for entry in came if entry.is_deputy and deputies.count(entry.person) > 1), None):
-        field = next(name for name, value in tap.all_entered.items() if twice.key in value.split(","))
-        return Mistake(field, plainly(words.say("console-deputy-twice", name=own(twice.name))))
+    ticks = read_start_ticks(console, read_entered(tap))
+    if (mistake := _check_deputies(console, tap, ticks, words)) is not None:
+        return mistake
     apologies = tuple(list_apologies(read_entered(tap)))
     if names := [own(entry.name) for entry in came if entry.key in apologies]:
         return Mistake(APOLOGIES, plainly(words.say("attendance-both", names=words.listing(names))))
+    offered = {row["value"] for block in tap.view["blocks"] for row in block.get("element", {}).get("options", ())}
     command = StartMeeting(
         act=tap.act,
         meeting=tap.value,
         present=tuple(ticked),
         apologies=apologies,
         notes=tap.entered(WELCOME),
+        covers={entry.person: NO_ONE for entry in came if entry.covers} | ticks.seats,
+        lists_secretaries=secretaries <= offered,
         chair=tap.entered(CHAIR_FIELD),
         can_ask=any(block.get("block_id") == CHAIR_FIELD for block in tap.view.get("blocks", ())),
     )
     return Call(start_meeting, command)
+
+
+def _check_deputies(console: Console, tap: Interaction, ticks: Ticks, words: Words) -> Mistake | None:
+    """Check that no member is there with their deputy, that no one covers two, and that each question is answered."""
+    groups = {name: value for name, value in tap.all_entered.items() if name.startswith(f"{PRESENT}.")}
+    fields = {key: name for name, value in groups.items() for key in value.split(",") if key}
+    for entry in console.expected:
+        facts = {"name": own(entry.name), **body_words(console.meeting.terms)}
+        if entry.key in fields and entry.key in {tap.entered("absent"), *ticks.seats.values()}:
+            return Mistake(fields[entry.key], plainly(words.say("console-member-and-deputy", **facts)))
+        stated = [fields[cover.key] for cover in entry.covers if cover.key in fields]
+        if len(stated) > 1 or (stated and entry.person == tap.entered("deputy")):
+            return Mistake(stated[0], plainly(words.say("console-deputy-twice", name=own(entry.name))))
+    for deputy in ticks.questions:
+        if deputy not in ticks.seats and tap.entered(COVER + deputy) != NO_ONE:
+            return Mistake(COVER + deputy, words.say("attendance-cover.needed"))
+    return None
 
 
 def _read_guests(tap: Interaction) -> list[str]:

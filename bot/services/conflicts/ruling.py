@@ -6,6 +6,7 @@ from typing import Any
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Ruling
+from bot.services.alternates.seat_returns import follow_rulings
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.roles import Role
 from bot.services.conflicts.standing_rulings import check_reason
@@ -32,6 +33,8 @@ def rule(tx: Transaction, subject: Subject[Entry], entry_id: str, ruling: Ruling
     if entry.raised_by is not None and not ruling.recuses:
         subject.tell_abstention(entry, over=True)
     record_ruling(tx, subject.record, entry, ruling, reason)
+    if Ruling.SEND_ALTERNATE in (ruling, entry.ruling):
+        follow_rulings(tx, subject.record.body)
     return voided
 
 

@@ -6,8 +6,8 @@ from typing import TYPE_CHECKING
 
 from bot.services.agenda.coming import update_agendas
 from bot.services.agenda.standing import is_welcome
+from bot.services.alternates.seat_returns import return_seats
 from bot.services.meetings.running import find_next_item
-from bot.services.meetings.seat_returns import return_seats
 from bot.services.meetings.untouched import finish_untouched
 from bot.services.people.at_meeting import change, load_meeting, unsettled
 from storage.facts import ItemState, SittingState

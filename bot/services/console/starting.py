@@ -2,28 +2,31 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.order import is_listed
+from bot.services.alternates.seat_returns import follow_rulings
 from bot.services.common.fields import FieldErrors
 from bot.services.common.refusals import refuse_unknown
 from bot.services.console.notes import SaveNotes, save_notes
 from bot.services.corrections.opening_list import correct_opening_list
 from bot.services.meetings.attendance import NoteActing, Noted, NoteOthers, guest_key, note_acting, note_others
 from bot.services.meetings.beginning import Begin, Preside, begin, preside
-from bot.services.people.at_meeting import list_notified_seats, load_meeting
+from bot.services.meetings.deputy_cover import NO_ONE, Cover, find_plain_cover, list_covers
+from bot.services.people.at_meeting import list_notified_seats, load_meeting, store_presence
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.chair_order import find_alternate_chairs, has_equal_chairs, rank_chairs
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.room import THERE
+from bot.services.people.secretaries import map_secretary_lines
 from bot.services.record.roll import list_mandates
 from storage.facts import Act, Mandate, MandateKind, PresenceState
 from storage.facts.record_corrections import AttendanceChange
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
+    from collections.abc import Collection, Iterator, Mapping, Sequence
 
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.transaction import Transaction
@@ -45,9 +48,21 @@ class Expected:
     is_recorded: bool = False
     """They were already reported to have been present."""
     is_only_named: bool = False
-    """They are a named deputy who was not asked to cover this meeting, but may have come instead."""
+    """They were not expected, but may have come: a deputy who is only named, or a secretary appointed since."""
+    is_secretary: bool = False
+    """They are listed only as a secretary."""
+    covers: tuple[Cover, ...] = ()
+    """The seats in which this person can deputise."""
     shares_chair: bool = False
     """Their role takes turns with another to chair."""
+
+
+@dataclass(frozen=True, slots=True)
+class Ticks:
+    """What the ticks mean: the seat that each deputy covers, and the choices of each about whom the form must ask."""
+
+    seats: dict[str, str]
+    questions: dict[str, list[Cover]]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -61,6 +76,10 @@ class StartMeeting:
     """For the minutes of the first item, which is usually the welcome."""
     apologies: tuple[str, ...] = ()
     """The keys of the members and attendees whose apologies were given at the meeting."""
+    covers: Mapping[str, str] = field(default_factory=dict)
+    """By person, the seat that they were said to cover, or `NO_ONE`."""
+    lists_secretaries: bool = False
+    """The form had a line for each secretary, so one who is not ticked was not there."""
     chair: str = ""
     """The key of the person in the chair, where roles take turns to chair."""
     can_ask: bool = False
@@ -83,19 +102,23 @@ def list_expected(tx: Transaction, meeting: MeetingFacts, reader: str) -> tuple[
             rows.append((seat.id, member, seat.id, False))
         rows += [(f"{seat.id}:{person}", person, seat.id, True) for covered, person in deputies if covered == seat.id]
     rows += [(place, person, place, False) for place, person in tx.attendees(meeting.body.id).items()]
-    rows += [(guest_key(guest), guest, "", False) for guest in tx.guests(meeting.meeting.id)]
+    secretaries, covers = map_secretary_lines(tx, meeting), list_covers(tx, meeting)
+    others = dict.fromkeys((*secretaries, *tx.guests(meeting.meeting.id)))
+    rows += [(guest_key(person), person, "", False) for person in others]
     people = tx.people([person for _, person, _, _ in rows])
     chairs = find_alternate_chairs(meeting)
     return tuple(
         Expected(
             key=key,
             person=person,
-            name=people[person].name if person in people else "" if seat else person,
+            name=people[person].name if person in people else "" if seat or person in secretaries else person,
             seat=seat,
             is_deputy=is_deputy,
             is_away=not is_deputy and (seat or person) in away | deputised,
             is_recorded=(seat, person) in recorded,
-            is_only_named=is_deputy and (seat, person) not in covering,
+            is_only_named=(seat, person) not in covering if is_deputy else not secretaries.get(person, True),
+            is_secretary=not seat and person in secretaries,
+            covers=tuple(cover for cover in covers if cover.person == person),
             shares_chair=seat in chairs and len(chairs) > 1,
         )
         for key, person, seat, is_deputy in rows
@@ -103,11 +126,60 @@ def list_expected(tx: Transaction, meeting: MeetingFacts, reader: str) -> tuple[
 
 
 def list_once(meeting: MeetingFacts, expected: Sequence[Expected]) -> tuple[Expected, ...]:
-    """Leave out a member's second line as an attendee or guest, unless they are already recorded under it."""
-    members = set(meeting.holders.values())
+    """Give each person one line, under their own role if they have one. A member's role comes before any other."""
+    lines: dict[str, Expected] = {}
+    for entry in sorted(expected, key=lambda row: (row.is_deputy, row.seat not in meeting.holders, row.is_only_named)):
+        lines.setdefault(entry.person, entry)
+    recorded = {entry.person for entry in expected if entry.is_recorded}
+    chairs = {entry.person for entry in expected if entry.shares_chair}
     return tuple(
-        entry for entry in expected if entry.seat in meeting.holders or entry.person not in members or entry.is_recorded
+        replace(entry, is_recorded=entry.person in recorded, shares_chair=entry.person in chairs)
+        for entry in expected
+        if lines[entry.person] is entry
     )
+
+
+def read_ticks(lines: Sequence[Expected], ticked: Collection[str], answers: Mapping[str, str]) -> Ticks:
+    """Work out who covers whom. No one covers a member who is ticked, or whom someone else already covers."""
+    ticks = Ticks({}, {})
+    for line in sorted(lines, key=lambda row: (not row.is_deputy, not any(cover.is_arranged for cover in row.covers))):
+        free = [cover for cover in line.covers if cover.seat not in {*ticked, *ticks.seats.values()}]
+        stated = [cover for cover in line.covers if cover.key in ticked]
+        if not stated and line.key not in ticked:
+            continue
+        if stated and (stated[0].key != line.key or not free):  # An older form has a line for each seat.
+            ticks.seats[line.person] = stated[0].seat
+        elif plain := find_plain_cover(free, has_own_role=not line.is_deputy):
+            ticks.seats[line.person] = plain.seat
+        elif free:
+            ticks.questions[line.person] = free
+            if answers.get(line.person) in {cover.seat for cover in free}:
+                ticks.seats[line.person] = answers[line.person]
+    return ticks
+
+
+def _list_arrived(meeting: MeetingFacts, expected: Sequence[Expected], command: StartMeeting) -> list[Expected]:
+    """Return an entry for each capacity in which someone who was ticked is there."""
+    ticked = {meeting.holders.get(key) or key for key in command.present}  # Either of a member's roles will do.
+    arrived = [entry for entry in expected if (meeting.holders.get(entry.key) or entry.key) in ticked]
+    lines = list_once(meeting, expected)
+    keys = {*command.present, *(seat for seat, member in meeting.holders.items() if member in ticked)}
+    stated = {entry.person: entry.seat for entry in arrived if entry.is_deputy}
+    seats = {**read_ticks(lines, keys, command.covers).seats, **stated, **command.covers}
+    by_key = {entry.key: entry for entry in expected}
+    for line in lines:
+        if line.person not in seats:
+            continue
+        if line.person in command.covers:
+            arrived = [entry for entry in arrived if not (entry.is_deputy and entry.person == line.person)]
+        if not line.is_deputy:
+            arrived.append(line)
+        arrived += [
+            replace(line, key=cover.key, seat=cover.seat, is_deputy=True, shares_chair=False)
+            for cover in line.covers
+            if cover.seat == seats[line.person]
+        ]
+    return list({entry.key: by_key.get(entry.key, entry) for entry in arrived}.values())
 
 
 def _list_deputies(tx: Transaction, meeting: MeetingFacts, away: set[str], reader: str) -> Iterator[Mandate]:
@@ -132,16 +204,27 @@ def start_meeting(tx: Transaction, command: StartMeeting) -> Noted | Refusal | F
     if meeting is None:
         return refuse_unknown("no-such-meeting-here")
     expected = list_expected(tx, meeting, act.person)
-    ticked = {meeting.holders.get(key) or key for key in command.present}  # Either of a member's roles will do.
-    arrived = [entry for entry in expected if (meeting.holders.get(entry.key) or entry.key) in ticked]
-    own = [entry for entry in expected if entry.person == act.person]
-    chair = next((entry for entry in arrived if entry.shares_chair and entry.key == command.chair), None)
+    arrived, lists_secretaries = _list_arrived(meeting, expected, command), command.lists_secretaries
+    own = [entry for entry in expected if entry.person == act.person and (lists_secretaries or not entry.is_secretary)]
+    chosen = {entry.person for entry in expected if entry.key == command.chair}
+    chair = next((entry for entry in arrived if entry.shares_chair and entry.person in chosen), None)
     must_ask = command.can_ask and has_equal_chairs(meeting, ((entry.seat, entry.person) for entry in arrived))
     if chair is None and (command.chair or must_ask):
         return FieldErrors(errors={CHAIR_FIELD: Finding(code="choose-chair", met=False, reading="entry")})
-    attends = not own or any(entry in arrived for entry in own)
+    # `begin` would seat a deputy in the first role that they can cover, whatever the form said.
+    declined = {cover.key for entry in own for cover in entry.covers} - {entry.key for entry in arrived}
+    attends = not own or (any(entry in arrived for entry in own) and not declined)
     takes_chair = chair is None or chair in own
-    result = begin(tx, Begin(act=act, meeting=command.meeting, attends=attends, takes_chair=takes_chair))
+    result = begin(
+        tx,
+        Begin(
+            act=act,
+            meeting=command.meeting,
+            attends=attends,
+            takes_chair=takes_chair,
+            lists_secretaries=lists_secretaries,
+        ),
+    )
     if isinstance(result, Refusal):
         return result
     if any(entry.is_recorded for entry in expected):
@@ -151,8 +234,11 @@ def start_meeting(tx: Transaction, command: StartMeeting) -> Noted | Refusal | F
     excused = (entry for entry in expected if entry.key in command.apologies and not entry.is_deputy)
     seats |= {entry.key: PresenceState.APOLOGIES.value for entry in excused if entry not in arrived}
     present = tx.present_seats(command.meeting)
-    if not any(entry in arrived for entry in own):
+    if not lists_secretaries and not any(entry in arrived for entry in own):
         seats = _mark_absent_secretary(tx, meeting, own) | seats
+    for line in list_once(meeting, expected):
+        if line.is_deputy and line.key in command.present and command.covers.get(line.person) == NO_ONE:
+            store_presence(tx, meeting, "", line.person, PresenceState.ATTENDING, now=tx.now())
     arrived = [entry for entry in arrived if present.get(entry.seat) != entry.person]
     seats |= {entry.key: PresenceState.PRESENT.value for entry in arrived if not entry.is_deputy}
     results = [note_others(tx, NoteOthers(act=act, meeting=command.meeting, seats=seats))]
@@ -162,6 +248,7 @@ def start_meeting(tx: Transaction, command: StartMeeting) -> Noted | Refusal | F
         if entry.is_deputy
     ]
     _fill_chair(tx, command, chair.seat if chair else "")
+    follow_rulings(tx, meeting.body.id)
     if command.notes and (first := next(filter(is_listed, tx.items(command.meeting)), None)) is not None:
         save_notes(tx, SaveNotes(act=act, item=first.id, shown="", typed=command.notes))
     return next((result for result in results if isinstance(result, Refusal)), results[-1])

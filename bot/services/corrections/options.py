@@ -14,6 +14,7 @@ from bot.services.corrections.ratifications import find_how, list_questions
 from bot.services.corrections.timeline import list_entries, list_history, load_timeline
 from bot.services.meetings.ratification import is_awaiting_ratification
 from bot.services.people.confidence import decision_told, is_item_hidden
+from bot.services.people.secretaries import list_implied_secretaries, map_secretary_lines
 from bot.services.people.stays import ARRIVED
 from bot.services.record.disputes import disputed
 from bot.services.record.named_votes import can_name_voters, is_recorded_vote, was_agreed_without_count
@@ -77,14 +78,16 @@ class Business:
 
 
 def list_attendance(tx: Transaction, meeting: MeetingFacts) -> list[Attender]:
-    """List the members of the day, their named deputies, the attendees, and anyone else on the attendance list."""
+    """List the members of the day, their named deputies, the attendees, the secretaries and anyone else who came."""
     timeline, holders = load_timeline(tx, meeting), meeting.holders
-    seconds = _find_second_seats(tx, meeting)
+    seconds, secretaries = _find_second_seats(tx, meeting), map_secretary_lines(tx, meeting)
+    implied = list_implied_secretaries(tx, meeting, secretaries)
     seats = (seat.id for seat in meeting.terms.seats if seat.id not in seconds)
     people = [
         *((seat, person) for seat in seats if (person := holders.get(seat))),
         *list_named_deputies(tx, meeting),
         *tx.attendees(meeting.body.id).items(),
+        *(("", person) for person in secretaries),
         *((entry.seat, entry.person) for entry in list_history(tx, meeting.meeting.id) if entry.state in ARRIVED),
     ]
     is_open = meeting.sitting.closed_at is None
@@ -97,6 +100,8 @@ def list_attendance(tx: Transaction, meeting: MeetingFacts) -> list[Attender]:
         own = [entry.state for entry in entries if entry.person == person]
         away = PresenceState.APOLOGIES if own[-1:] == [PresenceState.APOLOGIES] else PresenceState.EXPECTED
         is_here = is_open and any(entry.person == person and entry.state in ARRIVED for entry in entries[-1:])
+        if not seat and person in implied:
+            attended, is_here = set(timeline.items), is_open
         has_come = bool(attended) or is_here
         missed = tuple(item for item in timeline.items if has_come and item not in attended)
         state = arrives_as if has_come else away

@@ -27,7 +27,6 @@ from bot.services.meetings.mistaken_hands import NEVER_THERE, has_voted_personal
 from bot.services.meetings.vote_requests import ask_members_present
 from bot.services.people.address_checks import request_address_checks
 from bot.services.people.at_meeting import (
-    after_votes,
     change,
     limit_to_own_messages,
     list_notified_seats,
@@ -37,6 +36,7 @@ from bot.services.people.at_meeting import (
     out_of_phase,
     refresh_panel,
     refuse_at,
+    store_presence,
     unfit_at,
 )
 from bot.services.people.attendance import load_attendance_list
@@ -44,12 +44,13 @@ from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import dispersed
 from bot.services.people.proxy_notices import update_proxy_notices
 from bot.services.people.ruling_requests import forward_meeting_requests
+from bot.services.people.secretaries import map_secretary_lines
 from bot.services.people.stays import NOT_THERE, find_attenders, list_doubtful_stays
 from bot.services.record.displaced_votes import ask_freed_deputies, void_displaced_votes
 from bot.services.record.rules_input import load_facts
 from bot.services.record.second_votes import would_displace_vote
 from bot.services.record.voteless import find_seats_over_limit
-from storage.facts import Act, MandateKind, Presence, PresenceState, SittingState
+from storage.facts import Act, MandateKind, PresenceState, SittingState
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -305,12 +306,14 @@ def _find_places(tx: Transaction, meeting: MeetingFacts) -> dict[str, str]:
     """Map the form key of each attendee, and of each listed person with no place, such as the secretary, to them."""
     entries = load_attendance_list(tx, meeting.meeting.id).entries
     others = {guest_key(entry.person): entry.person for entry in entries if not entry.seat}
+    deputies = (mandate.person for mandate in list_meeting_cover(tx, meeting.meeting, MandateKind.ALTERNATE))
+    others |= {guest_key(person): person for person in (*map_secretary_lines(tx, meeting), *deputies)}
     return tx.attendees(meeting.body.id) | others
 
 
 def _check_attendance_change(tx: Transaction, meeting: MeetingFacts, seat: str, state: str) -> Finding | None:
     """Return why this attendance state cannot be recorded for the seat, or None."""
-    if seat in _find_places(tx, meeting):
+    if seat not in meeting.holders and seat in _find_places(tx, meeting):
         return None
     holder = meeting.holders.get(seat)
     if holder is None:
@@ -362,21 +365,7 @@ def note_acting(tx: Transaction, command: NoteActing) -> Noted | Refusal:
 
 def note(tx: Transaction, house: MeetingFacts, seat: str, person: str, state: PresenceState, now: datetime) -> None:  # noqa: PLR0917 - one row of one table
     """Store and log a change in one person's attendance. Someone who was never there raised no hand."""
-    fact = Presence(
-        team=house.meeting.team,
-        id=tx.new_id(),
-        meeting=house.meeting.id,
-        seat=seat,
-        person=person,
-        state=state,
-        recorded_by=tx.act.person,
-        at=after_votes(tx, house.meeting.id, now),
-    )
-    tx.add_presence(fact)
-    is_outside_slack = not seat and tx.person(person) is None
-    who = {"guest": tx.text(person)} if is_outside_slack else {"person": person}
-    data = {"meeting": house.meeting.id, "of_seat": seat, "state": state.value, **who}
-    tx.log(house.body.id, "slack:meeting:presence", data)
+    store_presence(tx, house, seat, person, state, now=now)
     if state in NOT_THERE and seat and house.sitting.state is SittingState.SITTING:
         set_aside_hands(tx, house.meeting.id, person)
     other_seats = [other for other, who in house.there.items() if who == person and other != seat]

@@ -11,6 +11,7 @@ from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.agenda.item_interests import apply_to_item
 from bot.services.agenda.standing import complete_welcome
 from bot.services.agenda.sub_items import store_headings
+from bot.services.alternates.seat_returns import follow_rulings
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.decisions.ratification import settle_answered_items
@@ -50,6 +51,8 @@ class Begin:
     act: Act
     meeting: str
     attends: bool = True
+    lists_secretaries: bool = False
+    """The form asked whether the secretaries were there, so the minutes must not infer it."""
     takes_chair: bool = True
     """False if they have said that someone else is in the chair."""
 
@@ -97,7 +100,8 @@ def begin(tx: Transaction, command: Begin) -> Noted | Refusal:
         item=items[0].id if items else "",
     )
     update_agendas(tx, meeting.body.id)  # Results that are still to be confirmed now join the agenda.
-    tx.log(meeting.body.id, "slack:meeting:begun", {"meeting": meeting.meeting.id, "presiding": chair})
+    asked = {"lists_secretaries": True} if command.lists_secretaries else {}
+    tx.log(meeting.body.id, "slack:meeting:begun", {"meeting": meeting.meeting.id, "presiding": chair, **asked})
     if chair:
         state = PresenceState.PRESENT if chair in meeting.seats_of(command.act.person) else PresenceState.ACTING
         note(tx, meeting, chair, command.act.person, state, now)
@@ -230,6 +234,8 @@ def preside(tx: Transaction, command: Preside) -> Noted | Refusal:
         meeting = _chair_current_item(tx, meeting, command.seat)
     notify_chairs(tx, meeting, before, for_item=for_item)
     tx.log(meeting.body.id, "slack:meeting:presiding", data | ({"item": meeting.sitting.item} if for_item else {}))
+    if for_item:
+        follow_rulings(tx, meeting.body.id)
     return noted(tx, meeting)
 
 

@@ -10,6 +10,7 @@ from bot.rules.facts.findings import Finding, Refusal, Waiting
 from bot.rules.facts.record import CastingReply, CastingVote, Choice, MeetingVote
 from bot.rules.forecast.ratified import RULING_NEEDED
 from bot.services.agenda.declarations import declarations_first
+from bot.services.alternates.seat_returns import return_seats
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.permissions import check_permission, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
@@ -19,7 +20,6 @@ from bot.services.matters.interests import list_interests, list_ruled_out
 from bot.services.meetings.hand_over import check_chair_is_free
 from bot.services.meetings.ratification_notices import has_notices_due, send_notices
 from bot.services.meetings.reported_attendance import list_reported_seats, record_reported_attendance
-from bot.services.meetings.seat_returns import return_seats
 from bot.services.people.at_meeting import has_changed_hands, load_meeting
 from bot.services.people.on_decision import ROLE_SECRETARIAT, SECRETARIAT, actors, offices
 from bot.services.people.presiding import in_the_chair

@@ -20,6 +20,7 @@ from bot.services.agenda.leftovers import next_agenda
 from bot.services.agenda.notes import NOTE_LIMIT, is_joined, merge_notes
 from bot.services.agenda.unfinished import is_unfinished
 from bot.services.alternates.mandate_messages import retire_past_cover
+from bot.services.alternates.seat_returns import return_seats
 from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.interest_receipts import release_receipts
 from bot.services.common.permissions import not_met
@@ -33,7 +34,6 @@ from bot.services.matters.headings import list_parts
 from bot.services.matters.interests import list_interests
 from bot.services.meetings.attendance import note
 from bot.services.meetings.quorum import find_lost_quorum
-from bot.services.meetings.seat_returns import return_seats
 from bot.services.meetings.untouched import (
     LEAVE_PARTS,
     WriteUpAnswers,

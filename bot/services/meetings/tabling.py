@@ -20,6 +20,7 @@ from bot.services.agenda.next_attempts import attempt_now
 from bot.services.agenda.summons import check_business_notified, check_motion_notice
 from bot.services.alternates.applied_mandates import carry_over
 from bot.services.alternates.at_meetings import let_those_there_act
+from bot.services.alternates.seat_returns import return_seats
 from bot.services.common.fields import TEXT_LIMIT, TITLE_LIMIT, FieldErrors, clean_text
 from bot.services.common.messages import refresh_card
 from bot.services.common.permissions import not_met
@@ -51,7 +52,6 @@ from bot.services.meetings.replacing import (
     choose_replaced,
     list_offered,
 )
-from bot.services.meetings.seat_returns import return_seats
 from bot.services.meetings.vote_requests import open_in_slack
 from bot.services.people.at_meeting import (
     actors_at,

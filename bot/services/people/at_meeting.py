@@ -26,7 +26,17 @@ from bot.services.people.on_decision import ROLE_NOBODY, ROLE_SECRETARIAT, SECRE
 from bot.services.people.seats import as_at_meeting, judged_as_of, seated_at, terms_on
 from bot.services.people.unconfirmed_alternates import map_nominees
 from bot.terms.bank_holidays import bank_holidays
-from storage.facts import DecisionState, ItemState, Mandate, MandateKind, PlaceKind, Sitting, SittingState
+from storage.facts import (
+    DecisionState,
+    ItemState,
+    Mandate,
+    MandateKind,
+    PlaceKind,
+    Presence,
+    PresenceState,
+    Sitting,
+    SittingState,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Container, Mapping
@@ -347,3 +357,24 @@ def put_there(
     if hand_over is not None and tx.presided(meeting, hand_over.at) in {terms.chair, *seats}:
         seats.add(hand_over.seat)
     return frozenset(seats)
+
+
+def store_presence(
+    tx: Transaction, meeting: MeetingFacts, seat: str, person: str, state: PresenceState, *, now: datetime
+) -> None:
+    """Add one entry to the attendance list, and log it."""
+    fact = Presence(
+        team=meeting.meeting.team,
+        id=tx.new_id(),
+        meeting=meeting.meeting.id,
+        seat=seat,
+        person=person,
+        state=state,
+        recorded_by=tx.act.person,
+        at=after_votes(tx, meeting.meeting.id, now),
+    )
+    tx.add_presence(fact)
+    is_outside_slack = not seat and tx.person(person) is None
+    who = {"guest": tx.text(person)} if is_outside_slack else {"person": person}
+    data = {"meeting": meeting.meeting.id, "of_seat": seat, "state": state.value, **who}
+    tx.log(meeting.body.id, "slack:meeting:presence", data)

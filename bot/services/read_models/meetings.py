@@ -9,12 +9,14 @@ from zoneinfo import ZoneInfo
 from bot.services.common.cover import list_meeting_cover
 from bot.services.common.looking import list_visible_bodies
 from bot.services.common.visibility import Readers, Shown
+from bot.services.meetings.deputy_cover import Cover, list_covers
 from bot.services.minutes.copies import copying_of
 from bot.services.people.at_meeting import list_notified_seats, load_meeting
 from bot.services.people.covered_business import list_covered_meetings
 from bot.services.people.current_meeting import is_in_progress
 from bot.services.people.in_body import bodies_for, body_asked
-from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.people.meeting_facts import MeetingFacts, MeetingQuery
+from bot.services.people.secretaries import map_secretary_lines
 from bot.services.read_models.meeting import (
     brief_of_house,
     meeting_brief,
@@ -45,6 +47,10 @@ class NamedMeeting:
     outside: MeetingBrief | None = None
     awaited_deputies: tuple[tuple[str, str], ...] = ()
     """(seat, deputy) for each deputy who covers a meeting in progress, in a seat that is still empty."""
+    covers: tuple[Cover, ...] = ()
+    """The cover that is possible in those empty seats, including that of deputies who are only named."""
+    secretaries: tuple[str, ...] = ()
+    """The secretaries of a meeting in progress who have no other role."""
 
 
 LISTED = 6
@@ -166,18 +172,20 @@ def named_meeting(tx: Transaction, query: MeetingQuery) -> NamedMeeting | None:
     brief = meeting_brief(tx, query)
     if brief is None:
         return None
-    awaited = _list_awaited_deputies(tx, brief)
-    known = tx.people([*_list_people(brief), *(person for _, person in awaited)])
+    meeting = load_meeting(tx, brief.meeting.id, lock=False) if brief.sitting.state is SittingState.SITTING else None
+    awaited = _list_awaited_deputies(tx, meeting) if meeting else ()
+    covers = tuple(cover for cover in list_covers(tx, meeting) if cover.seat not in meeting.there) if meeting else ()
+    secretaries = tuple(map_secretary_lines(tx, meeting)) if meeting else ()
+    known = tx.people([*_list_people(brief), *secretaries, *(person for _, person in awaited)])
     names = {person: profile.name for person, profile in known.items()}
     asked = Asked(body=brief.body, terms=brief.terms, now=brief.now, readers=Readers.OUTSIDE)
     outside = with_stored_minutes(tx, told_outside(tx, asked, brief), "", Readers.OUTSIDE)
-    return NamedMeeting(brief=brief, names=names, outside=outside, awaited_deputies=awaited)
+    return NamedMeeting(
+        brief=brief, names=names, outside=outside, awaited_deputies=awaited, covers=covers, secretaries=secretaries
+    )
 
 
-def _list_awaited_deputies(tx: Transaction, brief: MeetingBrief) -> tuple[tuple[str, str], ...]:
-    meeting = load_meeting(tx, brief.meeting.id, lock=False) if brief.sitting.state is SittingState.SITTING else None
-    if meeting is None:
-        return ()
+def _list_awaited_deputies(tx: Transaction, meeting: MeetingFacts) -> tuple[tuple[str, str], ...]:
     cover = ((m.seat, m.person) for m in list_meeting_cover(tx, meeting.meeting, MandateKind.ALTERNATE))
     return tuple(
         (seat, person)

@@ -11,13 +11,13 @@ from bot.services.meetings.quorum import quorum_at
 from bot.services.minutes.action_numbers import find_confidential, number_actions, numbered
 from bot.services.minutes.arising import list_reported
 from bot.services.people.came import find_newcomers
-from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.proxy_instructions import Lodging, list_lodgings, load_instructions
+from bot.services.people.secretaries import find_secretaries, list_implied_secretaries
 from bot.services.people.stays import ARRIVED, Attendance, Stay, load_attendance
 from bot.services.read_models.chairs import find_chairs
 from bot.services.record.presence_denials import find_latest_denials
 from bot.services.record.roll import list_mandates, take_roll
-from storage.facts import ItemState, PlaceKind, PresenceState
+from storage.facts import ItemState, PresenceState
 from storage.facts.around_meetings import Denies
 
 if TYPE_CHECKING:
@@ -169,16 +169,13 @@ def list_open_actions(tx: Transaction, meeting: Meeting, zone: str) -> Minuted:
 
 def record_attendance(tx: Transaction, meeting: MeetingFacts) -> Minuted:
     """Return the fields about attendance, which a meeting has before it closes too."""
-    attendance, secretaries = load_attendance(tx, meeting.meeting.id), _find_secretaries(tx, meeting)
+    attendance, secretaries = load_attendance(tx, meeting.meeting.id), find_secretaries(tx, meeting)
     began, closed = meeting.sitting.began_at, meeting.sitting.closed_at
     entries = tx.comings(meeting.meeting.id)
     during = [entry for entry in entries if began and began <= entry.at <= (closed or entry.at)]
     recorders = [entry.recorded_by for entry in during if entry.recorded_by not in ("", entry.person)]
     came = [stay.person for stay in attendance.stays]
-    # A secretary who ran the meeting was there, unless they recorded otherwise. The list may have no line for them.
-    listed = {*came, *(entry.person for entry in entries if entry.state in ARRIVED)}
-    listed |= {entry.person for entry in during if entry.recorded_by == entry.person}
-    unlisted = [who for who in dict.fromkeys(recorders) if who in secretaries and who not in listed]
+    unlisted = list_implied_secretaries(tx, meeting, secretaries)
     stays = (*attendance.stays, *(Stay(seat="", person=who) for who in unlisted))
     omitted = {*unlisted, *_find_former_members(tx, meeting, attendance.apologies)}
     apologies = {who: seat for who, seat in attendance.apologies.items() if who not in omitted}
@@ -215,16 +212,6 @@ def _find_former_members(tx: Transaction, meeting: MeetingFacts, apologies: Mapp
     others = {(seat, who) for who, seat in apologies.items() if seat in meeting.holders and who not in members}
     posts = tx.appointments(meeting.body.id) if others else ()
     return {post.person for post in posts if post.ended_at and (post.place, post.person) in others}
-
-
-def _find_secretaries(tx: Transaction, meeting: MeetingFacts) -> frozenset[str]:
-    moment = meeting.sitting.closed_at or tx.now()
-    return frozenset(
-        post.person
-        for post in tx.appointments(meeting.body.id)
-        if (post.kind, post.place) == (PlaceKind.OFFICE, SECRETARIAT)
-        and post.entered_at <= moment <= (post.ended_at or moment)
-    )
 
 
 def _find_arrivals(tx: Transaction, meeting: MeetingFacts) -> tuple[dict[str, int], dict[str, int]]:

@@ -10,13 +10,13 @@ from bot.rules.terms.interests import NOT_DESCRIBED
 from bot.rules.terms.offices import is_named_after_office, map_offices
 from bot.services.agenda.standing import is_welcome
 from bot.services.agenda.summons import Summoned
-from bot.services.console.starting import CHAIR_FIELD
+from bot.services.console.starting import CHAIR_FIELD, read_ticks
 from bot.services.console.steps import Stage
 from bot.services.meetings.ratification_hands import list_hands
 from bot.services.record.dispute_stage import END, NOTICE
 from bot.services.record.outcomes import settled_by
 from bot.services.record.ratification_votes import needs_secret_vote
-from bot.text import body_words, holder_of, own, person, plainly, strong, title_of
+from bot.text import body_words, own, person, plainly, strong, title_of
 from bot.text.urgent import choose_urgent_key
 from bot.views.components import form
 from bot.views.components.blocks import Block, actions, bullets, button, rich, section
@@ -46,6 +46,7 @@ from bot.views.meetings.closing import (
     render_unput_motions,
     render_unrecorded_elections,
 )
+from bot.views.meetings.cover_question import ask_about_cover, describe_cover, read_covers
 from bot.views.meetings.items import declared_on, listed_title
 from bot.views.meetings.meeting import state_of
 from bot.views.meetings.pages import waiting
@@ -63,7 +64,7 @@ if TYPE_CHECKING:
 
     from bot.services.console.elections import Incoming
     from bot.services.console.reading import Console
-    from bot.services.console.starting import Expected
+    from bot.services.console.starting import Expected, Ticks
     from bot.text import Words
 
 PRESENT = "present"
@@ -89,9 +90,28 @@ def list_apologies(entered: Entered) -> list[str]:
     return [key for key in entered.values.get(APOLOGIES, "").split(",") if key]
 
 
+def list_preset(console: Console) -> list[str]:
+    """Return who starts ticked: anyone already recorded, and the reader if they were expected as the secretary."""
+    return [
+        entry.key
+        for entry in console.expected
+        if entry.is_recorded
+        or (entry.is_secretary and entry.person == console.reader and not (entry.is_away or entry.is_only_named))
+    ]
+
+
+def read_start_ticks(console: Console, entered: Entered) -> Ticks:
+    """Read who covers whom, apart from the deputy and the member who were chosen under *Add deputy*."""
+    ticked = list_ticked(entered) if entered.values else list_preset(console)
+    members = {entry.person for entry in console.expected if entry.key in ticked}
+    taken = [seat for seat, member in console.meeting.holders.items() if member in members]
+    lines = [entry for entry in console.expected if entry.is_deputy or entry.person != entered.values.get("deputy")]
+    return read_ticks(lines, {*ticked, *taken, entered.values.get("absent", "")}, read_covers(entered.values))
+
+
 def render_start(console: Console, entered: Entered, words: Words) -> Middle:
     brief, expected = console.meeting, console.expected
-    ticked = list_ticked(entered) if entered.values else [entry.key for entry in expected if entry.is_recorded]
+    ticked = list_ticked(entered) if entered.values else list_preset(console)
     blocks, row = [], [button("console.everyone", words.say("button-everybody"), brief.meeting.id)]
     if brief.terms.alternates is not None and "deputy" not in entered.values:
         row.append(button("console.others", words.say("button-acting", **body_words(brief.terms)), brief.meeting.id))
@@ -104,6 +124,9 @@ def render_start(console: Console, entered: Entered, words: Words) -> Middle:
     if console.incoming:
         blocks.append(section(*(_describe_incoming(entry, words) for entry in console.incoming)))
     blocks.append(actions("start", *row))
+    names, answers = {entry.person: entry.name for entry in expected}, read_covers(entered.values)
+    for deputy, covers in read_start_ticks(console, entered).questions.items():
+        blocks.append(ask_about_cover(names[deputy], covers, brief.terms, words, answers.get(deputy, "")))
     for number, start in enumerate(range(0, len(expected), GROUP_SIZE)):
         label = words.say("console-present-more" if number else "console-present")
         choices = [_describe_expected(entry, console, words) for entry in expected[start : start + GROUP_SIZE]]
@@ -139,8 +162,13 @@ def _describe_expected(entry: Expected, console: Console, words: Words) -> tuple
             if is_named_after_office(terms, terms.seat_by_id[entry.seat])
             else role
         )
+    if entry.is_secretary:
+        role = words.say("minute-as-secretary")
+    covered = [cover.seat for cover in entry.covers if cover.is_arranged]
     if entry.is_deputy:
-        role = words.say("console-deputy-for", member=holder_of(terms, entry.seat, words), **body_words(terms))
+        covered = covered or [cover.seat for cover in entry.covers] or [entry.seat]
+    roles = [describe_cover(seat, terms, words) for seat in covered]
+    role = "; ".join(roles if entry.is_deputy else [*roles, role])
     name = own(entry.name, MAX_NAME)
     return entry.key, name or role, words.say("console-away") if entry.is_away else role if name else ""
 
@@ -169,7 +197,11 @@ def _ask_about_deputy(console: Console, entered: Entered, words: Words) -> Itera
 
 def _ask_about_others(console: Console, entered: Entered, words: Words) -> Iterator[Block]:
     """Ask for the apologies that Quorate doesn't already have, and for guests and the public."""
-    expected = (entry for entry in console.expected if entry.seat and not (entry.is_deputy or entry.is_away))
+    expected = (
+        entry
+        for entry in console.expected
+        if (entry.seat or entry.is_secretary) and not (entry.is_deputy or entry.is_away)
+    )
     if people := [(entry.key, _describe_expected(entry, console, words)[1]) for entry in expected]:
         apologies = Field(name=APOLOGIES, label=words.say("column-apologies"), optional=True)
         yield form.several(apologies, people, entered=list_apologies(entered))

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_take_chair
 from bot.services.meetings.attendance import guest_key
+from bot.services.meetings.deputy_cover import find_plain_cover
 from bot.services.people.second_seats import find_unlisted_seats
 from bot.text import Words, body_words, own, person, title_of
 from bot.views.components import form
@@ -15,6 +16,7 @@ from bot.views.components.form import Field
 from bot.views.components.message_data import Data, text_of
 from bot.views.components.pages import page
 from bot.views.components.person_field import ask_for_person
+from bot.views.meetings.cover_question import ask_about_cover
 from bot.views.meetings.meeting import heading, render_message, which
 
 if TYPE_CHECKING:
@@ -61,7 +63,8 @@ def attendance(call: NamedMeeting, words: Words) -> Block:
     others = [deputy] if call.brief.terms.alternates is not None else []
     others += invite(call.brief, words)
     everyone = [*_list_deputies(call, words), *members]
-    lists = ((present_field, everyone, present), (apologies_field, absent, apologies))
+    lines = _list_once(call, everyone, present, words)
+    lists = ((present_field, lines, present), (apologies_field, absent, apologies))
     return form.sheet(
         "meeting.attendance",
         "attendance",
@@ -70,11 +73,38 @@ def attendance(call: NamedMeeting, words: Words) -> Block:
             rich(paragraph(words.say("attendance-intro"))),
             *([actions("others", *others)] if members and others else []),
             *(form.several(field, choices, entered=ticked) for field, choices, ticked in lists if choices),
+            *_ask_about_covers(call, dict(lines).keys() - present, words),
             *_offer_correction(call, everyone, words),
         ],
         words,
         about=call.brief.meeting.id,
     )
+
+
+def _list_once(
+    call: NamedMeeting, everyone: list[tuple[str, str]], present: set[str], words: Words
+) -> list[tuple[str, str]]:
+    """Keep one option for each person: one that is ticked, or else their own role. It says whom they cover."""
+    attenders, labels = map_attenders(call), dict(everyone)
+    kept: dict[str, str] = {}
+    for value in sorted(labels, key=lambda value: (value not in present, value.startswith((DEPUTY, ARRIVING)))):
+        kept.setdefault(attenders[value][1], value)
+    arranged = {ARRIVING + cover.key for cover in call.covers if cover.is_arranged}
+    for value, label in _list_deputies(call, words):
+        line = kept[attenders[value][1]]
+        if value in present or (value in arranged and line not in present):
+            labels[line] = label
+    return [(value, label) for value, label in labels.items() if value in kept.values()]
+
+
+def _ask_about_covers(call: NamedMeeting, unticked: set[str], words: Words) -> list[Block]:
+    """Ask about each deputy who may yet arrive, if a tick alone would not say whom they cover."""
+    questions = []
+    for value, (_, who) in map_attenders(call).items():
+        covers = [cover for cover in call.covers if cover.person == who and value in unticked]
+        if covers and find_plain_cover(covers, has_own_role=not value.startswith(ARRIVING)) is None:
+            questions.append(ask_about_cover(call.names.get(who, ""), covers, call.brief.terms, words))
+    return questions
 
 
 def _offer_correction(call: NamedMeeting, everyone: list[tuple[str, str]], words: Words) -> list[Block]:
@@ -100,6 +130,8 @@ def map_attenders(call: NamedMeeting) -> dict[str, tuple[str, str]]:
     brief = call.brief
     attenders = {place: (place, who) for place, who in {**brief.holders, **brief.attendees}.items() if who}
     attenders |= {f"{ARRIVING}{seat}:{who}": (seat, who) for seat, who in call.awaited_deputies}
+    attenders |= {ARRIVING + cover.key: (cover.seat, cover.person) for cover in call.covers}
+    attenders |= {guest_key(who): ("", who) for who in call.secretaries}
     for entry in brief.presences:
         if not entry.seat:
             attenders[guest_key(entry.person)] = ("", entry.person)
@@ -174,9 +206,11 @@ def _list_members(call: NamedMeeting, words: Words) -> list[tuple[str, str]]:
 
 
 def _list_guests(call: NamedMeeting) -> list[tuple[str, str]]:
-    """Return a form option for each guest who is present or expected and has no role on the committee."""
+    """Return a form option for each secretary, and each guest who is present or expected, who has no other role."""
     guests = (presence.person for presence in call.brief.presences if not presence.seat)
-    return [(guest_key(who), own(call.names.get(who) or who, NAME)) for who in guests]
+    return [
+        (guest_key(who), own(call.names.get(who) or who, NAME)) for who in dict.fromkeys((*call.secretaries, *guests))
+    ]
 
 
 def _list_deputies(call: NamedMeeting, words: Words) -> list[tuple[str, str]]:

@@ -1,0 +1,96 @@
+"""Seat a deputy for the item on which a ruling lets them vote instead, and then give the seat back to its member."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.record import Ruling
+from bot.services.alternates.at_meetings import may_act_here, named_since
+from bot.services.matters.shared_interests import (
+    list_item_interests,
+)
+from bot.services.people.at_meeting import list_notified_seats, load_meeting, open_at, store_presence
+from bot.services.people.attendance import load_attendance_list
+from bot.services.record.outcomes import ended
+from bot.services.record.roll import list_mandates
+from bot.services.record.rules_input import load_facts
+from bot.services.record.ties import find_casting_voter, needs_casting_vote
+from storage.facts import MandateKind, PresenceState, SittingState
+
+if TYPE_CHECKING:
+    from collections.abc import Collection
+
+    from bot.services.matters.interests import MatterInterest
+    from bot.services.people.meeting_facts import MeetingFacts
+    from storage.transaction import Transaction
+
+
+def follow_rulings(tx: Transaction, body: str) -> None:
+    """Seat whoever the rulings now allow on the item that a meeting in progress is taking."""
+    current = tx.sitting_now(body)
+    if current and (meeting := load_meeting(tx, current, lock=False)) is not None:
+        item = tx.item(meeting.sitting.item)
+        return_seats(tx, meeting, meeting.sitting.item, (item.motion_covers or "").split() if item else ())
+
+
+def return_seats(tx: Transaction, meeting: MeetingFacts, item: str, covers: Collection[str] = ()) -> MeetingFacts:
+    """Seat again each member who made room for a deputy, as the meeting moves to `item` (an ID, or "" for none).
+
+    A deputy stays if they may vote instead on that item too, or still have a casting vote to give. One who is already
+    in the room takes the seat of a member whom a ruling on that item replaces. No seat changes hands during a vote.
+    """
+    if meeting.sitting.state is not SittingState.SITTING or meeting.terms.alternates is None:
+        return meeting
+    displaced = _list_displaced(tx, meeting)
+    if not (displaced or tx.item_conflicts(meeting.meeting.id)) or open_at(tx, meeting.meeting.id):
+        return meeting
+    following = tx.item(item) if item else None
+    interests = list_item_interests(tx, following, covers) if following else ()
+    replaced = {interest.declared_by for interest in interests if interest.ruling is Ruling.SEND_ALTERNATE}
+    for seat, member in displaced.items():
+        if member not in replaced and not _has_casting_vote(tx, meeting, seat):
+            store_presence(tx, meeting, seat, member, PresenceState.PRESENT, now=tx.now())
+    meeting = replace(meeting, there=tx.present_seats(meeting.meeting.id))
+    return _seat_deputies(tx, meeting, item, interests) if replaced else meeting
+
+
+def _seat_deputies(
+    tx: Transaction, meeting: MeetingFacts, item: str, interests: Collection[MatterInterest]
+) -> MeetingFacts:
+    """Seat each replaced member's first deputy who is present, has no interest and did not give the ruling.
+
+    A member who is in the chair hands it over first, because it would otherwise pass to the deputy with the seat.
+    """
+    rulers = {entry.declared_by: entry.ruled_by for entry in interests if entry.ruling is Ruling.SEND_ALTERNATE}
+    interested = {entry.declared_by for entry in interests if entry.ruling is not Ruling.TAKE_PART}
+    free = set(load_attendance_list(tx, meeting.meeting.id).present.values()) - interested
+    at_item = replace(meeting, sitting=replace(meeting.sitting, item=item))
+    for mandate in sorted(list_mandates(tx, meeting), key=lambda mandate: (mandate.only_when_away, mandate.rank)):
+        seat, member, deputy = mandate.seat, mandate.given_by, mandate.person
+        if mandate.kind is not MandateKind.ALTERNATE or member not in rulers or at_item.there.get(seat) != member:
+            continue
+        if deputy not in free or deputy == rulers[member] or at_item.presider in (member, deputy):
+            continue
+        if seat in list_notified_seats(tx, at_item, deputy) and may_act_here(tx, at_item, seat, deputy) is None:
+            named_since(tx, at_item, seat, deputy, tx.now())
+            store_presence(tx, at_item, seat, deputy, PresenceState.ACTING, now=tx.now())
+            at_item = replace(at_item, there={**at_item.there, seat: deputy})
+    return replace(meeting, there=at_item.there)
+
+
+def _list_displaced(tx: Transaction, meeting: MeetingFacts) -> dict[str, str]:
+    """Return the members, by seat, who were last recorded as present but in whose seat a deputy now acts."""
+    deputised = {seat for seat, person in meeting.there.items() if meeting.holders.get(seat) not in (None, person)}
+    entries = tx.comings(meeting.meeting.id) if deputised else ()
+    last = {entry.seat: entry for entry in entries if entry.person == meeting.holders.get(entry.seat)}
+    return {
+        seat: entry.person for seat, entry in last.items() if seat in deputised and entry.state is PresenceState.PRESENT
+    }
+
+
+def _has_casting_vote(tx: Transaction, meeting: MeetingFacts, seat: str) -> bool:
+    motions = filter(None, (tx.decision(tabled.decision) for tabled in tx.tabled_at(meeting.meeting.id)))
+    ties = (motion for motion in motions if needs_casting_vote(tx, motion, ended(tx, motion)))
+    voters = (find_casting_voter(tx, load_facts(tx, tie)) for tie in ties)
+    return any(voter is not None and voter.seat == seat for voter in voters)

@@ -1,0 +1,194 @@
+"""Each person has one line of attendance, including the secretary and a deputy who attends in their own right."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from bot.rules.facts.record import Choice, Ruling
+from bot.services.bodies.appointments import Appoint, appoint
+from bot.services.console.commands import FinishItem, finish_item
+from bot.services.console.reading import read_console
+from bot.services.console.starting import StartMeeting, read_ticks, start_meeting
+from bot.services.meetings.attendance import guest_key
+from bot.services.meetings.beginning import Preside, preside
+from bot.services.meetings.deputy_cover import NO_ONE
+from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
+from bot.services.people.meeting_facts import MeetingQuery
+from bot.views.console.business import list_preset
+from storage.facts import PresenceState
+from storage.facts.record_corrections import AttendanceChange
+from tests.services.alternates import naming
+from tests.services.corrections.correcting import confirm, correct
+from tests.services.meeting_world import HELD, LEAD, add, called, here, look
+from tests.services.meetings.test_meeting_others import CHIEF, COUNCIL, partners
+from tests.services.participation.routes import Business
+from tests.services.registers.a_year import tree
+from tests.services.registers.written import lines
+from tests.services.secrecy.months import accepted
+from tests.services.world import COLLEAGUE, OTHER, SEATS, SECRETARY
+from tests.services.write_up_world import audit
+
+EXECUTIVE, S151 = "council-chief-executive", "council-s151-officer"
+OTHERS = ("chief-operating-officer", "ccg-chief-finance-officer")
+WITHOUT_DENTIST = tuple(seat for seat in SEATS if seat != "dental")
+
+
+async def open_form(world, meeting, by=SECRETARY):
+    return await world.ask(read_console, MeetingQuery, by, meeting=meeting)
+
+
+async def start(world, meeting, *present, **answers):
+    world.now = max(world.now, HELD)
+    answers = {
+        "can_ask": True,
+        "lists_secretaries": True,
+        "chair": OTHERS[0] if OTHERS[0] in present else "",
+        **answers,
+    }
+    accepted(await world.do(start_meeting, StartMeeting, SECRETARY, meeting=meeting, present=present, **answers))
+
+
+async def find_occupant(world, meeting, seat):
+    return (await world.look(lambda tx: tx.present_seats(meeting))).get(seat)
+
+
+async def finish(world, item):
+    world.now += timedelta(minutes=5)
+    accepted(await world.do(finish_item, FinishItem, SECRETARY, item=item))
+    world.now += timedelta(minutes=5)
+
+
+async def read_minutes(world, meeting):
+    return "\n".join(lines(await tree(world, "minutes", about=meeting, body=world.body)))
+
+
+async def close(world, meeting):
+    accepted(await world.do(close_meeting, CloseMeeting, SECRETARY, meeting=meeting, confirmed=True))
+    return await read_minutes(world, meeting)
+
+
+async def name_s151(world, *, is_arranged):
+    meeting, _ = await partners(world)
+    await naming.appoint(world, S151, COLLEAGUE)
+    scope = {"scope": "meeting", "meeting": meeting} if is_arranged else {}
+    await naming.answer(world, await naming.name(world, by=COUNCIL, authority=True, **scope))
+    return meeting
+
+
+@pytest.mark.parametrize(("also", "occupant"), [((), COLLEAGUE), ((EXECUTIVE,), COUNCIL)])
+async def test_one_tick_counts_in_both_capacities_unless_the_member_came(world, also, occupant):
+    meeting = await name_s151(world, is_arranged=True)
+    world.now = HELD
+    assert [line.key for line in (await open_form(world, meeting)).expected if line.person == COLLEAGUE] == [S151]
+    await start(world, meeting, *OTHERS, S151, *also)
+    assert [await find_occupant(world, meeting, seat) for seat in (S151, EXECUTIVE)] == [COLLEAGUE, occupant]
+    assert (await look(world, meeting)).quorum.met
+
+
+@pytest.mark.parametrize(("answer", "occupant"), [(EXECUTIVE, COLLEAGUE), (NO_ONE, None)])
+async def test_cover_that_was_not_arranged_is_asked_about(world, answer, occupant):
+    meeting = await name_s151(world, is_arranged=False)
+    world.now = HELD
+    expected = (await open_form(world, meeting)).expected
+    assert not read_ticks(expected, (S151, EXECUTIVE), {}).questions
+    assert list(read_ticks(expected, (S151,), {}).questions) == [COLLEAGUE]
+    await start(world, meeting, *OTHERS, S151, covers={COLLEAGUE: answer})
+    assert await find_occupant(world, meeting, EXECUTIVE) == occupant
+
+
+@pytest.mark.parametrize(("answer", "occupant"), [("dental", COLLEAGUE), (NO_ONE, None)])
+async def test_a_tick_that_would_displace_proxy_votes_is_asked_about(world, answer, occupant):
+    meeting, key = await called(world), f"dental:{COLLEAGUE}"
+    await naming.answer(world, await naming.name(world))
+    await naming.answer(
+        world, await naming.lodge(world, instruction=Choice.AGAINST, scope="meeting", meeting=meeting), "gp"
+    )
+    await here(world, meeting, "dental", PresenceState.APOLOGIES)
+    world.now = HELD
+    assert list(read_ticks((await open_form(world, meeting)).expected, (key,), {}).questions) == [COLLEAGUE]
+    await start(world, meeting, *WITHOUT_DENTIST, key, covers={COLLEAGUE: answer})
+    assert await find_occupant(world, meeting, "dental") == occupant
+    minutes = await close(world, meeting)
+    assert ("In attendance:" in minutes) is ("Proxies:" in minutes) is (answer == NO_ONE)
+
+
+@pytest.mark.parametrize("is_ruled_first", [True, False])
+async def test_a_deputy_in_the_room_votes_instead_for_that_item_only(world, tmp_path, is_ruled_first):
+    meeting = await name_s151(world, is_arranged=False)
+    first, second, third = [(await add(world, meeting, CHIEF, title=title)).item for title in ("Beds", "Rent", "Vans")]
+    await start(world, meeting, *OTHERS, S151, EXECUTIVE)
+    accepted(await world.do(take_item, TakeItem, SECRETARY, item=first))
+    business = Business(world, second, is_vote=False)
+    if not is_ruled_first:
+        await finish(world, first)
+    declared = await business.declare(COUNCIL)
+    assert await business.rule(declared, CHIEF, Ruling.SEND_ALTERNATE)
+    if is_ruled_first:
+        assert await find_occupant(world, meeting, EXECUTIVE) == COUNCIL
+        await finish(world, first)
+    assert await find_occupant(world, meeting, EXECUTIVE) == COLLEAGUE
+    await finish(world, second)
+    assert await find_occupant(world, meeting, EXECUTIVE) == COUNCIL
+    await finish(world, third)
+    assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize("why", ["absent", "interested", "ruling changed"])
+async def test_a_deputy_who_cannot_vote_instead_is_not_seated(world, why):
+    meeting = await name_s151(world, is_arranged=False)
+    business = Business(world, (await add(world, meeting, CHIEF)).item, is_vote=False)
+    await start(world, meeting, *OTHERS, EXECUTIVE, *([] if why == "absent" else [S151]))
+    accepted(await world.do(take_item, TakeItem, SECRETARY, item=business.id))
+    if why == "interested":
+        accepted(await business.declare(COLLEAGUE))
+    declared = await business.declare(COUNCIL)
+    assert await business.rule(declared, CHIEF, Ruling.SEND_ALTERNATE)
+    if why == "ruling changed":
+        assert await business.rule(declared, CHIEF, Ruling.WITHDRAW)
+    assert await find_occupant(world, meeting, EXECUTIVE) == COUNCIL
+
+
+async def test_a_chair_hands_over_before_her_deputy_takes_her_seat(world):
+    meeting = await name_s151(world, is_arranged=False)
+    business = Business(world, (await add(world, meeting, CHIEF)).item, is_vote=False)
+    await start(world, meeting, *OTHERS, EXECUTIVE, S151, chair=EXECUTIVE)
+    accepted(await world.do(take_item, TakeItem, SECRETARY, item=business.id))
+    assert await business.rule(await business.declare(COUNCIL), CHIEF, Ruling.SEND_ALTERNATE)
+    assert await find_occupant(world, meeting, EXECUTIVE) == COUNCIL
+    accepted(await world.do(preside, Preside, SECRETARY, meeting=meeting, seat=OTHERS[0]))
+    assert await find_occupant(world, meeting, EXECUTIVE) == COLLEAGUE
+
+
+@pytest.mark.parametrize("has_apologised", [True, False])
+async def test_the_secretary_starts_ticked_unless_she_sent_apologies(world, has_apologised):
+    meeting = await called(world)
+    if has_apologised:
+        accepted(await here(world, meeting, SECRETARY, PresenceState.APOLOGIES))
+    world.now = HELD + timedelta(days=4)
+    await start(world, meeting, *SEATS, *list_preset(await open_form(world, meeting)))
+    minutes = await close(world, meeting)
+    assert ("Apologies:" in minutes, "In attendance:" in minutes) == (has_apologised, not has_apologised)
+
+
+async def test_a_secretary_who_was_appointed_later_starts_unticked(world):
+    meeting = await called(world)
+    world.now = HELD + timedelta(days=4)
+    accepted(
+        await world.do(appoint, Appoint, LEAD, body=world.body, place="office:secretariat", person=OTHER, agreed="Yes")
+    )
+    form = await open_form(world, meeting, OTHER)
+    assert guest_key(OTHER) in [line.key for line in form.expected]
+    assert list_preset(form) == []
+
+
+@pytest.mark.parametrize(("was_asked", "state"), [(True, PresenceState.ATTENDING), (False, PresenceState.EXPECTED)])
+async def test_only_an_older_record_implies_the_secretary_and_either_can_be_corrected(world, was_asked, state):
+    meeting = await called(world)
+    world.now = HELD + timedelta(days=4)
+    await start(world, meeting, *SEATS, lists_secretaries=was_asked)
+    assert ("In attendance:" in await close(world, meeting)) is not was_asked
+    if await correct(world, meeting, AttendanceChange(seat="", person=SECRETARY, state=state)):
+        accepted(await confirm(world, meeting))
+    assert ("In attendance:" in await read_minutes(world, meeting)) is was_asked
