@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any, TypeVar
 
 from bot.rules.decision.rights import NOT_THE_LEAD, ORGANISATION_SPLIT
+from bot.rules.facts.record import Choice
 from bot.rules.terms.interests import NOT_DESCRIBED
 from bot.services.agenda.items import is_withdrawn, not_in_notice
 from bot.services.agenda.summons import Summoned, map_summoned
@@ -51,7 +52,6 @@ if TYPE_CHECKING:
 
     from bot.rules.decision.quorum import Quorum
     from bot.rules.facts.findings import Finding, Outcome
-    from bot.rules.facts.record import Choice
     from bot.rules.terms.parts import Terms
     from bot.services.meetings.quorum import TooFew
     from bot.services.people.meeting_facts import MeetingFacts
