@@ -13,11 +13,13 @@ minute-part-two-money = Cofnod ariannol Rhan II
 minute-taken-in-part-two = Trafodwyd un eitem yn Rhan II ({ $reason })
 minute-listed-for-part-two = Rhestrwyd un eitem ar gyfer Rhan II ({ $reason })
 minute-item-withheld = Nid yw’r eitem hon yn eich copi chi.
-minute-no-actions = Ni chytunwyd ar gamau gweithredu yn Rhan I, ac nid oes un o Ran I ar agor.
-    .agreed = Ni chytunwyd ar gamau gweithredu.
+minute-no-actions = Ni chofnodwyd camau gweithredu yn Rhan I, ac nid oes un o Ran I ar agor.
+    .all = Ni chofnodwyd camau gweithredu.
 minute-set-aside-earlier = Pleidleisiau a roddwyd o’r neilltu pan benderfynwyd ar hyn gyntaf: { $count }.
-minute-no-spending = Nid oedd penderfyniadau gwario yn Rhan I.
-minute-summary-none = Ni phenderfynwyd dim yn Rhan I.
+minute-no-spending = Ni chofnodwyd penderfyniadau gwario yn Rhan I.
+    .all = Ni chofnodwyd penderfyniadau gwario.
+minute-summary-none = Ni chofnodwyd penderfyniadau yn Rhan I.
+    .all = Ni chofnodwyd penderfyniadau.
 minute-summary-part-two = Rhan II:
 minute-summary-part-two-items = Eitemau cyfrinachol nad ydynt yn y crynodeb hwn: { $count }.
 download-parts = Rhannau
@@ -40,7 +42,6 @@ minute-vacancies = { $count ->
        *[other] Roedd { $count } o swyddi gwag.
     }
     .including = Roedd { $count } o swyddi gwag, gan gynnwys { $roles }.
-minute-list-taken-by = Cofnodwr:
 minute-person = { $name } ({ $details })
 minute-as-chair = { CAP($chair) }
 minute-in-chair = yn y gadair
@@ -149,17 +150,21 @@ minute-late-ruling = Ar ôl y bleidlais, dyfarnodd { $by } { $counted ->
     [yes] fod { $who } yn cyfrif
    *[no] nad oedd { $who } yn cyfrif
 }.
-minute-no-ruling = Ni roddwyd dyfarniad.
+minute-no-ruling = Ni chofnodwyd dyfarniad.
 minute-in-error = Cytunodd { $by } fod { $who } wedi datgan hyn ar gam, a thynnwyd y datganiad yn ôl.
     .own = Tynnodd { $who } y datganiad yn ôl, gan iddo gael ei wneud ar gam.
 minute-interest-recalled = Roedd { $who } wedi datgan buddiant{ $ruling ->
     [take-part] , a châi bleidleisio
     [speak] , a châi siarad ond nid pleidleisio
-    [none] , ac ni roddwyd dyfarniad
+    [none] , ac ni chofnodwyd dyfarniad
    *[withdraw] , ac ni châi gymryd rhan
 } (gweler eitem { $number }).
 minute-interest-after-vote = Datganodd { $who } fuddiant ar ôl y penderfyniad, heb bleidleisio arno.
-    .voted = Cymerodd { $who } ran yn y penderfyniad, a datgan buddiant wedyn. Cafodd y bleidlais ei chyfrif.
+    .voted = Cymerodd { $who } ran yn y penderfyniad, a datgan buddiant wedyn. Ni adawyd yr aelod allan o’r cyfrif.
+minute-interests-scope = { $scope ->
+    [part-one] Mae’r rhestr hon ar gyfer Rhan I gyfan, pryd bynnag y datganwyd pob buddiant.
+   *[all] Mae’r rhestr hon ar gyfer y cyfarfod cyfan, pryd bynnag y datganwyd pob buddiant.
+}
 minute-no-interests = { $scope ->
     [part-one] Ni ddatganwyd unrhyw fuddiannau yn Rhan I.
    *[all] Ni ddatganwyd unrhyw fuddiannau.
@@ -176,6 +181,7 @@ minute-no-declaration = Ni chafwyd datganiad gan y rhain: { $names }.
 
 ## Items and results
 
+minute-cancelled = Canslwyd y cyfarfod hwn.
 minute-welcome = Cofnodwyd presenoldeb ac ymddiheuriadau fel uchod.
 minute-no-other-business = Ni chofnodwyd unrhyw fater arall.
 minute-other-business = { $count ->
@@ -185,7 +191,7 @@ minute-other-business = { $count ->
 minute-took-the-chair = Roedd { $who } yn y gadair ar gyfer yr eitem hon.
 minute-took-over = Roedd { $who } yn y gadair ar gyfer yr eitem hon a gweddill y cyfarfod.
 minute-shared-the-chair = Roedd { $who } yn y gadair yn eu tro ar gyfer yr eitem hon.
-minute-attended-for-item = Yn bresennol ar gyfer yr eitem hon: { $names }.
+minute-invited-for-item = Gwahoddwyd ar gyfer yr eitem hon: { $names }.
 minute-views = Anfonodd { $who } y sylwadau hyn ar yr eitem hon:
 minute-views-on-all = Anfonodd { $who } y sylwadau hyn ar yr agenda gyfan:
 minute-left-off = Gadawodd { $who } yr eitem hon oddi ar yr agenda: { $title }.
@@ -267,7 +273,7 @@ minute-silence-disputed = Aelodau a heriodd y cofnod o beidio â phleidleisio: {
 minute-count-corrected = Cofnodir bellach fod { $count } aelod a gafodd eu cyfrif yn absennol.
 minute-result-stands = Ni effeithiodd hyn ar y canlyniad.
 minute-represented-by-proxy = Cynrychiolwyd { $member } drwy brocsi (deiliad: { $holder }).
-minute-presented = Cyflwynwyd yr eitem hon gan { $who }.
+minute-presenter = Roedd yr agenda yn enwi { $who } fel cyflwynydd.
 minute-to-approve-amended = cymeradwyo cofnodion cyfarfod { $day }, fel y’u diwygiwyd, yn gofnod cywir.
 minute-correction-unanswered = Heb ei ateb cyn cymeradwyo’r cofnodion.
 draft-changed-withheld = Wedi’i gywiro. Rhestrir y cais yn Rhan II, gyda phob cywiriad arall.

@@ -16,14 +16,16 @@ minute-part-two-money = Part II financial log
 minute-taken-in-part-two = One item was taken in Part II ({ $reason })
 minute-listed-for-part-two = One item was listed for Part II ({ $reason })
 minute-item-withheld = This item is left out of your copy.
-minute-no-actions = No actions were agreed in Part I, and none from Part I remain open.
-    .agreed = No actions were agreed.
+minute-no-actions = No actions were recorded in Part I, and none from Part I remain open.
+    .all = No actions were recorded.
 minute-set-aside-earlier = When this was first decided, { $count ->
     [one] 1 vote was
    *[other] { $count } votes were
  } set aside.
-minute-no-spending = There were no spending decisions in Part I.
-minute-summary-none = No decisions were made in Part I.
+minute-no-spending = No spending decisions were recorded in Part I.
+    .all = No spending decisions were recorded.
+minute-summary-none = No decisions were recorded in Part I.
+    .all = No decisions were recorded.
 minute-summary-part-two = Part II:
 minute-summary-part-two-items = { $count ->
     [one] 1 confidential item, not included in this summary.
@@ -49,7 +51,6 @@ minute-vacancies = { $count ->
        *[other] There were { $count } vacancies.
     }
     .including = There were { $count } vacancies, including { $roles }.
-minute-list-taken-by = Minutes taken by:
 minute-person = { $name } ({ $details })
 minute-as-chair = { CAP($chair) }
 minute-in-chair = in the chair
@@ -157,17 +158,21 @@ minute-late-ruling = After the vote, { $by } ruled that { $who } { $counted ->
     [yes] was to be counted
    *[no] was not to be counted
 }.
-minute-no-ruling = No ruling was given.
+minute-no-ruling = No ruling was recorded.
 minute-in-error = { CAP($by) } agreed that { $who } had declared this in error, and the declaration was withdrawn.
     .own = { CAP($who) } withdrew the declaration, which had been made in error.
 minute-interest-recalled = { CAP($who) } { $ruling ->
     [take-part] had an interest and was allowed to vote
     [speak] had an interest and could speak but not vote
-    [none] had an interest, on which no ruling was given
+    [none] had an interest, on which no ruling was recorded
    *[withdraw] had an interest and could take no part
 } (see item { $number }).
 minute-interest-after-vote = { CAP($who) } declared an interest after the decision, having not voted on it.
-    .voted = { CAP($who) } took part in the decision, and declared an interest afterwards. Their vote was counted.
+    .voted = { CAP($who) } took part in the decision, and declared an interest afterwards. They were not left out of the count.
+minute-interests-scope = { $scope ->
+    [part-one] This list covers the whole of Part I, whenever each interest was declared.
+   *[all] This list covers the whole meeting, whenever each interest was declared.
+}
 minute-no-interests = { $scope ->
     [part-one] No interests were declared in Part I.
    *[all] No interests were declared.
@@ -184,6 +189,7 @@ minute-no-declaration = No declaration was received from { $names }.
 
 ## Items and results
 
+minute-cancelled = This meeting was cancelled.
 minute-welcome = Attendance and apologies were recorded as above.
 minute-no-other-business = No other business was recorded.
 minute-other-business = { $count ->
@@ -193,7 +199,7 @@ minute-other-business = { $count ->
 minute-took-the-chair = { CAP($who) } took the chair for this item.
 minute-took-over = { CAP($who) } took the chair for the rest of the meeting.
 minute-shared-the-chair = { CAP($who) } each took the chair for part of this item.
-minute-attended-for-item = { CAP($names) } attended for this item.
+minute-invited-for-item = Invited for this item: { $names }.
 minute-views = { CAP($who) } sent these views on this item:
 minute-views-on-all = { CAP($who) } sent these views on the whole agenda:
 minute-left-off = Left off the agenda by { $who }: { $title }.
@@ -287,7 +293,7 @@ minute-count-corrected = { $count ->
 }
 minute-result-stands = This did not affect the result.
 minute-represented-by-proxy = { CAP($member) } was represented by proxy, held by { $holder }.
-minute-presented = { CAP($who) } presented this item.
+minute-presenter = The agenda named { $who } as presenter.
 minute-to-approve-amended = to approve the minutes of the meeting on { $day }, as amended, as a true record.
 minute-correction-unanswered = Not answered before the minutes were approved.
 draft-changed-withheld = Corrected. The request is listed in Part II, with all other corrections.

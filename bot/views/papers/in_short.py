@@ -79,7 +79,7 @@ def in_short(brief: MeetingBrief, words: Words, *, is_abridged: bool = False, is
     titles = _group_titles(labelled_items, words, lambda item: _list_entries(item, words, unanswered))
     lines = _make_lines(titles, len(actions), words, is_abridged=is_abridged)
     if not brief.part_two:
-        return [Bullets(items=lines) if lines else Para(runs=runs(words.say("paper-short-none"), words))]
+        return [Bullets(items=lines) if lines else Para(runs=runs(words.say("minute-summary-none.all"), words))]
     left_out = words.say("minute-summary-part-two-items", count=len(brief.part_two))
     lines = lines or (runs(words.say("minute-summary-none"), words),)
     return [Bullets(items=(*lines, labelled(words.say("minute-summary-part-two"), left_out, words)))]

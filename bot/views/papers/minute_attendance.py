@@ -50,7 +50,6 @@ def list_attendance(brief: MeetingBrief, words: Words) -> list[Part]:
         "absent": [_describe_absent(seat, brief, words) for seat in _find_absent(brief)],
         "proxies": _list_proxies(brief, words),
         "vacant": [] if has_numbered_vacancy else [words.called(seat.shown_title) for seat in vacant],
-        "taken-by": [name_person(who, brief, words) for who in filter(None, [brief.minuted.taken_by])],
     }
     lines: list[Part] = [
         Para(runs=labelled(words.say(f"minute-list-{group}"), _join(names), words))

@@ -55,7 +55,7 @@ def minutes(brief: MeetingBrief, words: Words) -> Paper:
     words = words.in_currency(brief.terms.currency)
     words = by_name(brief, words)
     if brief.sitting.state is SittingState.STOOD_DOWN:
-        notice: list[Part] = [_make_sentence("paper-stood-down", words)]
+        notice: list[Part] = [_make_sentence("paper-stood-down" if brief.sitting.reason else "minute-cancelled", words)]
         if brief.sitting.reason:
             notice.append(Para(runs=typed(brief.sitting.reason, words), look="note"))
         return paper_of(brief, "minutes", words.say("paper-status-stood-down"), notice, words)
@@ -84,10 +84,10 @@ def note(brief: MeetingBrief, words: Words) -> Paper:
     parts += _build_section("discussed", _list_decisions(brief.part_one, brief, words), words)
     parts += _build_section("actions", _list_actions(brief, words), words)
     parts += _build_section("there", list_attendance(brief, words), words)
-    private = _list_decisions([entry for entry in brief.part_two if not entry[1].is_withheld], brief, words)
+    private = _list_decisions(brief.part_two, brief, words)
     private += _build_subsection("paper-actions", build_action_table(brief, words, part_two=True), words)
     paper = paper_of(brief, "note", words.say("paper-status-note"), parts, words)
-    return add_part_two(paper, private or [_make_sentence("paper-short-none", words)], brief, words)
+    return add_part_two(paper, private or [_make_sentence("minute-summary-none.all", words)], brief, words)
 
 
 def list_record(brief: MeetingBrief, words: Words) -> list[Part]:
@@ -265,13 +265,13 @@ def _refer_to_other_business(brief: MeetingBrief, words: Words) -> list[str]:
 
 
 def _describe_people(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[str]:
-    """Say who presented this item, and who attended for it."""
+    """Name the presenter and guests who came. Only the agenda links them to this item."""
     sentences = []
     came = {stay.person for stay in brief.attendance.stays}
     if item.item.presenter in came and (item.item.state is ItemState.DONE or item.put):
-        sentences.append(words.say("minute-presented", who=name_person(item.item.presenter, brief, words)))
+        sentences.append(words.say("minute-presenter", who=name_person(item.item.presenter, brief, words)))
     if guests := [name_person(who, brief, words) for who in item.invited if who in came]:
-        sentences.append(words.say("minute-attended-for-item", names=words.listing(guests)))
+        sentences.append(words.say("minute-invited-for-item", names=words.listing(guests)))
     return sentences
 
 
@@ -291,16 +291,22 @@ def _list_views(item_id: str, brief: MeetingBrief, words: Words) -> list[Part]:
 def _list_decisions(items: list[tuple[int, ItemBrief]], brief: MeetingBrief, words: Words) -> list[Part]:
     parts: list[Part] = []
     for _, item in sort_as_taken(items, brief):
-        if item.put or item.about is not None:
+        if item.is_withheld:
+            parts += _describe_withheld(item, brief, words)
+        elif item.put or item.about is not None:
             parts.append(_make_heading(numbered_title(item, brief, words), words))
             parts += list_results(item, brief, words, in_full=False)
     return parts
 
 
+def _describe_withheld(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
+    return [_make_heading(numbered_title(item, brief, words), words), _make_sentence("minute-item-withheld", words)]
+
+
 def _list_actions(brief: MeetingBrief, words: Words) -> list[Part]:
     """Return Part I's actions. Never say that none at all is open, because an earlier confidential one may be."""
     return build_action_table(brief, words) or [
-        _make_sentence("minute-no-actions" if brief.part_two else "minute-no-actions.agreed", words)
+        _make_sentence("minute-no-actions" if brief.part_two else "minute-no-actions.all", words)
     ]
 
 
@@ -309,7 +315,7 @@ def _list_spending(brief: MeetingBrief, words: Words) -> list[Part]:
     table = build_spending_table((item for _, item in brief.part_one), brief, words)
     if not table and brief.sitting.financial_log is None:
         return []
-    table = table or [_make_sentence("minute-no-spending" if brief.part_two else "paper-money-none", words)]
+    table = table or [_make_sentence("minute-no-spending" if brief.part_two else "minute-no-spending.all", words)]
     added = [] if brief.part_two else _quote_added_text(brief, words)
     balances = list_balances(brief.budgets, words)
     balances += date_balances(brief, words) if balances else []
@@ -331,7 +337,7 @@ def _list_corrections(brief: MeetingBrief, words: Words) -> list[Part]:
 def _describe_next_meeting(brief: MeetingBrief, words: Words) -> list[Part]:
     following = brief.minuted.next
     if following is None:
-        return [_make_sentence("paper-next-none", words)]
+        return []
     moment, venue = describe_moment(following.held_at, following.zone, words), brief.minuted.next_venue
     if venue:
         moment = words.say("minute-next-venue", moment=moment, venue=linked(own(venue, PLACE_LIMIT)))
@@ -356,10 +362,7 @@ def _build_part_two(brief: MeetingBrief, words: Words) -> list[Part]:
     parts: list[Part] = []
     for number, item in sort_as_taken(brief.part_two, brief):
         if item.is_withheld:
-            parts += [
-                _make_heading(numbered_title(item, brief, words), words),
-                _make_sentence("minute-item-withheld", words),
-            ]
+            parts += _describe_withheld(item, brief, words)
         else:
             parts += _minute_item(number, item, brief, words)
     parts += _build_subsection("minute-part-two-actions", build_action_table(brief, words, part_two=True), words)

@@ -31,11 +31,7 @@ def build_note(brief: MeetingBrief, sha256: str, words: Words) -> Paper:
     whole = minutes.minutes(brief, words)
     opening = takewhile(lambda part: _has_look(part, "lead"), whole.parts)
     closing: list[Part] = []
-    section = ""
     for part in dropwhile(lambda part: _get_section(part) not in _CLOSING_SECTIONS, whole.parts):
-        section = _get_section(part) or section
-        if section == "next" and brief.minuted.next is None:
-            continue  # The file may give a date that Quorate doesn't have.
         closing.append(part)
         if _get_section(part) == "approval" and brief.readers is Readers.MEMBERS:
             closing.append(Para(runs=runs(words.say("minutes-note-hash", hash=sha256), words), keep_with_next=True))

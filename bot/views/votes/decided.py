@@ -233,7 +233,8 @@ def _quote_clause(brief: DecisionBrief, clause: str, test: str) -> str:
 def _render_votes(brief: DecisionBrief, outcome: Outcome, words: Words) -> Iterator[Block]:
     """Yield the names on each side. Without names, as in a secret ballot, yield the figures."""
     if brief.counted_by or brief.reached.was_agreed or not any(seat.voted for seat in brief.seats):
-        secret = words.say("decided-secret") if brief.terms.ballots.shown == "never" else ""
+        was_ballot = not (brief.counted_by or brief.reached.was_agreed)
+        secret = words.say("decided-secret") if was_ballot and brief.terms.ballots.shown == "never" else ""
         if outcome.present is not None and not brief.consenting and not (brief.room and brief.room.agreed):
             yield from _render_labelled(
                 words.say("decided-votes"), [describe_figures(brief, outcome, words), secret], words
@@ -279,6 +280,10 @@ def _describe_interest(brief: DecisionBrief, conflict: ConflictBrief, words: Wor
     if conflict.entered_by:
         recorder = by_names(brief, [conflict.entered_by], words)
         account = words.say("interest-account", who=recorder, ruling=ruling, **facts)
+        declared = words.say("interest-account.on-decision", kind=kind, account=account, **facts)
+    elif conflict.ruled_by == conflict.declared_by and not late and not (is_directors and ruling == "take-part"):
+        key = "minute-in-error.own" if ruling == "in-error" else "minute-own-ruling"
+        account = words.say(key, who=facts["name"], ruling=ruling)
         declared = words.say("interest-account.on-decision", kind=kind, account=account, **facts)
     return " ".join([declared, *describe_recorder(brief, conflict, words)])
 

@@ -47,7 +47,7 @@ async def test_it_stands_where_the_item_is_taken_decided_and_minuted(world, take
     screen, form, minuted = await pages_of(world, meeting)
     assert "has declared a financial interest" in screen
     assert SAID in form
-    assert "No ruling was given." in minuted
+    assert "No ruling was recorded." in minuted
     await rule(world, declared, Ruling.SPEAK)
     *screens, minuted = await pages_of(world, meeting)
     assert all(RULED in page for page in screens)

@@ -146,7 +146,7 @@ async def test_where_members_decide_it_is_the_members_own_choice(world):
     ("declared", "voters", "expected"),
     [
         ("before", OTHERS, "had an interest and could take no part"),
-        ("after", SEATS, "took part in the decision, and declared an interest afterwards. Their vote was counted."),
+        ("after", SEATS, "took part in the decision, and declared an interest afterwards. They were not left out"),
         ("after", OTHERS, "declared an interest after the decision, having not voted on it."),
     ],
     ids=["before the vote", "after voting", "after not voting"],

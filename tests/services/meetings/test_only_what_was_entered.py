@@ -164,3 +164,17 @@ async def test_the_minutes_do_not_deny_what_the_notes_on_declarations_may_say(wo
     item = next(row.item for row in (await look(world, meeting)).items if row.item.kind is ItemKind.DECLARATIONS)
     await write(world, lambda tx: tx.update_item(item.id, state=ItemState.DONE, note=note))
     assert ("No interests were declared" in await read_minutes(world, meeting)) == (not note)
+
+
+@pytest.mark.parametrize(("confidential", "scope"), [(None, "the whole meeting"), ("Staffing", "the whole of Part I")])
+async def test_an_interest_after_an_agreement_is_given_no_earlier_time_and_no_vote(world, confidential, scope):
+    meeting, item, other = await plan(world)
+    await start(world, meeting, 9)
+    await write(world, lambda tx: tx.update_item(other, confidential=confidential))
+    await agree(world, item)
+    assert "This list covers" not in await read_minutes(world, meeting)
+    accepted(await record(world, item, person=GP))
+    text = await read_minutes(world, meeting)
+    assert text.index(f"This list covers {scope},") < text.index("declared a financial interest")
+    assert "declared an interest afterwards" in text
+    assert "vote was counted" not in text

@@ -73,7 +73,7 @@ async def test_it_is_minuted_as_agreed_and_no_one_is_asked_to_sign(world, tmp_pa
     assert NextSteps(brief, brief.outcome, words()).list_sentences()[1].startswith("The cost was not stated.")
     minuted = said_in(minutes(await m.look(world, meeting, m.LEAD), words()))
     assert status in minuted
-    assert "There were no spending decisions" not in minuted
+    assert "No spending decisions" not in minuted
     assert await world.parcels("signature-request") == []
     refused(await world.do(sign, Sign, SIGNATORY, decision=motion, signed=True), "no-signature-wanted")
     assert await count_committed(world, motion) == 0

@@ -117,7 +117,7 @@ async def check_attendance(documents, *texts):
         expected[group or "Present"].append(entry)
         column[seat] = "Deputy present" if habit == "deputy" else group or "Present"
     expected["In attendance"] = [f"Person {SECRETARY} (Secretary)"]
-    expected["Minutes taken by"] = [f"Person {SECRETARY}"]
+    expected["Minutes taken by"] = []  # No one is asked who took them.
     expected["Proxies"] = [f"{name('lead')} for {name(seat)}" for seat in habits if habits[seat] == "proxy"]
     for text in texts:
         assert {group: list_people(text, group) for group in expected} == expected

@@ -102,5 +102,5 @@ async def test_the_minutes_do_not_mistake_who_deputised_or_who_took_them(workspa
     assert "Minutes taken by" not in english
 
     await workspace.slack.command(SECRETARY, CHANNEL, "/quorate minutes")
-    assert "Date of next meeting" in secretary.text
+    assert "Actions" in secretary.text
     assert "Approval" not in secretary.text.splitlines(), "Slack has no lines to sign on"

@@ -62,6 +62,14 @@ def test_votes_that_are_shown_as_they_are_cast_stand_on_the_card():
         assert line not in whole(card(b.opened(seats=b.seats(voted=VOTES)), SAY))
 
 
+def test_an_agreement_is_not_called_a_secret_ballot():
+    brief = b.closed(terms=under(shown="never"))
+    agreed = dataclasses.replace(brief, reached=dataclasses.replace(brief.reached, was_agreed=True))
+    said = whole(pages.explanation(agreed, SAY))
+    assert "Agreed without a count" in said
+    assert "secret ballot" not in said
+
+
 def test_where_votes_are_never_shown_the_result_says_so_and_names_nobody_as_silent():
     hidden = tuple(dataclasses.replace(seat, voted=None) for seat in b.closed().seats)
     said = whole(pages.explanation(b.closed(terms=under(shown="never"), seats=hidden), SAY))

@@ -66,7 +66,7 @@ def test_who_was_invited_for_an_item_stands_under_it(shown):
 def test_the_minutes_name_only_the_invited_people_who_came():
     came = dataclasses.replace(closed().presences[0], seat="", person="U0AHP", state=PresenceState.ATTENDING)
     said = read(minutes.minutes(dataclasses.replace(closed(), presences=(came,)), SAY)["blocks"])
-    assert {"In attendance: @U0AHP (for item 2)", "@U0AHP attended for this item."} <= set(said)
+    assert {"In attendance: @U0AHP (for item 2)", "Invited for this item: @U0AHP."} <= set(said)
 
 
 def test_a_screen_reader_hears_which_meeting_each_button_is_about():

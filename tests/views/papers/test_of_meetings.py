@@ -27,7 +27,7 @@ def test_minutes_begin_with_attendance_have_no_summary_or_contents_and_end_with_
     paper = minutes.minutes(at.closed(), EN)
     assert headings(paper) == [
         "Attendance", "Business", "Actions", "Financial log", "Corrections",
-        "Date of next meeting", "Approval",
+        "Approval",
     ]  # fmt: skip
     assert headings(paper, 2)[0] == "1. Declarations of interest"
     assert (paper.contents, agenda.pack(at.closed(), EN).contents) == ("", "Contents")
@@ -146,8 +146,8 @@ def test_a_meeting_that_was_cancelled_has_one_paragraph_and_why():
 def test_where_nothing_was_on_the_agenda_each_section_says_so():
     told = list(lines(minutes.minutes(dataclasses.replace(at.closed(), items=(), actions=()), EN)))
     for nothing in (
-        "There were no items on the agenda.", "No actions were agreed.",
-        "There were no spending decisions.", "To be confirmed.",
+        "There were no items on the agenda.", "No actions were recorded.",
+        "No spending decisions were recorded.",
     ):  # fmt: skip
         assert nothing in told
 

@@ -80,7 +80,7 @@ EVENTS = (
     Event(
         "A member declares a family interest in a later item, with no ruling",
         says("Declarations", f"{FAY} declared a personal interest in item 6 (Her son works for the service)"),
-        says("Carers", f"{FAY} had an interest, on which no ruling was given"),
+        says("Carers", f"{FAY} had an interest, on which no ruling was recorded"),
     ),
     Event("The terms of reference are agreed, subject to a new quorum", says("Terms", f"by consensus: {TERMS}")),
     Event(
