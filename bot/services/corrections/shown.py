@@ -76,3 +76,5 @@ class Correcting:
     options: Options | None = None
     overspent: tuple[Balance, ...] = ()
     """The budgets that the drafts would take below zero."""
+    unconfirmed: frozenset[str] = frozenset()
+    """The decisions whose own entry is still to be confirmed. A preview gives their results as if it had been."""

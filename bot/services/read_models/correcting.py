@@ -24,6 +24,7 @@ from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import meeting_brief
 from bot.services.record.chosen_budget import find_motion_preset, list_offered_budgets
 from bot.services.record.interest_notes import list_correction_notes
+from bot.services.record.outcomes import is_unconfirmed
 from bot.services.record.overspending import list_overspent_by_corrections
 from bot.services.record.ratification_roll import load_as_held
 from storage.facts.record_corrections import (
@@ -89,6 +90,7 @@ def read_correcting(tx: Transaction, query: CorrectingQuery) -> MeetingBrief | N
         waiting=stored if may_correct or is_asked else CorrectionSet(),
         named=tuple(_show(correction, hidden) for correction in named),
         options=_list_options(tx, meeting, reader) if may_correct else None,
+        unconfirmed=frozenset(row.id for row in decisions if is_unconfirmed(tx, row)),
     )
     people = {row.person for row in correcting.options.attendance} if correcting.options else set()
     names = {ident: person.name for ident, person in tx.people(people).items()}

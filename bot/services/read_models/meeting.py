@@ -122,6 +122,7 @@ class OtherEntry:
     present: tuple[str, ...] = ()
     """As in `WaitingEntry`."""
     draft: DraftToApprove | None = None
+    is_being_corrected: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

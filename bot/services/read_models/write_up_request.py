@@ -11,6 +11,7 @@ from bot.services.record.approved_drafts import find_draft_to_approve
 from bot.services.record.confirmation_requests import (
     OwnProxy,
     find_shared_motions,
+    has_waiting_correction,
     list_partners_present,
     list_requests,
     map_other_entries,
@@ -57,6 +58,7 @@ def _describe(tx: Transaction, brief: MeetingBrief, entry: MeetingEntry, reader:
         if decision.confidential is not None:
             other = OtherEntry(entry=redact(entry), decision=redact(decision))
         other = replace(other, present=list_partners_present(brief.terms, _map_present(tx, entry)))
+        other = replace(other, is_being_corrected=has_waiting_correction(tx, entry.meeting, decision.id))
         givers = list_entry_givers(tx, entry)
         own = (proxy for proxy in (entry.vote.proxies if entry.vote else ()) if givers.get(proxy.grantor) == reader)
         if (proxy := next(own, None)) is None:

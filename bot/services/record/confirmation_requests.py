@@ -24,6 +24,7 @@ from bot.services.record.who_counts import map_newcomers
 from storage.facts import SittingState
 from storage.facts.acting import ASSUMED
 from storage.facts.meeting_entries import MeetingEntry
+from storage.facts.record_corrections import CorrectionState
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -82,6 +83,13 @@ class WaitingEntry:
     item_title: str = ""
     """Its agenda item, if it has no title of its own and its wording does not name the item."""
     overspending: FundingBrief | None = None
+    is_being_corrected: bool = False
+
+
+def has_waiting_correction(tx: Transaction, meeting: str, decision: str) -> bool:
+    """Return whether a meeting's waiting corrections would change anything about a decision, even only its figures."""
+    previews = (row.preview for row in tx.record_corrections(meeting, CorrectionState.WAITING) if row.preview)
+    return any(effect.decision == decision for preview in previews for effect in preview.effects)
 
 
 def list_action_request(tx: Transaction, facts: DecisionFacts) -> list[WaitingEntry]:
@@ -146,6 +154,7 @@ def _describe_motion(tx: Transaction, facts: DecisionFacts, room: Room, outcome:
         replaces=_find_replaced(tx, motion) if outcome.result is Result.CARRIED else "",
         item_title=_find_item_title(tx, motion, room.item),
         overspending=find_overspending(tx, motion) if outcome.result is Result.CARRIED else None,
+        is_being_corrected=has_waiting_correction(tx, room.meeting, motion.id),
     )
 
 

@@ -8,6 +8,7 @@ step-confirm-votes-any = Aelod arall i gadarnhau’r pleidleisiau a gofnododd { 
 
 ## What the second person is told beside a result
 
+entry-being-corrected = Mae cywiriad i hyn yn aros. Dyma’r manylion cyn y cywiriad.
 entry-reopened = Ychwanegwyd ar ôl i’r cyfarfod gael ei gau a’i ailagor.
 entry-earlier = Yn gynharach ar yr eitem hon: { $result }
 entry-earlier-refused = Nodwyd bod cofnod cynharach ar yr eitem hon yn anghywir.

@@ -8,6 +8,7 @@ step-confirm-votes-any = Another member to confirm the votes that { $author } re
 
 ## What the second person is told beside a result
 
+entry-being-corrected = A correction to this is waiting. These details are from before it.
 entry-reopened = Added after the meeting was closed and reopened.
 entry-earlier = Earlier on this item: { $result }
 entry-earlier-refused = An earlier record on this item was marked as incorrect.

@@ -222,8 +222,9 @@ def _describe_effect(brief: MeetingBrief, effect: Effect, new_text: str | None, 
     if effect.is_secret:
         return [title, words.say("correct-secret")]
     is_to_ratify = _is_to_ratify(brief, effect.decision)
-    was = _describe_standing(effect.before, words, is_to_ratify=is_to_ratify)
-    now = _describe_standing(effect.after, words, is_to_ratify=is_to_ratify)
+    is_unconfirmed = effect.decision in get_correcting(brief).unconfirmed
+    was = _describe_standing(effect.before, words, is_to_ratify=is_to_ratify, is_unconfirmed=is_unconfirmed)
+    now = _describe_standing(effect.after, words, is_to_ratify=is_to_ratify, is_unconfirmed=is_unconfirmed)
     earlier = []
     if effect.earlier_text and effect.earlier_text != new_text:
         earlier.append(words.say("correct-wording-was", text=own(effect.earlier_text, MAX_WORDS)))
@@ -235,7 +236,7 @@ def _describe_effect(brief: MeetingBrief, effect: Effect, new_text: str | None, 
     return [title, words.say("correct-before", result=was), words.say("correct-after", result=now), *why, *earlier]
 
 
-def _describe_standing(standing: Standing, words: Words, *, is_to_ratify: bool) -> str:
+def _describe_standing(standing: Standing, words: Words, *, is_to_ratify: bool, is_unconfirmed: bool) -> str:
     outcome = standing.outcome
     if outcome is None:
         return words.say("correct-standing-none")
@@ -248,7 +249,10 @@ def _describe_standing(standing: Standing, words: Words, *, is_to_ratify: bool) 
         ratified = words.say("write-up-ratified")
         result = f"{ratified} · {result}" if outcome.waiting_for else ratified
     cost = words.money(standing.pence) if standing.pence else words.say("cost-not-stated") if outcome.lacks_cost else ""
-    return " · ".join(filter(None, (result, figures, cost)))
+    facts = [result, figures, cost]
+    if is_unconfirmed and not standing.is_disputed:
+        facts = [words.say("outcome-is-confirmation"), figures, cost, words.say("entry-result", result=result)]
+    return " · ".join(filter(None, facts))
 
 
 def _needs_several_people(corrections: CorrectionSet) -> bool:

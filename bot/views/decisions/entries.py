@@ -156,13 +156,14 @@ def _describe(entry: WaitingEntry, words: Words) -> str:
         words.say("entry-newcomers", who=words.listing(map(person, entry.newcomers))) if entry.newcomers else "",
         words.say("entry-leavers", who=words.listing(map(person, entry.leavers))) if entry.leavers else "",
         words.say("entry-replaces", ref=entry.replaces) if entry.replaces else "",
-        words.say("entry-result", result=result),
+        "" if entry.is_being_corrected else words.say("entry-result", result=result),
     )
 
 
 def _list_cautions(entry: WaitingEntry, words: Words) -> list[str]:
     """Say what the confirmer can't tell from the result: what came before it, who it binds, and who disputes it."""
-    lines = [words.say("entry-reopened") if entry.is_after_reopening else "", _describe_earlier(entry.earlier, words)]
+    lines = [words.say("entry-being-corrected") if entry.is_being_corrected else ""]
+    lines += [words.say("entry-reopened") if entry.is_after_reopening else "", _describe_earlier(entry.earlier, words)]
     lines += paid_from(entry.overspending, entry.decision.amount_pence, words)[:1]
     lines.append(describe_present(entry.present, words))
     for kind in dict.fromkeys(kind for _, kind in entry.objections):

@@ -43,7 +43,8 @@ def render_request(brief: MeetingBrief, _data: Data, words: Words) -> Message | 
         warning = "write-up-refuse-appointment" if other.entry.kind == "appointment" else "write-up-refuse-sure"
         title, facts = _describe(other, brief, words)
         is_added = brief.first_reopened_at is not None and other.entry.at >= brief.first_reopened_at
-        lines = [facts, words.say("entry-reopened") if is_added else "", describe_present(other.present, words)]
+        lines = [facts, words.say("entry-being-corrected") if other.is_being_corrected else ""]
+        lines += [words.say("entry-reopened") if is_added else "", describe_present(other.present, words)]
         lines += describe_interest_notes(brief.interest_notes, other.entry.id, words)
         parts.append(section(strong(title), *lines, accessory=render_refusal(other.entry.id, "refuse", words, warning)))
         parts += [*describe_own_proxy(other.own_proxy, words), *_offer_draft(other, words)]
