@@ -72,10 +72,11 @@
   } else if part.kind == "contents" {
     outline(title: part.title)
   } else if part.kind == "bullets" {
-    if part.numbered { enum(..part.items.map(say)) } else { list(..part.items.map(say)) }
+    let items = if part.numbered { enum(..part.items.map(say)) } else { list(..part.items.map(say)) }
+    if part.stays { block(sticky: true, items) } else { items }
   } else if part.kind == "table" {
     set par(leading: 0.5em)
-    block(above: 1em, below: 1.3em, table(
+    block(above: 1em, below: 1.3em, sticky: part.stays, table(
       columns: part.widths.map(one => one * 1pt),
       align: (x, y) => if x in part.figures { right } else { left },
       stroke: (x, y) => (bottom: 0.5pt + edge, top: if y == 0 { 0.5pt + edge }),

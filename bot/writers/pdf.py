@@ -125,11 +125,11 @@ def _convert_part(part: Part, after: Part | None) -> dict[str, Any]:
             }  # fmt: skip
         case Bullets():
             return {
-                "kind": "bullets", "numbered": part.numbered,
+                "kind": "bullets", "numbered": part.numbered, "stays": leads_to(part, after),
                 "items": [_convert_runs(item, WIDTH - 30) for item in part.items],
             }  # fmt: skip
         case Table():
-            return _convert_table(part)
+            return {**_convert_table(part), "stays": leads_to(part, after)}
 
 
 def _convert_table(table: Table) -> dict[str, Any]:

@@ -122,7 +122,9 @@ def long(paper: Paper, across: float = 482) -> bool:
 
 
 def leads_to(part: Part, after: Part | None) -> bool:
-    """Return whether a paragraph must stay on the same page as the part after it."""
+    """Return whether a part must end on the same page as the part after it."""
+    if isinstance(part, Bullets | Table):  # The lines to sign on never have a page to themselves.
+        return isinstance(after, Heading) and after.section == "approval"
     if not isinstance(part, Para) or len(said(part.runs)) >= TALL:
         return False
     return part.keep_with_next or getattr(after, "look", "") in CLINGING

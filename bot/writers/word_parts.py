@@ -75,9 +75,9 @@ class Parts:
                 number = self.begun(numbered=part.numbered)
                 list_ = f'<w:numPr><w:ilvl w:val="0"/><w:numId w:val="{number}"/></w:numPr>'
                 style = "list number" if part.numbered else "list bullet"
-                return "".join(self.line(style, self.say(item), list_) for item in part.items)
+                return "".join(self.line(style, self.say(item), stays + list_) for item in part.items)
             case Table():
-                return self._render_table(part)
+                return self._render_table(part, stays=bool(stays))
 
     def _render_heading(self, heading: Heading) -> str:
         runs = self.say(heading.runs)
@@ -96,7 +96,7 @@ class Parts:
             extra += '<w:spacing w:before="200"/>'
         return self.line(STYLE.get(part.look, "normal"), runs, extra)
 
-    def _render_table(self, table: Table) -> str:
+    def _render_table(self, table: Table, *, stays: bool) -> str:
         """Render a table. Its header row repeats on each page, and no row is split across pages."""
         widths = [round(width * POINT) for width in columns(table, self.width)]
         about = escape(table.about)
@@ -109,8 +109,11 @@ class Parts:
         )
         grid = "".join(f'<w:gridCol w:w="{width}"/>' for width in widths)
         head = tuple((Run(words=name, bold=True),) for name in table.columns)
-        rows = [self._render_row(table, head, widths, head=True)] if table.has_headings else []
-        rows += (self._render_row(table, row, widths, head=False) for row in table.rows)
+        rows = [self._render_row(table, head, widths, head=True, stays=True)] if table.has_headings else []
+        rows += (
+            self._render_row(table, row, widths, head=False, stays=stays and row is table.rows[-1])
+            for row in table.rows
+        )
         caption = "" if table.is_pasted else f'<w:tblCaption w:val="{about}"/><w:tblDescription w:val="{about}"/>'
         return (
             f'<w:tbl><w:tblPr><w:tblW w:w="{sum(widths)}" w:type="dxa"/><w:tblBorders>{edges}</w:tblBorders>'
@@ -120,14 +123,16 @@ class Parts:
             f"{caption}</w:tblPr><w:tblGrid>{grid}</w:tblGrid>{''.join(rows)}</w:tbl>"
         )
 
-    def _render_row(self, table: Table, row: tuple[tuple[Run, ...], ...], widths: list[int], *, head: bool) -> str:
+    def _render_row(
+        self, table: Table, row: tuple[tuple[Run, ...], ...], widths: list[int], *, head: bool, stays: bool
+    ) -> str:
         shade = f'<w:shd w:val="clear" w:color="auto" w:fill="{TINT}"/>' if head else ""
         cells = (
             f'<w:tc><w:tcPr><w:tcW w:w="{wide}" w:type="dxa"/>{shade}</w:tcPr>'
             + self.line(
                 "cell",
                 self.say(cell),
-                ("<w:keepNext/>" if head else "") + ('<w:jc w:val="right"/>' if place in table.figures else ""),
+                ("<w:keepNext/>" if stays else "") + ('<w:jc w:val="right"/>' if place in table.figures else ""),
             )
             + "</w:tc>"
             for place, (cell, wide) in enumerate(zip(row, widths, strict=True))

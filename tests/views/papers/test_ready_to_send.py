@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 from dataclasses import replace
+from zipfile import ZipFile
 
 import pytest
 from pypdf import PdfReader
@@ -14,7 +15,7 @@ from bot.services.read_models.items import ItemBrief
 from bot.text import words
 from bot.views.papers import agenda, first_minutes, minutes
 from bot.views.papers.approval import mark_approved
-from bot.writers import pdf
+from bot.writers import pdf, word
 from storage.facts import ItemState, MinutesState
 from tests.views.meetings import meeting_briefs as at
 
@@ -61,13 +62,25 @@ def test_a_quorum_that_is_not_a_count_of_the_names_gives_both_figures():
     )
 
 
-def test_the_lines_to_sign_on_never_have_a_page_to_themselves():
-    paper = minutes.minutes(with_items(1, ItemState.DONE), EN)
+@pytest.mark.parametrize("last", ["paper-next", "paper-corrections", "paper-money"])
+def test_the_lines_to_sign_on_never_have_a_page_to_themselves(last):
+    """These sections end with a paragraph, a list and a table."""
+    brief = at.closed()
+    brief = replace(
+        brief,
+        minuted=replace(brief.minuted, next=brief.meeting if last == "paper-next" else None),
+        corrections=() if last == "paper-money" else brief.corrections,
+        sitting=replace(brief.sitting, financial_log=""),
+    )
+    paper = minutes.minutes(brief, EN)
     ending = paper.parts[-6:]
     page_counts = set()
-    for length in range(18, 30, 2):
-        filler = (Para(runs=ending[1].runs),) * length
+    for length in range(14, 30, 2):
+        filler = (Para(runs=ending[2].runs),) * length
         pages = PdfReader(io.BytesIO(pdf.write(replace(paper, parts=(*filler, *ending))))).pages
         page_counts.add(len(pages))
-        assert EN.say("paper-next") in next(text for page in pages if "Signed" in (text := page.extract_text()))
+        assert EN.say(last) in next(text for page in pages if "Signed" in (text := page.extract_text()))
     assert page_counts == {1, 2}
+    with ZipFile(io.BytesIO(word.write(replace(paper, parts=ending)))) as file:
+        paragraphs = file.read("word/document.xml").decode().partition(">Approval<")[0].split("<w:p>")
+    assert "<w:keepNext/>" in paragraphs[-2]
