@@ -12,9 +12,9 @@ from datetime import datetime
 from typing import Any, Literal
 
 from bot.rules.parsing.links import LINK, strip_credentials
-from bot.rules.parsing.motion_titles import MAX_LENGTH, MotionTitle, shorten
+from bot.rules.parsing.motion_titles import MotionTitle
 from bot.rules.terms.titles import each
-from bot.text.clean import clean, cut, escape, one_line
+from bot.text.clean import clean, cut, escape, one_line, width
 from bot.text.welsh import PERSON
 
 _PERSON, _BOLD, _END, _LINK = PERSON, "\ue001", "\ue002", "\ue003"
@@ -83,9 +83,13 @@ def name_as_markup(name: str) -> str:
 
 
 def own(text: str, most: int = MAX_TEXT_LENGTH) -> str:
-    """Make user text safe to use in a sentence: clean it, put it on one line and truncate it."""
+    """Make user text safe to use in a sentence: clean it, put it on one line and truncate it.
+
+    A motion's wording is never truncated. If it doesn't fit, its reference takes its place.
+    """
     if isinstance(text, MotionTitle):
-        text = shorten(one_line(text.wording), min(most, MAX_LENGTH))
+        wording = one_line(text.wording)
+        text = text.ref if text.ref and width(wording) > most else wording
     return each(text, lambda part: cut(one_line(part), most))
 
 

@@ -66,7 +66,7 @@ class _DecisionMapper(RowMapper[Decision]):
         if decision.title_history:
             return replace(decision, title=decision.titles[-1])
         if len(row) > size and row[size] and _is_named_after_item(decision, row[size]):
-            return replace(decision, title=MotionTitle(decision.text, decision.title))
+            return replace(decision, title=MotionTitle(decision.text, decision.title, decision.ref))
         return decision
 
 

@@ -1,40 +1,30 @@
-"""Name a motion by its wording, shortened so that it does not read as the opposite of what it says."""
+"""Name a motion by its whole wording, or else by its reference. Leaving words out could change the sense."""
 
 from __future__ import annotations
 
-import re
 from typing import Self
 
-from bot.rules.parsing.letters import beginning
-
 MAX_LENGTH = 150
-GAP = "…"
-_TURNING = re.compile(
-    r"""\b(?:
-        not|no|nor|neither|never|none|nothing|cannot|\w+n['’]t|against|without|unless|except|only|but|instead|rather
-        |(?:refus|reject|object|oppos|declin|den[iy]|defer|postpon|withdr|withh|cancel|rescind|revok|ceas|stop|abandon)\w*
-        |subject|provided|if|until
-        |ddim|dim|nid|nad|ni|na|heb|erbyn|oni|ond|amodol|os|nes|(?:g?wrthod|g?wrthwyneb|g?ohiri|[pb]eidi|d?diddym|[cg]ansl)\w*
-    )\b""",
-    re.IGNORECASE | re.VERBOSE,
-)
-"""Words, in English and Welsh, that reverse or limit what is said around them."""
-_BEFORE, _AFTER, _OPENING, _ENDING = 2, 3, 3, 3
-"""How many words to keep before and after a turning word, and at each end of the wording."""
+MAX_LISTED = 600
+"""The longest wording that a list of decisions gives. Its row leads to a longer one."""
 
 
 class MotionTitle(str):
-    """The title of a motion that has none of its own: its wording, on one line and shortened if it is long."""
+    """The title of a motion that has none of its own: its wording on one line, or its reference if that is too long."""
 
-    __slots__ = ("stored", "wording")
+    __slots__ = ("ref", "stored", "wording")
+    ref: str
     stored: str
     """The name of its agenda item, which was stored and hashed as its title."""
     wording: str
 
-    def __new__(cls, wording: str, stored: str = "") -> Self:
+    def __new__(cls, wording: str, stored: str = "", ref: str = "") -> Self:
         wording = _drop_full_stop(wording)
-        title = super().__new__(cls, shorten(wording, MAX_LENGTH))
-        title.wording, title.stored = wording, stored
+        line = " ".join(wording.split())
+        title = super().__new__(cls, ref if ref and len(line) > MAX_LENGTH else line)
+        title.wording = wording
+        title.stored = stored
+        title.ref = ref
         return title
 
 
@@ -43,58 +33,21 @@ def get_stored_title(title: str) -> str:
     return title.stored if isinstance(title, MotionTitle) else title
 
 
+def get_full_title(title: str) -> str:
+    """Return a decision's title, or the whole wording of a motion that has none."""
+    return title.wording if isinstance(title, MotionTitle) else title
+
+
 def repeats_title(text: str, title: str) -> bool:
     """Return whether quoting a text below a title would only say the same again."""
     return _drop_full_stop(text) == title
 
 
 def summarise_wording(text: str, title: str) -> str:
-    """Return a line of a decision's wording to go below its title in a list, or "" if the title is its wording."""
-    if isinstance(title, MotionTitle) or text == title or repeats_title(text, title):
-        return ""
-    return shorten(text, MAX_LENGTH)
+    """Return a decision's wording to go below its title in a list, or "" if it repeats the title or is too long."""
+    line = " ".join(text.split())
+    return "" if line == title or repeats_title(line, title) or len(line) > MAX_LISTED else line
 
 
 def _drop_full_stop(text: str) -> str:
     return text if text.endswith("..") else text.removesuffix(".")
-
-
-def shorten(wording: str, most: int) -> str:
-    """Fit a wording into `most` characters, on one line, with an ellipsis wherever words are left out.
-
-    A motion often ends with its verb ("… be refused"), so the cut is never simply at the end. Words are kept in this
-    order while there is room: the opening, each turning word with its neighbours, the ending, and more of the opening.
-    """
-    words = wording.split()
-    if len(whole := " ".join(words)) <= most:
-        return whole
-    count = len(words)
-    turns = [place for place, word in enumerate(words) if _TURNING.search(word)]
-    kept: set[int] = set()
-
-    def keep(start: int, stop: int) -> bool:
-        places = range(max(start, 0), min(stop, count))
-        if fits := len(_join(words, kept.union(places))) <= most:
-            kept.update(places)
-        return fits
-
-    keep(0, 1)
-    keep(0, _OPENING)
-    # A later turning word, or the ending, could mislead without an earlier one: "not … be refused".
-    if all(keep(place, place + 2) for place in turns):
-        keep(count - _ENDING + 1, count)
-        for place in turns:
-            keep(place - _BEFORE, place + _AFTER + 1)
-        keep(count - _ENDING, count)
-    place = 0
-    while place < count and keep(place, place + 1):
-        place += 1
-    return _join(words, kept) if kept else beginning(whole, max(most - 1, 0)) + GAP
-
-
-def _join(words: list[str], kept: set[int]) -> str:
-    parts, following = [], 0
-    for place in sorted(kept):
-        parts += [words[place]] if place == following else [GAP, words[place]]
-        following = place + 1
-    return " ".join([*parts, GAP] if following < len(words) else parts)

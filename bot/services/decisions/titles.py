@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel
 from bot.rules.parsing.currencies import STERLING
+from bot.rules.parsing.motion_titles import get_full_title
 from bot.services.common.currency import get_currency
 from bot.services.common.fields import TITLE_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.permissions import check_permission
@@ -67,7 +68,7 @@ def edit_title(tx: Transaction, command: EditTitle) -> TitleEdited | Refusal | F
 def check_new_title(decision: Decision, title: str, currency: str = STERLING) -> Finding | None:
     if (error := check_words(title, name="title", limit=TITLE_LIMIT)) is not None:
         return error
-    is_same_cost = _list_amounts(title, currency) == _list_amounts(decision.title, currency)
+    is_same_cost = _list_amounts(title, currency) == _list_amounts(get_full_title(decision.title), currency)
     return None if is_same_cost else Finding(code="title-changes-amount", met=False, reading="entry")
 
 

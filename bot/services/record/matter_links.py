@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
+from bot.rules.parsing.motion_titles import get_full_title
 from bot.services.common.currency import describe_currency, get_currency
 from bot.services.common.fields import FieldErrors
 from bot.services.matters.headings import find_scope, list_parts
@@ -139,7 +140,7 @@ def ask_what_is_rescinded(tx: Transaction, new: NewBusiness) -> FieldErrors | No
     facts = {
         "ids": tuple(decision.id for decision in offered),
         "refs": tuple(decisions[decision.id].ref for decision in offered),
-        "titles": tuple(str(decision.title) for decision in offered),
+        "titles": tuple(str(get_full_title(decision.title)) for decision in offered),
     }
     question = Finding(code="rescinded-unanswered", met=False, facts=facts, reading="entry")
     return FieldErrors(errors={FIELD_PREFIX + RESCINDS: question}) if offered else None

@@ -8,6 +8,7 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.days.local_times import day_of
 from bot.rules.facts.findings import OPEN_QUESTIONS, Finding, Result
+from bot.rules.parsing.motion_titles import get_full_title
 from bot.services.common.fields import FieldErrors
 from bot.services.people.confidence import decision_told
 from bot.services.people.meeting_dates import date_decision
@@ -69,7 +70,7 @@ def build_question(
 ) -> FieldErrors:
     """Build the question that `about` give rise to. `later` were decided after the meeting that is being entered."""
     shown = [decision_told(tx, decision, tx.act.person) for decision in offered]
-    titles = [str(decision.title) for decision in shown]
+    titles = [str(get_full_title(decision.title)) for decision in shown]
     if len(set(titles)) < len(titles):
         titles = [decision.text or str(decision.title) for decision in shown]
     facts = {

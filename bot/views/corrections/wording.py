@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Choice
+from bot.rules.parsing.motion_titles import get_full_title
 from bot.services.people.stays import ARRIVED
 from bot.text.marks import own, own_lines, person, strong
 from bot.text.naming import body_words, holder_of
@@ -52,8 +53,10 @@ def name_decision(brief: MeetingBrief, ident: str, words: Words) -> str:
     ref, title = decisions.get(ident, ("", ""))
     if not title:
         return words.say("correct-confidential", ref=ref)
-    is_shared = sum(other[:MAX_TITLE] == title[:MAX_TITLE] for _, other in decisions.values()) > 1
-    return " · ".join((*([ref] if is_shared else []), words.called(own(title, MAX_TITLE))))
+    openings = [get_full_title(other)[:MAX_TITLE] for _, other in decisions.values()]
+    name = words.called(own(title, MAX_WORDS))
+    is_shared = name != ref and openings.count(get_full_title(title)[:MAX_TITLE]) > 1
+    return f"{ref} · {name}" if is_shared else name
 
 
 def name_item(brief: MeetingBrief, ident: str, words: Words) -> str:

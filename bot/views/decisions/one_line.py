@@ -19,7 +19,8 @@ _STOPPED_LATER = SUPERSEDED | {State.VETOED, State.DECLINED, State.WITHDRAWN}
 
 def put_line(put: PutBrief, words: Words, *, has_dispersed: bool = False) -> str:
     """Describe a motion put under an agenda item, with its current result or its turnout so far."""
-    named = words.say("named", ref=put.decision.ref, title=own(put.decision.title, TITLE))
+    title = own(put.decision.title, TITLE)
+    named = title if title == put.decision.ref else words.say("named", ref=put.decision.ref, title=title)
     if put.is_open and has_dispersed:
         return words.say("item-being-recorded", decision=named)
     if put.is_open:

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
 from bot.rules.parsing.links import PAPERS_LIMIT, PLACE_LIMIT
+from bot.rules.parsing.motion_titles import get_full_title
 from bot.services.common.fields import ITEM_TITLE_LIMIT
 from bot.services.console.ways import list_ways
 from bot.services.meetings.tabling import AGREED
@@ -186,7 +187,10 @@ def read_replaces(value: str) -> tuple[str, bool]:
 def ask_replaces(item: ItemBrief, words: Words, *, only_rescinds: bool = False) -> list[Block]:
     """Ask whether the motion replaces or rescinds an earlier decision, if there is one in force."""
     titles = Counter(decision.title for decision in item.replaceable)
-    names = {row.id: row.title if titles[row.title] == 1 else row.text or row.title for row in item.replaceable}
+    names = {
+        row.id: get_full_title(row.title) if titles[row.title] == 1 else row.text or row.title
+        for row in item.replaceable
+    }
     choices = [
         (prefix + decision.id, words.say(f"put-option-{effect}", ref=decision.ref, title=own(names[decision.id], 40)))
         for decision in item.replaceable

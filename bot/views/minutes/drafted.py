@@ -42,6 +42,10 @@ WHERE = 1_000
 MAX_COST_ANSWERS = 20
 MAX_NAMED = 60
 """The most motions whose titles fit in a summary."""
+MAX_SUMMARY_BYTES = 3000
+"""What a notification's text, and so an email, can hold besides the heading."""
+WORDING_LIMITS = (2900, 1000, 600, 400, 300, 200, 150, 110, 80)
+"""While a summary is too long, the wordings above each of these lengths in turn give way to their references."""
 Data = Mapping[str, object]
 
 
@@ -168,7 +172,10 @@ def over(brief: MeetingBrief, _data: Data, words: Words) -> Message:
 def render_summary(brief: MeetingBrief, words: Words, headline: str, *rows: Block) -> Message:
     """Summarise a meeting. It names every motion if they fit, because most have no cards in the channel."""
     is_in_full = sum(len(item.put) or 1 for item in brief.items) <= MAX_NAMED
-    summary = in_short(brief, words, is_abridged=not is_in_full, is_current=True)
+    for most in WORDING_LIMITS:
+        summary = in_short(brief, words, is_abridged=not is_in_full, is_current=True, most=most)
+        if len(" ".join(lines_of(summary)).encode()) <= MAX_SUMMARY_BYTES:
+            break
     approved = (item.minutes_of for item in brief.items if item.minutes_approved and item.minutes_of)
     approvals = [words.say("summary-approved", date=words.past(held.held_at, held.zone)) for held in approved]
     text = [words.say("colon", label=headline, said=heading(brief, words)), *lines_of(summary), *approvals]

@@ -29,7 +29,7 @@ if TYPE_CHECKING:
     from bot.views.components.message_data import Data
     from storage.facts import Decision
 
-MAX_TITLE, SHORT_TITLE, MAX_WORDING = 80, 40, 1000
+MAX_TITLE, SHORT_TITLE, MAX_WORDING = 1000, 40, 1000
 ROOM_FOR_ROWS = TEXT_IN_MESSAGE - 1000
 OBJECTIONS = {
     "vote": "recorded-objected",
@@ -137,6 +137,8 @@ def _render_row(brief: MeetingBrief, row: _Row, words: Words, wording: int, *, i
     result = name_status(row.status, words) if row.status else ""
     item = words.called(own(decision.stored_title, SHORT_TITLE)) if decision.stored_title != decision.title else ""
     facts = cost if is_short else join_facts(item, cost, result, decision.ref)
+    if title == decision.ref and (number := _cite_item(brief, decision)):
+        title = words.say("paper-short-item", title=title, number=number)
     lines = [_describe(brief, row, entry, words) for entry in entries if entry.choice or entry.how != "voted"]
     if row.has_cost_answer:
         lines.insert(0, describe_cost_answer(decision, _name(brief, decision.cost_confirmed_by or ""), words))
@@ -148,6 +150,11 @@ def _render_row(brief: MeetingBrief, row: _Row, words: Words, wording: int, *, i
     can_object = not is_withdrawn and any(_can_answer(brief, entry) for entry in own_entries)
     incorrect = button("vote.object", label, decision.id, words.say("colon", label=label, said=decision.ref))
     return section(strong(title), facts, *lines, accessory=incorrect if can_object else None)
+
+
+def _cite_item(brief: MeetingBrief, motion: Decision) -> str:
+    numbers = (number for number, item in brief.agenda if any(put.decision.id == motion.id for put in item.put))
+    return next((brief.label(number).cited for number in numbers), "")
 
 
 def _can_answer(brief: MeetingBrief, entry: OwnEntry) -> bool:

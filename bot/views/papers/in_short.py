@@ -9,6 +9,7 @@ from bot.papers import Bullets, Para
 from bot.services.read_models.minutes_editions import without_later_disputes
 from bot.services.record.decision_status import FINAL, NOT_FINAL, VOID, State
 from bot.text import own
+from bot.text.marks import MAX_TEXT_LENGTH
 from bot.views.meetings.items import item_title
 from bot.views.meetings.result_status import classify_ratification
 from bot.views.papers.minute_actions import select_actions
@@ -66,17 +67,24 @@ Entry = tuple[str, str]
 """The end of a line's message key, and a title to list on that line."""
 
 
-def in_short(brief: MeetingBrief, words: Words, *, is_abridged: bool = False, is_current: bool = False) -> list[Part]:
+def in_short(
+    brief: MeetingBrief,
+    words: Words,
+    *,
+    is_abridged: bool = False,
+    is_current: bool = False,
+    most: int = MAX_TEXT_LENGTH,
+) -> list[Part]:
     """Summarise Part I's decisions and actions, and say how many confidential items that leaves out.
 
     With `is_abridged`, each line names only its first few items, to fit in a message. With `is_current`, it includes
-    the disputes that began after the minutes were approved.
+    the disputes that began after the minutes were approved. A wording longer than `most` gives way to its reference.
     """
     unanswered = {item.item.id for item in brief.items if is_unanswered(item, brief)}
     actions = select_actions(brief.actions, brief, part_two=False)
     items = sort_as_taken((brief if is_current else without_later_disputes(brief)).part_one, brief)
     labelled_items = [(brief.label(number).cited, item) for number, item in items]
-    titles = _group_titles(labelled_items, words, lambda item: _list_entries(item, words, unanswered))
+    titles = _group_titles(labelled_items, words, lambda item: _list_entries(item, words, unanswered, most))
     lines = _make_lines(titles, len(actions), words, is_abridged=is_abridged)
     if not brief.part_two:
         return [Bullets(items=lines) if lines else Para(runs=runs(words.say("minute-summary-none.all"), words))]
@@ -127,10 +135,12 @@ def _choose_label(put: PutBrief) -> str:
     return "not-agreed" if label == "referred" and put.conditions.compromise else label
 
 
-def _list_entries(item: ItemBrief, words: Words, unanswered: Container[str]) -> list[Entry]:
+def _list_entries(item: ItemBrief, words: Words, unanswered: Container[str], most: int) -> list[Entry]:
     closed = (put for put in item.put if put.outcome is not None)
-    entries = [(_choose_label(put), _format_title(put.decision, words)) for put in closed]
-    subject = _format_title(item.about, words, is_declined=item.is_declined) if item.about else item_title(item, words)
+    entries = [(_choose_label(put), _format_title(put.decision, words, most)) for put in closed]
+    subject = item_title(item, words)
+    if item.about is not None:
+        subject = _format_title(item.about, words, most, is_declined=item.is_declined)
     if item.answer is not None and item.about is not None:
         entries.append((classify_ratification(item, item.answer), subject))
     if item.unconfirmed_entry is not None:
@@ -160,11 +170,11 @@ def _was_declined(status: SpendingStatus | None) -> bool:
 
 def _format_stored_title(decision: Decision, words: Words, *, is_declined: bool) -> str:
     """Minutes in the original layout never change, and they named a motion after its item."""
-    return _format_title(replace(decision, title=decision.stored_title), words, is_declined=is_declined)
+    return _format_title(replace(decision, title=decision.stored_title), words, TITLE, is_declined=is_declined)
 
 
-def _format_title(decision: Decision, words: Words, *, is_declined: bool = False) -> str:
-    title = own(words.called(decision.title), TITLE)
+def _format_title(decision: Decision, words: Words, most: int, *, is_declined: bool = False) -> str:
+    title = own(words.called(decision.title), most)
     cost = words.money(decision.amount_pence) if decision.amount_pence else ""
     if cost and (decision.own_title or not title.endswith(cost)):
         title = f"{title}, {cost}"

@@ -90,7 +90,7 @@ def _is_reported(item: ItemBrief, brief: MeetingBrief) -> bool:
 def _make_row(decision: Decision, result: str, funding: FundingBrief | None, words: Words) -> tuple[Runs, ...]:
     """`funding` is given if the reader needs to be told which of several budgets pays."""
     amount = words.money(decision.amount_pence) if decision.amount_pence else words.say("paper-money-unnamed")
-    title = own(words.called(decision.title), MAX_TITLE)
+    title = own(words.called(decision.title))
     if funding is not None and funding.name:
         title = words.say("minute-log-budget", title=title, budget=own(funding.name, MAX_TITLE))
     cells = (decision.ref, title, amount, result)

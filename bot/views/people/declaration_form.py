@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
+from bot.rules.parsing.motion_titles import get_full_title
 from bot.rules.terms.interests import KINDS, NOTHING
 from bot.text import body_words, own, own_lines, plainly
 from bot.views.components import fields, form
@@ -95,7 +96,7 @@ def _list_subjects(options: DeclarationOptions, words: Words) -> list[tuple[str,
     subjects = [
         (
             f"{VOTE}:{vote.id}",
-            words.say("interest-about-vote", title=own(words.called(vote.title), LABEL)),
+            words.say("interest-about-vote", title=own(words.called(get_full_title(vote.title)), LABEL)),
             describe(VOTE, own_ruling=vote.own_ruling),
         )
         for vote in options.votes

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result
+from bot.rules.parsing.motion_titles import get_full_title
 from bot.rules.terms.supporting import STOP
 from bot.text import Words, own
 from bot.views.components.blocks import OVERFLOW_OPTIONS, Block, Message, actions, button, more_menu, note
@@ -199,7 +200,7 @@ def _render_choice(why: Finding, verb: str, decision: Decision, words: Words) ->
 
 
 def _name_decision(decision: Decision, words: Words) -> str:
-    return words.say("colon", label=decision.ref, said=own(decision.title, TITLE))
+    return words.say("colon", label=decision.ref, said=own(get_full_title(decision.title), TITLE))
 
 
 def _can_answer_on_count(brief: DecisionBrief, reader: ReaderBrief) -> bool:

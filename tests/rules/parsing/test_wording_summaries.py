@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.rules.parsing.motion_titles import MAX_LENGTH, MotionTitle, summarise_wording
+from bot.rules.parsing.motion_titles import MotionTitle, summarise_wording
 
 LONG = f"That the application for {'a house and ' * 20}a garage be refused"
 
@@ -14,8 +14,8 @@ def test_a_title_is_not_repeated(text, title):
     assert summarise_wording(text, title) == ""
 
 
-def test_long_wording_is_shortened_and_keeps_its_meaning():
-    summary = summarise_wording(LONG, "Planning")
-    assert len(summary) <= MAX_LENGTH
-    assert summary.startswith("That the application")
-    assert summary.endswith("be refused")
+@pytest.mark.parametrize(("length", "fits"), [(599, True), (600, True), (601, False)])
+def test_wording_is_listed_whole_or_not_at_all(length, fits):
+    wording = "be refused".rjust(length, "x")
+    for title in ("Planning", MotionTitle(wording, "Planning", "council-2027-3")):
+        assert summarise_wording(wording, title) == (wording if fits else "")

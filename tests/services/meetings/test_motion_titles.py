@@ -83,7 +83,8 @@ async def test_a_long_wording_keeps_its_sense_in_any_room_and_is_quoted_in_full(
     text = f"That the application for {'six large detached houses and ' * 9}a shop be refused."
     motion = accepted(await put(world, await gathered(world), title="", text=text))
     brief = await world.brief(motion.decision)
-    assert all(own(brief.title, most).endswith(" be refused") for most in (40, 80, 150, 2900))
+    assert {own(brief.title, most) for most in (40, 80, 150)} == {brief.ref}
+    assert own(brief.title, 2900) == brief.text.removesuffix(".")
     assert len(own(brief.title)) <= 150
     assert text in " ".join(read(card(brief, words()).blocks))
 
