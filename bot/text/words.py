@@ -195,7 +195,10 @@ class Words(Tongue):
         }
         key = f"finding-{finding.code}"
         candidates = (*(f"{key}-{ending}" for ending, applies in variants.items() if applies), key)
-        return next(filter(self.has, candidates), f"finding-{UNKNOWN}")
+        chosen = next(filter(self.has, candidates), None)
+        if chosen is None:
+            log.error("a finding of %s has no sentence", finding.code)
+        return chosen or f"finding-{UNKNOWN}"
 
     def _say_in_person(self, key: str, finding: Finding, facts: Mapping[str, object]) -> str:
         """Render a finding about a count that leaves out alternates, proxies and stand-ins."""

@@ -123,6 +123,6 @@ def test_every_finding_of_every_case_is_said_whole(terms, case, caplog):
         endings = {Basis.CLAUSE: f"(clause {clause}).", Basis.READING: f"(Quorate’s reading of clause {clause})."}
         assert said.endswith(endings.get(basis, "."))
         assert words().as_released().finding(finding, terms).endswith(f"(clause {clause})." if clause else ".")
-        assert "applies here" not in said
+        assert "fault in Quorate" not in said
         assert not re.search(r"\{|\}|\brole:|  ", said)
     assert not caplog.records

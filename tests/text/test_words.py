@@ -69,7 +69,7 @@ def test_an_unknown_sentence_or_a_missing_fact_is_a_fault():
 @pytest.mark.provokes("a finding of vacancies lacks a fact")
 def test_a_finding_that_lacks_a_fact_still_gives_its_clause(caplog):
     said = SAY.finding(Finding(code="vacancies", clause="5.2"), terms())
-    assert said == "A rule in the terms of reference applies here (clause 5.2)."
+    assert said == "The reason can’t be shown, because of a fault in Quorate (clause 5.2)."
     assert "vacancies" in caplog.text
 
 

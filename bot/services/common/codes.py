@@ -651,6 +651,8 @@ CODES: Mapping[str, str] = {
     "title-too-long": "The title is too long. Facts: length, limit, over (characters).",
     "text-empty": "The text of the proposal is required.",
     "text-too-long": "The text of the proposal is too long. Facts: length, limit, over.",
+    "note-empty": "A required note is blank.",
+    "matter-empty": "A line of an agenda has no title.",
     "reason-empty": "A reason is needed.",
     "reason-too-long": "The reason is too long. Facts: length, limit, over.",
     "nature-empty": "The nature of the interest is needed.",

@@ -17,7 +17,7 @@ refused-request = Nid yw eich cais wedi’i anfon.
 refused-reminder = Ni anfonwyd nodyn atgoffa.
 refusal-reading = Sut mae hyn yn cael ei ddarllen: { $said }{ $cited }.
 day-at-time = { $day } am { $time }
-finding-unknown = Mae rheol yn y cylch gorchwyl yn berthnasol yma
+finding-unknown = Nid oes modd dangos y rheswm, oherwydd nam yn Quorate
 finding-in-order = Mae hyn yn unol â’r rheolau
 
 ## Finding a decision
@@ -478,6 +478,8 @@ finding-consultation-needed = Dywedwch â phwy y buoch yn ymgynghori. Rhaid ymgy
 finding-title-empty = Rhowch deitl
 finding-text-empty = Rhowch y cynnig
 finding-reason-empty = Rhowch reswm
+finding-note-empty = Llenwch y blwch hwn. Mae ei angen ar gyfer y cofnod
+finding-matter-empty = Rhowch deitl i bob eitem
 finding-words-empty = Rhowch ychydig eiriau
 finding-plan-line-empty = Rhowch y llinell o’r cynllun y cytunwyd arno
 finding-sum-not-in-both = Defnyddiwch yr un symiau yn y ddwy iaith. Dim ond mewn un y mae { $named }

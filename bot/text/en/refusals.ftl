@@ -17,7 +17,7 @@ refused-request = Your request was not sent.
 refused-reminder = No reminder was sent.
 refusal-reading = How this is read: { $said }{ $cited }.
 day-at-time = { $day } at { $time }
-finding-unknown = A rule in the terms of reference applies here
+finding-unknown = The reason can’t be shown, because of a fault in Quorate
 finding-in-order = This is in order
 
 ## Finding a decision
@@ -479,6 +479,8 @@ finding-consultation-needed = Say who was consulted. You must consult { $whom } 
 finding-title-empty = Enter a title
 finding-text-empty = Enter the proposal
 finding-reason-empty = Give a reason
+finding-note-empty = Fill this in. It’s needed for the record
+finding-matter-empty = Enter a title for each item
 finding-words-empty = Enter some text
 finding-plan-line-empty = Enter the line of the agreed plan
 finding-sum-not-in-both = Use the same amounts in both languages. { $named } appears in only one

@@ -96,7 +96,7 @@ def _of_people(terms, facts, found):
         away = "not count towards the quorum" in said
         if one.code in {"recusals", "proxies-counted"} and away and seats & here.present:
             yield f"they were counted as present: {said}"
-        if "that person" in said or "applies here" in said:
+        if "that person" in said or "fault in Quorate" in said:
             yield f"a name is missing: {said}"
 
 
