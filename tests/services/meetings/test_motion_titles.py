@@ -85,7 +85,7 @@ async def test_a_long_wording_keeps_its_sense_in_any_room_and_is_quoted_in_full(
     brief = await world.brief(motion.decision)
     assert {own(brief.title, most) for most in (40, 80, 150)} == {brief.ref}
     assert own(brief.title, 2900) == brief.text.removesuffix(".")
-    assert len(own(brief.title)) <= 150
+    assert brief.title == brief.ref
     assert text in " ".join(read(card(brief, words()).blocks))
 
 
