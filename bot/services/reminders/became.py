@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from bot.rules.schema.duty_slots import CALENDAR_DUTIES, OWN
 from bot.services.agenda.agenda import agenda_waits_for
 from bot.services.duties.around_meetings import ACCURACY, CALL_FOR_ITEMS, MINUTES, PAPERS
+from bot.services.matters.interests import awaits_answer
 from bot.services.meetings.apologies import arranged, chair_is_covered
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.recusals import list_declared_at
@@ -30,6 +31,8 @@ if TYPE_CHECKING:
 
 class Became(StrEnum):
     DONE = "done"
+    CLOSED = "closed"
+    """The duty has ended, and the record doesn't show that anyone did it."""
     MISSED = "missed"
     MEETING_PASSED = "meeting-passed"
     NOT_NEEDED = "not-needed"
@@ -47,6 +50,7 @@ class Ended:
 
 
 DONE, MISSED, NOT_NEEDED = (Ended(became=outcome) for outcome in (Became.DONE, Became.MISSED, Became.NOT_NEEDED))
+CLOSED = Ended(became=Became.CLOSED)
 
 
 def what_became(tx: Transaction, line: ToldLine, said: Mapping[str, DutyDone], still: Duty | None) -> Ended:
@@ -59,9 +63,9 @@ def what_became(tx: Transaction, line: ToldLine, said: Mapping[str, DutyDone], s
     record = said.get(line.duty) or said.get(f"{line.duty}:{line.person}")
     if record is not None:
         return Ended(became=Became.DONE if record.needed else Became.NOT_NEEDED, by=(record.person,))
-    _, about, *rest = line.duty.split(":")
-    if line.duty.startswith("action:") and (action := tx.action(about)) is not None and action.removed_at is not None:
-        return NOT_NEEDED
+    name, about, *rest = line.duty.split(":")
+    if name in _OWN_OUTCOMES:
+        return _OWN_OUTCOMES[name](tx, about)
     if line.ref:
         return _find_decision_outcome(tx, line, about, rest)
     if line.held_at is not None:
@@ -69,7 +73,33 @@ def what_became(tx: Transaction, line: ToldLine, said: Mapping[str, DutyDone], s
         return Ended(became=Became.MEETING_PASSED) if ended == MISSED and line.held_at <= tx.now() else ended
     if line.name in CALENDAR_DUTIES or line.name == OWN:
         return MISSED if line.due <= tx.now() else NOT_NEEDED
-    return DONE
+    return CLOSED
+
+
+def _find_action_outcome(tx: Transaction, ident: str) -> Ended:
+    action = tx.action(ident)
+    if action is not None and action.removed_at is not None:
+        return NOT_NEEDED
+    return _done_if(action and action.done_at, CLOSED)
+
+
+def _find_cover_outcome(tx: Transaction, ident: str) -> Ended:
+    mandate = tx.mandate(ident)
+    return _done_if(mandate and mandate.answered_at and not mandate.presumed, CLOSED)
+
+
+def _find_ruling_outcome(tx: Transaction, ident: str) -> Ended:
+    interest = tx.item_conflict(ident)
+    return _done_if(interest and not awaits_answer(interest), CLOSED)
+
+
+_OWN_OUTCOMES: Mapping[str, Callable[[Transaction, str], Ended]] = {
+    "action": _find_action_outcome,
+    "answer-mandate": _find_cover_outcome,
+    "answer-mandate-proxy": _find_cover_outcome,
+    "rule-on-item": _find_ruling_outcome,
+}
+"""For each duty whose key names a record of its own, a function that reads its outcome from that record."""
 
 
 def _find_decision_outcome(tx: Transaction, line: ToldLine, about: str, key_parts: Iterable[str]) -> Ended:
@@ -83,9 +113,15 @@ def _find_decision_outcome(tx: Transaction, line: ToldLine, about: str, key_part
     if line.name == "signature":
         signed = facts.signature is not None and facts.signature.signed
         return Ended(became=Became.DONE, by=(facts.signature.person,)) if signed and facts.signature else NOT_NEEDED
-    if decision.state is DecisionState.OPEN or line.name not in _UNANSWERED:
-        return DONE
-    return MISSED if _UNANSWERED[line.name](facts, next(iter(key_parts), "")) else DONE
+    if line.name == "casting-vote":
+        return _done_if(facts.casting, CLOSED)
+    if line.name not in _UNANSWERED:
+        return CLOSED
+    subject = next(iter(key_parts), "")
+    if not _UNANSWERED[line.name](facts, subject):
+        is_uncast = line.name == "vote-proxy" and all(vote.proxy != subject for vote in facts.proxy_votes)
+        return CLOSED if is_uncast else DONE
+    return CLOSED if decision.state is DecisionState.OPEN else MISSED
 
 
 _UNANSWERED: Mapping[str, Callable[[DecisionFacts, str], bool]] = {
@@ -107,13 +143,13 @@ def _is_unanswered(state: OfferState) -> bool:
 def _find_meeting_outcome(tx: Transaction, line: ToldLine, about: str) -> Ended:
     facts = load_meeting(tx, about, lock=False)
     if facts is None:
-        return DONE
+        return CLOSED
     if facts.sitting.state is SittingState.STOOD_DOWN:
         return NOT_NEEDED
     name = line.duty.partition(":")[0]
     if name in _MEETING_OUTCOMES:
         return _MEETING_OUTCOMES[name](tx, facts, line.person)
-    return MISSED if line.name == OWN else DONE
+    return MISSED if line.name == OWN else CLOSED
 
 
 def _done_if(done: object, otherwise: Ended = MISSED) -> Ended:
@@ -147,6 +183,8 @@ _MEETING_OUTCOMES: Mapping[str, Callable[[Transaction, MeetingFacts, str], Ended
         all(way.alternates or way.proxy or way.view for way in (arranged(tx, facts, s) for s in facts.seats_of(person)))
     ),
     "chair-cover": lambda tx, facts, _: _done_if(chair_is_covered(tx, facts)),
+    "begin": lambda _tx, facts, _: _done_if(facts.sitting.began_at, CLOSED),
+    "run": lambda _tx, facts, _: _done_if(facts.sitting.closed_at, CLOSED),
     "stand-down": lambda _tx, _facts, _: NOT_NEEDED,
     MINUTES: lambda _tx, facts, _: _done_if(facts.sitting.minutes is not MinutesState.NONE, NOT_NEEDED),
     ACCURACY: _find_accuracy_outcome,

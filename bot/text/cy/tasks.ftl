@@ -157,6 +157,7 @@ digest-more = Mae { $count } arall ar y tab Home.
     .away = Mae { $count } arall ar eich tudalen.
 digest-repeated = Wedi’i ailadrodd mewn neges ddiweddarach
 digest-became-done = Wedi’i wneud
+digest-became-closed = Wedi cau
 digest-became-missed = Wedi cau, heb ei wneud
 digest-became-meeting-passed = Mae’r cyfarfod wedi bod
 digest-became-not-needed = Dim angen mwyach

@@ -160,6 +160,7 @@ digest-more = { $count } more on your Home tab.
     .away = { $count } more on your page.
 digest-repeated = Repeated in a later message
 digest-became-done = Done
+digest-became-closed = Closed
 digest-became-missed = Closed, not done
 digest-became-meeting-passed = Meeting has passed
 digest-became-not-needed = No longer needed

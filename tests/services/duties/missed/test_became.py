@@ -17,9 +17,11 @@ from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
 from bot.services.reminders.became import Became, what_became
 from bot.services.reminders.own_messages import THE_SAME_HOURS, just_asked
+from tests.services.alternates.naming import answer, name
 from tests.services.duties.owing import owed
 from tests.services.duty_acts import PLAN
 from tests.services.meeting_world import HELD, attended, begun, called
+from tests.services.participation.routes import Business
 from tests.services.votes.test_urgent import URGENT, withdraws
 from tests.services.world import DEADLINE, MEETING, PEOPLE, SECRETARY, SIGNATORY, START
 
@@ -135,3 +137,20 @@ async def test_approving_minutes_is_done_only_if_they_were_approved(world, is_ap
         await world.do(approve_minutes, ApproveMinutes, LEAD, meeting=meeting)
     await world.do(close_meeting, CloseMeeting, LEAD, meeting=following.id, confirmed=True)
     assert await became(world, told) == (Became.DONE if is_approved else Became.MEETING_PASSED, ())
+
+
+@pytest.mark.parametrize(("accept", "word"), [(None, Became.CLOSED), (True, Became.DONE), (False, Became.DONE)])
+async def test_a_request_to_deputise_is_done_only_if_it_was_answered(world, accept, word):
+    request = await name(world, scope="meeting", meeting=await called(world))
+    told = await line(world, f"answer-mandate:{request.mandate}", SECRETARY)
+    if accept is not None:
+        await answer(world, request, accept=accept)
+    world.now = HELD + timedelta(days=2)
+    assert await became(world, told) == (word, ())
+
+
+async def test_a_member_who_is_ruled_out_of_an_open_vote_has_not_voted(world):
+    vote = Business(world, await world.opened(), is_vote=True)
+    told = await line(world, f"vote:{vote.id}:gp", GP)
+    assert await vote.rule(await vote.declare(GP), LEAD)
+    assert await became(world, told) == (Became.CLOSED, ())
