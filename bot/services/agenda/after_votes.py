@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.services.agenda.agreement import ask_setters
 from bot.services.agenda.coming import prepared
 from bot.services.agenda.item_interests import is_item_pending
-from bot.services.agenda.items import enter_item, is_late
+from bot.services.agenda.items import enter_item, is_late_from
 from bot.services.agenda.leftovers import next_after
 from bot.services.common.permissions import check_permission
 from bot.services.common.refusals import refuse, refuse_unknown
@@ -85,7 +85,7 @@ def put_on_agenda(tx: Transaction, house: MeetingFacts, decision: Decision) -> A
         title=decision.stored_title,
         words=decision.text,
         papers=decision.papers or "",
-        late=is_late(house, now),
+        late=is_late_from(tx, house, tx.act.person),
         decision=decision.id,
     )
     data = {"item": item.id, "late": item.late, "title": tx.text(item.title)}

@@ -21,7 +21,7 @@ from bot.services.agenda.agreement import (
     setters,
 )
 from bot.services.agenda.coming import prepared, update_agendas
-from bot.services.agenda.items import is_late, is_other_business, set_title
+from bot.services.agenda.items import is_late_from, is_other_business, set_title
 from bot.services.agenda.order import gather_parts, place_item
 from bot.services.agenda.other_business import can_raise, find_waiting_item, take_raised_item
 from bot.services.agenda.removing import check_remover
@@ -159,7 +159,9 @@ def add_item(tx: Transaction, command: AddItem) -> ItemAdded | Refusal | FieldEr
         if links.questions is not None:
             return links.questions
         meeting = prepared(tx, meeting, tx.now())
-        item = _enter_item(tx, meeting, command, links, line.label, late=is_raised or is_late(meeting, tx.now()))
+        item = _enter_item(
+            tx, meeting, command, links, line.label, late=is_raised or is_late_from(tx, meeting, tx.act.person)
+        )
     if is_raised:
         meeting = take_raised_item(tx, meeting, item)
         store_headings(tx, item.meeting)

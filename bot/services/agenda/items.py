@@ -15,7 +15,7 @@ from bot.services.agenda.paper_dates import date_links
 from bot.services.common.permissions import not_met
 from bot.services.common.roles import Phase
 from bot.services.common.visibility import WITHHELD
-from bot.services.people.at_meeting import days_off, out_of_phase
+from bot.services.people.at_meeting import days_off, out_of_phase, unfit_at
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import is_agenda_past
 from bot.services.people.proxy_vote_receipts import tell_proxy_voters
@@ -48,18 +48,24 @@ def find_imposed_state(tx: Transaction, item: AgendaItem) -> ItemState | None:
     return None if result is None else AFTER_A_VOTE.get(result)
 
 
-def is_late(house: MeetingFacts, now: datetime) -> bool:
+def is_late(house: MeetingFacts, now: datetime, *, by_compiler: bool = False) -> bool:
     """Return whether an item added now would be late.
 
     It is late after the deadline in the terms, once the agenda is agreed, or if the meeting is limited to its notice.
-    Nothing is late on an agenda that is entered after its meeting.
+    Nothing is late on an agenda that is entered after its meeting. The deadline is for submitting items to the people
+    who compile the agenda, so it doesn't apply to theirs.
     """
     if is_agenda_past(house.meeting, house.sitting, now):
         return False
     if house.sitting.agenda_agreed_at is not None or names_matters(house):
         return True
-    due = find_item_deadline(house)
+    due = None if by_compiler else find_item_deadline(house)
     return due is not None and now.astimezone(ZoneInfo(house.terms.time_zone)).date() > due
+
+
+def is_late_from(tx: Transaction, meeting: MeetingFacts, person: str) -> bool:
+    """Return whether an item that this person added now would be late."""
+    return is_late(meeting, tx.now(), by_compiler=unfit_at(tx, "agenda-edit", meeting, person) is None)
 
 
 def find_item_deadline(meeting: MeetingFacts) -> date | None:

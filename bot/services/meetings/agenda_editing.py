@@ -11,7 +11,7 @@ from bot.rules.parsing.links import PAPERS_LIMIT, links_typed
 from bot.services.agenda.agenda import LeftOut, check_may_agree, leave_off
 from bot.services.agenda.agreement import ask_setters, note_edit
 from bot.services.agenda.coming import prepared, update_agendas
-from bot.services.agenda.items import is_late, lies_ahead
+from bot.services.agenda.items import is_late_from, lies_ahead
 from bot.services.agenda.order import is_listed, list_part, move_within_part
 from bot.services.agenda.outside_minutes import (
     add_outside_minutes,
@@ -141,7 +141,7 @@ def add_items(tx: Transaction, command: AddItems) -> AgendaEdited | Refusal | Fi
     check = _prepare_check(tx, meeting, command)
     meeting = check.meeting
     before = tx.items(command.meeting)
-    pasted = apply_answers(tx, check, command.line_answers, late=is_late(meeting, tx.now()))
+    pasted = apply_answers(tx, check, command.line_answers, late=is_late_from(tx, meeting, tx.act.person))
     added = pasted.added
     for item in added:
         data = {"item": item.id, "late": item.late, "title": tx.text(item.title)}

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
 from bot.services.agenda.coming import update_agendas
-from bot.services.agenda.items import is_in_notice, is_late, names_matters, set_title
+from bot.services.agenda.items import is_in_notice, is_late_from, names_matters, set_title
 from bot.services.agenda.order import is_listed
 from bot.services.agenda.resuming import resume_matter
 from bot.services.agenda.typed_items import find_item_links
@@ -51,7 +51,7 @@ def rename(
         tx.update_item(item.id, proposed_title=None)
         tx.log(item.body, "slack:agenda:title-proposed", {"item": item.id, "title": None})
         return False
-    waits = can_wait and is_listed(item) and is_late(meeting, tx.now())
+    waits = can_wait and is_listed(item) and is_late_from(tx, meeting, tx.act.person)
     tx.update_item(item.id, renamed_at=tx.now())
     if waits:
         tx.update_item(item.id, proposed_title=title)

@@ -13,7 +13,7 @@ from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
 from bot.services.meetings.tabling import PutDecision, put_decision
 from storage.facts import ItemKind, ItemState, PresenceState
-from tests.services.meeting_world import HELD, LEAD, SEVEN, add, call, called, close, here, look, put
+from tests.services.meeting_world import HELD, LEAD, SEVEN, add, agree, call, called, close, here, look, put
 from tests.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SECRETARY, refused, terms_data
 
 CHIEF, COUNCIL, FINANCE = "U61", "U62", "U63"
@@ -116,12 +116,26 @@ async def test_items_that_come_after_the_day_in_the_terms_are_late(world):
     from tests.services.meetings.test_meetings import CHAIR, VICE_CHAIR, group
 
     meeting = await group(world)
-    assert (await add(world, meeting, CHAIR, title="In time")).late is False
+    members = await world.look(lambda tx: tx.holders(world.body).values())
+    member = min(set(members) - {CHAIR, VICE_CHAIR, None})
+    assert (await add(world, meeting, member, title="In time")).late is False
     world.now = MEETING.replace(day=26, month=11, hour=23)
-    assert (await add(world, meeting, VICE_CHAIR, title="On the last day")).late is False
+    assert (await add(world, meeting, member, title="On the last day")).late is False
     world.now = MEETING.replace(day=27, month=11, hour=1)
-    assert (await add(world, meeting, VICE_CHAIR, title="Late")).late is True
+    assert (await add(world, meeting, member, title="Late")).late is True
     assert {p["to"] for p in await world.parcels("agenda-asked")} == {CHAIR, VICE_CHAIR}
+
+
+async def test_items_from_those_who_compile_the_agenda_are_late_only_once_it_is_agreed(world):
+    from tests.services.meetings.test_meetings import CHAIR, VICE_CHAIR, group
+
+    meeting = await group(world)
+    world.now = MEETING.replace(day=1)
+    for person, title in ((SECRETARY, "Parking"), (CHAIR, "Winter plan"), (VICE_CHAIR, "Estates")):
+        assert (await add(world, meeting, person, title=title)).late is False
+    for person in (CHAIR, VICE_CHAIR):
+        await agree(world, meeting, person)
+    assert (await add(world, meeting, SECRETARY, title="Transport")).late is True
 
 
 async def test_calling_again_by_the_same_request_calls_once(either):
