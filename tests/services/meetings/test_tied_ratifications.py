@@ -24,8 +24,9 @@ from tests.services.deciding import adopt, casting_terms
 from tests.services.meeting_world import call
 from tests.services.meetings.test_ratification_interests import declare
 from tests.services.meetings.test_ratification_roll import convene, give_proxies
+from tests.services.meetings.test_roll import hand_over, name_deputy, seat_deputy
 from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SEATS, SECRETARY
+from tests.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY
 from tests.services.write_up_world import audit, finish_meeting, get_result
 
 FOR, AGAINST, NOT_USED, UNANSWERED = CastingReply
@@ -33,7 +34,7 @@ GP, FOUR = PEOPLE["gp"], tuple(SEATS[4:8])
 RATIFIED, WAITING, REFUSED = ("carried", "signature"), ("carried", "ratification", "signature"), ("not-ratified",)
 
 
-async def start(world, present=8, *, proxies=(), interested=None, ruling=None, secret=False, **tie):
+async def start(world, present=8, *, proxies=(), interested=None, ruling=None, secret=False, deputy_for="", **tie):
     terms, fill = casting_terms()
     del terms["confirmation"]
     terms["tie"] |= tie
@@ -49,6 +50,8 @@ async def start(world, present=8, *, proxies=(), interested=None, ruling=None, s
     await world.close(decision)
     meeting = await next_meeting(world)
     await give_proxies(world, meeting, *proxies)
+    if deputy_for:
+        await name_deputy(world, meeting, deputy_for)
     await convene(world, meeting, present)
     return meeting, decision
 
@@ -210,4 +213,15 @@ async def test_a_slip_in_the_casting_vote_alone_can_be_put_right(world, tmp_path
     assert accepted(await draft(world, meeting, replace(voted(decision), casting=AGAINST))).is_saved
     accepted(await answer(world, meeting))
     assert await get_result(world, decision) == REFUSED
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_a_deputy_in_the_chair_confirms_their_own_casting_vote(world, tmp_path):
+    meeting, decision = await start(world, deputy_for=SEATS[8])
+    await seat_deputy(world, meeting, SEATS[8])
+    accepted(await hand_over(world, meeting, SEATS[8]))
+    accepted(await enter(world, decision, FOR, abstained=("gp",)))
+    assert isinstance(await answer(world, meeting), Refusal)
+    accepted(await answer(world, meeting, COLLEAGUE))
+    assert await get_result(world, decision) == RATIFIED
     assert await audit(world, tmp_path) == ""
