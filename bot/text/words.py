@@ -136,7 +136,7 @@ class Words(Tongue):
             return self._say_with_names(key, finding, facts)
         except CatalogueError:
             log.exception("a finding of %s lacks a fact that its sentence asks for", finding.code)
-            return "" if part else self.say(f"finding-{UNKNOWN}")
+            return "" if part else self.say(self._fallback_key)
 
     def sets(self, name: str) -> str:
         """Name the sets that are counted together, such as "votes in favour and abstentions"."""
@@ -191,6 +191,7 @@ class Words(Tongue):
             "seated": "seat" in facts,
             "presided": finding.facts.get("presiding"),
             "once": facts.get("once") == "yes" and not self.cites_every_clause,
+            "anywhere": "standing_in" in facts and not self.cites_every_clause,  # The released Welsh says "chaired".
             "sum": "sum" in facts,
         }
         key = f"finding-{finding.code}"
@@ -198,7 +199,12 @@ class Words(Tongue):
         chosen = next(filter(self.has, candidates), None)
         if chosen is None:
             log.error("a finding of %s has no sentence", finding.code)
-        return chosen or f"finding-{UNKNOWN}"
+        return chosen or self._fallback_key
+
+    @property
+    def _fallback_key(self) -> str:
+        """Documents in a released layout never change, so they keep their old sentence."""
+        return f"finding-{UNKNOWN}" if self.cites_every_clause else "sentence-missing"
 
     def _say_in_person(self, key: str, finding: Finding, facts: Mapping[str, object]) -> str:
         """Render a finding about a count that leaves out alternates, proxies and stand-ins."""

@@ -17,7 +17,8 @@ refused-request = Nid yw eich cais wedi’i anfon.
 refused-reminder = Ni anfonwyd nodyn atgoffa.
 refusal-reading = Sut mae hyn yn cael ei ddarllen: { $said }{ $cited }.
 day-at-time = { $day } am { $time }
-finding-unknown = Nid oes modd dangos y rheswm, oherwydd nam yn Quorate
+finding-unknown = Mae rheol yn y cylch gorchwyl yn berthnasol yma
+sentence-missing = Nid oes modd dangos y rheswm, oherwydd nam yn Quorate
 finding-in-order = Mae hyn yn unol â’r rheolau
 
 ## Finding a decision
@@ -1125,7 +1126,8 @@ finding-quorum-office = { $met ->
     [yes] Mae angen { $seats } (neu { MEDDAL($alternate) }) ar gyfer cworwm, ac mae wedi cymryd rhan
    *[other] Mae angen { $seats } (neu { MEDDAL($alternate) }) ar gyfer cworwm, ac nid yw wedi cymryd rhan
  }
-finding-quorum-stand-in = Mae angen { $seats } (neu { MEDDAL($alternate) }) ar gyfer cworwm. Roedd { $standing_in } yn gweithredu yn lle’r aelod
+finding-quorum-stand-in = Mae angen { $seats } (neu { MEDDAL($alternate) }) ar gyfer cworwm. Roedd { $standing_in } yn cadeirio yn lle’r aelod
+finding-quorum-stand-in-anywhere = Mae angen { $seats } (neu { MEDDAL($alternate) }) ar gyfer cworwm. Roedd { $standing_in } yn gweithredu yn lle’r aelod
 finding-quorum-organisations = Mae angen { $each } aelod â phleidlais o bob sefydliad ar gyfer cworwm. { $missing_count ->
     [0] Mae digon o bob un
    *[other] Nid oes digon o’r rhain: { $missing }

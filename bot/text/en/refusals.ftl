@@ -17,7 +17,8 @@ refused-request = Your request was not sent.
 refused-reminder = No reminder was sent.
 refusal-reading = How this is read: { $said }{ $cited }.
 day-at-time = { $day } at { $time }
-finding-unknown = The reason can’t be shown, because of a fault in Quorate
+finding-unknown = A rule in the terms of reference applies here
+sentence-missing = The reason can’t be shown, because of a fault in Quorate
 finding-in-order = This is in order
 
 ## Finding a decision
@@ -1238,6 +1239,7 @@ finding-quorum-office = { $met ->
    *[other] The quorum needs { $seats } or their { $alternate }, who has not taken part
  }
 finding-quorum-stand-in = The quorum needs { $seats } or their { $alternate }. { $standing_in } stood in for them
+finding-quorum-stand-in-anywhere = The quorum needs { $seats } or their { $alternate }. { $standing_in } stood in for them
 finding-quorum-organisations = The quorum needs { $each ->
     [one] 1 voting member
    *[other] { $each } voting members
