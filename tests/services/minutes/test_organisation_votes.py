@@ -74,7 +74,7 @@ def test_a_member_who_differs_from_their_lead_is_not_named_on_the_leads_side():
     text = read(motion.life, Document.MINUTES, meeting)
     assert len(list_side(text, "For")) == 7
     assert re.search(r"Not counted, because the lead for Health Board cast its vote: [^(]+ \(against\)\.", text)
-    assert "(against)" not in read(motion.life, Document.MINUTES, meeting, readers=Readers.PUBLIC, owed=True)
+    assert "(against)" not in read(motion.life, Document.NOTE, meeting, readers=Readers.OUTSIDE, owed=True)
 
 
 def list_side(minutes, side):

@@ -21,11 +21,18 @@ async def test_a_correction_has_a_row_for_each_person_and_never_presumes_one_tha
         await secretary.choose("subject", "alls service")
     answers = {"against": ["director-of-planning"], "none": ["county-director"]}
 
+    # A form from an earlier release has fewer rows.
     modals = workspace.slack.stage.modals
     view = modals.top(secretary.user)
     older = deepcopy(view.given)
     next(block for block in older["blocks"] if block.get("block_id") == "none")["element"]["options"].pop()
     modals.update(view, older)
-    assert "If corrected" not in await secretary.submit(**answers)
+    assert "Your changes" not in await secretary.submit(**answers)
 
-    assert "6 for, 0 against" in await secretary.submit(**answers)
+    assert "Your changes" in await secretary.submit(**answers)
+    await secretary.submit(reason="A slip.")
+    while secretary.view:
+        await workspace.slack.close(secretary.user)
+    await workspace.slack.command(secretary.user, secretary.channel, "/quorate minutes")
+    assert "(6 for, 0 against)" in secretary.text
+    assert "Health Board cast no vote, because its members differed" in secretary.text
