@@ -58,7 +58,7 @@ EVENTS = (
     Event("Five send apologies", lists("Apologies", *AWAY)),
     Event(
         "Two send substitutes, announced in the room",
-        lists("Present", *(f"{substitute} (alternate for {member})" for substitute, member in SUBSTITUTES.items())),
+        lists("Present", *(f"{substitute} (alternate for {member};" for substitute, member in SUBSTITUTES.items())),
         *(has_row("acting", substitute, member, DAY) for substitute, member in SUBSTITUTES.items()),
     ),
     Event(
