@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import TYPE_CHECKING
 
+from bot.rules.decision.rights import NOT_THE_LEAD
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Finding, Outcome, Result, Waiting
 from bot.rules.facts.record import THIRD_EDITION, Capacity, Channel
@@ -254,6 +255,7 @@ def find_result_recipients(tx: Transaction, facts: DecisionFacts, outcome: Outco
     entering it only gets a result that is not yet decided, unless it just waits for a second person.
     """
     uncounted = {ballot.cast_by for ballot in facts.ballots if ballot.seat in outcome.refused}
+    uncounted -= _find_hands_with_lead(tx, facts, outcome) if uncounted else set()
     uncounted |= {proxy.lodged_by for proxy in facts.proxies_in_force if proxy.grantor in outcome.refused}
     if find_held_batch(tx, facts.decision) is not None:
         is_open = outcome.result is Result.UNDETERMINED and outcome.waiting_for != {Waiting.CONFIRMATION}
@@ -267,3 +269,16 @@ def find_result_recipients(tx: Transaction, facts: DecisionFacts, outcome: Outco
         people.update(list_deputies(tx, facts.decision))
     people.update(facts.count_voters[seat] for seat in facts.acting.intersection(facts.count_voters))
     return people | uncounted | {ballot.cast_by for ballot in facts.ballots if ballot.capacity is Capacity.ALTERNATE}
+
+
+def _find_hands_with_lead(tx: Transaction, facts: DecisionFacts, outcome: Outcome) -> set[str]:
+    """Return those whose hand was left out only because their organisation's lead raised theirs on the same side."""
+    terms = tx.terms_on(facts.decision)
+    shown = {vote.ballot for vote in tx.recorded_votes(facts.decision.id) if vote.by_show_of_hands}
+    hands = {ballot.seat: ballot for ballot in facts.ballots if ballot.id in shown}
+    people = set()
+    for seat, hand in hands.items():
+        lead = hands.get(terms.leads.get(terms.seat(seat).organisation or "", ""))
+        if outcome.refused.get(seat) == NOT_THE_LEAD and lead is not None and lead.choice is hand.choice:
+            people.add(hand.cast_by)
+    return people

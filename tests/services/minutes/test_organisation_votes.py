@@ -8,7 +8,9 @@ import pytest
 
 from bot.rules.facts.record import Choice
 from bot.services.common.visibility import Readers
+from bot.services.decisions.closing import find_result_recipients
 from bot.services.read_models.documents import Document
+from bot.services.record.rules_input import load_facts
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.text import words
 from bot.views.meetings.show_of_hands import render_show_of_hands
@@ -75,6 +77,16 @@ def test_a_member_who_differs_from_their_lead_is_not_named_on_the_leads_side():
     assert len(list_side(text, "For")) == 7
     assert re.search(r"Not counted, because the lead for Health Board cast its vote: [^(]+ \(against\)\.", text)
     assert "(against)" not in read(motion.life, Document.NOTE, meeting, readers=Readers.OUTSIDE, owed=True)
+
+
+def test_only_a_colleague_who_differed_from_their_lead_is_sent_the_result():
+    motion = Motion("pcpg")
+    motion.record(motion.enter(against=["director-of-planning"]))
+    tx = motion.database.read()
+    decision = tx.decision(motion.id)
+    told = find_result_recipients(tx, load_facts(tx, decision), decision.outcome)
+    assert "director-of-planning" in told
+    assert "director-of-primary-care" not in told
 
 
 def list_side(minutes, side):
