@@ -117,12 +117,37 @@ def _group_present(brief: MeetingBrief) -> list[list[Stay]]:
     """Return the stays of each member and deputy, starting with the person in the chair."""
     stays = [stay for stay in brief.attendance.stays if stay.seat in brief.terms.seat_ids]
     deputies = {stay.person for stay in stays if stay.is_deputy}
-    counted = (stay for stay in stays if stay.is_deputy or stay.person not in deputies)
+    stays += [stay for stay in brief.attendance.stays if stay.person in deputies and stay not in stays]
     order = [_find_chair_seat(brief), *(seat.id for seat in brief.terms.seats)]
-    lines: dict[tuple[str, str], list[Stay]] = {}
-    for group in _group_stays(counted, order):  # A member may have been marked present in both of their roles.
-        lines.setdefault((group[0].person, group[0].seat if group[0].is_deputy else ""), group)
+    lines: dict[str, list[Stay]] = {}
+    for group in _group_stays(stays, order):  # A member may have been marked present in both of their roles.
+        if (who := group[0].person) in deputies or who not in lines:
+            lines.setdefault(who, []).extend(group)
     return list(lines.values())
+
+
+def _join_stays(stays: Sequence[Stay]) -> list[Stay]:
+    """Return the periods that a person spent at the meeting in any capacity, earliest first."""
+    joined: list[Stay] = []
+    for stay in sorted(stays, key=lambda stay: (stay.since is not None, stay.since)):
+        if not joined or (stay.since is not None and not joined[-1].covers(stay.since)):
+            joined.append(stay)
+        elif (until := joined[-1].until) is not None and stay.covers(until):
+            joined[-1] = replace(stay, since=joined[-1].since)
+    return joined
+
+
+def _describe_deputy(stays: Sequence[Stay], brief: MeetingBrief, words: Words) -> str:
+    """Give each of a deputy's capacities, with its own times only if they were there for longer."""
+    who, times = stays[0].person, _describe_times(_join_stays(stays), brief, words)
+    details = []
+    for group in sorted(_group_stays(stays, ()), key=lambda group: group[0].is_deputy):
+        roles = _describe_capacity(group[0], brief, words)
+        if roles and group[0].is_deputy and (own_times := _describe_times(group, brief, words)) != times:
+            roles[-1] = ", ".join([roles[-1], *own_times])
+        details += roles
+    details += [line for stay in stays if stay.is_deputy for line in _describe_represented(stay.seat, brief, words)]
+    return _add_details(name_person(who, brief, words), [*dict.fromkeys(details), *times], words)
 
 
 def _find_chair_seat(brief: MeetingBrief) -> str:
@@ -133,15 +158,22 @@ def _find_chair_seat(brief: MeetingBrief) -> str:
     return last if last in seats or not seats else seats[0]
 
 
-def _describe_member(stays: Sequence[Stay], brief: MeetingBrief, words: Words) -> str:
-    seat, who, own_words = stays[0].seat, stays[0].person, body_words(brief.terms)
-    details = [] if stays[0].is_deputy else _describe_roles(seat, who, brief, words)
+def _describe_capacity(stay: Stay, brief: MeetingBrief, words: Words) -> list[str]:
+    seat, who, own_words = stay.seat, stay.person, body_words(brief.terms)
+    details = [] if stay.is_deputy else _describe_roles(seat, who, brief, words)
     if seat == _find_chair_seat(brief) and who == find_meeting_chair(brief):
         office = words.say("minute-as-chair" if is_own_chair(who, brief) else "minute-in-chair", **own_words)
         details += [] if any(role.endswith(office) for role in details) else [office]
-    if stays[0].is_deputy and is_named(who, brief):
+    if stay.is_deputy and is_named(who, brief):
         details.append(words.say("minute-as-deputy", member=name_member(seat, brief, words), **own_words))
-    details += _describe_represented(seat, brief, words)
+    return details
+
+
+def _describe_member(stays: Sequence[Stay], brief: MeetingBrief, words: Words) -> str:
+    if any(stay.is_deputy for stay in stays):
+        return _describe_deputy(stays, brief, words)
+    who, details = stays[0].person, _describe_capacity(stays[0], brief, words)
+    details += _describe_represented(stays[0].seat, brief, words)
     times = _describe_times(stays, brief, words)
     places = (stay for stay in brief.attendance.stays if stay.person == who and _is_attendee(stay, brief))
     others = []
@@ -213,7 +245,7 @@ def _list_attending(brief: MeetingBrief, words: Words) -> list[str]:
     """List the people who attended without being members. Guests who cannot be named are counted."""
     stays = (stay for stay in brief.attendance.stays if stay.seat not in brief.terms.seat_ids)
     present = {group[0].person for group in _group_present(brief)}
-    stays = (stay for stay in stays if not (stay.seat and stay.person in present))
+    stays = (stay for stay in stays if stay.person not in present)
     lines, guests = [], 0
     groups = _group_stays(stays, [place.id for place in brief.terms.attendees])
     for group in sorted(
@@ -329,20 +361,27 @@ def _list_proxies(brief: MeetingBrief, words: Words) -> list[str]:
     ]
 
 
+def _count_roles(present: Sequence[Sequence[Stay]], brief: MeetingBrief) -> int:
+    """Count each person once, and a member and the deputy who took turns with them as one."""
+    seated = ([stay for stay in stays if stay.seat in brief.terms.seat_ids] for stays in present)
+    seats = (min(stays, key=lambda stay: (stay.until is not None, stay.is_deputy)).seat for stays in seated)
+    return len({brief.holders.get(seat) or seat for seat in seats})
+
+
 def _describe_quorum(brief: MeetingBrief, words: Words) -> str:
     """Return the sentence on whether the meeting was quorate.
 
     The quorum is counted at the close. The sentence says so if it depended on someone who came late or left, and
-    then counts only those who stayed. Otherwise it counts everyone who is listed as present.
+    then counts only those who stayed. Otherwise it counts every member who was there or was covered.
     """
     stays = (stay for stay in brief.attendance.stays if stay.seat in brief.terms.seat_ids)
     throughout = brief.minuted.was_always_quorate or not any(_describe_times([stay], brief, words) for stay in stays)
     quorum, present = brief.quorum, _group_present(brief)
-    stayed = sum(group[-1].until is None for group in present)
+    stayed = sum(any(stay.until is None for stay in group) for group in present)
     if not present or quorum.met is None or counts_partners(quorum):
         return quorum_line(brief, quorum, words, over=True, throughout=throughout)
     if stayed == quorum.present:
-        quorum = quorum._replace(present=len(present) if throughout else stayed)
+        quorum = quorum._replace(present=_count_roles(present, brief) if throughout else stayed)
         return quorum_line(brief, quorum, words, over=True, throughout=throughout)
     # The quorum can count a proxy, or leave out a member who has no vote.
     met = f"{'' if throughout and stayed == len(present) else 'was-'}{'yes' if quorum.met else 'no'}"

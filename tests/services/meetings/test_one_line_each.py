@@ -11,20 +11,22 @@ from bot.services.bodies.appointments import Appoint, appoint
 from bot.services.console.commands import FinishItem, finish_item
 from bot.services.console.reading import read_console
 from bot.services.console.starting import StartMeeting, read_ticks, start_meeting
-from bot.services.meetings.attendance import guest_key
+from bot.services.meetings.attendance import NoteOthers, guest_key, note_others
 from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.deputy_cover import NO_ONE
 from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
 from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.read_models.documents import Document, DocumentQuery, document
+from bot.text import words
 from bot.views.console.business import list_preset
+from bot.views.papers.documents import drawn
 from storage.facts import PresenceState
 from storage.facts.record_corrections import AttendanceChange
 from tests.services.alternates import naming
 from tests.services.corrections.correcting import confirm, correct
-from tests.services.meeting_world import HELD, LEAD, add, called, here, look
+from tests.services.meeting_world import HELD, LEAD, add, called, here, look, matters
 from tests.services.meetings.test_meeting_others import CHIEF, COUNCIL, partners
 from tests.services.participation.routes import Business
-from tests.services.registers.a_year import tree
 from tests.services.registers.written import lines
 from tests.services.secrecy.months import accepted
 from tests.services.world import COLLEAGUE, OTHER, SEATS, SECRETARY
@@ -61,7 +63,10 @@ async def finish(world, item):
 
 
 async def read_minutes(world, meeting):
-    return "\n".join(lines(await tree(world, "minutes", about=meeting, body=world.body)))
+    brief = await world.ask(
+        document, DocumentQuery, SECRETARY, document=Document.MINUTES, about=meeting, body=world.body
+    )
+    return "\n".join(lines(drawn(brief, words())))
 
 
 async def close(world, meeting):
@@ -117,21 +122,26 @@ async def test_a_tick_that_would_displace_proxy_votes_is_asked_about(world, answ
 @pytest.mark.parametrize("is_ruled_first", [True, False])
 async def test_a_deputy_in_the_room_votes_instead_for_that_item_only(world, tmp_path, is_ruled_first):
     meeting = await name_s151(world, is_arranged=False)
-    first, second, third = [(await add(world, meeting, CHIEF, title=title)).item for title in ("Beds", "Rent", "Vans")]
+    first, third, second = [(await add(world, meeting, CHIEF, title=title)).item for title in ("Beds", "Rent", "Vans")]
     await start(world, meeting, *OTHERS, S151, EXECUTIVE)
     accepted(await world.do(take_item, TakeItem, SECRETARY, item=first))
     business = Business(world, second, is_vote=False)
+    await finish(world, first)
     if not is_ruled_first:
-        await finish(world, first)
+        accepted(await world.do(take_item, TakeItem, SECRETARY, item=second))
     declared = await business.declare(COUNCIL)
     assert await business.rule(declared, CHIEF, Ruling.SEND_ALTERNATE)
     if is_ruled_first:
         assert await find_occupant(world, meeting, EXECUTIVE) == COUNCIL
-        await finish(world, first)
+        accepted(await world.do(take_item, TakeItem, SECRETARY, item=second))
     assert await find_occupant(world, meeting, EXECUTIVE) == COLLEAGUE
     await finish(world, second)
     assert await find_occupant(world, meeting, EXECUTIVE) == COUNCIL
     await finish(world, third)
+    minutes = await close(world, meeting)
+    assert "(Council s151 Officer; deputy for" in minutes
+    assert ", from item" in minutes
+    assert "; from item" not in minutes
     assert await audit(world, tmp_path) == ""
 
 
@@ -159,6 +169,17 @@ async def test_a_chair_hands_over_before_her_deputy_takes_her_seat(world):
     assert await find_occupant(world, meeting, EXECUTIVE) == COUNCIL
     accepted(await world.do(preside, Preside, SECRETARY, meeting=meeting, seat=OTHERS[0]))
     assert await find_occupant(world, meeting, EXECUTIVE) == COLLEAGUE
+
+
+async def test_a_member_who_takes_over_from_their_deputy_is_not_a_thirteenth(world):
+    meeting = await called(world)
+    await naming.answer(world, await naming.name(world, scope="meeting", meeting=meeting))
+    await start(world, meeting, *WITHOUT_DENTIST, f"dental:{COLLEAGUE}")
+    first, second = await matters(world, meeting)
+    await finish(world, first.id)
+    accepted(await world.do(note_others, NoteOthers, LEAD, meeting=meeting, seats={"dental": "present"}))
+    await finish(world, second.id)
+    assert "(12 present, 6 required)" in await close(world, meeting)
 
 
 @pytest.mark.parametrize("has_apologised", [True, False])
