@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from bot.rules.schema.duty_slots import CALENDAR_DUTIES, OWN
 from bot.services.agenda.agenda import agenda_waits_for
 from bot.services.duties.around_meetings import ACCURACY, CALL_FOR_ITEMS, MINUTES, PAPERS
-from bot.services.matters.interests import awaits_answer
+from bot.services.matters.interests import awaits_answer, find_entry
 from bot.services.meetings.apologies import arranged, chair_is_covered
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.recusals import list_declared_at
@@ -89,7 +89,7 @@ def _find_cover_outcome(tx: Transaction, ident: str) -> Ended:
 
 
 def _find_ruling_outcome(tx: Transaction, ident: str) -> Ended:
-    interest = tx.item_conflict(ident)
+    interest = find_entry(tx, ident)
     return _done_if(interest and not awaits_answer(interest), CLOSED)
 
 
