@@ -184,7 +184,7 @@ CARRIED = Outcome(
     needed=9,
     base=11,
     refused={"dental": "recused"},
-    findings=(Finding(code="an-unheard-of-rule", clause="3.1.1", met=True),),
+    findings=(Finding(code="quorum-heads", clause="3.1.1", met=True, facts={"present": 11, "needed": 6}),),
 )
 
 
