@@ -76,7 +76,8 @@ def test_a_member_who_differs_from_their_lead_is_not_named_on_the_leads_side():
     text = read(motion.life, Document.MINUTES, meeting)
     assert len(list_side(text, "For")) == 7
     assert re.search(r"Not counted, because the lead for Health Board cast its vote: [^(]+ \(against\)\.", text)
-    assert "(against)" not in read(motion.life, Document.NOTE, meeting, readers=Readers.OUTSIDE, owed=True)
+    outside = load(motion.life, Document.NOTE, meeting, readers=Readers.OUTSIDE, owed=True).about
+    assert [put.organisation_hands for item in outside.items for put in item.put] == [()]
 
 
 def test_only_a_colleague_who_differed_from_their_lead_is_sent_the_result():
