@@ -12,6 +12,7 @@ from bot.services.matters.shared_interests import (
 )
 from bot.services.people.at_meeting import list_notified_seats, load_meeting, open_at, store_presence
 from bot.services.people.attendance import load_attendance_list
+from bot.services.people.recusals import list_declared_at
 from bot.services.record.outcomes import ended
 from bot.services.record.roll import list_mandates
 from bot.services.record.rules_input import load_facts
@@ -43,7 +44,7 @@ def return_seats(tx: Transaction, meeting: MeetingFacts, item: str, covers: Coll
     if meeting.sitting.state is not SittingState.SITTING or meeting.terms.alternates is None:
         return meeting
     displaced = _list_displaced(tx, meeting)
-    if not (displaced or tx.item_conflicts(meeting.meeting.id)) or open_at(tx, meeting.meeting.id):
+    if not (displaced or list_declared_at(tx, meeting.meeting.id)) or open_at(tx, meeting.meeting.id):
         return meeting
     following = tx.item(item) if item else None
     interests = list_item_interests(tx, following, covers) if following else ()
