@@ -13,8 +13,10 @@ from pkgutil import iter_modules
 from bot.evidence.verifier import log
 from storage.proof import phrases
 from tests.write_ups import checks
+from tests.write_ups.checks import same_people
 from tests.write_ups.corrected import compare_corrected_with_right
 from tests.write_ups.description import make_gap, make_meeting
+from tests.write_ups.people.rooms import make_room
 from tests.write_ups.record import compare_late_with_live
 from tests.write_ups.stories import make_story
 
@@ -22,6 +24,9 @@ STORY_CHECKS = [module.name for module in iter_modules(checks.__path__) if not m
 
 
 def compare(check: str, seed: int, folder: Path) -> tuple[list[str], dict]:
+    if check == "same_people":
+        room = make_room(seed)
+        return [room.committee.name], same_people.compare(room)
     if check in STORY_CHECKS:
         story = make_story(seed)
         differences = import_module(f"{checks.__name__}.{check}").compare(story)
