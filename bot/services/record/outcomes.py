@@ -9,6 +9,7 @@ from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import OPEN_QUESTIONS, Result, Waiting
 from bot.rules.facts.record import Channel
 from bot.services.common.permissions import not_met
+from bot.services.people.unconfirmed_alternates import latest
 from bot.services.record.rules_input import build_record, load_facts
 from storage.facts import DecisionState
 from storage.facts.record_corrections import CorrectionState, Hold
@@ -30,11 +31,26 @@ UNDECIDED = frozenset({Result.INQUORATE, Result.NO_CONSENSUS, Result.REFERRED, R
 
 
 def ended(tx: Transaction, decision: Decision) -> Outcome | None:
-    """Return a decision's announced outcome, recomputed if it awaited a ruling, confirmation or casting vote."""
+    """Return a decision's announced outcome, recomputed if it awaited a ruling, confirmation or casting vote.
+
+    It is also recomputed if it counted a deputy whom the member has since disowned.
+    """
     announced = decision.outcome if decision.withdrawn_at is None else None
-    if announced is None or (decision.hold is None and announced.waiting_for.isdisjoint(A_WORD)):
-        return announced
-    return outcome_now(tx, load_facts(tx, decision))
+    if announced is None:
+        return None
+    if decision.hold or announced.waiting_for & A_WORD or _has_disowned_deputy(tx, decision):
+        return outcome_now(tx, load_facts(tx, decision))
+    return announced
+
+
+def _has_disowned_deputy(tx: Transaction, decision: Decision) -> bool:
+    """Return whether the announced figures may include a deputy who was not sent, or was sent without a vote."""
+    findings = decision.outcome.findings if decision.outcome else ()
+    if all(finding.code != "alternates-unconfirmed" for finding in findings):
+        return False
+    tabled = tx.tabled(decision.id)
+    answers = latest(tx.sendings(tabled.meeting)).values() if tabled else ()
+    return any(answer.sent is False or answer.attends for answer in answers)
 
 
 def outcome_now(tx: Transaction, facts: DecisionFacts) -> Outcome | None:

@@ -12,7 +12,7 @@ from bot.services.record.decision_status import NO_CONDITIONS, Conditions, deriv
 from bot.services.record.disputes import dispute_on
 from bot.services.record.facts import get_entry
 from bot.services.record.meeting_entries import has_waiting_refusal
-from bot.services.record.outcomes import outcome_now
+from bot.services.record.outcomes import ended, outcome_now
 from bot.services.record.referrals import find_compromise
 from bot.services.record.rules_input import load_facts
 from bot.services.record.spending_reports import find_later_report, is_spending
@@ -45,7 +45,7 @@ def read_outcome(tx: Transaction, decision: Decision) -> Outcome | None:
     """
     announced = decision.outcome if decision.withdrawn_at is None else None
     if announced is None or (decision.hold is None and not announced.waiting_for):
-        return announced
+        return ended(tx, decision)
     answer, signature = tx.ratification(decision.id), tx.signature(decision.id)
     is_refused = (answer is not None and not answer.ratified) or (signature is not None and not signature.signed)
     is_plain = announced.result is Result.CARRIED and announced.waiting_for <= FOLLOWING and not is_refused

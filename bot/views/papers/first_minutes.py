@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import date
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.papers import Bullets, Heading, Para, Run, Table
+from bot.rules.facts.findings import OPEN_QUESTIONS
 from bot.services.common.visibility import WITHHELD
 from bot.text import holder_of, own, person
 from bot.text.naming import numbered_title_of
@@ -241,8 +243,18 @@ def views_shared(brief: MeetingBrief, words: Words) -> list[Part]:
     return parts
 
 
+def _keep_announced_figures(put: PutBrief) -> PutBrief:
+    """These minutes were approved with any deputy who was not decisive still counted, whatever the member said."""
+    announced = put.decision.outcome
+    if put.outcome is None or announced is None or put.decision.hold or announced.waiting_for & OPEN_QUESTIONS:
+        return put
+    has_deputy = any(finding.code == "alternates-unconfirmed" for finding in announced.findings)
+    return replace(put, outcome=announced) if has_deputy else put
+
+
 def put_parts(put: PutBrief, brief: MeetingBrief, words: Words) -> list[Part]:
     """Return the paragraphs that minute a motion: its result, votes, cost and declared interests."""
+    put = _keep_announced_figures(put)
     later = _is_after_approval(put.disputed_at, brief)
     dispute = None if later else put.dispute
     if put.outcome is None:

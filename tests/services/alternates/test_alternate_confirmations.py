@@ -7,6 +7,7 @@ from datetime import timedelta
 
 import pytest
 
+from bot.papers.kept import said_in
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
@@ -21,6 +22,7 @@ from bot.services.meetings.beginning import Begin, Preside, begin, preside
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import words
 from bot.views.meetings.closing import closing
+from bot.views.papers import first_minutes
 from storage.facts import PresenceState
 from tests.services.alternates.test_acting_here import acts
 from tests.services.meeting_world import LEAD, SEVEN, attended, begun, close, gathered, here, look, put
@@ -123,6 +125,25 @@ async def test_a_result_that_does_not_rest_on_it_stands_and_names_what_nobody_co
     await answers(world, "medicines", sent=False)
     brief = await world.brief(decision)
     assert (brief.outcome.result, brief.outcome.votes_for, brief.outcome.present) == ("carried", 7, 7)
+
+
+@pytest.mark.parametrize(
+    ("answer", "votes"), [({"sent": True}, 8), ({"sent": False}, 7), ({"sent": True, "attends": True}, 7)]
+)
+async def test_the_minutes_follow_the_answer_on_a_deputy_who_was_not_decisive(world, answer, votes):
+    meeting = await gathered(world, (*SEVEN, "third-sector"))
+    await acts(world, meeting, "medicines")
+    decision = (await put(world, meeting)).decision
+    await world.votes(decision, ("lead", *SEVEN))
+    await world.vote(decision, COLLEAGUE)
+    await world.vote(decision, PEOPLE["third-sector"], Choice.AGAINST)
+    assert (await close(world, decision)).result == "carried"
+    await end(world, meeting, taken=True)
+    (question,) = await world.parcels("alternate-noted")
+    await world.do(answer_sending, AnswerSending, PEOPLE["medicines"], sending=question["data"]["sending"], **answer)
+    assert f"RESOLVED ({votes} for, 1 against)" in " ".join(await minuted(world, meeting))
+    assert "For 8," in said_in(first_minutes.minutes(await look(world, meeting), words("en").as_released()))
+    assert await sound(world)
 
 
 async def test_whom_the_member_did_not_send_is_out_at_once_and_the_member_votes(either):
