@@ -21,7 +21,7 @@ from bot.services.people.at_meeting import list_notified_seats
 from bot.services.people.room import is_agreed
 from bot.services.people.stays import load_attendance
 from bot.services.read_models.decision import Via
-from bot.services.read_models.seats import seat_briefs
+from bot.services.read_models.seats import list_proxied_seats, seat_briefs
 from bot.services.record.awaited_rulings import answered
 from bot.services.record.budgets import funding_of
 from bot.services.record.decided_parts import find_deciding_motion
@@ -324,12 +324,11 @@ def _list_participants(tx: Transaction, decision: Decision, tabled: Tabled) -> f
 
 
 def _find_counted_proxies(tx: Transaction, decision: Decision, outcome: Outcome | None) -> dict[str, str]:
-    findings = outcome.findings if outcome is not None else ()
-    seats = next((finding.facts["seats"] for finding in findings if finding.code == "proxies-counted"), ())
-    if not seats or not isinstance(seats, tuple | list):
+    seats = list_proxied_seats(outcome) if outcome is not None else []
+    if not seats:
         return {}
     holders = {proxy.grantor: proxy.holder_person for proxy in reversed(load_facts(tx, decision).proxies_in_force)}
-    return {seat: holders[seat] for seat in map(str, seats) if seat in holders}
+    return {seat: holders[seat] for seat in seats if seat in holders}
 
 
 def _list_hands(

@@ -100,17 +100,25 @@ def _add_ballot(brief: SeatBrief, ballot: CastBallotFact) -> SeatBrief:
     )
 
 
+def list_proxied_seats(outcome: Outcome) -> list[str]:
+    """Return the seats whose proxy votes were counted."""
+    seats = next((finding.facts["seats"] for finding in outcome.findings if finding.code == "proxies-counted"), ())
+    return list(map(str, seats)) if isinstance(seats, tuple | list) else []
+
+
 def _add_counted_vote(
     brief: SeatBrief, ballot: CastBallotFact | None, proxy: LodgedProxy | None, outcome: Outcome, *, disavowed: bool
 ) -> SeatBrief:
     """Add the seat's vote to its brief, or the reason that the vote was not counted.
 
-    `disavowed` means that the voter was a deputy whom the member denies having sent.
+    `disavowed` means that the voter was a deputy whom the member denies having sent. Their proxy may count instead.
     """
     refused = outcome.refused.get(brief.seat, "")
     if refused:
-        return replace(brief, not_counted="not-sent" if disavowed else refused)
-    if ballot is not None:
+        brief = replace(brief, not_counted="not-sent" if disavowed else refused)
+        if brief.seat not in list_proxied_seats(outcome):
+            return brief
+    elif ballot is not None:
         return _add_ballot(brief, ballot)
     if proxy is None or proxy.instruction is None:
         return brief
