@@ -14,6 +14,7 @@ from bot.services.people.came import find_newcomers
 from bot.services.people.proxy_instructions import Lodging, list_lodgings, load_instructions
 from bot.services.people.secretaries import find_secretaries, list_implied_secretaries
 from bot.services.people.stays import ARRIVED, Attendance, Stay, load_attendance
+from bot.services.people.unconfirmed_alternates import not_sent
 from bot.services.read_models.chairs import find_chairs
 from bot.services.record.presence_denials import find_latest_denials
 from bot.services.record.roll import list_mandates, take_roll
@@ -94,7 +95,8 @@ def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
     known = tx.actions(house.body.id)
     attended = record_attendance(tx, house)
     stays = attended.attendance.stays if attended.attendance else ()
-    moved = {*came, *(stay.seat for stay in stays if stay.until is not None)}
+    late, _ = _find_arrivals(tx, house, without=not_sent(tx.sendings(house.meeting.id)))
+    moved = {*late, *(stay.seat for stay in stays if stay.until is not None)}
     chair, item_chairs = find_chairs(tx, house, stays)
     following = next(iter(tx.meetings(house.body.id, after=house.meeting.held_at)), None)
     return replace(
@@ -214,7 +216,9 @@ def _find_former_members(tx: Transaction, meeting: MeetingFacts, apologies: Mapp
     return {post.person for post in posts if post.ended_at and (post.place, post.person) in others}
 
 
-def _find_arrivals(tx: Transaction, meeting: MeetingFacts) -> tuple[dict[str, int], dict[str, int]]:
+def _find_arrivals(
+    tx: Transaction, meeting: MeetingFacts, without: Collection[tuple[str, str]] = ()
+) -> tuple[dict[str, int], dict[str, int]]:
     """Return the item number at which each latecomer arrived, and the one after which each leaver left."""
     began, closed = meeting.sitting.began_at, meeting.sitting.closed_at
     items = [item.settled_at for item in tx.items(meeting.meeting.id) if item.state is not ItemState.PROPOSED]
@@ -222,7 +226,7 @@ def _find_arrivals(tx: Transaction, meeting: MeetingFacts) -> tuple[dict[str, in
     gone: dict[str, datetime] = {}
     for entry in tx.comings(meeting.meeting.id):
         who = entry.seat or entry.person
-        if closed is not None and entry.at > closed:
+        if (closed is not None and entry.at > closed) or (entry.seat, entry.person) in without:
             continue
         gone.pop(who, None)
         if entry.state in ARRIVED:

@@ -374,10 +374,10 @@ def _describe_quorum(brief: MeetingBrief, words: Words) -> str:
     The quorum is counted at the close. The sentence says so if it depended on someone who came late or left, and
     then counts only those who stayed. Otherwise it counts every member who was there or was covered.
     """
-    stays = (stay for stay in brief.attendance.stays if stay.seat in brief.terms.seat_ids)
+    stays = [stay for stay in brief.attendance.stays if stay.seat in brief.terms.seat_ids]
     throughout = brief.minuted.was_always_quorate or not any(_describe_times([stay], brief, words) for stay in stays)
     quorum, present = brief.quorum, _group_present(brief)
-    stayed = sum(any(stay.until is None for stay in group) for group in present)
+    stayed = sum(any(stay.until is None and stay in stays for stay in group) for group in present)
     if not present or quorum.met is None or counts_partners(quorum):
         return quorum_line(brief, quorum, words, over=True, throughout=throughout)
     if stayed == quorum.present:
