@@ -233,6 +233,8 @@ class ItemBrief:
     """Who voted on the decision to be ratified without declaring an interest in that vote."""
     unconfirmed_entry: MeetingEntry | None = None
     """This meeting's ratification or approval of minutes, while it is to be confirmed."""
+    has_entry: bool = False
+    """An answer on its ratification was held for confirmation, so the item was reached even if that answer fell."""
     minutes_outside: bool = False
     """This meeting approved those minutes as a document that is kept outside Quorate."""
     settlements: tuple[Settlement, ...] = ()
@@ -516,6 +518,7 @@ def _describe_item(tx: Transaction, item: AgendaItem, put: list[PutBrief]) -> It
                 ratification=answer_at(tx, item.meeting, facts) if facts else None,
                 answered=answered(tx, facts) if facts else None,
                 unconfirmed_entry=_find_unconfirmed_entry(tx, item),
+                has_entry=about is not None and find_entry(tx, tx.meeting(item.meeting), about.id) is not None,
                 **_describe_standing(tx, about),
                 funding=_find_funding(tx, about, item.meeting) if about else None,
                 voted_undeclared=_list_undeclared_voters(facts) if facts else frozenset(),

@@ -602,7 +602,7 @@ def _choose_ending(item: ItemBrief, brief: MeetingBrief) -> str:
     elif state is ItemState.DONE:
         # A note may record the outcome itself, which NOTED could contradict.
         key = "" if item.put or item.about is not None or item.item.standing or item.item.note else "minute-noted"
-    elif is_closed and not item.decided and item.answer is None and not item.item.standing:
+    elif is_closed and item.answer is None and not (item.decided or item.has_entry or item.item.standing):
         key = "minute-deferred" if item.put else "item-became-not-taken"
     else:
         key = ""
