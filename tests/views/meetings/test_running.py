@@ -23,7 +23,8 @@ from tests.views.reading import buttons, read
 
 
 def test_who_is_here_is_one_list_by_name_in_the_order_of_the_terms_with_those_noted_ticked():
-    *_, here, away, why, earlier = attendance(NamedMeeting(brief=brief(), names=NAMES), SAY)["blocks"]
+    meeting = dataclasses.replace(brief(), attendees={"finance": "U0FINANCE"})
+    *_, here, away, why, earlier = attendance(NamedMeeting(brief=meeting, names=NAMES), SAY)["blocks"]
     deputy, *members = [(one["value"], one["text"]["text"]) for one in here["element"]["options"]]
     assert deputy == ("acting.medicines", "Ffion Morris (deputy), Medicines Management representative")
     assert members[:2] == [
@@ -37,6 +38,12 @@ def test_who_is_here_is_one_list_by_name_in_the_order_of_the_terms_with_those_no
     assert "initial_option" not in why["element"]
     assert [row["text"] for row in earlier["element"]["options"]] == [row["text"] for row in here["element"]["options"]]
     assert "initial_option" not in earlier["element"]
+
+
+def test_a_member_who_is_also_an_attendee_has_one_line():
+    meeting = dataclasses.replace(brief(), attendees={"finance": "U0AHP"})
+    *_, here, _away, _why, _earlier = attendance(NamedMeeting(brief=meeting, names=NAMES), SAY)["blocks"]
+    assert {option["value"] for option in here["element"]["options"]} & {"ahp", "finance"} == {"ahp"}
 
 
 def test_of_a_meeting_whose_day_has_passed_nobody_says_that_it_has_not_begun_yet():
