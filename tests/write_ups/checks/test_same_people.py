@@ -9,7 +9,7 @@ from tests.write_ups.checks.same_people import compare
 from tests.write_ups.people.expected import count_hands
 from tests.write_ups.people.rooms import CLUSTER_LEADS, SECRETARY, Room, make_room
 
-SEEDS = (11, 12, 13, 15, 18, 21, 34, 54, 68, 134)
+SEEDS = (7, 11, 12, 13, 15, 18, 21, 34, 54, 68, 134)
 """Between them, these have every case in `find_cases`."""
 
 

@@ -96,10 +96,10 @@ def is_final(room: Room, business: str, *, is_answered: bool = True) -> bool:
 
 
 def _is_counted(seat: str, votes: dict[str, str]) -> bool:
-    """An organisation's vote is its lead's or, without a lead, that of its members if they agree."""
+    """Return whether a hand agrees with its organisation's vote: the lead's or, without one, a unanimous one."""
     seats = next((seats for seats in (CLUSTER_LEADS, *PCPG_ORGANISATIONS) if seat in seats), (seat,))
     if seats is not CLUSTER_LEADS and seats[0] in votes:
-        return seat == seats[0]
+        return votes[seat] == votes[seats[0]]
     return len({votes[own] for own in seats if own in votes}) == 1
 
 
