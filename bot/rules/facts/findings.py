@@ -107,6 +107,12 @@ class Outcome:
         return is_needed and self.waiting_for == {Waiting.MEMBER}
 
     @property
+    def awaits_deputy(self) -> bool:
+        """Whether the votes are counted, and the result waits for a member to confirm that they sent a deputy."""
+        is_needed = any(finding.code == "confirmation-needed" for finding in self.findings)
+        return is_needed and self.waiting_for == {Waiting.MEMBER}
+
+    @property
     def lacks_notice(self) -> bool:
         """Whether nothing was decided, because the meeting was held without due notice."""
         return any(finding.code == "without-notice" for finding in self.findings)

@@ -173,6 +173,16 @@ def remove_from_batch(tx: Transaction, meeting: str, entry: str, kinds: Iterable
             tx.replace_message_data(key, {**data, "entries": " ".join(other for other in entries if other != entry)})
 
 
+def remove_from_sent_receipts(tx: Transaction, meeting: str, entry: str) -> None:
+    """Keep a ratification off the receipts that went out while it was unconfirmed, because it now gets a new one."""
+    held = {message.key for message in tx.held_messages(meeting, RECEIPT)}
+    for message in tx.meeting_messages(meeting):
+        if message.key.startswith(f"{RECEIPT}:") and message.key not in held:
+            entries = str(message.data.get("entries", "")).split()
+            if entry in entries and (others := [other for other in entries if other != entry]):
+                tx.replace_message_data(message.key, {**message.data, "entries": " ".join(others)})
+
+
 def queue_summary(tx: Transaction, batch: Batch, channel: str) -> None:
     """Queue a batch's summary, with a copy for each person who takes part by email."""
     for person in ("", *list_outside(tx, batch.body)):

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.forecast.ratified import RULING_NEEDED
 from bot.services.common.messages import refresh_result
+from bot.services.common.write_ups import remove_from_sent_receipts
 from bot.services.corrections.ratifications import list_questions, log_answer, void_answer
 from bot.services.decisions.ratification import hold_answer, needs_confirming, record_answer, release_answer
 from bot.services.meetings.quorum import inquorate_there
@@ -133,5 +134,6 @@ def _replace_entry(
     if is_blocked or needs_confirming(tx, decision, held, answer):
         hold_answer(tx, decision, held, answer)
     else:
+        remove_from_sent_receipts(tx, entry.meeting, decision.id)
         record_answer(tx, decision, held.meeting, replace(answer, at=tx.now()))
     release_answer(tx, held.meeting, entry, is_correct=False)

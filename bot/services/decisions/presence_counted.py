@@ -99,6 +99,13 @@ class Counted:
     """What the member can say was true instead: each is a `Denies` or a `Claim`. Only `counted_as` sets it."""
     is_final: bool = False
     """The minutes have been approved, so the member can no longer object. Only `counted_as` sets it."""
+    deputy_for: str = ""
+    """The member in whose place a deputy was counted on a ratification."""
+
+    @property
+    def voted_for(self) -> str:
+        """The member on whose behalf this deputy voted on a ratification, or ""."""
+        return self.deputy_for if self.choice in (Claim.FOR, Claim.AGAINST, Claim.ABSTAIN) else ""
 
     @property
     def choice(self) -> str:
@@ -194,6 +201,11 @@ def list_counted_at(tx: Transaction, facts: DecisionFacts, meeting: str, person:
     return [counted for counted in _list_all(tx, facts) if (counted.meeting, counted.person) == (meeting, person)]
 
 
+def list_ratifying_deputies(tx: Transaction, facts: DecisionFacts, meeting: str, member: str) -> list[Counted]:
+    """Return how a member's deputy was recorded as voting on a ratification at one meeting."""
+    return [counted for counted in _list_all(tx, facts) if (counted.meeting, counted.voted_for) == (meeting, member)]
+
+
 def _list_all(tx: Transaction, facts: DecisionFacts) -> tuple[Counted, ...]:
     answer = facts.ratification
     meeting = tx.meeting(answer.meeting) if answer is not None else None
@@ -206,6 +218,7 @@ def _list_ratifiers(tx: Transaction, facts: DecisionFacts, meeting: Meeting, ans
     vote = answer.vote
     asked = asked_at(tx, facts, meeting) if vote is not None else None
     people = asked.people if asked is not None else {}
+    covered = {seat: asked.holders.get(seat, "") for seat in vote.acting} if asked and vote else {}
     for seat in vote.counted if vote is not None else ():
         if seat in people:
             yield Counted(
@@ -216,6 +229,7 @@ def _list_ratifiers(tx: Transaction, facts: DecisionFacts, meeting: Meeting, ans
                 how=Counts.RATIFIED,
                 held_at=meeting.held_at.isoformat(),
                 answer=_name_answer(tx, facts.decision, answer, seat),
+                deputy_for="" if covered.get(seat) == people[seat] else covered.get(seat, ""),
             )
     if vote is None or asked is None:
         return
@@ -402,7 +416,8 @@ def tell_ratified(tx: Transaction, decision: Decision, meeting: Meeting, answer:
     """Put a ratification on the receipt of each member whom someone else counted on it, or recorded as having left."""
     counted = _list_ratifiers(tx, load_facts(tx, decision), meeting, answer)
     batch = add_to_batch(tx, decision.body, meeting.id, decision.id)
-    queue_receipts(tx, batch, (member.person for member in counted if member.person != member.by))
+    people = (who for member in counted for who in (member.person, member.voted_for) if who not in ("", member.by))
+    queue_receipts(tx, batch, people)
 
 
 def refresh_ratifiers(tx: Transaction, decision: Decision, meeting: str, attenders: Iterable[str]) -> None:

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Result
 from bot.services.agenda.coming import update_agendas
 from bot.services.common.messages import announce, list_deputies, list_members, notify, refresh_result
+from bot.services.common.write_ups import remove_from_sent_receipts
 from bot.services.decisions.committed import ask_committed
 from bot.services.decisions.meeting_denials import apply_earlier_denials
 from bot.services.decisions.presence_counted import tell_ratified
@@ -122,6 +123,7 @@ def release_answer(tx: Transaction, meeting: Meeting, entry: MeetingEntry, *, is
     if decision is None:
         return
     if is_correct and entry.vote is not None:
+        remove_from_sent_receipts(tx, meeting.id, decision.id)
         answer = read_held_answer(entry)
         waits = hangs(tx, load_facts(tx, decision), entry.vote, ratified=answer.ratified)
         record_answer(tx, decision, meeting, replace(answer, at=tx.now(), waits=waits))

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.services.alternates.deputy_votes import find_member_covered
 from bot.services.common.batch_reads import read_decisions, read_votes
 from bot.services.common.write_ups import list_batches
-from bot.services.decisions.presence_counted import list_counted_at, list_unexplained_absences
+from bot.services.decisions.presence_counted import list_counted_at, list_ratifying_deputies, list_unexplained_absences
 from bot.services.decisions.unused_proxy_votes import UNUSED, list_unused
 from bot.services.people.confidence import decision_told
 from bot.services.people.meeting_facts import MeetingQuery
@@ -90,6 +90,8 @@ def _list_recorded(tx: Transaction, facts: DecisionFacts, meeting: str, person: 
     if is_motion:
         yield from _list_votes(tx, facts, person)
         yield from _list_deputy_votes(tx, facts, person)
+    else:
+        yield from _list_deputy_ratification(tx, facts, meeting, person)
     records = list_counted_at(tx, facts, meeting, person)
     if is_motion and not records and facts.room is not None and person not in facts.room.there.values():
         records = [member for member in list_unexplained_absences(tx, facts) if member.person == person]
@@ -107,6 +109,22 @@ def _list_recorded(tx: Transaction, facts: DecisionFacts, meeting: str, person: 
                 answer=counted.answer,
                 ratified=None if is_motion else decision_told(tx, decision, person),
             )
+
+
+def _list_deputy_ratification(tx: Transaction, facts: DecisionFacts, meeting: str, person: str) -> Iterator[OwnEntry]:
+    vote = facts.ratification.vote if facts.ratification else None
+    if vote is None or not vote.acting:
+        return
+    for deputy in list_ratifying_deputies(tx, facts, meeting, person):
+        yield OwnEntry(
+            decision=facts.decision.id,
+            by=deputy.by,
+            how="deputy",
+            choice=str(deputy.choice),
+            deputy=deputy.person,
+            answer="" if vote.is_counted else deputy.answer,
+            ratified=decision_told(tx, facts.decision, person),
+        )
 
 
 def _list_deputy_votes(tx: Transaction, facts: DecisionFacts, person: str) -> Iterator[OwnEntry]:

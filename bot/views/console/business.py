@@ -442,8 +442,9 @@ def render_end(console: Console, _entered: Entered, words: Words) -> Middle:
     brief = console.meeting
     left = [item for item in brief.items if item.item.state == "accepted" and not item.decided]
     left = [item for item in left if item.item.id in console.moving]
-    decisions = sum(item.answer is not None for item in brief.items)
-    decisions += sum(settled_by([motion.outcome]) for item in brief.items for motion in item.put)
+    decisions = sum(bool(item.answer or (item.about and item.unconfirmed_entry)) for item in brief.items)
+    outcomes = (motion.outcome for item in brief.items for motion in item.put if motion.outcome)
+    decisions += sum(settled_by([result]) or result.awaits_deputy or result.awaits_nomination for result in outcomes)
     counts = words.say("console-counts", decisions=decisions, actions=len(brief.actions))
     blocks = [section(strong(words.say("console-items-left" if left else "console-all-taken")), plainly(counts))]
     blocks += render_times(brief, words)

@@ -17,7 +17,7 @@ from bot.views.decisions.funding import describe_status, list_balances
 from bot.views.decisions.one_line import put_line
 from bot.views.meetings.items import TITLE, listed_title
 from bot.views.meetings.meeting import which
-from bot.views.meetings.result_status import name_ratification
+from bot.views.meetings.result_status import name_held_answer, name_ratification
 from bot.views.meetings.times import render_times
 from bot.views.meetings.untouched_parts import ask_about_parts, ask_about_untouched, list_items
 
@@ -160,9 +160,9 @@ def _describe_prior(entry: ItemBrief, about: Decision, words: Words) -> str:
         key = choose_variant("money-urgent", is_delegated=entry.is_delegated)
         key = "money-withdrawn-action" if about.withdrawn_at else key
         return words.say(key, decision=named) if entry.item.state in ("accepted", "done") else ""
-    if entry.answer is None:
+    status = name_ratification(entry, entry.answer, words) if entry.answer else name_held_answer(entry, words)
+    if not status:
         return ""
-    status = name_ratification(entry, entry.answer, words)
     return words.say("full-stop", sentence=words.say("colon", label=status, said=named))
 
 

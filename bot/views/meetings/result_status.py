@@ -55,6 +55,14 @@ def classify_ratification(item: ItemBrief, answer: Ratification) -> str:
     return "unsigned" if status.needs_signature else "provisional" if status.steps else "ratified"
 
 
+def name_held_answer(item: ItemBrief, words: Words) -> str:
+    """Name an answer on ratification that is still to be confirmed, or return "" if the item has none."""
+    entry = item.unconfirmed_entry
+    if entry is None or not entry.is_ratification:
+        return ""
+    return words.say("minute-log-held" if entry.kind == "ratified" else "minute-log-held.refused")
+
+
 def name_ratification(item: ItemBrief, answer: Ratification, words: Words) -> str:
     """Name how a ratification stands in a few words, starting with a capital."""
     return words.say(_NAMES[classify_ratification(item, answer)])

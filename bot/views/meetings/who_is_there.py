@@ -39,7 +39,7 @@ def presence(brief: MeetingBrief, words: Words, *, seats: bool = True) -> list[s
     ahead = ("expected",) if brief.sitting.state == "called" else ()
     for state in ("present", "acting", "attending", *ahead, "apologies", "left"):
         known = (entry for entry in ordered if entry.state == state and (entry.seat or state != "expected"))
-        names = [_name_attendee(brief, entry, words, seats=seats) for entry in known]
+        names = [name for entry in known if (name := _name_once(brief, entry, words, seats=seats))]
         if names:
             lines.append(words.say(f"attendance-list-{state}", names=words.listing(names), **body_words(brief.terms)))
     guests = [who(brief, entry.person) for entry in ordered if entry.state == "expected" and not entry.seat]
@@ -49,11 +49,19 @@ def presence(brief: MeetingBrief, words: Words, *, seats: bool = True) -> list[s
     return [*lines, *doubts(brief, words)]
 
 
-def doubts(brief: MeetingBrief, words: Words) -> list[str]:
-    """Return lines on the deputies whom their members have not yet confirmed, or deny having sent."""
+def doubts(brief: MeetingBrief, words: Words, *, by_role: bool = False) -> list[str]:
+    """Return lines on the deputies whom their members have not yet confirmed, or deny having sent.
+
+    `by_role` gives only the role that each covers, as minutes in the first format do.
+    """
     lines = []
     deputies = (deputy for deputy in brief.around.unconfirmed if not deputy.stand_in)
-    unsure = [_name_with_seat(brief, deputy.seat, deputy.person, words) for deputy in deputies]
+    unsure = [
+        _name_with_seat(brief, deputy.seat, deputy.person, words)
+        if by_role
+        else _add_cover(who(brief, deputy.person), deputy.seat, brief, words)
+        for deputy in deputies
+    ]
     if unsure:
         lines.append(words.say("meeting-unconfirmed", names=words.listing(unsure)))
     for deputy in (*(entry for entry in brief.around.unconfirmed if entry.stand_in), *brief.around.disavowed):
@@ -63,6 +71,26 @@ def doubts(brief: MeetingBrief, words: Words) -> list[str]:
             words.say(nomination if deputy.stand_in else "meeting-not-sent", **facts, **body_words(brief.terms))
         )
     return lines
+
+
+def _add_cover(name: str, seat: str, brief: MeetingBrief, words: Words) -> str:
+    holder = brief.holders.get(seat)
+    member = who(brief, holder) if holder else title_of(brief.terms, seat)
+    cover = words.say("minute-as-deputy", member=member, **body_words(brief.terms))
+    return words.say("minute-person", name=name, details=cover)
+
+
+def _name_once(brief: MeetingBrief, entry: Presence, words: Words, *, seats: bool) -> str:
+    """Name a deputy who also has a role of their own under that role. Their entry as a deputy gives ""."""
+    name = _name_attendee(brief, entry, words, seats=seats)
+    places = [other for other in brief.presences if other.person == entry.person and other.seat]
+    own_places = [other for other in places if other.state in ("present", "attending")]
+    if entry.state == "acting" and own_places:
+        return ""
+    for other in places:
+        if other.state == "acting" and entry in own_places:
+            name = _add_cover(name, other.seat, brief, words)
+    return name
 
 
 def _name_attendee(brief: MeetingBrief, entry: Presence, words: Words, *, seats: bool) -> str:

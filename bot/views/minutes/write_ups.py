@@ -169,7 +169,7 @@ def _describe(brief: MeetingBrief, row: _Row, entry: OwnEntry, words: Words) -> 
         return words.say(f"counted-{entry.how}", answer=entry.answer or "none")
     choice = words.say(f"choice-{entry.choice}")
     if entry.deputy:
-        key = "uncounted-by-deputy" if row.was_agreed else "receipt-deputy"
+        key = "uncounted-by-deputy" if row.was_agreed or entry.answer == "agreed" else "receipt-deputy"
         return words.say(key, who=_name(brief, entry.deputy), choice=choice)
     if row.was_agreed:
         return describe_agreeing(entry.for_seat and holder_of(brief.terms, entry.for_seat, words), words)

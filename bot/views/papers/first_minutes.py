@@ -115,7 +115,7 @@ def _build_section(name: str, parts: list[Part], words: Words) -> list[Part]:
 
 def _list_attendance_notes(brief: MeetingBrief, words: Words) -> list[Part]:
     """Return paragraphs on attendees whose authority to deputise is unconfirmed, and on late papers."""
-    return [Para(runs=runs(line, words)) for line in (*doubts(brief, words), *papers_lines(brief, words))]
+    return [Para(runs=runs(line, words)) for line in (*doubts(brief, words, by_role=True), *papers_lines(brief, words))]
 
 
 def _build_items(brief: MeetingBrief, words: Words) -> list[Part]:

@@ -228,17 +228,23 @@ def _describe_role(place: str, who: str, brief: MeetingBrief, words: Words) -> l
 
 def _name_with_role(place: str, who: str, brief: MeetingBrief, words: Words) -> str:
     is_own = who in (brief.holders.get(place), brief.attendees.get(place))
-    details = [*_describe_roles(place, who, brief, words), *_describe_represented(place, brief, words)]
-    return _add_details(person(who), details if is_own else [], words)
+    details = [
+        *_describe_roles(place, who, brief, words),
+        *_describe_represented(place, brief, words, is_present=False),
+    ]
+    office = [words.say("minute-as-secretary")] if who in brief.minuted.secretaries else []
+    return _add_details(person(who), details if is_own else office, words)
 
 
 def _describe_absent(seat: str, brief: MeetingBrief, words: Words) -> str:
-    return _add_details(name_member(seat, brief, words), _describe_represented(seat, brief, words), words)
+    details = _describe_represented(seat, brief, words, is_present=False)
+    return _add_details(name_member(seat, brief, words), details, words)
 
 
-def _describe_represented(place: str, brief: MeetingBrief, words: Words) -> list[str]:
+def _describe_represented(place: str, brief: MeetingBrief, words: Words, *, is_present: bool = True) -> list[str]:
     """Someone with two roles represents the organisation of the role that counts."""
-    return describe_representation(brief.terms, map_second_seats(brief.terms, brief.holders).get(place, place), words)
+    counted = map_second_seats(brief.terms, brief.holders).get(place, place)
+    return describe_representation(brief.terms, counted, words, is_present=is_present)
 
 
 def _list_attending(brief: MeetingBrief, words: Words) -> list[str]:

@@ -11,7 +11,7 @@ from bot.rules.days.local_times import day_of
 from bot.text import own
 from bot.views.decisions.funding import add_amounts, add_status
 from bot.views.decisions.status import label_status
-from bot.views.meetings.result_status import name_ratification
+from bot.views.meetings.result_status import name_held_answer, name_ratification
 from bot.views.papers.minute_results import find_dispute, is_unanswered
 from bot.views.papers.runs import runs
 from storage.facts import ItemKind, ItemState
@@ -74,6 +74,8 @@ def _list_decisions(
     if item.about is not None and item.answer is not None and item.item.kind is not ItemKind.NOTING:
         result = name_ratification(item, item.answer, words)
         yield item.about, add_status(result, item.spending, words), item.funding
+    elif item.about is not None and (result := name_held_answer(item, words)):
+        yield item.about, add_amounts(result, item.spending, words), item.funding
     elif item.about is not None and item.status is not None and _is_reported(item, brief):
         is_answered_later = item.ratification is not None
         result = words.say("status-ratification") if is_answered_later else label_status(item.status, words)

@@ -74,8 +74,9 @@ def list_results(item: ItemBrief, brief: MeetingBrief, words: Words, *, in_full:
     parts: list[Part] = []
     for put in item.put:
         parts += _make_paragraph(_introduce_motion(put, brief, words), words) if in_full else []
-        parts += _describe_motion(put, brief, words)
-        parts += _make_paragraph(_name_voters(put, brief, words), words) if in_full or put.is_recorded else []
+        has_names = in_full or put.is_recorded
+        parts += _describe_motion(put, brief, words, names_hands=has_names and bool(put.organisation_hands))
+        parts += _make_paragraph(_name_voters(put, brief, words), words) if has_names else []
     if item.about is not None and item.terms is not None:
         day = _format_day(item.about.closed_at or item.about.opened_at, brief, words)
         label = words.say("paper-result", result=words.say("minute-result-unconfirmed"))
@@ -176,7 +177,7 @@ def _introduce_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[
     return sentences
 
 
-def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[Part]:
+def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words, *, names_hands: bool) -> list[Part]:
     decision, outcome = put.decision, put.outcome
     if outcome is None:
         label = words.say("minute-vote-open" if put.is_open else "minute-withdrawn")
@@ -184,7 +185,7 @@ def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[P
     dispute = find_dispute(put.dispute, put.disputed_at, brief)
     minuted = replace(put, dispute=dispute)
     is_disputed = minuted.status.state is State.DISPUTED
-    is_unconfirmed = Waiting.CONFIRMATION in outcome.waiting_for or outcome.awaits_nomination
+    is_unconfirmed = Waiting.CONFIRMATION in outcome.waiting_for or outcome.awaits_nomination or outcome.awaits_deputy
     result = "unconfirmed" if is_unconfirmed else _LABELS.get(outcome.result, "no-decision")
     if result == "referred" and put.conditions.compromise:
         result = "not-agreed"
@@ -214,8 +215,9 @@ def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[P
         *_explain_outcome(put, outcome, brief, words),
         *_describe_proxies(put.proxies, brief, words, voted=is_counted),
     ]
-    details += _explain_organisation_votes(outcome, put.terms or brief.terms, words) if is_counted else []
-    details += _describe_how_reached(put.reached, decision, brief, words)
+    if is_counted:
+        details += _explain_organisation_votes(outcome, put.terms or brief.terms, words, names_hands=names_hands)
+    details += _describe_how_reached(_omit_split_votes(put.reached, outcome), decision, brief, words)
     parts: list[Part] = [_quote_decision(label, "", decision, words), *_make_paragraph(details, words)]
     if dispute is not put.dispute:
         parts += _make_paragraph([words.say("minutes-since", said=describe_standing(put, words))], words)
@@ -237,10 +239,18 @@ def _describe_method(put: PutBrief, outcome: Outcome, terms: Terms, words: Words
     return words.say("minute-show-of-hands" if is_counted else "minute-recorded-agreed")
 
 
-def _explain_organisation_votes(outcome: Outcome, terms: Terms, words: Words) -> list[str]:
+def _omit_split_votes(reached: HowReached, outcome: Outcome) -> HowReached:
+    """Leave out the members of a divided organisation, which has a sentence of its own."""
+    if reached.was_agreed:
+        return reached
+    rest = {seat: why for seat, why in reached.set_aside.items() if outcome.refused.get(seat) != ORGANISATION_SPLIT}
+    return replace(reached, set_aside=rest)
+
+
+def _explain_organisation_votes(outcome: Outcome, terms: Terms, words: Words, *, names_hands: bool) -> list[str]:
     """Say why a divided vote's figures can differ from the number of people. It reveals no one's choice."""
     if ORGANISATION_SPLIT in outcome.refused.values():
-        return [words.say("reached-by-organisation"), words.say("reached-organisation-split")]
+        return [words.say("reached-by-organisation"), "" if names_hands else words.say("reached-organisation-split")]
     is_divided = bool(outcome.votes_against or outcome.abstentions)
     return [words.say("reached-by-organisation")] if is_divided and terms.ballots.unit == "organisation" else []
 

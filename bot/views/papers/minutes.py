@@ -252,9 +252,8 @@ def _minute_item(number: int, item: ItemBrief, brief: MeetingBrief, words: Words
     has_business = item.item.standing != StandingItem.WELCOME and brief.label(number).is_heading
     is_empty = len(parts) == 1 and not has_business
     if is_empty and item.item.standing and not is_placed and brief.sitting.state is SittingState.CLOSED:
-        parts.append(
-            _make_sentence("minute-welcome" if item.item.standing == "welcome" else "minute-no-other-business", words)
-        )
+        key = "item-became-not-taken" if item.item.state == "accepted" else "minute-no-other-business"
+        parts.append(_make_sentence("minute-welcome" if item.item.standing == "welcome" else key, words))
     return parts
 
 

@@ -24,10 +24,12 @@ def list_represented(terms: Terms, place: str, words: Words) -> list[str]:
     return [words.called(title_of(terms, name)) for name in names if name]
 
 
-def describe_representation(terms: Terms, place: str, words: Words) -> list[str]:
+def describe_representation(terms: Terms, place: str, words: Words, *, is_present: bool = True) -> list[str]:
     """Return the details that follow a name in the attendance list: whom they represent, and if they have no vote."""
     names = list_represented(terms, place, words)
-    details = [words.say("minute-representing", organisations=words.listing(names))] if names else []
+    details = [words.listing(names)] if names else []
+    if names and is_present:
+        details = [words.say("minute-representing", organisations=details[0])]
     if terms.ballots.unit == "organisation" and place in terms.seat_ids and place not in terms.voters:
         details.append(words.say("minute-non-voting"))
     return details

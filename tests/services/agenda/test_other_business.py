@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+import pytest
+
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import TakeItem, take_item
 from storage.facts import ItemState, StandingItem
 from tests.services.meeting_world import HELD, LEAD, SEVEN, add, agree, attended, called, gathered, look, matters, put
+from tests.services.meetings.test_one_line_each import close
 from tests.services.meetings.test_secretary_closes import adopt_with
 from tests.services.secrecy.months import accepted
 from tests.services.world import SECRETARY
@@ -78,3 +81,11 @@ async def test_a_motion_that_needs_notice_is_refused_even_if_the_agenda_is_agree
         accepted(await agree(world, meeting, setter))
     assert (await put(world, meeting, SECRETARY, raised.item)).errors["class"].clause == "9"
     assert (await matters(world, meeting))[-1].notified_at is None
+
+
+@pytest.mark.parametrize(("is_reached", "line"), [(True, "No other business was recorded."), (False, "Not reached")])
+async def test_the_minutes_say_whether_it_was_reached(world, is_reached, line):
+    meeting = await gathered(world)
+    if is_reached:
+        await go_to_other_business(world, meeting)
+    assert f"Any other business\n{line}" in await close(world, meeting)

@@ -19,6 +19,7 @@ from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
 from bot.views.console.business import list_preset
+from bot.views.meetings.who_is_there import presence
 from bot.views.papers.documents import drawn
 from storage.facts import PresenceState
 from storage.facts.record_corrections import AttendanceChange
@@ -191,6 +192,15 @@ async def test_the_secretary_starts_ticked_unless_she_sent_apologies(world, has_
     await start(world, meeting, *SEATS, *list_preset(await open_form(world, meeting)))
     minutes = await close(world, meeting)
     assert ("Apologies:" in minutes, "In attendance:" in minutes) == (has_apologised, not has_apologised)
+    assert "(Secretary)" in minutes
+
+
+async def test_the_card_lists_a_member_who_is_also_a_deputy_once(world):
+    meeting = await name_s151(world, is_arranged=True)
+    await start(world, meeting, *OTHERS, S151)
+    (line,) = (line for line in presence(await look(world, meeting), words(), seats=False) if COLLEAGUE in line)
+    assert line.startswith("Present: ")
+    assert "(deputy for " in line
 
 
 async def test_a_secretary_who_was_appointed_later_starts_unticked(world):

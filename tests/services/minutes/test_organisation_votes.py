@@ -42,9 +42,12 @@ def test_the_minutes_say_why_an_organisation_lost_its_vote():
     for person, choice in ((first, Choice.FOR), (second, Choice.AGAINST)):
         motion.life.run(cast_ballot, CastBallot, person, decision=motion.id, choice=choice)
     motion.record(motion.enter())
-    text = read(motion.life, Document.MINUTES, close(motion.life))
+    meeting = close(motion.life)
+    text, note = (read(motion.life, paper, meeting) for paper in (Document.MINUTES, Document.NOTE))
     assert BY_ORGANISATION in text
-    assert SPLIT in text
+    assert text.count(SPLIT) + text.count("because its members differed") == 1
+    assert SPLIT in note
+    assert "set aside" not in text + note
     assert "unanimously" not in text
 
 
@@ -61,6 +64,7 @@ def test_a_divided_organisation_leaves_a_tie_and_its_dissenter_is_named_as_again
     motion.record(entered)
     assert motion.tally == ("tied", 3, 3, 0)
     text = read(motion.life, Document.MINUTES, close(motion.life))
+    assert SPLIT not in text
     assert list_side(text, "For") == ["Local Authority", "Public Health Wales", "RPB Partnership Organisation"]
     assert list_side(text, "Against") == ["Clusters", "Community Health Council", "Third Sector"]
     assert re.search(r"Health Board cast no vote, because its members differed: .+ \(against\) and .+ \(for\)", text)

@@ -43,5 +43,5 @@ async def test_with_one_chair_present_no_answer_is_needed_and_the_other_cannot_b
     await screen.submit(**ticks)
     minutes = await close_and_read_minutes(story, screen)
     assert "(Council Chief Executive; in the chair; representing City Council)" in minutes
-    assert "(Council s151 Officer; representing City Council; non-voting)" in minutes
-    assert "(representing Clinical Commissioning Group; non-voting)" in minutes.partition("Absent")[2]
+    assert "(Council s151 Officer; City Council; non-voting)" in minutes.partition("Apologies")[2]
+    assert "(Clinical Commissioning Group; non-voting)" in minutes.partition("Absent")[2]
