@@ -263,10 +263,10 @@ def test_every_code_that_a_service_gives_is_listed_with_its_meaning_and_no_other
         "plan-line-too-long",
         "matter-too-long",
     }
-    measured |= {"words-empty", "words-too-long", "agreed-empty", "agreed-too-long"}
+    measured |= {"words-empty", "words-too-long", "agreed-empty", "agreed-too-long", "note-empty", "matter-empty"}
     measured |= {"hands-most", "hands-proxy", "hands-twice", "hands-unseen"}  # These are kept in variables.
     measured |= {"amount-missing", "amount-or-not-stated", "agenda-unchecked", "heading-confidential"}
-    measured |= {"correction-unchanged", "move-same-budget", "move-too-far"}
+    measured |= {"correction-unchanged", "move-same-budget", "move-too-far", "ratification-tied"}
     measured |= {"minutes-altered", "minutes-now-confidential", "earlier-second-table"}
     given |= {row.otherwise for row in PERMISSIONS.values()} | {matter.value for matter in Matter} | measured
     assert sorted((given ^ CODES.keys()) - RULES_CODES.keys()) == []
