@@ -10,6 +10,7 @@ from bot.services.common.visibility import Readers
 from bot.services.interests.publication import is_publishable
 from bot.services.minutes.stored import describe_reopening, find_stored, list_confidential_items, load_copy
 from bot.services.people.confidence import decision_told, is_item_hidden
+from bot.services.people.unconfirmed_alternates import latest
 from bot.services.record.disputes import is_disputed
 from bot.services.record.meeting_entries import is_waiting, list_entries
 from bot.services.record.outcomes import ended
@@ -109,17 +110,22 @@ def is_only_confirmed(tx: Transaction, before: StoredMinutes, after: StoredMinut
 def _was_confirmed(tx: Transaction, name: str, before: StoredMinutes) -> bool:
     if (entry := tx.meeting_entry(name)) is not None:
         return entry.is_correct is True
+    if (request := tx.sending(name)) is not None:
+        answer = latest(tx.sendings(request.meeting)).get((request.seat, request.person))
+        return answer is not None and answer.sent is True and not answer.attends
     was_undisputed = _summarise_dispute(None) in before.results.get(name, "").split()
     return was_undisputed and any(step.kind is StepKind.ENTRY_CONFIRMED for step in tx.steps(name))
 
 
 def list_in_doubt(tx: Transaction, meeting: str) -> tuple[str, ...]:
-    """Return the IDs of a meeting's decisions and other entries that are disputed or still to be confirmed."""
+    """Return the IDs of a meeting's decisions, deputies and other entries that are disputed or unconfirmed."""
     held = tx.meeting(meeting)
     entries = (entry.id for entry in (list_entries(tx, held) if held else ()) if is_waiting(tx, entry))
     names = (*(row.decision for row in tx.tabled_at(meeting)), *(row.decision for row in tx.items(meeting)))
     decisions = filter(None, map(tx.decision, dict.fromkeys(filter(None, names))))
-    return (*entries, *(decision.id for decision in decisions if _is_in_doubt(tx, decision)))
+    requests = latest(tx.sendings(meeting)).values()
+    deputies = (request.id for request in requests if request.sent is None and not request.stand_in)
+    return (*entries, *deputies, *(decision.id for decision in decisions if _is_in_doubt(tx, decision)))
 
 
 def _is_in_doubt(tx: Transaction, decision: Decision) -> bool:

@@ -1,0 +1,73 @@
+"""A member answers about their deputy after the draft minutes have been sent."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.handlers.core.stored_minutes import answer_sending_and_store, use_own_and_store
+from bot.rules.facts.record import Choice
+from bot.services.agenda.uploads import CheckedFile
+from bot.services.meetings.alternate_confirmations import AnswerSending
+from bot.services.own_minutes import UseOwnMinutes
+from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.read_models.left_out import read_contents
+from tests.services.alternates.test_acting_here import acts
+from tests.services.meeting_world import SEVEN, close, gathered, put
+from tests.services.meetings.test_meeting_told import end
+from tests.services.minutes.stored_world import Held, approve, send, text
+from tests.services.secrecy.months import accepted
+from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY
+from tests.writers.uploaded import make_word
+
+SENT, NOT_SENT, NO_VOTE = {"sent": True}, {"sent": False}, {"sent": True, "attends": True}
+
+
+async def hold_with_deputy(world):
+    """A motion is carried by 8 to 1, and would be carried without the deputy's vote."""
+    meeting = await gathered(world, (*SEVEN, "third-sector"))
+    await acts(world, meeting, "medicines")
+    decision = (await put(world, meeting)).decision
+    await world.votes(decision, ("lead", *SEVEN))
+    await world.vote(decision, COLLEAGUE)
+    await world.vote(decision, PEOPLE["third-sector"], Choice.AGAINST)
+    await close(world, decision)
+    await end(world, meeting, taken=True)
+    return Held(meeting=meeting, decision=decision, open_item="", action="", interest="")
+
+
+async def reply(world, answer):
+    (question,) = await world.parcels("alternate-noted")
+    sending = question["data"]["sending"]
+    accepted(await world.do(answer_sending_and_store, AnswerSending, PEOPLE["medicines"], sending=sending, **answer))
+
+
+@pytest.mark.parametrize(("answer", "votes"), [(SENT, 8), (NOT_SENT, 7), (NO_VOTE, 7)])
+async def test_the_sent_draft_and_its_approval_follow_the_answer(world, answer, votes):
+    held = await hold_with_deputy(world)
+    await send(world, held)
+    assert "Not yet confirmed" in await text(world, held)
+    await reply(world, answer)
+    draft = await text(world, held)
+    await approve(world, held)
+    for minutes in (draft, await text(world, held)):
+        assert f"({votes} for, 1 against)" in minutes
+        assert "Not yet confirmed" not in minutes
+
+
+async def test_an_answer_after_approval_leaves_the_approved_figures(world):
+    held = await hold_with_deputy(world)
+    await send(world, held)
+    await approve(world, held)
+    await reply(world, NOT_SENT)
+    assert "(8 for, 1 against)" in await text(world, held)
+
+
+@pytest.mark.parametrize(("answer", "asked"), [(SENT, []), (NOT_SENT, [SECRETARY]), (NO_VOTE, [SECRETARY])])
+async def test_the_secretary_is_asked_about_her_own_file_only_if_the_deputy_no_longer_counts(world, answer, asked):
+    meeting = (await hold_with_deputy(world)).meeting
+    _, contents = await world.ask(read_contents, MeetingQuery, SECRETARY, meeting=meeting, reader=SECRETARY)
+    file = CheckedFile(title="Minutes", ending="docx", data=make_word("Carried by 8 to 1"))
+    facts = {"meeting": meeting, "file": file, "confirmed": contents.name_confirmation(is_public=False)}
+    accepted(await world.do(use_own_and_store, UseOwnMinutes, SECRETARY, **facts))
+    await reply(world, answer)
+    assert [message["to"] for message in await world.parcels("minutes-file-question")] == asked
