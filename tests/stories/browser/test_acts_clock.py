@@ -51,7 +51,8 @@ def before_meetings(day: str, later: str) -> tuple[Step, ...]:
 def at_the_partners() -> tuple[Step, ...]:
     """The partners meet, and their minutes are copied to those whom the terms name; then a duty is done."""
     where = {"at": "pmg"}
-    there, copied = {"present": (PARTNER, "Frances Oakley")}, {"recipients": ("Director of Finance",)}
+    there = {"present": (PARTNER, "Frances Oakley"), "in-chair": PARTNER}
+    copied = {"recipients": ("Director of Finance",)}
     return (
         Step(who=PARTNER, **where, types="/quorate run", keeps=True, shows=("Who is present?",)),
         Step(who=PARTNER, at=OPEN, fills=there, keeps=True, shows=("Any interests to declare?",)),
