@@ -271,7 +271,7 @@ def among_partners(day: str) -> tuple[Step, ...]:
     """At a meeting of the partners: one lacks the authority and is given it, one states a position."""
     chair, partner = "Linda Marsh", "Frances Oakley"
     where = {"at": "pmg"}
-    here = {"present": (chair, "Imran Sheikh", "Frances Oakley")}
+    here = {"present": (chair, "Imran Sheikh", "Frances Oakley"), "in-chair": chair}
     card = ("That we pool it", "partners in favour")  # its year is that of the meeting
     return (
         Step(who=chair, **where, types="/quorate run", keeps=True, shows=("Who is present?",)),

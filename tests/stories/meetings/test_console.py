@@ -420,11 +420,13 @@ async def test_the_casting_vote_and_the_confirmation_are_steps_for_the_chair(con
     assert "confirmed" in [step.kind for step in await read_store(workspace, lambda tx: tx.steps(motion.id))]
 
 
-async def test_an_item_that_was_finished_by_mistake_can_be_reopened_but_a_deferred_one_cannot(workspace, chair):
+async def test_an_item_that_was_finished_by_mistake_can_be_reopened_and_a_deferral_undone(workspace, chair):
     await chair.next_item("Beds are short.")
     await chair.fill_in("console.defer")
     await chair.press("console.agenda")
-    assert not any("Flu clinics" in option or "Declarations" in option for option in chair.options("go_to"))
+    assert not any("Declarations" in option for option in chair.options("go_to"))
+    (deferred,) = (option for option in chair.options("go_to") if "Flu clinics" in option)
+    assert deferred.startswith("Undo deferral:")
     await chair.submit(go_to="Winter pressures")
     assert chair.field("notes")["element"]["initial_value"] == "Beds are short."
     assert "Cost: £18,000" in await chair.submit(text=MOTION, amount="18000")
