@@ -67,7 +67,9 @@ async def test_swapping_two_names_leaves_no_trace(write_up):
 
 async def test_a_late_arrival_does_not_expose_a_slip_in_an_interest(write_up):
     cluster, screen = write_up
-    await screen.fill_in("meeting.attendance", present=[*SIX, "ahp", "nursing"])
+    await screen.press("meeting.attendance")
+    ticked = [option["value"] for option in screen.field("present")["element"]["initial_options"]]
+    await screen.submit(present=[*ticked, "nursing"])
     await screen.tap_row("Rooms", "Record interest")
     await screen.press_row("Rooms")
     await screen.submit(member=EVE)
