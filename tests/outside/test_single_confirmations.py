@@ -254,7 +254,7 @@ async def test_one_answer_ends_both_requests_about_late_items_while_the_other_of
 
 
 async def test_a_late_item_does_not_stop_a_new_agenda_being_sent_for_agreement(room, monkeypatch):
-    monkeypatch.setattr("bot.services.agenda.agenda.is_late", lambda *_: True)
+    monkeypatch.setattr("bot.services.agenda.agenda.is_late_from", lambda *_: True)
     meeting = await called(room.world)
     assert (await add(room.world, meeting)).late
     await send(room.world, meeting)
