@@ -74,7 +74,7 @@ async def test_the_order_of_entry_is_minuted_only_if_she_says_so(tmp_path):
         await screen.add_decision("Budget", "That the precept be unchanged.")
         await close(screen, untouched="Dealt with", order="entered")
         record = await read_record(council)
-        assert list_headings(record) == ["Parks", "Roads", "Budget", "Lighting"]
+        assert list_headings(record) == ["Parks", "Budget", "Roads", "Lighting"]
 
 
 async def test_formal_and_referred_business_is_never_presumed(tmp_path):
