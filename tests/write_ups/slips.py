@@ -17,6 +17,7 @@ from bot.services.corrections.drafts import (
     list_drafts,
     save_corrections,
 )
+from bot.services.corrections.lifted_bars import map_rulers
 from bot.services.corrections.options import list_business
 from bot.services.corrections.waiting import (
     AnswerCorrections,
@@ -246,13 +247,17 @@ class Corrector:
         saved = entry.require(
             save_corrections, SaveCorrections, SECRETARY, meeting=meeting, reason="Slips", shown=shown
         )
-        assert saved.is_waiting is preview.needs_second_person, saved
+        assert saved.is_waiting is (preview.needs_second_person or bool(preview.lifting)), saved
         tx = entry.database.read()
         if waiting := list_waiting(tx, meeting):
             stored = get_preview(waiting)
-            person = list_confirmers(tx, tx.meeting(meeting), waiting, stored)[0]
-            entry.require(
-                answer_corrections, AnswerCorrections, person, meeting=meeting, shown=fingerprint(waiting, stored)
-            )
+            people = {rulers[0] for rulers in map_rulers(tx, waiting, stored).values()}
+            confirmers = list_confirmers(tx, tx.meeting(meeting), waiting, stored)
+            if stored.needs_second_person and people.isdisjoint(confirmers):
+                people.add(confirmers[0])
+            for person in sorted(people):
+                entry.require(
+                    answer_corrections, AnswerCorrections, person, meeting=meeting, shown=fingerprint(waiting, stored)
+                )
         applied = entry.database.read().record_corrections(meeting)
         assert applied[-1].preview == preview, "The preview was not what happened."
