@@ -283,6 +283,7 @@ CODES: Mapping[str, str] = {
     "plan-not-alone": "An item in the agreed plan is ratified at a meeting, not by chair's action. facts: class",
     "reason-needed": "A reason must be given why the decision cannot wait. facts: channel",
     "consensus-first": "Consensus must be sought before a vote. facts: channel",
+    "enough-ask": "Enough members support the request. facts: count, needed",
     "too-few-ask": "Too few members support the request. facts: count, needed (0 where it is no one number)",
     "no-stop": "The terms do not let members stop a vote. facts: none",
     "closes-in-the-past": "The deadline is in the past. facts: closes_at",

@@ -242,6 +242,7 @@ finding-no-stop = Nid yw eich rheolau’n gadael i aelodau atal pleidlais
     .next = Gofynnwch i’r person a’i dechreuodd dynnu’r cynnig yn ôl.
 finding-no-meeting-on-request = Nid yw eich rheolau’n gadael i aelodau fynnu cyfarfod
     .next = Holwch { Y($chair) } am alw un.
+finding-enough-ask = Mae gan hyn y gefnogaeth y mae’r rheolau’n gofyn amdani
 finding-too-few-ask = { $needed ->
     [0] Nid oes gan hyn y gefnogaeth y mae’r rheolau’n gofyn amdani
    *[other] Aelodau sy’n cefnogi hyn: { $count }. Mae angen { $needed }

@@ -234,6 +234,7 @@ finding-no-stop = Your rules don’t let members stop a vote
     .next = Ask the person who started it to withdraw the proposal.
 finding-no-meeting-on-request = Your rules don’t let members require a meeting
     .next = Ask the { $chair } to call one.
+finding-enough-ask = This has the support that the rules require
 finding-too-few-ask = { $needed ->
     [0] This does not have the support that the rules require
    *[other] This has the support of { $count } of the { $needed } members needed

@@ -15,18 +15,21 @@ RULES = Path(__file__).parents[3] / "bot/rules"
 TERMS = Path(__file__).parents[3] / "bot/terms"
 
 
+def list_literals(node):
+    if isinstance(node, ast.IfExp):
+        return [*list_literals(node.body), *list_literals(node.orelse)]
+    return [node.value] if isinstance(node, ast.Constant) else []
+
+
 def written():
-    """Every code in the source of the rules, as the first word of refused() or code=."""
+    """Yield each code in the rules' source: a refusal's first argument, or the value of anything named `code`."""
     for path in RULES.rglob("*.py"):
         for node in ast.walk(ast.parse(path.read_text("utf-8"))):
-            if not isinstance(node, ast.Call):
-                continue
-            name = getattr(node.func, "id", getattr(node.func, "attr", ""))
-            if name == "refused" and node.args and isinstance(node.args[0], ast.Constant):
-                yield node.args[0].value
-            for keyword in node.keywords:
-                if keyword.arg == "code" and isinstance(keyword.value, ast.Constant):
-                    yield keyword.value.value
+            match node:
+                case ast.keyword(arg="code", value=code) | ast.Assign(targets=[ast.Name("code")], value=code):
+                    yield from list_literals(code)
+                case ast.Call(func=ast.Name("refused" | "not_met") | ast.Attribute(attr="refused"), args=[code, *_]):
+                    yield from list_literals(code)
 
 
 def test_every_code_that_is_given_has_its_meaning():
