@@ -26,6 +26,7 @@ from bot.text import words
 from bot.views.papers import files as views
 from bot.views.papers.documents import drawn
 from storage.facts import Act
+from storage.message_keys import get_subject
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Mapping
@@ -323,7 +324,7 @@ async def send_file_data(client: AsyncWebClient, upload_url: str, data: bytes) -
 
 def address(parcel: OutboxMessage, secret: str, file: MadeFile) -> str:
     """Return the path of a file's private download link."""
-    about = parcel.key.split(":")[1]
+    about = get_subject(parcel.key)
     return PATH.format(
         team=parcel.team, person=parcel.to, about=about, secret=secret, which=f"{file.language}-{file.form}"
     )

@@ -24,6 +24,7 @@ from bot.services.record.owing_votes import reminder_key
 from bot.services.record.rules_input import load_facts
 from bot.services.record.withdrawals import check_free_to_end
 from storage.facts import Act, DecisionState
+from storage.message_keys import make_key
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -108,7 +109,7 @@ def correct_decision(tx: Transaction, command: CorrectDecision) -> MistakeCorrec
 def _list_request_keys(tx: Transaction, decision: Decision) -> dict[str, str]:
     """Map each person to the outbox key of their vote request, or of their copy of a confidential decision."""
     if decision.confidential is not None:
-        return {person: f"matter-told:{decision.id}:{person}" for person in list_members(tx, decision.body)}
+        return {person: make_key("matter-told", decision.id, person) for person in list_members(tx, decision.body)}
     requests = list_opening_requests(tx, decision)
     return {request.person: reminder_key(request.kind, decision, request.about, OPENED) for request in requests}
 

@@ -20,6 +20,7 @@ from bot.web.calendar_feeds import HEADERS
 from bot.writers import MEDIA
 from storage.database.failures import FrozenError
 from storage.facts import Act
+from storage.message_keys import make_key
 
 if TYPE_CHECKING:
     from bot.delivery.files import MadeFile
@@ -78,7 +79,7 @@ class FileRoutes:
         if variant is None or not are_names_valid or not _SECRET.fullmatch(params["secret"]):
             return None
         act = Act(team=params["team"], person=params["person"], via="site")
-        key = f"{FILE}:{params['about']}:{params['person']}"
+        key = make_key(FILE, params["about"], params["person"])
         parcel = await self._store.read(parcel_asked, ParcelQuery(act=act, key=key))
         if (
             parcel is None

@@ -13,6 +13,7 @@ from sqlalchemy import Text, bindparam, delete, insert, or_, select, type_coerce
 
 from storage import tables as t
 from storage.database.connection import PURGE, Prepared
+from storage.message_keys import list_key_parts
 from storage.proof.matching import Phrase
 from storage.proof.searching import Cell, Plan, SearchQueries, Target
 from storage.proof.text_columns import COPIES, NOT_SEARCHED, SEARCHED
@@ -168,7 +169,7 @@ class ErasureQueries(SearchQueries):
                 first, last = data.get("first", data.get("day", "")), data.get("day", "")
                 is_stale = any(person == to and first <= day <= last for person, day in lines)
             else:
-                about = {decision, *key.split(":")[1:], *(value for value in data.values() if isinstance(value, str))}
+                about = {decision, *list_key_parts(key), *(value for value in data.values() if isinstance(value, str))}
                 is_stale = number in changed or (body, kind) in kinds or not subjects.isdisjoint(about)
             if is_stale and kind not in _NOT_REFRESHED and "pass" not in data:
                 flagged = json.dumps({**data, AFTER_ERASURE: True}, ensure_ascii=False, separators=(",", ":"))

@@ -12,6 +12,7 @@ from sqlalchemy import and_, bindparam, case, delete, func, literal_column, or_,
 from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts.practices import Practice
+from storage.message_keys import make_key
 from storage.queries.log import EVENTS, AuditLogQueries
 from storage.queries.outbox import FORGOTTEN_HASH
 from storage.queries.row_mapper import RowMapper
@@ -116,7 +117,7 @@ class ChannelQueries(AuditLogQueries):
 
     def doubt_card(self, decision: str) -> None:
         """Make the next update of a card reach Slack even if it is unchanged, because it may have been deleted."""
-        self._link.change(_FORGET_HASH, by_team=self.team, by_key=f"card:{decision}")
+        self._link.change(_FORGET_HASH, by_team=self.team, by_key=make_key("card", decision))
 
     def rename_channel(self, before: str, after: str) -> int:
         """Move all stored references and messages from a channel's old Slack ID to its new ID.

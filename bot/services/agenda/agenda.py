@@ -56,6 +56,7 @@ from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.proxy_vote_receipts import tell_proxy_voters
 from bot.services.record.matter_links import Links, NewBusiness
 from storage.facts import Act, Agreement, Consent, ItemKind, ItemState
+from storage.message_keys import name_agenda
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -247,7 +248,7 @@ def agree_agenda(tx: Transaction, command: AgreeAgenda) -> AgendaAgreed | Refusa
         for setter in setters(meeting):
             is_awaited = setter != person and not set(meeting.rights_of(setter)).isdisjoint(missing)
             if is_awaited and not has_unanswered_request(tx, meeting, setter):
-                tell_at(tx, "agenda-asked", meeting, setter, f"{meeting.meeting.id}:{now.isoformat()}")
+                tell_at(tx, "agenda-asked", meeting, setter, name_agenda(meeting.meeting.id, now))
     else:
         _finalise_agenda(tx, meeting, now)
     return AgendaAgreed(meeting=meeting.meeting.id, missing=missing)

@@ -11,15 +11,13 @@ from bot.services.agenda.paper_dates import list_links
 from bot.services.people.at_meeting import change, retell_at, tell_at
 from bot.services.people.meeting_facts import MeetingFacts
 from storage.facts import Consent, ItemKind, ItemState
+from storage.message_keys import make_key, name_agenda, name_late_item
 
 if TYPE_CHECKING:
     from datetime import datetime
 
     from storage.facts import AgendaItem
     from storage.transaction import Transaction
-
-SINCE = ":since"
-"""The key suffix of the message that lists an unanswered late item and all those that have arrived since."""
 
 
 def ask_setters(tx: Transaction, house: MeetingFacts, about: str) -> None:
@@ -34,9 +32,10 @@ def ask_setters(tx: Transaction, house: MeetingFacts, about: str) -> None:
 def ask_setter(tx: Transaction, meeting: MeetingFacts, about: str, person: str) -> None:
     first = next((item.id for item in proposed(tx, meeting) if item.late), about)
     if first == about:
-        tell_at(tx, "agenda-asked", meeting, person, f"{meeting.meeting.id}:{about}", item=about)
+        tell_at(tx, "agenda-asked", meeting, person, name_late_item(meeting.meeting.id, about), item=about)
     else:
-        retell_at(tx, "agenda-asked", meeting, person, f"{meeting.meeting.id}:{first}{SINCE}", after=first)
+        listed = name_late_item(meeting.meeting.id, first, with_later=True)
+        retell_at(tx, "agenda-asked", meeting, person, listed, after=first)
 
 
 def has_unanswered_request(tx: Transaction, meeting: MeetingFacts, person: str) -> bool:
@@ -49,7 +48,7 @@ def has_unanswered_request(tx: Transaction, meeting: MeetingFacts, person: str) 
     if has_late_request(tx, meeting, person):
         return True
     moments = (changed_at, *(row.at for row in since))
-    return any(tx.has_message(f"agenda-asked:{ident}:{at.isoformat()}:{person}") for at in moments)
+    return any(tx.has_message(make_key("agenda-asked", name_agenda(ident, at), person)) for at in moments)
 
 
 def has_late_request(tx: Transaction, meeting: MeetingFacts, person: str) -> bool:
@@ -62,11 +61,13 @@ def has_late_request(tx: Transaction, meeting: MeetingFacts, person: str) -> boo
     newest = [item for item in late if item.state is ItemState.PROPOSED and item.proposed_at == changed_at]
     if not newest:
         return False
-    requests = {item.id: item.proposed_at for item in newest}
-    requests |= {f"{first.id}{SINCE}": second.proposed_at for first, second in pairwise(late)}
+    requests = {name_late_item(ident, item.id): item.proposed_at for item in newest}
+    requests |= {
+        name_late_item(ident, first.id, with_later=True): second.proposed_at for first, second in pairwise(late)
+    }
     agreed = [row.at for row in tx.agreements(ident) if row.about is Consent.AGENDA and row.person == person]
     unanswered = (about for about, asked_at in requests.items() if all(at < asked_at for at in agreed))
-    return any(tx.has_message(f"agenda-asked:{ident}:{about}:{person}") for about in unanswered)
+    return any(tx.has_message(make_key("agenda-asked", about, person)) for about in unanswered)
 
 
 def setters(house: MeetingFacts) -> tuple[str, ...]:
@@ -100,12 +101,11 @@ def list_up_to_date(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:
 
 def asked_about(tx: Transaction, house: MeetingFacts) -> tuple[str, ...]:
     """Return the key part of every request that agenda setters may have had, for late items and agreements."""
-    items = [f"{item.id}{since}" for item in tx.items(house.meeting.id) for since in ("", SINCE)]
-    moments = [
-        agreement.at.isoformat() for agreement in tx.agreements(house.meeting.id) if agreement.about is Consent.AGENDA
-    ]
-    moments += [get_change_time(item).isoformat() for item in tx.items(house.meeting.id)]
-    return tuple(f"{house.meeting.id}:{about}" for about in dict.fromkeys((*items, *moments)))
+    ident = house.meeting.id
+    items = [name_late_item(ident, item.id, with_later=later) for item in tx.items(ident) for later in (False, True)]
+    moments = [agreement.at for agreement in tx.agreements(ident) if agreement.about is Consent.AGENDA]
+    moments += map(get_change_time, tx.items(ident))
+    return tuple(dict.fromkeys((*items, *(name_agenda(ident, at) for at in moments))))
 
 
 def proposed(tx: Transaction, house: MeetingFacts) -> tuple[AgendaItem, ...]:

@@ -12,6 +12,7 @@ from bot.services.people.current_meeting import find_current_meeting
 from bot.services.people.meeting_facts import MeetingFacts
 from storage.facts import Act, PersonKind, SittingState
 from storage.facts.around_meetings import Pass, PassState
+from storage.message_keys import make_key, name_repeat
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -131,7 +132,7 @@ def _remove_guest(tx: Transaction, guest_pass: Pass, now: datetime) -> None:
 
 
 def _queue_request(tx: Transaction, kind: str, pass_id: str, turn: int, guest_pass: Pass) -> None:
-    key = f"{kind}:{pass_id}:{turn}"
+    key = make_key(kind, name_repeat(pass_id, turn))
     tx.post(
         kind,
         body=guest_pass.body,

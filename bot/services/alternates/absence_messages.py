@@ -7,6 +7,7 @@ from bot.services.common.cover import list_current_cover
 from bot.services.people.away import describe_missed_meetings, list_absences
 from storage.facts import MandateKind, Meeting, OfferState
 from storage.facts.absences import Absence
+from storage.message_keys import make_key
 from storage.transaction import Transaction
 
 
@@ -26,17 +27,18 @@ def describe_deputy(tx: Transaction, absence: Absence) -> dict[str, object]:
 def follow_cover(tx: Transaction, body: str, member: str) -> None:
     for absence in list_absences(tx, body, member):
         if absence.recorded_by == member:
-            tx.amend_message(f"absence-recorded:{absence.id}:{member}", describe_deputy(tx, absence))
+            tx.amend_message(make_key("absence-recorded", absence.id, member), describe_deputy(tx, absence))
 
 
 def follow_move(tx: Transaction, meeting: Meeting) -> None:
     """Give a moved meeting's new date wherever an absence lists its apologies."""
     absences = [absence for absence in tx.absences(meeting.body) if meeting.id in absence.meeting_ids]
     for absence in absences:
-        keys = [f"absence-recorded:{absence.id}"]
+        keys = [make_key("absence-recorded", absence.id, absence.person)]
         if absence.cover:
-            keys += [f"{kind}:{absence.cover}" for kind in ("absence-recorded", "cover-requested", "mandate-answered")]
+            kinds = ("absence-recorded", "cover-requested", "mandate-answered")
+            keys += [make_key(kind, absence.cover, absence.person) for kind in kinds]
         for key in keys:
-            message = tx.parcel(f"{key}:{absence.person}")
+            message = tx.parcel(key)
             if message is not None and "apologies" in message.data:
                 tx.amend_message(message.key, describe_missed_meetings(tx, absence))

@@ -6,6 +6,7 @@ from bot.rules.facts.record import Capacity, Channel
 from bot.rules.terms.parts import Terms
 from bot.services.common.cover import is_absence_recorded
 from storage.facts import CastBallotFact, Decision, Statement
+from storage.message_keys import make_key, name_ballot
 from storage.transaction import Transaction
 
 
@@ -41,6 +42,6 @@ def tell_member_covered(tx: Transaction, decision: Decision, vote: CastBallotFac
     """If a deputy cast this vote, tell their member, and take the buttons off the member's own request."""
     if (member := find_member_covered(tx, decision, vote)) is not None:
         data = {"vote": vote.id, "person": get_voter(vote)}
-        key = f"deputy-voted:{decision.id}:{vote.id}"
+        key = make_key("deputy-voted", name_ballot(decision.id, vote.id))
         tx.post("deputy-voted", body=decision.body, to=member, key=key, decision=decision.id, data=data)
         tx.redraw(decision=decision.id, to=member)

@@ -13,6 +13,7 @@ from bot.services.people.places import in_charge
 from bot.services.people.ruling_requests import forward_body_requests
 from storage.facts import Body, Mandate
 from storage.facts.absences import Absence
+from storage.message_keys import make_key
 from storage.transaction import Transaction
 
 
@@ -46,14 +47,14 @@ def end_leavers_absences(tx: Transaction, body_id: str, person: str) -> None:
 
 def mark_report_ended(tx: Transaction, body: Body, member: str, report: str, *, has_left: bool = False) -> None:
     """Make the member's message about an absence say that it has ended, without I'm back."""
-    if (message := tx.parcel(f"absence-recorded:{report}:{member}")) is not None and message.data:
+    if (message := tx.parcel(make_key("absence-recorded", report, member))) is not None and message.data:
         facts = {**message.data, "has_ended": True, "has_left": has_left}
         notify_about_body(tx, "absence-recorded", body, member, report, data=facts, anew=True)
 
 
 def mark_cover_ended(tx: Transaction, body: Body, cover: Mandate) -> None:
     """Update the member's message about an absence that an officer recorded. It keeps I'm back while they are away."""
-    member, message = cover.given_by, tx.parcel(f"absence-recorded:{cover.id}:{cover.given_by}")
+    member, message = cover.given_by, tx.parcel(make_key("absence-recorded", cover.id, cover.given_by))
     absence = next((away for away in list_absences(tx, body.id, member) if away.cover == cover.id), None)
     if absence is None or message is None or not message.data:
         mark_report_ended(tx, body, member, cover.id)

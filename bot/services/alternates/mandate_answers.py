@@ -23,6 +23,7 @@ from bot.services.people.on_decision import is_meeting_over
 from bot.services.people.recusals import recusals_on
 from bot.services.people.ruling_requests import forward_body_requests
 from storage.facts import Act, DecisionState, Mandate, MandateKind, OfferState
+from storage.message_keys import make_key
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -208,7 +209,7 @@ def end_for_later(
     if mandate.recorded_by and mandate.kind is MandateKind.PROXY and tx.act.person == mandate.person:
         recipients.add(mandate.recorded_by)  # They would otherwise expect its votes to be cast.
     if mandate.state is OfferState.OFFERED:  # The request itself, and the member's copy, will say that it has ended.
-        has_copy = tx.posted_at(f"cover-requested:{mandate.id}:{tx.act.person}") is not None
+        has_copy = tx.posted_at(make_key("cover-requested", mandate.id, tx.act.person)) is not None
         recipients -= {mandate.person, tx.act.person if has_copy else ""}
     for person in sorted(recipients):
         tell_mandate(
@@ -225,7 +226,7 @@ def end_for_later(
         )
     refresh_mandate_messages(tx, body, ended)
     tell_mandate(tx, "mandate-offer", body, ended, mandate.person, anew=True)
-    was_told = not mandate.presumed or tx.has_message(f"mandate-answered:{mandate.id}:{mandate.given_by}")
+    was_told = not mandate.presumed or tx.has_message(make_key("mandate-answered", mandate.id, mandate.given_by))
     if mandate.state is OfferState.ACCEPTED and mandate.recorded_by is None and was_told:
         tell_mandate(tx, "mandate-answered", body, ended, mandate.given_by, anew=True)
     if mandate.recorded_by and mandate.kind is MandateKind.ALTERNATE:

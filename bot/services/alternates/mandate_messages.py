@@ -22,6 +22,7 @@ from bot.services.people.away import describe_missed_meetings, list_absences
 from bot.services.people.proxy_notices import update_proxy_notices
 from bot.services.people.proxy_vote_receipts import end_receipt
 from storage.facts import MandateKind, OfferState
+from storage.message_keys import make_key
 
 if TYPE_CHECKING:
     from storage.facts import Body, Mandate, OutboxMessage
@@ -166,7 +167,7 @@ def restore_cover_messages(tx: Transaction, body: Body, meeting: str) -> None:
 
 def _list_sent(tx: Transaction, mandate: Mandate) -> list[OutboxMessage]:
     keys = (
-        f"{kind}:{mandate.id}:{mandate.person if kind == 'mandate-offer' else mandate.given_by}"
+        make_key(kind, mandate.id, mandate.person if kind == "mandate-offer" else mandate.given_by)
         for kind in _KINDS_WITH_BUTTONS.get(mandate.state, ())
     )
     return list(filter(None, map(tx.parcel, keys)))
@@ -182,7 +183,7 @@ def offer_change(tx: Transaction, body: Body, mandate: Mandate) -> None:
 
 def refresh_mandate_messages(tx: Transaction, body: Body, mandate: Mandate) -> None:
     """Update the member's copy of their request, and the messages about any apologies that it covers."""
-    if tx.posted_at(f"cover-requested:{mandate.id}:{mandate.given_by}") is not None:
+    if tx.posted_at(make_key("cover-requested", mandate.id, mandate.given_by)) is not None:
         tell_mandate(tx, "cover-requested", body, mandate, mandate.given_by, anew=True)
     follow_cover(tx, body.id, mandate.given_by)
     for meeting in tx.meetings_at_hand(body.id):
@@ -213,7 +214,7 @@ def tell_mandate(
         kind,
         body=body.id,
         to=person,
-        key=f"{kind}:{mandate.id}:{person}",
+        key=make_key(kind, mandate.id, person),
         data={**told_of(tx, body, mandate), "to": person, **more},
         share=anew,
     )

@@ -22,6 +22,7 @@ from bot.services.imports.taking_in import EarlierTaken, TakeEarlier, take_earli
 from bot.services.people.by_email import check_invitees, list_invitees, store_invitee
 from bot.services.people.places import offices_of
 from storage.facts import Act, Body, Meeting, PersonKind, PlaceKind
+from storage.message_keys import make_key
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -290,9 +291,8 @@ def welcome(tx: Transaction, command: Welcome) -> bool:
         return False
 
     words = dict(tx.terms(body.terms).words)
-    tx.post(
-        "welcome", body=body.id, to=body.channel, key=f"welcome:{body.id}", data={"body": body.name, "words": words}
-    )
+    key = make_key("welcome", body.id)
+    tx.post("welcome", body=body.id, to=body.channel, key=key, data={"body": body.name, "words": words})
     return True
 
 

@@ -62,6 +62,7 @@ from bot.services.people.parents import parent_here
 from bot.services.people.places import in_charge, list_numbered_seats, list_ordinary_seats, places_of
 from bot.services.people.seats import is_signatory
 from storage.facts import Act, AppointmentState, PersonKind, PlaceKind
+from storage.message_keys import make_key, name_appointment
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -618,15 +619,16 @@ def tell_appointed(
         "coming": one.state is AppointmentState.COMING,
     }
     data["coming"] = data["coming"] and not began
-    about = f"{one.id}:{'begun' if began else 'made'}"
+    about = name_appointment(one.id, has_begun=began)
+    as_made = name_appointment(one.id, has_begun=False)
     seated = one.kind is PlaceKind.SEAT and not data["coming"] and is_newcomer
     waits = what_waits(tx, body, one.person) if seated else {}
-    is_known = began and _has_announced(tx, f"appointed:{one.id}:made:{one.person}", data, ("since", "until"))
+    is_known = began and _has_announced(tx, make_key("appointed", as_made, one.person), data, ("since", "until"))
     if seated or not is_known:
         notify_about_body(tx, "appointed", body, one.person, about, data={**data, **waits, "is_known": is_known})
     by_email = (profile := tx.person(one.person)) is not None and profile.kind is PersonKind.OUTSIDE
     data |= _describe_two_roles(tx, terms, one)
-    if not (began and _has_announced(tx, f"members-changed:{one.id}:made", data, ("since", "counts_as"))):
+    if not (began and _has_announced(tx, make_key("members-changed", as_made), data, ("since", "counts_as"))):
         notify_channel(tx, "members-changed", body, about, {**data, "ended": False, "by_email": by_email})
     if not data["coming"] and is_newcomer:
         tell_newcomer(tx, body, one.person)

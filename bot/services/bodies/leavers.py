@@ -28,6 +28,7 @@ from storage.facts import (
     PlaceKind,
     SittingState,
 )
+from storage.message_keys import make_key
 from storage.transaction import Transaction
 
 
@@ -117,7 +118,7 @@ def _end_mandate(tx: Transaction, body: Body, mandate: Mandate, why: str, at: da
         tell_mandate(tx, "mandate-ended", body, ended, other, why=why, was=mandate.state.value)
     refresh_mandate_messages(tx, body, ended)
     for kind, person in (("mandate-offer", mandate.person), ("mandate-answered", mandate.given_by)):
-        if tx.parcel(f"{kind}:{mandate.id}:{person}") is not None:
+        if tx.parcel(make_key(kind, mandate.id, person)) is not None:
             tell_mandate(tx, kind, body, ended, person, anew=True)
 
 

@@ -18,6 +18,7 @@ from bot.services.decisions.proposals import may_open_some
 from bot.services.people.on_decision import actors, doubled_seats
 from storage.facts import Act, Elector
 from storage.facts.practices import Practice
+from storage.message_keys import make_key
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -106,7 +107,7 @@ def try_vote(tx: Transaction, command: TryVote) -> Practised | Refusal:
         "practice-receipt",
         body=body.id,
         to=person,
-        key=f"practice-receipt:{practice.id}:{person}",
+        key=make_key("practice-receipt", practice.id, person),
         data=data,
         share=True,
     )
@@ -127,7 +128,7 @@ def end_practice(tx: Transaction, command: EndPractice) -> Practised | Refusal:
     people = tx.people(list(practice.answers))
     names = sorted(person.name for person in people.values())
     data = {"count": len(practice.answers), "names": names, **_simulate_result(tx, body, practice)}
-    tx.post("practice-result", body=body.id, to=body.channel, key=f"practice-result:{practice.id}", data=data)
+    tx.post("practice-result", body=body.id, to=body.channel, key=make_key("practice-result", practice.id), data=data)
     copy_outside(tx, "practice-result", body.id, practice.id, data)
     return Practised(practice=practice.id)
 
@@ -143,7 +144,8 @@ def _post_card(tx: Transaction, body: Body, practice: Practice, *, over: bool = 
         "zone": tx.terms(body.terms).time_zone,
         "over": over,
     }
-    tx.post("practice-card", body=body.id, to=body.channel, key=f"practice-card:{practice.id}", data=data, share=True)
+    key = make_key("practice-card", practice.id)
+    tx.post("practice-card", body=body.id, to=body.channel, key=key, data=data, share=True)
     copy_outside(tx, "practice-card", body.id, practice.id, data, share=True)
 
 

@@ -12,6 +12,7 @@ from bot.services.common.messages import notify_about_body
 from bot.services.people.places import in_charge, list_needed_offices
 from bot.services.people.seats import signing_office
 from bot.services.record.signatories import naming_of
+from storage.message_keys import make_key
 
 if TYPE_CHECKING:
     from storage.facts import Act, Body, Contact
@@ -74,5 +75,5 @@ def _list_unreported(tx: Transaction, body: Body) -> list[tuple[Contact, str]]:
         (contact, reader)
         for contact in contacts
         for reader in sorted(secretaries or chairs)
-        if tx.posted_at(f"{ALERT}:{contact.id}:{reader}") is None
+        if tx.posted_at(make_key(ALERT, contact.id, reader)) is None
     ]

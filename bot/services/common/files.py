@@ -7,6 +7,8 @@ from datetime import timedelta
 from enum import StrEnum
 from typing import TYPE_CHECKING
 
+from storage.message_keys import make_key
+
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
@@ -50,7 +52,7 @@ def send_file(tx: Transaction, body: str, person: str, wanted: Wanted, once: str
 
     For a file that no one requested, `once` is the deduplication key, and sending is delayed slightly.
     """
-    key = f"{FILE}:{once or tx.new_id()}:{person}"
+    key = make_key(FILE, once or tx.new_id(), person)
     data = {"document": wanted.document, "about": wanted.about, **(wanted.days or {}), **(wanted.changed or {})}
     data |= {"forms": " ".join(wanted.forms), "tongue": wanted.tongue.value}
     data |= {"part_two": "yes"} if wanted.part_two else {}

@@ -20,6 +20,7 @@ from bot.services.common.write_ups import (
     has_card,
 )
 from storage.facts import MandateKind, OfferState
+from storage.message_keys import make_key
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping
@@ -81,7 +82,7 @@ def refresh_card(tx: Transaction, decision: Decision) -> None:
             "meeting-panel",
             body=decision.body,
             to=get_body(tx, decision).channel,
-            key=f"meeting-panel:{tabled.meeting}",
+            key=make_key("meeting-panel", tabled.meeting),
             data={"meeting": tabled.meeting},
             share=True,
         )
@@ -107,7 +108,7 @@ def announce(
 
 def is_new_post(tx: Transaction, kind: str, decision: Decision, about: str) -> bool:
     """Return whether `announce` would add a message to the channel."""
-    return decision.confidential is None and tx.posted_at(f"{kind}:{about}") is None
+    return decision.confidential is None and tx.posted_at(make_key(kind, about)) is None
 
 
 def _send_result_outside(tx: Transaction, decision: Decision) -> None:
@@ -139,7 +140,7 @@ def notify(
         kind,
         body=decision.body,
         to=person,
-        key=f"{kind}:{about}:{person}",
+        key=make_key(kind, about, person),
         decision=decision.id,
         data=dict(data or {}),
         not_before=not_before,
@@ -164,7 +165,8 @@ def refresh_requests(tx: Transaction, kind: str, decision: Decision, people: Col
     """Send or update each person's first request of a kind. It keeps its data, so a replaced one stays replaced."""
     stored = {message.key: message.data for message in tx.status_messages(decision.id, kind)}
     for person in people:
-        refresh_notification(tx, kind, decision, person, decision.id, data=stored.get(f"{kind}:{decision.id}:{person}"))
+        data = stored.get(make_key(kind, decision.id, person))
+        refresh_notification(tx, kind, decision, person, decision.id, data=data)
 
 
 def send_confidential_copies(tx: Transaction, decision: Decision, *, but: Collection[str] = ()) -> None:
@@ -181,7 +183,7 @@ def notify_about_body(
     tx: Transaction, kind: str, body: Body, person: str, about: str, *, data: Mapping[str, object], anew: bool = False
 ) -> None:
     """Queue a direct message that concerns a body, not one of its decisions."""
-    tx.post(kind, body=body.id, to=person, key=f"{kind}:{about}:{person}", data=dict(data), share=anew)
+    tx.post(kind, body=body.id, to=person, key=make_key(kind, about, person), data=dict(data), share=anew)
 
 
 def is_decided_alone(tx: Transaction, decision: Decision) -> bool:
@@ -224,7 +226,7 @@ def _post_to_channel(
         kind,
         body=body.id,
         to=body.channel,
-        key=f"{kind}:{about}",
+        key=make_key(kind, about),
         decision=decision.id,
         data=dict(data or {}),
         share=share,
@@ -238,5 +240,5 @@ def describe_body(body: Body, terms: Terms) -> dict[str, object]:
 
 def notify_channel(tx: Transaction, kind: str, body: Body, about: str, data: Mapping[str, object]) -> None:
     """Queue a message to the body's channel, deduplicated by its kind and `about`."""
-    tx.post(kind, body=body.id, to=body.channel, key=f"{kind}:{about}", data=dict(data))
+    tx.post(kind, body=body.id, to=body.channel, key=make_key(kind, about), data=dict(data))
     copy_outside(tx, kind, body.id, about, dict(data))

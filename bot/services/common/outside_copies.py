@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.common.roles import Role
 from storage.facts import PersonKind
+from storage.message_keys import make_key
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -51,5 +52,5 @@ def copy_outside(
         has_own_message = kind in {"members-changed", "address-changed"} and person == data.get("person")
         if not has_own_message:
             tx.post(
-                kind, body=body, to=person, key=f"{kind}:{about}:{person}", decision=decision, data=data, share=share
+                kind, body=body, to=person, key=make_key(kind, about, person), decision=decision, data=data, share=share
             )

@@ -10,6 +10,7 @@ from bot.services.common.looking import find_visible_decision
 from bot.services.common.permissions import PERMISSIONS
 from bot.services.common.visibility import WITHHELD
 from storage.facts import Act
+from storage.message_keys import make_key
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -111,7 +112,7 @@ def _queue_refusal(
         "refusal",
         body=body,
         to=tx.act.person,
-        key=f"refusal:{tx.act.request or tx.new_id()}",
+        key=make_key("refusal", tx.act.request or tx.new_id()),
         decision=decision,
         data={"finding": serialize_finding(finding), **about},
     )

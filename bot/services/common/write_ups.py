@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.record import Channel
 from bot.services.common.outside_copies import list_outside
 from storage.facts import DecisionState
+from storage.message_keys import is_key_of, make_key, name_repeat
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -52,7 +53,7 @@ class Batch:
         return self.name or self.motions[0].id
 
     def get_key(self, kind: str, person: str = "") -> str:
-        return ":".join(filter(None, (kind, self.meeting, self.id, person)))
+        return make_key(kind, name_repeat(self.meeting, self.id), person or None)
 
 
 def was_entered_late(meeting: Meeting, motion: Decision) -> bool:
@@ -94,7 +95,7 @@ def list_batches(tx: Transaction, meeting: str) -> list[Batch]:
 
 def has_card(tx: Transaction, motion: Decision) -> bool:
     """Return whether a motion was put to a vote in Slack."""
-    return tx.has_message(f"card:{motion.id}")
+    return tx.has_message(make_key("card", motion.id))
 
 
 def list_held_batches(tx: Transaction, body: str, meeting: str, kind: str = SUMMARY) -> list[Batch]:
@@ -177,7 +178,7 @@ def remove_from_sent_receipts(tx: Transaction, meeting: str, entry: str) -> None
     """Keep a ratification off the receipts that went out while it was unconfirmed, because it now gets a new one."""
     held = {message.key for message in tx.held_messages(meeting, RECEIPT)}
     for message in tx.meeting_messages(meeting):
-        if message.key.startswith(f"{RECEIPT}:") and message.key not in held:
+        if is_key_of(message.key, RECEIPT) and message.key not in held:
             entries = str(message.data.get("entries", "")).split()
             if entry in entries and (others := [other for other in entries if other != entry]):
                 tx.replace_message_data(message.key, {**message.data, "entries": " ".join(others)})
@@ -207,7 +208,7 @@ def reuse_summary(tx: Transaction, meeting: str, channel: str, key: str) -> None
     """
     if tx.held_messages(meeting, SUMMARY) or tx.has_message(key):
         return
-    sent = (row.key for row in tx.meeting_messages(meeting) if row.to == channel and row.key.startswith(f"{SUMMARY}:"))
+    sent = (row.key for row in tx.meeting_messages(meeting) if row.to == channel and is_key_of(row.key, SUMMARY))
     if last := max(sent, key=lambda name: tx.posted_at(name) or tx.now(), default=""):
         tx.put_in_place(key, last)
 

@@ -29,6 +29,7 @@ from bot.services.people.presiding import Presiding, choose_ruler
 from bot.services.people.ruling_requests import describe_item_request
 from bot.services.record.unnamed_counts import map_count_voters
 from storage.facts import Act, Conflict, DecisionState, InError, ItemConflict
+from storage.message_keys import make_key, name_repeat
 from storage.queries.inbox import service_result
 from storage.transaction import Transaction
 
@@ -207,7 +208,7 @@ def queue_interest_receipts(tx: Transaction, subject: ItemSubject, entry: ItemCo
     ruler = entry.ruled_by
     if ruler and ruler not in (tx.act.person, entry.declared_by):
         data = describe_item_request(tx, subject.meeting, subject.record, entry, ruler) | {"recorded_by": tx.act.person}
-        key = f"item-ruling:{entry.id}:{tx.new_id()}:{ruler}"
+        key = make_key("item-ruling", name_repeat(entry.id, tx.new_id()), ruler)
         tx.post("item-ruling", body=entry.body, to=ruler, key=key, data=data, not_before=due_at)
 
 

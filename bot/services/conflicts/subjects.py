@@ -34,6 +34,7 @@ from bot.services.people.presiding import Presiding, presides_there
 from bot.services.people.room import room_of
 from bot.services.people.ruling_requests import describe_interest
 from storage.facts import AgendaItem, Conflict, Decision, DecisionState, InError, ItemConflict
+from storage.message_keys import make_key, name_repeat
 from storage.transaction import Transaction
 
 Entry = TypeVar("Entry", Conflict, ItemConflict)
@@ -231,7 +232,7 @@ class ItemSubject:
             return
         data = describe_interest(self.meeting, self.record, entry) | {"title": called_item(self.record)}
         data |= {"recorded_by": self.tx.act.person, "can_withdraw": True}
-        key = f"item-ruled:{entry.id}:{self.tx.new_id()}:{entry.declared_by}"
+        key = make_key("item-ruled", name_repeat(entry.id, self.tx.new_id()), entry.declared_by)
         self.tx.post("item-ruled", body=entry.body, to=entry.declared_by, key=key, data=data, not_before=not_before)
 
     def tell_abstention(self, entry: ItemConflict, *, over: bool = False) -> None:

@@ -32,6 +32,7 @@ from bot.services.record.outcomes import ended, list_motions
 from bot.services.votes.counts import RecordCount
 from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, HandsRecorded, RecordHands, find_show_of_hands
 from storage.facts import Act, ItemState, PresenceState
+from storage.message_keys import name_repeat
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -263,7 +264,6 @@ def ask_to_declare(tx: Transaction, command: AskToDeclare) -> AskedToDeclare | R
         finding = not_met(meeting.terms, "no-seat-to-declare-for", "conflicts")
     if finding is not None:
         return refuse_at(tx, "item", finding, meeting)
-    tell_at(
-        tx, "declare-asked", meeting, command.person, f"{meeting.meeting.id}:{tx.new_id()}", asked_by=command.act.person
-    )
+    about = name_repeat(meeting.meeting.id, tx.new_id())
+    tell_at(tx, "declare-asked", meeting, command.person, about, asked_by=command.act.person)
     return AskedToDeclare(person=command.person)

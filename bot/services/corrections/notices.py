@@ -41,6 +41,7 @@ from storage.facts.record_corrections import (
     ResultChange,
     VotesChange,
 )
+from storage.message_keys import make_key
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -187,7 +188,8 @@ def _follow_effect(tx: Transaction, effect: Effect, *, was_held: bool) -> None:
         tell_counted(tx, decision.id)
     is_news = effect.changes_result or effect.earlier_text is not None
     for person in signatories(tx, tx.terms_on(decision), facts) if is_news and Waiting.SIGNATURE in waits else ():
-        if tx.posted_at(f"{SIGNATURE_REQUEST}:{decision.id}:{person}") is not None:  # It is far back in their messages.
+        key = make_key(SIGNATURE_REQUEST, decision.id, person)
+        if tx.posted_at(key) is not None:  # It is far back in their messages.
             renew_request(tx, SIGNATURE_REQUEST, decision, person)
 
 

@@ -13,6 +13,7 @@ from bot.services.record.meeting_entries import list_entries
 from bot.services.record.ratification_roll import cast_free_proxies
 from bot.services.record.ratification_votes import judged_there, needs_secret_vote
 from bot.services.record.restored import was_restored_since
+from storage.message_keys import get_subject
 
 if TYPE_CHECKING:
     from bot.services.corrections.ratifications import Question
@@ -58,9 +59,9 @@ def is_consensus_barred(tx: Transaction, meeting: MeetingFacts, decision: str) -
 def follow_answer_slip(tx: Transaction, meeting: MeetingFacts, decision: Decision) -> None:
     """Replace the held messages about the mistaken answer with those that the new one needs."""
     held, question = meeting.meeting, _find_question(tx, meeting, decision.id)
-    withdrawn = tuple(f"{WRITE_UP_REQUEST}:{row.id}:" for row in list_entries(tx, held) if row.is_correct is False)
+    withdrawn = {row.id for row in list_entries(tx, held) if row.is_correct is False}
     requests = tx.held_messages(held.id, WRITE_UP_REQUEST)
-    tx.discard_held_messages([request.key for request in requests if request.key.startswith(withdrawn)])
+    tx.discard_held_messages([request.key for request in requests if get_subject(request.key) in withdrawn])
     if question is None or question.answer is None:
         remove_from_batch(tx, held.id, decision.id)
         return

@@ -25,6 +25,7 @@ from bot.services.record.rules_input import load_facts
 from bot.services.votes.ballots import BallotCast, CastBallot, cast_ballot
 from bot.services.votes.proxy_votes import CastForProxy, ProxyVoteCast, cast_for_proxy
 from storage.facts import Act, DecisionState
+from storage.message_keys import make_key, name_ballot, name_withdrawn_objection
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -118,7 +119,7 @@ def _store_objection(tx: Transaction, facts: DecisionFacts, vote: RecordedVote, 
     tx.object_to_recorded(decision.id, vote.ballot, since or now, words or earlier_words, command.claim or None)
     in_time = decision.state is DecisionState.OPEN and (decision.closes_at is None or now < decision.closes_at)
     voided = in_time and void_recorded_vote(tx, decision, vote, "objected")
-    about, others = f"{decision.id}:{vote.ballot}", list[str]()
+    about, others = name_ballot(decision.id, vote.ballot), list[str]()
     if command.was_absent or (vote.disowned and vote.proxy is None):
         seat = next((other.seat for other in _list_disputable(tx, decision, "") if other.proxy is None), vote.seat)
         is_covered = is_new_post(tx, "vote-objected", decision, about)
@@ -174,8 +175,9 @@ def void_recorded_vote(tx: Transaction, decision: Decision, vote: RecordedVote, 
 
 def _refresh_receipt(tx: Transaction, decision: Decision, vote: RecordedVote, data: Mapping[str, object]) -> None:
     """Update the vote's own receipt. One on a meeting's receipt gets its own only while the member can vote instead."""
-    about = f"{decision.id}:{vote.ballot}"
-    if decision.state is DecisionState.OPEN or tx.posted_at(f"recorded-receipt:{about}:{vote.person}") is not None:
+    about = name_ballot(decision.id, vote.ballot)
+    key = make_key("recorded-receipt", about, vote.person)
+    if decision.state is DecisionState.OPEN or tx.posted_at(key) is not None:
         refresh_notification(tx, "recorded-receipt", decision, vote.person, about, data=data)
 
 
@@ -203,7 +205,7 @@ def withdraw_objection(tx: Transaction, command: WithdrawObjection) -> Objection
 
     was_stopped = is_stopped(tx, facts)
     tx.withdraw_objection(decision.id, vote.ballot, tx.now())
-    is_covered = is_new_post(tx, "vote-objected", decision, f"{decision.id}:{vote.ballot}:withdrawn")
+    is_covered = is_new_post(tx, "vote-objected", decision, name_withdrawn_objection(decision.id, vote.ballot))
     others = record_absence(tx, decision, vote.seat, is_absent=False, is_announced=is_covered)
     facts = load_facts(tx, tx.decision(decision.id) or decision)
     update_signatories(tx, facts, was_stopped=was_stopped)
@@ -243,8 +245,8 @@ def _resume_decision(
     data = {"ballot": vote.ballot, "of_seat": vote.seat}
     disputed = dispute is not None and not dispute.stands
     tx.log(decision.body, "slack:objection:withdrawn", {**data, "disputed": disputed}, decision=decision.id)
-    about = f"{decision.id}:{vote.ballot}"
-    _notify_concerned(tx, decision, vote, f"{about}:withdrawn", {**data, "withdrawn": True, "others": others})
+    about = name_withdrawn_objection(decision.id, vote.ballot)
+    _notify_concerned(tx, decision, vote, about, {**data, "withdrawn": True, "others": others})
     receipt = {**data, "received": vote.received.value, "choice": choice.value}
     _refresh_receipt(tx, decision, vote, receipt)
     if decision.state is DecisionState.CLOSED:

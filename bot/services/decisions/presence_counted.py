@@ -29,6 +29,7 @@ from bot.services.record.rules_input import apply_denials, load_facts
 from bot.services.record.voteless import find_voteless_present
 from storage.facts import DecisionState, OfferState, PresenceState, StepKind
 from storage.facts.around_meetings import VOTE_CLAIMS, Claim, Denial, Denies
+from storage.message_keys import make_key, name_decision_at
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -422,14 +423,14 @@ def tell_ratified(tx: Transaction, decision: Decision, meeting: Meeting, answer:
 
 def refresh_ratifiers(tx: Transaction, decision: Decision, meeting: str, attenders: Iterable[str]) -> None:
     """Bring each ratification's own receipt, which earlier releases sent, into line with the corrected record."""
-    facts, about = load_facts(tx, decision), f"{decision.id}:{meeting}"
+    facts, about = load_facts(tx, decision), name_decision_at(decision.id, meeting)
     counted = {
         member.person: said_of(member)
         for member in _list_all(tx, facts)
         if member.meeting == meeting and member.how in (Counts.RATIFIED, Counts.BY_PROXY)
     }
     for person in sorted({*counted, *attenders}):
-        if tx.posted_at(f"counted:{about}:{person}") is not None:
+        if tx.posted_at(make_key("counted", about, person)) is not None:
             refresh_notification(tx, "counted", decision, person, about, data=counted.get(person, {"is_over": True}))
 
 
@@ -439,7 +440,7 @@ def _notify_counted(tx: Transaction, decision: Decision, member: Counted) -> Non
 
 def told_of(decision: Decision, one: Counted) -> str:
     """Return the deduplication key for the notice that tells a member how they were counted."""
-    return one.about or f"{decision.id}:{one.meeting}"
+    return one.about or name_decision_at(decision.id, one.meeting)
 
 
 def said_of(one: Counted) -> dict[str, object]:

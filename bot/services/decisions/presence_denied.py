@@ -34,6 +34,7 @@ from bot.services.record.presence_denials import denials
 from bot.services.record.rules_input import apply_denials, load_facts
 from storage.facts import Act
 from storage.facts.around_meetings import Denial, Denies
+from storage.message_keys import make_key
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -122,7 +123,7 @@ def _check_answer(command: Deny, counted: Counted) -> Finding | None:
 def _refresh_notice(tx: Transaction, decision: Decision, counted: Counted) -> None:
     """Update the member's own notice of how they were counted, if they have one as well as the meeting's receipt."""
     about = told_of(decision, counted)
-    if tx.posted_at(f"counted:{about}:{counted.person}") is not None:
+    if tx.posted_at(make_key("counted", about, counted.person)) is not None:
         refresh_notification(tx, "counted", decision, counted.person, about, data=said_of(counted))
 
 

@@ -35,6 +35,7 @@ from bot.services.people.on_decision import ROLE_SECRETARIAT, SECRETARIAT
 from bot.services.record.chosen_budget import NO_BUDGET, list_offered_budgets
 from storage.facts import Act
 from storage.facts.proposals import BY_MEETING, BY_URGENT_VOTE, Proposal
+from storage.message_keys import make_key, name_sent_proposal
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -220,7 +221,7 @@ def _send_receipt(tx: Transaction, body: Body, proposal: Proposal, asked: Sequen
         "asked": " ".join(asked),
         "away": are_away,
     }
-    about = f"{proposal.id}:away" if are_away else proposal.id
+    about = name_sent_proposal(proposal.id, are_away=are_away)
     notify_about_body(tx, "proposal-sent", body, proposal.proposed_by, about, data=receipt)
 
 
@@ -321,8 +322,9 @@ def _answer(tx: Transaction, body: Body, answered: Proposal, *, by: str, vote: D
     if not proposal.is_withdrawn:
         notify_about_body(tx, "proposal-answered", body, proposal.proposed_by, proposal.id, data=data)
     changes = {name: value for name, value in data.items() if name in ("by", "withdrawn", "confidential")}
-    for about in (proposal.id, f"{proposal.id}:away"):  # A receipt loses its button, and may need to hide its title.
-        if (receipt := tx.parcel(f"proposal-sent:{about}:{proposal.proposed_by}")) is not None:
+    for are_away in (False, True):  # A receipt loses its button, and may need to hide its title.
+        about = name_sent_proposal(proposal.id, are_away=are_away)
+        if (receipt := tx.parcel(make_key("proposal-sent", about, proposal.proposed_by))) is not None:
             notify_about_body(tx, "proposal-sent", body, receipt.to, about, data={**receipt.data, **changes}, anew=True)
 
 
@@ -347,7 +349,7 @@ def reassign_proposals(tx: Transaction, body_id: str, person: str) -> None:
         return
     can_answer = person in openers(tx, body)
     for proposal in proposals:
-        if can_answer or tx.posted_at(f"proposal-made:{proposal.id}:{person}"):
+        if can_answer or tx.posted_at(make_key("proposal-made", proposal.id, person)):
             data = describe_proposal(body, proposal, currency=get_currency(tx, body.id)) | {"moved": not can_answer}
             notify_about_body(tx, "proposal-made", body, person, proposal.id, data=data, anew=True)
 

@@ -17,6 +17,7 @@ from bot.services.people.presiding import list_vote_chairs, list_vote_managers
 from bot.services.record.rules_input import build_record, load_facts
 from bot.services.record.urgency import compute_last_call
 from storage.facts import Act, DecisionState
+from storage.message_keys import make_key
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -44,10 +45,10 @@ def warn_of_quorum(tx: Transaction, command: WarnOfQuorum) -> bool:
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None or decision.state is not DecisionState.OPEN or decision.closes_at is None:
         return False
-    facts, prefix = load_facts(tx, decision), f"{WARNING}:{decision.id}:{decision.closes_at.timestamp():.0f}"
+    facts, about = load_facts(tx, decision), f"{decision.id}:{decision.closes_at.timestamp():.0f}"
     due = _list_warnings(tx, facts) if _is_closing(tx, decision) and _lacks_votes(tx, facts) else {}
     earlier = {message.key: (message.to, message.data) for message in tx.status_messages(decision.id, WARNING)}
-    current = {f"{prefix}:{to}": (to, data) for to, data in due.items()}
+    current = {make_key(WARNING, about, to): (to, data) for to, data in due.items()}
     for key in sorted(earlier.keys() | current.keys()):
         to, data = current.get(key) or (earlier[key][0], {"expired": True})
         if earlier.get(key) != (to, data):

@@ -37,6 +37,7 @@ from bot.services.record.rules_input import load_facts
 from bot.services.record.second_person import is_answer_unchecked
 from storage.facts import ItemKind, ItemState, Ratification
 from storage.facts.meeting_entries import EntryKind, MeetingEntry
+from storage.message_keys import make_key, name_decision_at
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -167,7 +168,7 @@ def lift_stop_notices(tx: Transaction, decision: Decision, data: Mapping[str, ob
     told = set()
     for person in filter(stops.__contains__, _list_stopped(tx, decision)):
         about = f"{decision.id}:lifted:{stops[person]}"
-        if tx.posted_at(f"{CORRECTED}:{about}:{person}") is None:
+        if tx.posted_at(make_key(CORRECTED, about, person)) is None:
             notify(tx, CORRECTED, decision, person, about, data={**(data or {}), "stage": "corrected"})
             told.add(person)
     return told
@@ -233,7 +234,7 @@ def ask_for_outcome(tx: Transaction, decision: Decision, meeting: Meeting, occas
         data["held"] = True
     for person in list_prompted(tx, decision, meeting):
         # Earlier releases asked about each decision separately.
-        if occasion or tx.posted_at(f"{PROMPT}:{decision.id}:{meeting.id}:{person}") is None:
+        if occasion or tx.posted_at(make_key(PROMPT, name_decision_at(decision.id, meeting.id), person)) is None:
             notify(tx, PROMPT, decision, person, occasion or meeting.id, data=data)
 
 

@@ -23,6 +23,7 @@ from bot.services.record.rules_input import load_facts
 from bot.services.record.similar_matters import has_conflict
 from bot.services.record.spending_reports import is_open_spending_vote
 from storage.facts import DecisionState, Step, StepKind
+from storage.message_keys import make_key
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping, Sequence
@@ -99,7 +100,7 @@ def redraw_earlier(tx: Transaction, decision: Decision) -> None:
 def _refresh_version(tx: Transaction, version: Decision) -> None:
     """A motion that came to nothing is not news when it is put again, so it gets no result message of its own."""
     outcome = ended(tx, version) if version.channel is Channel.MEETING else None
-    if outcome is not None and outcome.has_failed and not tx.has_message(f"result:{version.id}"):
+    if outcome is not None and outcome.has_failed and not tx.has_message(make_key("result", version.id)):
         tx.changed(decision=version.id)
     else:
         refresh_result(tx, version)

@@ -16,6 +16,7 @@ from bot.services.people.seats import signing_under
 from bot.services.record.outcomes import find_rescinded, list_replacements
 from bot.services.record.rescissions import find_last_attempt, find_rescindable
 from bot.services.record.spending_reports import with_cost
+from storage.message_keys import make_key
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
@@ -84,5 +85,5 @@ def tell_signatories(tx: Transaction, rescission: Decision) -> None:
     for person in signing_under(tx, original.body, terms) or ([signature.person] if signature else []):
         if is_rescinded:
             notify(tx, NOTICE, original, person, about, data=data)
-        elif tx.posted_at(f"{NOTICE}:{about}:{person}") is not None:
+        elif tx.posted_at(make_key(NOTICE, about, person)) is not None:
             notify(tx, NOTICE, original, person, f"{about}:undone", data=data)

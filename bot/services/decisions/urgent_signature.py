@@ -20,6 +20,7 @@ from bot.services.record.first_asked import find_first_asked
 from bot.services.record.rules_input import load_facts
 from bot.services.record.urgency import is_signature_urgent
 from storage.facts import Act, DecisionState
+from storage.message_keys import make_key, name_repeat
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -58,9 +59,9 @@ class Step:
 
     def key(self, decision: str) -> str:
         """Return the outbox key that deduplicates this message."""
-        return (
-            f"{REQUEST}:{decision}:{self.again}:{self.person}" if self.again else f"{UNSIGNED}:{decision}:{self.person}"
-        )
+        if self.again:
+            return make_key(REQUEST, name_repeat(decision, self.again), self.person)
+        return make_key(UNSIGNED, decision, self.person)
 
 
 def asked_again_at(decided: datetime, zone: ZoneInfo) -> tuple[datetime, ...]:
@@ -137,7 +138,7 @@ def ask_again(tx: Transaction, command: AskAgain) -> int:
     steps = due_steps(tx, decision)
     for step in steps:
         if step.again:
-            notify(tx, REQUEST, decision, step.person, f"{decision.id}:{step.again}", data={"again": step.again})
+            notify(tx, REQUEST, decision, step.person, name_repeat(decision.id, step.again), data={"again": step.again})
         else:
             signers = _list_signers(tx, load_facts(tx, decision))
             notify(tx, UNSIGNED, decision, step.person, decision.id, data={"asked": list(signers)})

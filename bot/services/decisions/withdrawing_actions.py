@@ -11,6 +11,7 @@ from bot.services.decisions.reopening import list_everybody, redraw_earlier
 from bot.services.decisions.signature import REQUEST
 from bot.services.people.seats import signing_under
 from bot.services.record.withdrawn_actions import WITHDRAWN
+from storage.message_keys import make_key
 
 if TYPE_CHECKING:
     from storage.facts import Decision
@@ -38,7 +39,7 @@ def withdraw_action(tx: Transaction, decision: Decision, *, by: str, reason: str
 def _tell_everyone(tx: Transaction, decision: Decision, by: str) -> None:
     """Send a new message, because no one is notified when an earlier one changes. Signatories lose their buttons."""
     signature, named = tx.signature(decision.id), signing_under(tx, decision.body, tx.terms_on(decision))
-    asked = (person for person in named if tx.posted_at(f"{REQUEST}:{decision.id}:{person}") is not None)
+    asked = (person for person in named if tx.posted_at(make_key(REQUEST, decision.id, person)) is not None)
     signatories = {*asked, *([signature.person] if signature else [])}
     about = f"{decision.id}:withdrawn"
     announce(tx, "urgent-decided", decision, about=about)

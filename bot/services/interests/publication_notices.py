@@ -19,6 +19,7 @@ from bot.services.people.in_body import members, those_presiding
 from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import Act, Conflict, Interest, ItemConflict
 from storage.facts.disclosures import DisclosureKind
+from storage.message_keys import make_key
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -125,7 +126,7 @@ def announce_publishing(tx: Transaction, body: Body) -> None:
     """Tell the channel and every member that publishing has started."""
     if body.channel:
         data = {"body": body.id, "body_name": body.name, "by": tx.act.person}
-        tx.post("publishing-started", body=body.id, to=body.channel, key=f"publishing:{tx.new_id()}", data=data)
+        tx.post("publishing-started", body=body.id, to=body.channel, key=make_key("publishing", tx.new_id()), data=data)
     everyone = tuple(members(tx, body))
     _queue_notices(tx, body, told_alone(everyone) or select_outside(tx, everyone))
 
@@ -136,7 +137,7 @@ def _queue_notices(tx: Transaction, body: Body, everyone: Collection[str]) -> in
         by_person.setdefault(get_declarer(declaration), []).append(declaration)
     data = {"body": body.id, "body_name": body.name}
     for person, declarations in by_person.items():
-        key = f"publication-notice:{tx.new_id()}:{person}"
+        key = make_key("publication-notice", tx.new_id(), person)
         for declaration in declarations:
             record_disclosure(tx, body.id, declaration.id, DisclosureKind.NOTIFIED, key)
         tx.post("publication-notice", body=body.id, to=person, key=key, data={**data, "count": len(declarations)})
@@ -180,4 +181,5 @@ def _ask_to_republish(tx: Transaction, body: Body) -> None:
     """Ask the secretariat or Chair to republish. The site is static, so withheld details stay on it until then."""
     data = {"body_name": body.name, "key": body.key, "person": tx.act.person}
     for person in tx.officers(body.id, SECRETARIAT) or those_presiding(tx, body):
-        tx.post("details-withheld", body=body.id, to=person, key=f"details-withheld:{tx.new_id()}:{person}", data=data)
+        key = make_key("details-withheld", tx.new_id(), person)
+        tx.post("details-withheld", body=body.id, to=person, key=key, data=data)

@@ -22,6 +22,7 @@ from bot.services.meetings.agenda_editing import EDIT, load_editable
 from bot.services.people.at_meeting import load_meeting, post_agenda, refuse_at, tell_at
 from bot.services.people.meeting_hours import is_agenda_past
 from storage.facts import Act
+from storage.message_keys import make_key, name_agenda
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -90,7 +91,7 @@ def is_with_others(tx: Transaction, query: MeetingQuery) -> bool:
         *(agreement.at for agreement in tx.agreements(query.meeting)),
     }
     return any(
-        tx.posted_at(f"agenda-asked:{query.meeting}:{moment.isoformat()}:{person}") is not None
+        tx.posted_at(make_key("agenda-asked", name_agenda(query.meeting, moment), person)) is not None
         for moment in moments
         if changed_at is None or moment >= changed_at
         for person in setters(meeting)
@@ -117,5 +118,5 @@ def _ask_for_agreement(tx: Transaction, meeting: MeetingFacts, missing: tuple[st
     for person in setters(meeting):
         is_awaited = not missing or not set(missing).isdisjoint(meeting.rights_of(person))
         if is_awaited and not _is_already_asked(tx, meeting, person):
-            tell_at(tx, "agenda-asked", meeting, person, f"{meeting.meeting.id}:{changed_at.isoformat()}")
+            tell_at(tx, "agenda-asked", meeting, person, name_agenda(meeting.meeting.id, changed_at))
     tx.log(meeting.body.id, "slack:agenda:agreement-asked", {"meeting": meeting.meeting.id})

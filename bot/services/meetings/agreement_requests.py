@@ -17,6 +17,7 @@ from bot.services.meetings.standing_down import agreed_to_stand_down
 from bot.services.people.at_meeting import load_meeting, tell_at
 from bot.services.people.meeting_facts import MeetingFacts
 from storage.facts import Appointment, PlaceKind, SittingState
+from storage.message_keys import make_key, name_agenda
 from storage.transaction import Transaction
 
 
@@ -43,7 +44,7 @@ def _list_asked_about_agenda(tx: Transaction, meeting: MeetingFacts, changed: Ap
     asked = set()
     for about in asked_about(tx, meeting):
         for person in sorted({*people, *setters(meeting)}):
-            if tx.posted_at(f"agenda-asked:{about}:{person}") is not None:
+            if tx.posted_at(make_key("agenda-asked", about, person)) is not None:
                 asked.add(person)
     return asked
 
@@ -59,4 +60,4 @@ def _ask_about_agenda(tx: Transaction, meeting: MeetingFacts, already_asked: set
         if late and not must_confirm:
             ask_setter(tx, meeting, late[-1].id, person)
         elif must_confirm or person not in already_asked:
-            tell_at(tx, "agenda-asked", meeting, person, f"{meeting.meeting.id}:{changed_at.isoformat()}")
+            tell_at(tx, "agenda-asked", meeting, person, name_agenda(meeting.meeting.id, changed_at))

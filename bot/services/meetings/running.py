@@ -71,6 +71,7 @@ from bot.services.record.outcomes import A_WORD, decided_under, ended, list_moti
 from bot.services.record.ratification_meetings import name_next_meeting
 from bot.services.record.referrals import led_to
 from storage.facts import Act, ItemKind, ItemState, PresenceState, SittingState
+from storage.message_keys import make_key
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -321,7 +322,7 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
     data = {"meeting": meeting.meeting.id, "log": tx.text(log) if log else None}
     tx.log(meeting.body.id, "slack:meeting:closed", data)
     bring_vetoes_forward(tx, meeting.body.id, meeting.meeting.id)
-    reuse_summary(tx, meeting.meeting.id, meeting.body.channel, f"meeting-over:{meeting.meeting.id}")
+    reuse_summary(tx, meeting.meeting.id, meeting.body.channel, make_key("meeting-over", meeting.meeting.id))
     tell_unused(tx, meeting.meeting)
     release_batches(tx, meeting.meeting.id)
     release_receipts(tx, meeting.meeting.id)

@@ -19,6 +19,7 @@ from bot.services.people.absent_partners import absent_partners, partner_of
 from bot.services.people.at_meeting import load_meeting, refuse_at, retell_at, roles_at, tell_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
 from storage.facts import EVERYONE, Act, ActionPoint
+from storage.message_keys import make_key
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -361,7 +362,7 @@ def _tell_owner(tx: Transaction, meeting: MeetingFacts, action: ActionPoint) -> 
 
 def _update_message(tx: Transaction, meeting: MeetingFacts, action: ActionPoint, **data: str) -> bool:
     """Edit the message that the owner has about an action. Return False if they have none."""
-    if tx.parcel(f"{_GIVEN}:{action.id}:{action.owner}") is None:
+    if tx.parcel(make_key(_GIVEN, action.id, action.owner)) is None:
         return False
     retell_at(tx, _GIVEN, meeting, action.owner, action.id, action=action.id, **data)
     return True

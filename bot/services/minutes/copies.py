@@ -16,6 +16,7 @@ from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import Act, MinutesState
 from storage.facts.around_meetings import CopyWay, MinutesCopy
+from storage.message_keys import make_key
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -185,7 +186,7 @@ def copy_minutes(tx: Transaction, command: CopyMinutes) -> MinutesCopied | Refus
 
 def letter_key(meeting: str, contact: str) -> str:
     """Return the outbox key of the email that sends a meeting's minutes to an outside contact."""
-    return f"{LETTER}:{meeting}:{contact}"
+    return make_key(LETTER, meeting, contact)
 
 
 def _queue_emails(tx: Transaction, meeting: MeetingFacts, recipients: list[Recipient]) -> None:

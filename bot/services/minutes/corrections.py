@@ -24,6 +24,7 @@ from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.approved_drafts import refresh_approval_requests
 from storage.facts import Act, Correction, MinutesState, SittingState
 from storage.facts.record_corrections import CorrectionState
+from storage.message_keys import make_key
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -375,7 +376,7 @@ def send_redraft(
         wanted = Wanted(document="minutes", about=house.meeting.id, forms=forms, tongue=tongue, changed=changed)
         send_file(tx, house.body.id, person, wanted, once=answer)
     for person in members(house):
-        sent = tx.parcel(f"minutes-draft:{name_draft(house)}:{person}") is not None
+        sent = tx.parcel(make_key("minutes-draft", name_draft(house), person)) is not None
         if sent and person not in files and person != asked.person:
             tell_at(tx, REDRAFTED, house, person, answer, **told)
 

@@ -10,6 +10,7 @@ from bot.services.people.at_meeting import load_meeting, retell_at
 from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import Act
 from storage.facts.around_meetings import CopyWay
+from storage.message_keys import make_key
 
 if TYPE_CHECKING:
     from storage.facts import OutboxMessage
@@ -70,7 +71,7 @@ def letter_refused(tx: Transaction, command: LetterRefused) -> bool:
         return False
     is_news = False
     for person in tx.officers(meeting.body.id, SECRETARIAT) or (command.by,):
-        message = tx.parcel(f"{REFUSED}:{command.together}:{person}")
+        message = tx.parcel(make_key(REFUSED, command.together, person))
         before, waited = (_read_list(message, name) for name in ("refused", "waiting"))
         is_known = any(line[:2] == [command.contact, command.why] for line in before)
         if is_known and command.is_waiting and command.contact in waited:

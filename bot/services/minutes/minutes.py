@@ -42,6 +42,7 @@ from bot.services.record.second_person import find_meeting_doubt, list_newcomer_
 from storage.facts import Act, ItemKind, MinutesState
 from storage.facts.meeting_entries import EntryKind
 from storage.facts.record_corrections import CorrectionState
+from storage.message_keys import name_draft_minutes
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -124,8 +125,7 @@ def update_draft(tx: Transaction, meeting: str, store_copies: StoreCopies | None
 
 def name_draft(meeting: MeetingFacts) -> str:
     """Return what the messages that send the draft are about. A reopened meeting's draft is sent afresh."""
-    at = meeting.sitting.reopened_at
-    return meeting.meeting.id if at is None else f"{meeting.meeting.id}:{at.timestamp():.0f}"
+    return name_draft_minutes(meeting.meeting.id, meeting.sitting.reopened_at)
 
 
 def approved_already(house: MeetingFacts) -> Finding | None:

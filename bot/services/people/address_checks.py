@@ -10,6 +10,7 @@ from bot.services.people.places import in_charge
 from bot.services.people.unconfirmed_alternates import latest
 from storage.facts import Body, DecisionState, MandateKind, MinutesState
 from storage.facts.addresses import Address
+from storage.message_keys import make_key, name_address_check
 from storage.transaction import Transaction
 
 REQUEST, NEWS = "address-check", "address-check-news"
@@ -49,7 +50,8 @@ def request_address_checks(tx: Transaction, body_id: str) -> None:
         return
     for address in list_waiting(tx, body.id):
         officers = list_confirmers(tx, body, address.person)
-        about, data = f"{body.id}:{address.person}", _describe(tx, body, address, "waiting" if officers else "no-one")
+        about = name_address_check(body.id, address.person)
+        data = _describe(tx, body, address, "waiting" if officers else "no-one")
         for officer in officers:
             notify_about_body(tx, REQUEST, body, officer, about, data={**data, "email": address.email})
         for member in sorted(_list_members(tx, body, address).difference(officers)):
@@ -60,9 +62,9 @@ def announce_answer(tx: Transaction, address: Address, *, is_confirmed: bool) ->
     """Update the requests, and tell the deputy and their members, in each body where the person deputises."""
     state = "confirmed" if is_confirmed else "refused"
     for body in tx.bodies():
-        about, data = f"{body.id}:{address.person}", _describe(tx, body, address, state)
+        about, data = name_address_check(body.id, address.person), _describe(tx, body, address, state)
         for officer in sorted(frozenset().union(*in_charge(tx, body.id, tx.terms(body.terms)))):
-            if tx.parcel(f"{REQUEST}:{about}:{officer}") is not None:
+            if tx.parcel(make_key(REQUEST, about, officer)) is not None:
                 notify_about_body(tx, REQUEST, body, officer, about, data={**data, "email": address.email}, anew=True)
         if members := _list_members(tx, body, address):
             tx.log(body.id, "slack:address:checked", {"person": address.person, "confirmed": is_confirmed})

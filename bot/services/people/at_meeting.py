@@ -37,6 +37,7 @@ from storage.facts import (
     Sitting,
     SittingState,
 )
+from storage.message_keys import make_key, name_agenda
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Container, Mapping
@@ -227,7 +228,8 @@ def unsettled(items: tuple[AgendaItem, ...]) -> tuple[AgendaItem, ...]:
 
 def refresh_panel(tx: Transaction, house: MeetingFacts) -> None:
     """Post the meeting's panel in the channel, or update it without waiting behind redraws."""
-    _queue_message(tx, "meeting-panel", house, house.body.channel, house.meeting.id, share=True)
+    key = make_key("meeting-panel", house.meeting.id)
+    _queue_message(tx, "meeting-panel", house, house.body.channel, key, share=True)
 
 
 def limit_to_own_messages(tx: Transaction, meeting: MeetingFacts, member: str) -> None:
@@ -249,7 +251,7 @@ def post_agenda(
     A very large committee's members get a copy only if an item is confidential. Returns whether members got one.
     For those in `agreed_by`, the copy replaces their request to agree it.
     """
-    about = f"{house.meeting.id}:{at.isoformat()}"
+    about = name_agenda(house.meeting.id, at)
     posts = " ".join(dict.fromkeys((*list_agenda_posts(house.sitting), at.isoformat())))
     change(tx, house, agenda_posts=posts, agenda_edited_at=None)
     data = {"update": True} if is_update else {"with_papers": True} if with_papers else {}
@@ -283,20 +285,20 @@ def find_first_agenda_post(meeting: MeetingFacts) -> datetime | None:
 
 def announce_at(tx: Transaction, kind: str, house: MeetingFacts, about: str = "", **data: object) -> None:
     """Queue a message about a meeting for the body's channel."""
-    _queue_message(tx, kind, house, house.body.channel, about or house.meeting.id, data=data)
+    _queue_message(tx, kind, house, house.body.channel, make_key(kind, about or house.meeting.id), data=data)
     copy_outside(tx, kind, house.body.id, about or house.meeting.id, {"meeting": house.meeting.id, **data})
 
 
 def tell_at(tx: Transaction, kind: str, house: MeetingFacts, person: str, about: str = "", **data: object) -> None:
     """Queue a direct message about a meeting for one person."""
     about = about or house.meeting.id
-    _queue_message(tx, kind, house, person, f"{about}:{person}", data=data)
+    _queue_message(tx, kind, house, person, make_key(kind, about, person), data=data)
 
 
 def retell_at(tx: Transaction, kind: str, house: MeetingFacts, person: str, about: str = "", **data: object) -> None:
     """Queue an update of a person's message about a meeting, after its request has been answered."""
     about = about or house.meeting.id
-    _queue_message(tx, kind, house, person, f"{about}:{person}", data=data, share=True)
+    _queue_message(tx, kind, house, person, make_key(kind, about, person), data=data, share=True)
 
 
 def _queue_message(
@@ -304,13 +306,13 @@ def _queue_message(
     kind: str,
     meeting: MeetingFacts,
     to: str,
-    about: str,
+    key: str,
     *,
     data: Mapping[str, object] | None = None,
     share: bool = False,
 ) -> None:
     payload = {"meeting": meeting.meeting.id, **(data or {})}
-    tx.post(kind, body=meeting.body.id, to=to, key=f"{kind}:{about}", data=payload, share=share)
+    tx.post(kind, body=meeting.body.id, to=to, key=key, data=payload, share=share)
 
 
 def members(house: MeetingFacts) -> tuple[str, ...]:

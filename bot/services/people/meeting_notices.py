@@ -16,6 +16,7 @@ from bot.services.people.at_meeting import (
 )
 from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import ItemState, SittingState
+from storage.message_keys import name_agenda
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -92,7 +93,7 @@ def _list_called(tx: Transaction, body: str) -> Iterator[MeetingFacts]:
 
 def _send_agenda(tx: Transaction, meeting: MeetingFacts, person: str) -> None:
     if (posted_at := meeting.sitting.papers_sent_at or meeting.sitting.agenda_agreed_at) is not None:
-        tell_at(tx, "agenda", meeting, person, f"{meeting.meeting.id}:{posted_at.isoformat()}")
+        tell_at(tx, "agenda", meeting, person, name_agenda(meeting.meeting.id, posted_at))
 
 
 def day_before(tx: Transaction, house: MeetingFacts) -> str:

@@ -8,6 +8,7 @@ from bot.services.people.attendance import load_attendance_list
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import dispersed
 from storage.facts import Mandate, MandateKind, OfferState, SittingState
+from storage.message_keys import make_key
 from storage.transaction import Transaction
 
 KINDS = {MandateKind.PROXY: "proxy-holder-away", MandateKind.ALTERNATE: "deputy-away"}
@@ -68,17 +69,18 @@ def _is_replaced_by(mandate: Mandate, other: Mandate) -> bool:
 def _list_sent(tx: Transaction, meeting: MeetingFacts, mandate: Mandate) -> list[str]:
     """Return what each message about this cover says now, oldest first."""
     states: list[str] = []
-    while message := tx.parcel(f"{KINDS[mandate.kind]}:{_make_key(meeting, mandate, len(states))}:{mandate.given_by}"):
+    kind = KINDS[mandate.kind]
+    while message := tx.parcel(make_key(kind, _name_notice(meeting, mandate, len(states)), mandate.given_by)):
         states.append(str(message.data.get("state", APOLOGIES)))
     return states
 
 
-def _make_key(meeting: MeetingFacts, mandate: Mandate, number: int) -> str:
+def _name_notice(meeting: MeetingFacts, mandate: Mandate, number: int) -> str:
     return f"{meeting.meeting.id}:{mandate.id}:{number}"
 
 
 def _send(tx: Transaction, meeting: MeetingFacts, mandate: Mandate, state: str, number: int) -> None:
-    key, is_instructed = _make_key(meeting, mandate, number), mandate.instruction is not None
+    key, is_instructed = _name_notice(meeting, mandate, number), mandate.instruction is not None
     name = user.name if (user := tx.person(mandate.person)) else ""
     facts = (
         {"seat": mandate.holder, "instructed": is_instructed}

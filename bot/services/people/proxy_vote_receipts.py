@@ -9,6 +9,7 @@ from bot.services.people.at_meeting import load_meeting, retell_at
 from bot.services.people.confidence import is_item_hidden
 from bot.services.people.proxy_instructions import list_live_instructions
 from storage.facts import SittingState
+from storage.message_keys import is_key_of, make_key, name_repeat
 
 if TYPE_CHECKING:
     from bot.services.people.meeting_facts import MeetingFacts
@@ -48,7 +49,7 @@ def tell_proxy_voters(tx: Transaction, item: AgendaItem) -> None:
     held = tx.meeting(item.meeting)
     for instructions in reversed(list_live_instructions(tx, held)) if held else ():
         member = instructions.mandate.given_by
-        is_told = any(key.startswith(f"{RECEIPT}:{item.meeting}:") for key in tx.posted_to(member))
+        is_told = any(is_key_of(key, RECEIPT, item.meeting) for key in tx.posted_to(member))
         if is_told or not instructions.has_vote_on(item.id) or is_item_hidden(tx, item.id, member):
             continue
         meeting = load_meeting(tx, item.meeting, lock=False)
@@ -77,22 +78,22 @@ def end_receipt(tx: Transaction, meeting: str, mandate: Mandate, state: str = "e
 
 def has_apologies_message(tx: Transaction, meeting: str, member: str) -> bool:
     """Return whether a member's apologies have a message of their own. Until they do, the receipt shows them."""
-    return tx.posted_at(f"absent-asked:{meeting}:{member}") is not None
+    return tx.posted_at(make_key("absent-asked", meeting, member)) is not None
 
 
 def will_confirm_apologies(tx: Transaction, meeting: str, member: str) -> bool:
     """Return whether this transaction has queued a new receipt that will show the member's apologies."""
-    queued = (key for key in tx.posted_to(member) if key.startswith(f"{RECEIPT}:{meeting}:"))
+    queued = (key for key in tx.posted_to(member) if is_key_of(key, RECEIPT, meeting))
     return any(tx.posted_at(key) is None for key in queued) and not has_apologies_message(tx, meeting, member)
 
 
 def _list_sent(tx: Transaction, meeting: str, member: str) -> list[OutboxMessage]:
     sent: list[OutboxMessage] = []
-    while message := tx.parcel(f"{RECEIPT}:{meeting}:{len(sent)}:{member}"):
+    while message := tx.parcel(make_key(RECEIPT, name_repeat(meeting, len(sent)), member)):
         sent.append(message)
     return sent
 
 
 def _post(tx: Transaction, meeting: MeetingFacts, member: str, number: int, data: dict[str, object]) -> None:
     facts = {name: value for name, value in data.items() if name != "meeting"}
-    retell_at(tx, RECEIPT, meeting, member, f"{meeting.meeting.id}:{number}", **facts)
+    retell_at(tx, RECEIPT, meeting, member, name_repeat(meeting.meeting.id, number), **facts)

@@ -20,6 +20,7 @@ from bot.services.people.in_body import roles_in, those_presiding
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.petitions.meeting_requests import AskForMeeting, MeetingAsked, find_extra_meeting_kind, list_callers
 from storage.facts.proposals import BY_MEETING, Proposal
+from storage.message_keys import make_key
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -191,7 +192,7 @@ def reassign_requests(tx: Transaction, body_id: str, *, leaver: str = "", has_su
 
 def _list_told(tx: Transaction, body: Body, request: Proposal, *others: str) -> set[str]:
     people = {*tx.holders(body.id).values(), *tx.officers(body.id, SECRETARIAT), *others}
-    return {person for person in people if person and tx.posted_at(f"{_MESSAGE}:{request.id}:{person}")}
+    return {person for person in people if person and tx.posted_at(make_key(_MESSAGE, request.id, person))}
 
 
 def _send(tx: Transaction, body: Body, request: Proposal, people: Iterable[str], **more: object) -> None:

@@ -24,6 +24,7 @@ from bot.services.read_models.stored_minutes import ALTERED
 from bot.services.registers.asked import Asked
 from bot.services.registers.financial_years import list_log_years
 from storage.facts import Act, Body, MinutesState, SittingState
+from storage.message_keys import make_key
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -267,5 +268,6 @@ def files_barred(tx: Transaction, command: FilesBarred) -> bool:
     body = tx.body(command.body)
     for person in people:
         data = {"body_name": body.name if body else "", "why": command.why}
-        tx.post("files-barred", body=command.body, to=person, key=f"files-barred:{command.why}:{person}", data=data)
+        key = make_key("files-barred", command.why, person)
+        tx.post("files-barred", body=command.body, to=person, key=key, data=data)
     return bool(people)

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from bot.services.common.looking import get_viewer_roles
 from bot.services.common.roles import Role
 from storage.facts import Act, PersonKind
+from storage.message_keys import make_key
 
 if TYPE_CHECKING:
     from storage.transaction import Transaction
@@ -36,7 +37,7 @@ class CardPlace:
 
 def find_card(tx: Transaction, query: CardQuery) -> CardPlace | None:
     """Return where a decision's card is, or None if it has none."""
-    if (card := tx.parcel(f"card:{query.decision}")) is None:
+    if (card := tx.parcel(make_key("card", query.decision))) is None:
         return None
     reader = query.act.person
     is_own = not reader or _belongs_in_channel(tx, card.body, reader)

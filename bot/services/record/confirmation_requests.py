@@ -25,6 +25,7 @@ from storage.facts import SittingState
 from storage.facts.acting import ASSUMED
 from storage.facts.meeting_entries import MeetingEntry
 from storage.facts.record_corrections import CorrectionState
+from storage.message_keys import make_key
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -222,7 +223,7 @@ def find_shared_motions(messages: Iterable[list[WaitingEntry]]) -> list[WaitingE
 
 def _has_request(tx: Transaction, entry: WaitingEntry, person: str) -> bool:
     """Return whether a request for this entry is posted or on its way. It also lists the entries around it."""
-    key = f"{REQUEST}:{entry.decision.id}:{person}"
+    key = make_key(REQUEST, entry.decision.id, person)
     status = tx.standing(key)
     if status is None:
         return key in tx.posted_to(person)
@@ -238,12 +239,12 @@ def request_confirmations(tx: Transaction, meeting: str) -> None:
     for person, messages in list_requests(tx, meeting).items():
         shared = find_shared_motions(messages) if person in others else []
         if shared:  # They may have been entered before there was another request to join.
-            tx.discard_held_messages([f"{REQUEST}:{entry.decision.id}:{person}" for entry in shared])
+            tx.discard_held_messages([make_key(REQUEST, entry.decision.id, person) for entry in shared])
         for motions in messages:
             if motions is not shared and not any(_has_request(tx, entry, person) for entry in motions[1:]):
                 send_request(tx, REQUEST, motions[0].decision, [person])
     for person, (entry, *_) in others.items():
-        key, data = f"{WRITE_UP_REQUEST}:{entry.id}:{person}", {"meeting": meeting}
+        key, data = make_key(WRITE_UP_REQUEST, entry.id, person), {"meeting": meeting}
         if sitting is not None:
             due_at = next((batch.due_at for batch in list_held_batches(tx, sitting.body, meeting)), None)
             tx.post(WRITE_UP_REQUEST, body=sitting.body, to=person, key=key, data=data, not_before=due_at)

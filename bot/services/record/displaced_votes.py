@@ -10,6 +10,7 @@ from bot.services.record.owing_votes import list_asked, owing
 from bot.services.record.rules_input import load_facts
 from bot.services.record.voteless import find_seats_over_limit
 from storage.facts import DecisionState, OfferState
+from storage.message_keys import make_key, name_over_limit
 
 if TYPE_CHECKING:
     from collections.abc import Collection
@@ -38,9 +39,9 @@ def _ask_members(tx: Transaction, decision: Decision) -> frozenset[str]:
     members = {seat: person for seat, person in owing(terms, facts) if seat in over}
     asked = set()
     for offer in facts.nominations:
-        member, about = members.get(offer.seat), f"{offer.id}:{OVER_LIMIT}"
+        member, about = members.get(offer.seat), name_over_limit(offer.id)
         is_covering = offer.state is OfferState.ACCEPTED and facts.alternates.get(offer.seat) == offer.person
-        if member and is_covering and tx.parcel(f"alternate-answered:{about}:{member}") is None:
+        if member and is_covering and tx.parcel(make_key("alternate-answered", about, member)) is None:
             notify(tx, "alternate-answered", decision, member, about, data={"nomination": offer.id, "accepted": True})
             tx.redraw(decision=decision.id, to=offer.person)
             asked.add(offer.seat)
@@ -100,11 +101,10 @@ def ask_freed_deputies(tx: Transaction, decision: Decision, *, was_over: Collect
         if offer.state is not OfferState.ACCEPTED or (offer.seat, offer.person) not in asked:
             continue
         member, lost = facts.holders.get(offer.seat) or "", displaced.count((offer.seat, offer.person))
-        had_no_place = (
-            lost or offer.seat in was_over or tx.parcel(f"alternate-answered:{offer.id}:{OVER_LIMIT}:{member}")
-        )
+        notice = make_key("alternate-answered", name_over_limit(offer.id), member)
+        had_no_place = lost or offer.seat in was_over or tx.parcel(notice)
         about = f"{offer.id}:place-free:{lost}"
-        if had_no_place and tx.parcel(f"reminder:{about}:{offer.person}") is None:
+        if had_no_place and tx.parcel(make_key("reminder", about, offer.person)) is None:
             for person in filter(None, (offer.person, member)):
                 tx.redraw(decision=decision.id, to=person)
             notify(tx, "reminder", decision, offer.person, about, data={"seat": offer.seat, "place_free": True})

@@ -6,6 +6,7 @@ from datetime import datetime
 from typing import TYPE_CHECKING
 
 from bot.services.common.messages import notify
+from storage.message_keys import is_key_of, is_key_to, name_repeat
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable
@@ -22,9 +23,9 @@ def find_first_asked(tx: Transaction, kind: str, decision: Decision, people: Ite
     sent = {
         key: datetime.fromisoformat(str(data["asked_at"]))
         for key, data in tx.request_data(decision.id).items()
-        if key.startswith(f"{kind}:{decision.id}:") and "asked_at" in data
+        if is_key_of(key, kind, decision.id) and "asked_at" in data
     }
-    by_person = ([at for key, at in sent.items() if key.endswith(f":{person}")] for person in people)
+    by_person = ([at for key, at in sent.items() if is_key_to(key, person)] for person in people)
     return min((max(times) for times in by_person if times), default=None)
 
 
@@ -37,5 +38,5 @@ def send_request(tx: Transaction, kind: str, decision: Decision, people: Collect
 
 def renew_request(tx: Transaction, kind: str, decision: Decision, person: str) -> None:
     """Ask again about a decision that has been corrected. The time allowed starts again."""
-    about = f"{decision.id}:{decision.correction}"
+    about = name_repeat(decision.id, decision.correction)
     notify(tx, kind, decision, person, about, data={"asked_at": tx.now().isoformat()})

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any
 
 from bot.services.people.at_meeting import retell_at, tell_at
 from bot.services.people.on_decision import SECRETARIAT
+from storage.message_keys import get_subject
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -61,7 +62,7 @@ def ask_about_file(tx: Transaction, meeting: MeetingFacts, file: MinutesFile) ->
     question, people = tx.new_id(), tx.officers(meeting.body.id, SECRETARIAT) or (file.by,)
     for earlier in tx.summarise_messages(meeting.body.id, people, (FILE_QUESTION,)):
         if earlier.data.get("meeting") == meeting.meeting.id and not earlier.data.get("is_replaced"):
-            retell_at(tx, FILE_QUESTION, meeting, earlier.to, earlier.key.split(":")[1], is_replaced=True)
+            retell_at(tx, FILE_QUESTION, meeting, earlier.to, get_subject(earlier.key), is_replaced=True)
     for person in people:
         tell_at(tx, FILE_QUESTION, meeting, person, question)
 

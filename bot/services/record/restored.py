@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from bot.services.common.messages import notify_about_body
 from bot.services.people.places import in_charge
 from storage.facts import Act
+from storage.message_keys import make_key
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -63,7 +64,7 @@ def notify_officers(tx: Transaction, body: Body, since: datetime, more: Mapping[
     data = {"body": body.id, "body_name": body.name, "since": since.isoformat(), "zone": terms.time_zone, **more}
     for person in sorted(chairs | secretariat):
         # Two bodies can share both an officer and the time of their last event. Earlier releases left out the body.
-        is_earlier = (old := tx.parcel(f"record-restored:{since.isoformat()}:{person}")) and old.body == body.id
+        is_earlier = (old := tx.parcel(make_key("record-restored", since.isoformat(), person))) and old.body == body.id
         about = since.isoformat() if is_earlier else f"{body.id}:{since.isoformat()}"
         notify_about_body(tx, "record-restored", body, person, about, data=data, anew=True)
 

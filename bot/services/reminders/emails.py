@@ -21,6 +21,7 @@ from bot.services.record.outcomes import list_versions
 from bot.services.record.status_facts import read_status
 from bot.services.reminders.calendar_invitations import build_invitation
 from storage.facts import DecisionState
+from storage.message_keys import get_subject, is_key_of, make_key, remove_recipient
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -116,6 +117,7 @@ def read_envelope(tx: Transaction, query: EmailQuery) -> Envelope | None:
     is_result = message.kind == "result-notice"
     others = tx.messages_to(message.to, message.body, message.decision) if is_result else ()
     corrections = tuple(other for other in others if other.kind == "result-corrected")
+    welcome = make_key(WELCOME, address.id, message.to)
     return Envelope(
         address=address,
         body=body,
@@ -124,7 +126,7 @@ def read_envelope(tx: Transaction, query: EmailQuery) -> Envelope | None:
         can_open=not address.ended_at and any(has_part(tx, ident, message.to) for ident in bodies),
         reply_to=max(replies, key=lambda contact: contact.entered_at).email if replies else "",
         meeting=build_invitation(tx, body, message) if body else None,
-        needs_welcome=not is_old and body is not None and tx.posted_at(f"{WELCOME}:{address.id}:{message.to}") is None,
+        needs_welcome=not is_old and body is not None and tx.posted_at(welcome) is None,
         due_at=tx.posted_at(message.key) or tx.now(),
         both_languages=gets_both_languages(tx, address, concerned),
         is_unasked=message.kind == "withdrawn" and not _has_heard_of_vote(tx, message),
@@ -165,16 +167,16 @@ def queue_welcome(tx: Transaction, query: EmailQuery) -> None:
     address, body = envelope.address, envelope.body
     by = address.entered_by if address.entered_by != person and tx.person(address.entered_by) else ""
     data: dict[str, object] = {"body_name": body.name, "entered_by": by}
-    introduction = tx.parcel(f"{INTRODUCTION}:{body.id}:{person}")
+    introduction = tx.parcel(make_key(INTRODUCTION, body.id, person))
     if introduction is not None and not introduction.sent_ts and not _has_introduced(tx, person, body.id):
         data = {**introduction.data, **data, "introduces": True}
-    key = f"{WELCOME}:{address.id}:{person}"
+    key = make_key(WELCOME, address.id, person)
     tx.post(WELCOME, body=body.id, to=person, key=key, data=data, not_before=envelope.due_at - timedelta(seconds=1))
 
 
 def is_stale_welcome(message: OutboxMessage, address: Address) -> bool:
     """Return whether this welcome was for an earlier address. The present one gets its own."""
-    return message.kind == WELCOME and not message.key.startswith(f"{WELCOME}:{address.id}:")
+    return message.kind == WELCOME and not is_key_of(message.key, WELCOME, address.id)
 
 
 def note_accepted(tx: Transaction, query: EmailQuery) -> None:
@@ -241,10 +243,8 @@ def _join_outage(tx: Transaction, body: Body, new: Mapping[str, Any], first_trie
 
 def _name_outage(tx: Transaction, body: Body, about: str) -> str:
     """Return what an alert is sent once for. An outage that comes back after it was over gets a new alert."""
-    over = {
-        alert.key.rpartition(":")[0] for alert in _list_alerts(tx, body) if alert.data.get("trouble") == Trouble.RESUMED
-    }
-    while f"person-alert:{about}" in over:
+    over = {get_subject(alert.key) for alert in _list_alerts(tx, body) if alert.data.get("trouble") == Trouble.RESUMED}
+    while about in over:
         about += "+"
     return about
 
@@ -304,7 +304,7 @@ def _find_concerned(tx: Transaction, body: Body, command: ReportTrouble) -> tupl
         case Trouble.NO_SERVER:
             is_change = message.kind in {"meeting-moved", "venue-changed", "meeting-stood-down", "not-ratified"}
             matter = message.decision or str(message.data.get("meeting", ""))
-            return message.key.removesuffix(message.to) if is_change else matter, everyone
+            return remove_recipient(message.key, message.to) if is_change else matter, everyone
         case Trouble.RESUMED:  # `report_resumed` updates the alerts that there are.
             return "", []
 

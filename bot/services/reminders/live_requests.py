@@ -17,6 +17,7 @@ from bot.services.record.confirmation_requests import (
 )
 from bot.services.reminders.calendar_invitations import EMAILED
 from storage.facts.acts import REPEATED
+from storage.message_keys import make_key
 from storage.queries.repeated_requests import PROXY_REQUESTS, VOTE_REQUESTS
 
 if TYPE_CHECKING:
@@ -70,12 +71,12 @@ def find_proxy_request(tx: Transaction, query: RepeatQuery) -> OutboxMessage | N
 def _list_requests_to_confirm(tx: Transaction, query: LiveRequestQuery) -> list[OutboxMessage]:
     """Return the reader's requests that list this decision among the results to confirm."""
     reader, brief = query.message.to, query.brief
-    keys = [f"{REQUEST}:{entry.decision.id}:{reader}" for entry in brief.to_confirm]
+    keys = [make_key(REQUEST, entry.decision.id, reader) for entry in brief.to_confirm]
     tabled = tx.tabled(brief.id)
     if tabled is not None and (entries := map_other_entries(tx, tabled.meeting).get(reader)):
         shared = find_shared_motions(list_requests(tx, tabled.meeting).get(reader, ()))
         if any(motion.decision.id == brief.id for motion in shared):
-            keys += [f"{WRITE_UP_REQUEST}:{entry.id}:{reader}" for entry in entries]
+            keys += [make_key(WRITE_UP_REQUEST, entry.id, reader) for entry in entries]
     return list(filter(None, map(tx.parcel, keys)))
 
 

@@ -19,6 +19,7 @@ from bot.services.record.urgency import is_signature_urgent, is_urgent
 from bot.services.reminders.notification_policy import WEIGHT, Weight
 from bot.services.reminders.reminders import Call, into_digest, not_gone, owed_now
 from storage.facts import Act, DecisionState, Notices, Person, PersonKind
+from storage.message_keys import make_key
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -117,7 +118,7 @@ def _repeats_channel(tx: Transaction, query: WayQuery) -> bool:
     key has a reason of its own, such as a channel that can't be reached.
     """
     person = query.act.person
-    decision = tx.decision(query.decision) if query.key == f"result-notice:{query.decision}:{person}" else None
+    decision = tx.decision(query.decision) if query.key == make_key("result-notice", query.decision, person) else None
     if decision is None or decision.channel is not Channel.REMOTE or decision.outcome is None:
         return False
     if decision.confidential is not None or decision.opened_by == person:

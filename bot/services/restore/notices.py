@@ -14,6 +14,7 @@ from bot.services.record.restored import BACKUP_RESTORED, Freeze, freeze
 from bot.services.restore.lost_events import VOTES, list_redo_lines
 from storage.facts import Act, DecisionState, PersonKind
 from storage.facts.addresses import OUTSIDE_PREFIX
+from storage.message_keys import make_key
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -138,7 +139,8 @@ def _can_reach(tx: Transaction, person: str) -> bool:
 
 def _post(tx: Transaction, kind: str, body: str, to: str, data: Mapping[str, object], *, about: str = "") -> None:
     """Queue a restore notice. Restoring the same backup again updates the message instead of repeating it."""
-    tx.post(kind, body=body, to=to, key=f"{kind}:{about or body}:{data['since']}:{to}", data=data, share=True)
+    key = make_key(kind, f"{about or body}:{data['since']}", to)
+    tx.post(kind, body=body, to=to, key=key, data=data, share=True)
     if body:
         copy_outside(tx, kind, body, f"{body}:{data['since']}", data, share=True)
 

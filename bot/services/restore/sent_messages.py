@@ -11,6 +11,7 @@ from bot.services.bodies.channels import ALERTS
 from bot.services.common.files import FILE
 from bot.services.minutes.copies import LETTER
 from storage.facts import Act
+from storage.message_keys import make_key
 from storage.queries.repeated_requests import PROXY_REQUESTS
 
 if TYPE_CHECKING:
@@ -119,7 +120,7 @@ def correct_messages(tx: Transaction, command: CorrectMessages) -> None:
             tx.redraw(key=row["key"])
     bodies = {body.id for body in tx.bodies()}
     for row in command.lost:
-        key = f"{LOST_MESSAGE}:{row['sent_channel']}:{row['sent_ts']}"
+        key = make_key(LOST_MESSAGE, f"{row['sent_channel']}:{row['sent_ts']}")
         body = row["body"] if row["body"] in bodies else ""
         # As a reminder, the note is not posted afresh if someone has deleted the message.
         tx.post(LOST_MESSAGE, body=body, to=row["to"], key=key, data=row["data"], reminder=True)

@@ -50,6 +50,7 @@ from bot.services.setup.role_ids import rename_in_cases
 from bot.services.setup.signatories import invite_signatories
 from bot.services.setup.title_bands import COSTS
 from storage.facts import Act, Body, Draft, DraftState
+from storage.message_keys import make_key
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -175,7 +176,7 @@ def _queue_request(tx: Transaction, draft: Draft, terms: Terms, person: str, ext
             "by_email": list(list_invitees(post.person for post in posts(draft, terms))),
             "parent": parent.name if parent else draft.above.get("name"),
         }
-    key = f"activation-request:{draft.id}:{person}"
+    key = make_key("activation-request", draft.id, person)
     tx.post("activation-request", body=draft.body or "", to=person, key=key, data=data, share=True)
 
 
@@ -243,7 +244,7 @@ def _report_answer(tx: Transaction, draft: Draft, terms: Terms, body: str, comma
         [example["person"], tx.text_of(example["question"]) or "", example["given"], example["expected"]]
         for example in first
     ]
-    key = f"activation-answered:{draft.id}:{draft.submitted_at}"
+    key = make_key("activation-answered", f"{draft.id}:{draft.submitted_at}")
     tx.post("activation-answered", body=body, to=author, key=key, data=data)
 
 

@@ -29,6 +29,7 @@ from bot.services.record.periods import still_discussed
 from bot.services.record.voteless import check_deputy_limit, check_second_vote
 from bot.services.votes.calling import call_vote_if_opposed
 from storage.facts import Act, CastBallotFact
+from storage.message_keys import make_key, name_ballot
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -125,7 +126,7 @@ def _limit_redraws(
 
 
 def _get_receipt_key(ballot: CastBallotFact) -> str:
-    return f"receipt:{ballot.decision}:{ballot.id}:{ballot.cast_by}"
+    return make_key("receipt", name_ballot(ballot.decision, ballot.id), ballot.cast_by)
 
 
 def check_ballot(
@@ -212,7 +213,7 @@ def _log_and_notify(
 
     refresh_card(tx, decision)
     receipt_data = {**facts, "replaced": replaced.value if replaced else None, "stands": ballot.live}
-    notify(tx, "receipt", decision, ballot.cast_by, f"{decision.id}:{ballot.id}", data=receipt_data)
+    notify(tx, "receipt", decision, ballot.cast_by, name_ballot(decision.id, ballot.id), data=receipt_data)
     if ballot.live:
         tell_member_covered(tx, decision, ballot)
     if previous is not None and ballot.live and previous.cast_by != ballot.cast_by:

@@ -12,6 +12,7 @@ from bot.services.common.outside_copies import copy_outside
 from bot.services.people.confidence import decision_told
 from bot.services.people.moves import find_first_seats, find_seat, list_moves, undo_moves
 from storage.facts.petitions import Backing, Petition, Wanted
+from storage.message_keys import make_key
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -156,6 +157,6 @@ def show(tx: Transaction, body: Body, petition: Petition, **more: object) -> Non
             if vote is None or decision_told(tx, vote, person) is vote:
                 notify_about_body(tx, "petition", body, person, petition.id, data=data, anew=True)
         return
-    key, decision = f"petition:{petition.id}", petition.decision
+    key, decision = make_key("petition", petition.id), petition.decision
     tx.post("petition", body=body.id, to=body.channel, key=key, decision=decision, data=data, share=True)
     copy_outside(tx, "petition", body.id, petition.id, data, decision=decision, share=True)

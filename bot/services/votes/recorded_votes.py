@@ -22,6 +22,7 @@ from bot.services.record.periods import still_discussed
 from bot.services.votes.ballots import validate_reason
 from bot.services.votes.calling import call_vote_if_opposed
 from storage.facts import Act, CastBallotFact, ReceivedBy, RecordedVote
+from storage.message_keys import name_ballot
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -163,7 +164,7 @@ def store_recorded_vote(
         data["reason"] = tx.text(reason) if reason else None
         tx.log(decision.body, "slack:ballot:recorded", {**facts, **data}, decision=decision.id)
     if batch is None:
-        about = f"{decision.id}:{vote.ballot}"
+        about = name_ballot(decision.id, vote.ballot)
         notify(tx, "recorded-receipt", decision, vote.person, about, data={**facts, "choice": choice.value})
     elif vote.can_be_disputed_by(vote.person):
         queue_receipts(tx, batch, [vote.person])
@@ -175,7 +176,7 @@ def _store_and_announce(
     store_recorded_vote(tx, decision, vote, choice, reason=reason)
     ask_freed_deputies(tx, decision)
     facts = {"ballot": vote.ballot, "of_seat": vote.seat, "received": vote.received.value}
-    about = f"{decision.id}:{vote.ballot}"
+    about = name_ballot(decision.id, vote.ballot)
     announce(tx, "vote-recorded", decision, {"seat": vote.seat, "by": vote.recorded_by, **facts}, about=about)
     call_vote_if_opposed(tx, decision)
     return VoteRecorded(

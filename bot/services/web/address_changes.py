@@ -35,6 +35,7 @@ from bot.services.people.in_body import has_part, list_bodies_with, may_sit
 from bot.services.people.places import in_charge, roles_in
 from storage.facts import Act, PersonKind
 from storage.facts.addresses import AddressChange
+from storage.message_keys import make_key
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -305,7 +306,7 @@ def _settle(tx: Transaction, change: AddressChange, state: str) -> None:
 def _post(tx: Transaction, kind: str, change: AddressChange, to: str, state: str, *, body: str = "") -> None:
     data = {"change": change.id, "person": change.person, "email": change.email, "successor": change.successor}
     data |= {"by": change.asked_by, "state": state, "answered_by": tx.act.person}
-    tx.post(kind, body=body or change.body, to=to, key=f"{kind}:{change.id}:{to}", data=data, share=True)
+    tx.post(kind, body=body or change.body, to=to, key=make_key(kind, change.id, to), data=data, share=True)
 
 
 def _error(*, code: str) -> Finding:

@@ -1,0 +1,88 @@
+"""Build and take apart the keys of outbox messages, for both the code that posts them and the code that finds them.
+
+A key is `kind:subject`, followed by `:person` in a direct message. The subject, or `about`, is usually one ID. If it
+has several parts and other code looks the message up, both sides call the same `name_` function.
+
+Keys are stored for good, so these formats must not change: an earlier message would read as never sent.
+"""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+SINCE = ":since"
+
+
+def make_key(kind: str, about: str, person: str | None = None) -> str:
+    return f"{kind}:{about}" if person is None else f"{kind}:{about}:{person}"
+
+
+def is_key_of(key: str, kind: str, about: str | None = None) -> bool:
+    """Return whether a key is of this kind and, if `about` is given, its subject starts with those whole parts."""
+    return f"{key}:".startswith(f"{kind}:" if about is None else f"{kind}:{about}:")
+
+
+def is_key_to(key: str, person: str) -> bool:
+    return key.endswith(f":{person}")
+
+
+def get_subject(key: str) -> str:
+    """Return the subject in the key of a direct message."""
+    return key.partition(":")[2].rpartition(":")[0]
+
+
+def list_key_parts(key: str) -> list[str]:
+    """Return everything after the kind, which includes each ID that the key mentions."""
+    return key.split(":")[1:]
+
+
+def remove_recipient(key: str, person: str) -> str:
+    """Return what the keys of everyone's copies of a direct message have in common."""
+    return key.removesuffix(person)
+
+
+def name_ballot(decision: str, ballot: str) -> str:
+    return f"{decision}:{ballot}"
+
+
+def name_withdrawn_objection(decision: str, ballot: str) -> str:
+    return f"{decision}:{ballot}:withdrawn"
+
+
+def name_decision_at(decision: str, meeting: str) -> str:
+    return f"{decision}:{meeting}"
+
+
+def name_repeat(first: str, occasion: str | int | None) -> str:
+    """Name one of a series of messages. `is_key_of` finds the whole series by `first`."""
+    return f"{first}:{occasion}"
+
+
+def name_agenda(meeting: str, at: datetime) -> str:
+    """Name the agenda as it was when it was changed, agreed or posted."""
+    return f"{meeting}:{at.isoformat()}"
+
+
+def name_late_item(meeting: str, item: str, *, with_later: bool = False) -> str:
+    """Name a late item, or the list of that item and all those that have arrived since."""
+    return f"{meeting}:{item}{SINCE if with_later else ''}"
+
+
+def name_draft_minutes(meeting: str, reopened_at: datetime | None) -> str:
+    return meeting if reopened_at is None else f"{meeting}:{reopened_at.timestamp():.0f}"
+
+
+def name_appointment(appointment: str, *, has_begun: bool) -> str:
+    return f"{appointment}:{'begun' if has_begun else 'made'}"
+
+
+def name_sent_proposal(proposal: str, *, are_away: bool) -> str:
+    return f"{proposal}:away" if are_away else proposal
+
+
+def name_address_check(body: str, person: str) -> str:
+    return f"{body}:{person}"
+
+
+def name_over_limit(nomination: str) -> str:
+    return f"{nomination}:over-limit"
