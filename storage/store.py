@@ -28,6 +28,7 @@ from storage.queries.claiming import backlog, claim, list_retried_emails, next_m
 from storage.queries.decisions import DECISIONS
 from storage.queries.feeds import feed_of
 from storage.queries.heartbeat import record_heartbeat
+from storage.queries.log import lock_head
 from storage.queries.people import BODIES
 from storage.queries.redraws import SUMMARY, mark_announced, mark_linked
 from storage.queries.repeated_requests import retire_earlier_requests, retire_request
@@ -241,6 +242,7 @@ class Store:
         locked: set[str] = set()
 
         def work(link: DbConnection) -> tuple[str, str] | None:
+            lock_head(link, parcel.team, parcel.body)
             place = outbox.take_place(link, parcel, earlier)
             if place is not None:
                 locked.update(retire_earlier_requests(link, parcel, place[0]))

@@ -131,6 +131,16 @@ def installation(link: DbConnection) -> str:
     return str(link.known["installation"])
 
 
+def _get_origin(link: DbConnection, team: str, body: str) -> str:
+    return f"{installation(link)}/{body or team}"
+
+
+def lock_head(link: DbConnection, team: str, body: str) -> None:
+    """Lock the head of a body's log. Only its holder may wait for one of the body's messages while holding another."""
+    if link.locks_rows:
+        link.row(_LOCK_HEAD, team=team, origin=_get_origin(link, team, body))
+
+
 class AuditLogQueries(OutcomeQueries):
     def __init__(self, *given: Any, **named: Any) -> None:
         super().__init__(*given, **named)
@@ -190,7 +200,7 @@ class AuditLogQueries(OutcomeQueries):
 
     def origin(self, body: str) -> str:
         """Return the name of a body's log, `installation/body`. If `body` is "", return that of the workspace's log."""
-        return f"{installation(self._link)}/{body or self.team}"
+        return _get_origin(self._link, self.team, body)
 
     def audit(self, body: str) -> Iterator[AuditEvent]:
         """Iterate over a body's log from the start. Events added in this transaction are not included."""

@@ -95,7 +95,18 @@ async def test_a_tap_on_the_replaced_request_counts(room):
     first = (await room.world.look(lambda tx: tx.messages_to(GP, room.world.body, decision)))[-1]
     accepted(await room.world.vote(decision, GP, Choice.FOR, asked_at=(first.sent_channel, first.sent_ts)))
     await room.deliver()
-    assert list_with(room, GP, "You voted") == [True, False]
+    assert list_with(room, GP, "You voted") == [False, True]
+    assert list_with(room, GP, "vote.for") == [False, False]
+
+
+async def test_the_receipt_replaces_the_buttons_sent_for_a_typed_vote(room):
+    decision = await room.world.opened()
+    await room.deliver()
+    await write(room.world, lambda tx: notify(tx, "nudge", tx.decision(decision), GP, decision, data={"seat": "gp"}))
+    await room.deliver()
+    accepted(await room.world.vote(decision, GP))
+    await room.deliver()
+    assert list_with(room, GP, "You voted") == [False, True]
 
 
 async def test_a_replaced_request_that_is_posted_again_stays_live(room):

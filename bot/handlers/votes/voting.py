@@ -21,9 +21,7 @@ async def on_vote_button(desk: HandlerContext, tap: Interaction) -> Answer:
 
     If the terms require a reason for a vote against, open a form that asks for it first.
     """
-    # IDs of direct messages start with "D". There, the receipt replaces the request to vote.
-    asked_at = (tap.channel, tap.message) if tap.channel.startswith("D") else ("", "")
-    command = CastBallot(act=tap.act, decision=tap.value, choice=_CHOICES[tap.name], asked_at=asked_at)
+    command = CastBallot(act=tap.act, decision=tap.value, choice=_CHOICES[tap.name])
     result = await desk.run(cast_ballot, command)
     if isinstance(result, FieldErrors):
         await open_decision_modal(desk, tap, statement_forms.against)

@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 THE_SAME_HOURS = timedelta(hours=12)
 """Long enough that a request sent in the evening is not repeated the next morning."""
 MINUTES_AGO = timedelta(minutes=15)
-BEFORE_RECEIPT = frozenset({"reminder", "vote-asked", "card-direct", "receipt"})
+BEFORE_RECEIPT = frozenset({"reminder", "vote-asked", "nudge", "card-direct", "receipt"})
 """The kinds of message that the receipt for a vote replaces."""
 ASKED_IN: Mapping[str, str] = {
     "signature": "signature-request:{decision}",

@@ -48,7 +48,7 @@ class CastBallot:
     seat: str | None = None
     """The seat to vote in, for someone who holds several."""
     asked_at: tuple[str, str] = ("", "")
-    """The conversation and timestamp of the direct message whose button was pressed. The receipt replaces it."""
+    """Ignored, and kept for older callers. Delivery finds the request that the receipt replaces."""
     reason: str = ""
     """The reason for a vote against, if the terms require one."""
 
@@ -103,7 +103,6 @@ def cast_ballot(tx: Transaction, command: CastBallot) -> BallotCast | Refusal | 
             on_web=bool(command.act.browser),
         )
     )
-    tx.answer_in_place(_get_receipt_key(ballot), decision.id, command.asked_at)
     _limit_redraws(tx, decision, terms, ballot, previous)
     if right.capacity is Capacity.ALTERNATE:
         apply_deputy_limit(tx, decision)

@@ -1,4 +1,4 @@
-"""Whoever votes on the message that asked them finds the receipt in its place, and gets no second message."""
+"""The released `Transaction.answer_in_place` still gives a message the place of the request that it answers."""
 
 from __future__ import annotations
 
@@ -6,8 +6,6 @@ from datetime import timedelta
 
 import pytest
 
-from bot.rules.facts.record import Choice
-from bot.services.votes.ballots import CastBallot, cast_ballot
 from storage import tables as t
 from tests.faults.slack_requests import rows
 from tests.services.votes.test_redrawing import delivered
@@ -30,10 +28,17 @@ async def asked(world):
     return decision, (channel, ts)
 
 
+async def answer(world, person, decision, place):
+    def service(tx, _):
+        tx.answer_in_place("answer", decision, place)
+        tx.post("receipt", body=world.body, to=person, key="answer", decision=decision)
+
+    await world.do(service, Query, person)
+
+
 async def test_the_receipt_takes_the_place_of_the_question(either):
     decision, place = await asked(either)
-    facts = {"decision": decision, "choice": Choice.FOR, "asked_at": place}
-    await either.do(cast_ballot, CastBallot, GP, **facts)
+    await answer(either, GP, decision, place)
     found = await places(either, GP)
     assert found["receipt"] == (*place, "pending")
     assert found["reminder"] == ("", "", "sent"), "it is not drawn again over the receipt"
@@ -44,7 +49,7 @@ async def test_only_the_question_to_the_voter_gives_its_place_up(world, who):
     """A tap on the card in the channel has no place; another person's message is none of the voter's."""
     decision, place = await asked(world)
     at = ("", "") if who == GP else place
-    await world.do(cast_ballot, CastBallot, who, decision=decision, choice=Choice.FOR, asked_at=at)
+    await answer(world, who, decision, at)
     found = await places(world, who)
     assert found["receipt"] == ("", "", "pending")
     assert found["reminder"][1]
@@ -53,7 +58,7 @@ async def test_only_the_question_to_the_voter_gives_its_place_up(world, who):
 async def test_a_request_that_only_waits_to_be_redrawn_is_replaced(either):
     decision, place = await asked(either)
     await either.store.run(lambda tx, _: tx.changed(decision=decision), Query(act=either.act("")))
-    await either.do(cast_ballot, CastBallot, GP, decision=decision, choice=Choice.FOR, asked_at=place)
+    await answer(either, GP, decision, place)
     found = await places(either, GP)
     assert (found["receipt"], found["reminder"]) == ((*place, "pending"), ("", "", "sent"))
 
@@ -62,6 +67,6 @@ async def test_a_request_that_is_being_updated_is_not_replaced(either):
     decision, place = await asked(either)
     await either.store.run(lambda tx, _: tx.redraw(decision=decision), Query(act=either.act("")))
     assert GP in {message.to for message in await either.store.claim(100, either.now + timedelta(days=30), 60)}
-    await either.do(cast_ballot, CastBallot, GP, decision=decision, choice=Choice.FOR, asked_at=place)
+    await answer(either, GP, decision, place)
     found = await places(either, GP)
     assert (found["receipt"], found["reminder"][:2]) == (("", "", "pending"), place)

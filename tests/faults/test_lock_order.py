@@ -1,0 +1,98 @@
+"""On PostgreSQL, transactions that need the audit log's head and the same messages never deadlock.
+
+The store retries a deadlock's loser, so these tests count the deadlocks as well as checking what was stored.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from datetime import timedelta
+
+import psycopg
+import pytest
+
+from bot.services.votes.ballots import BallotCast
+from storage.database.postgres import PostgresEngine
+from storage.database.server_connection import THREADS
+from tests.services.participation.test_deputies import MEMBER
+from tests.services.participation.test_deputies import record as record_absence
+from tests.services.secrecy.months import accepted
+from tests.services.settled import settled
+from tests.services.votes.test_redrawing import delivered
+from tests.services.world import PEOPLE
+from tests.tiers import in_long_tier
+from tests.waiting import patient, until
+
+__all__ = ["patient"]
+pytestmark = [pytest.mark.postgres, pytest.mark.usefixtures("patient")]
+VOTERS = [person for person in PEOPLE.values() if person != MEMBER]
+COUNT_WAITING = """
+    SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'
+"""
+
+
+@pytest.fixture
+async def world(tmp_path):
+    async with settled("postgres", tmp_path) as cluster:
+        yield cluster
+
+
+@pytest.fixture
+def deadlocks(monkeypatch):
+    reported, write = [], PostgresEngine._write
+
+    def watch(*args, **kwargs):
+        try:
+            return write(*args, **kwargs)
+        except psycopg.errors.DeadlockDetected as error:
+            reported.append(str(error))
+            raise
+
+    monkeypatch.setattr(PostgresEngine, "_write", watch)
+    return reported
+
+
+async def run_lined_up(world, rows, *calls):
+    """Lock `rows`, start each call once the one before it is waiting, then release them all."""
+    url = world.store._engine.database.url.set(drivername="postgresql").render_as_string(hide_password=False)
+    tasks = []
+    with psycopg.connect(url) as holder, psycopg.connect(url, autocommit=True) as watcher:
+        holder.execute(f"SELECT 1 FROM {rows} FOR UPDATE")  # noqa: S608
+        for call in calls:
+            tasks.append(asyncio.create_task(call))
+            await until(lambda: watcher.execute(COUNT_WAITING).fetchone()[0] >= min(len(tasks), THREADS), "a wait")
+    return await asyncio.gather(*tasks)
+
+
+async def ask_everyone(world):
+    """Start a vote, and return it with each voter's delivered request."""
+    decision = await world.opened()
+    await delivered(world, "reminder")
+    return decision, await world.look(lambda tx: {to: tx.messages_to(to, world.body, decision)[0] for to in VOTERS})
+
+
+@pytest.mark.parametrize("number", [0, 1, *in_long_tier(range(2, 20))])
+async def test_votes_from_direct_messages_and_an_absence(world, deadlocks, number):
+    decision, requests = await ask_everyone(world)
+    calls = [world.vote(decision, to, asked_at=(sent.sent_channel, sent.sent_ts)) for to, sent in requests.items()]
+    calls.insert(number % 3, record_absence(world))
+    results = await run_lined_up(world, "heads", *calls)
+    assert deadlocks == []
+    accepted(results.pop(number % 3))
+    assert all(isinstance(result, BallotCast) for result in results)
+    assert len(await world.look(lambda tx: tx.ballots(decision))) == 11
+
+
+@pytest.mark.parametrize("held", ["reminder", "receipt"])
+@pytest.mark.parametrize("is_receipt_first", [False, True])
+async def test_a_receipt_that_replaces_its_request_and_an_absence(world, deadlocks, held, is_receipt_first):
+    decision, requests = await ask_everyone(world)
+    request = requests[VOTERS[0]]
+    await world.vote(decision, request.to)
+    claimed = await world.store.claim(100, world.now + timedelta(days=31), 60)
+    (receipt,) = [message for message in claimed if message.kind == "receipt"]
+    calls = [record_absence(world), world.store.take_place(receipt, request.key)]
+    rows = f"outbox WHERE kind = '{held}' AND \"to\" = '{request.to}'"
+    results = await run_lined_up(world, rows, *(reversed(calls) if is_receipt_first else calls))
+    assert deadlocks == []
+    assert (request.sent_channel, request.sent_ts) in results
