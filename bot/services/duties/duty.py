@@ -87,6 +87,8 @@ class Duty:
     """What the parent body is asked to do with the submission. Empty unless the duty is owed to the parent."""
     confidential_item: str = ""
     """The ID of the confidential agenda item that gave rise to this action, if one did."""
+    is_chased_weekly: bool = False
+    """Whether its owner is reminded at the start of each week while it is overdue."""
 
     @property
     def sort(self) -> tuple[str, ...]:
@@ -157,6 +159,7 @@ class DutyFields(TypedDict, total=False):
     words: Mapping[str, str]
     asks: str
     confidential_item: str
+    is_chased_weekly: bool
 
 
 def line_of(owed: Duty, *, team: str, person: str, day: date, kind: RungKind, late: bool) -> ToldLine:

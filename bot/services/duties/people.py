@@ -6,6 +6,7 @@ from dataclasses import replace
 from datetime import date, timedelta
 from typing import TYPE_CHECKING
 
+from bot.rules.calendar.duties import ladder_of
 from bot.rules.calendar.rhythm import last_for_notice, latest_next
 from bot.rules.days.dates import months_after
 from bot.rules.decision.missed import find_triggered_rules
@@ -41,6 +42,7 @@ CHECK_MEMBERS = "check-members"
 
 def about_people(here: BodyThatDay) -> Iterator[Duty]:
     """Yield open actions, and duties arising from sub-groups, declarations, seats, absences and meeting gaps."""
+    has_own_interval = ladder_of(here.terms, "action").again != here.terms.ladder.again
     for action in here.tx.actions_open(here.body.id):
         is_confidential = is_item_hidden(here.tx, action.item, "")
         title = WITHHELD if is_confidential else action.words  # Tasks reach notifications.
@@ -49,6 +51,7 @@ def about_people(here: BodyThatDay) -> Iterator[Duty]:
             "title": title,
             "meeting": action.meeting,
             "since": action.entered_at,
+            "is_chased_weekly": not has_own_interval,
         }
         on = date.fromisoformat(action.due) if action.due else date.max
         name = "action-earlier" if action.earlier else "action"

@@ -299,6 +299,8 @@ def _is_needless_repeat(tx: Transaction, call: Call) -> bool:
     escalated_on = duty.on + max(ladder.chair_after, ladder.secretariat_after) * DAY
     if duty.name in (CHASED, HELD) or call.rung_on <= escalated_on:
         return False
+    if duty.is_chased_weekly and call.kind is RungKind.OWNER:
+        return False
     # Once a task is long overdue, the previous repeat counts as recent too, which halves how often it is raised.
     gap = ladder.again if call.day > duty.on + LONG_OVERDUE else ladder.again - 1
     recent = tx.reminders(call.person, call.day - gap * DAY, call.day - DAY)

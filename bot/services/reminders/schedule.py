@@ -1,7 +1,7 @@
 """The days on which a task causes a digest to be sent.
 
 Everyone is reminded on the last working day before a task is due. The Chair and the secretary get everything else in
-one list, on the first working day of the week.
+one list, on the first working day of the week. The owner of an overdue action is reminded on that day too.
 """
 
 from __future__ import annotations
@@ -29,6 +29,11 @@ def find_week_start(day: date, days_off: Container[date]) -> date:
     return working_day(day - day.weekday() * DAY, days_off, back=False)
 
 
+def _list_week_starts(first: date, last: date, days_off: Container[date]) -> list[date]:
+    starts = (find_week_start(first + number * WEEK, days_off) for number in range((last - first) // WEEK + 2))
+    return [day for day in starts if first <= day <= last]
+
+
 def list_reminder_days(
     duty: Duty, days_off: Container[date], first: date, last: date, *, is_officer: bool
 ) -> list[tuple[date, Rung]]:
@@ -51,7 +56,7 @@ def list_chasing_days(
     if upgraded_on is not None and held_on < upgraded_on:
         days = {find_week_start(upgraded_on + WEEK, days_off)}
     else:
-        weeks = (find_week_start(first + number * WEEK, days_off) for number in range((last - first) // WEEK + 2))
+        weeks = _list_week_starts(first, last, days_off)
         days = {working_day(held_on + DAY, days_off, back=False), *(day for day in weeks if day > held_on)}
     return sorted(day for day in days if first <= day <= last)
 
@@ -79,6 +84,8 @@ def _list_days_after(
         return
     for rung in list_chasers(duty.on, first, last) if duty.name == CHASED else ():
         yield working_day(rung.on, days_off, back=False), rung
+    for day in _list_week_starts(max(first, duty.on + DAY), last, days_off) if duty.is_chased_weekly else ():
+        yield day, Rung(kind=RungKind.OWNER, on=day)
     escalations = (rung for rung in rungs(duty.on, duty.ladder) if rung.kind is not RungKind.OWNER and rung.on >= first)
     for rung in (*escalations, *said_again(duty.on, duty.ladder, first, last)):
         if not is_officer:

@@ -44,6 +44,7 @@ EVE = (GP, "owner", day(15))
 WITH_OTHER_TASKS = {LEADING, PEOPLE["development-manager"]}
 """Their digests for other tasks also list an open vote."""
 CHAIR, OFFICE = (LEADING, "chair", day(21)), (SECRETARY, "secretariat", day(21))
+OVERDUE = (GP, "owner", day(21))
 
 
 async def test_each_rung_is_told_on_its_morning_once_and_in_order(either):
@@ -52,8 +53,8 @@ async def test_each_rung_is_told_on_its_morning_once_and_in_order(either):
         (london(12, 15) - LEAD - A_SECOND, []),
         (london(12, 15) - LEAD, [EVE]),
         (london(12, 21) - LEAD - A_SECOND, [EVE]),
-        (london(12, 21) - LEAD, [EVE, CHAIR, OFFICE]),
-        (london(12, 27), [EVE, CHAIR, OFFICE]),
+        (london(12, 21) - LEAD, [EVE, CHAIR, OVERDUE, OFFICE]),
+        (london(12, 27), [EVE, CHAIR, OVERDUE, OFFICE]),
     ):
         await goes_to(either, moment)
         assert await entered(either, key) == so_far, moment
@@ -149,9 +150,9 @@ async def test_an_absence_of_a_week_past_the_day_drops_reminders_and_keeps_who_h
     before = await entered(either, key)
     await jumps_to(either, london(12, 21, 12))
     assert (await entered(either, key))[len(before) :] == [
-        (LEADING, "chair", day(21)), (SECRETARY, "secretariat", day(21)),
+        (LEADING, "chair", day(21)), OVERDUE, (SECRETARY, "secretariat", day(21)),
     ]  # fmt: skip
-    assert (await entered(either, other))[-2:] == (await entered(either, key))[-2:]
+    assert (await entered(either, other))[-3:] == (await entered(either, key))[-3:]
     assert list(await digests(either, LEADING)).count("2026-12-21") == 1
 
 

@@ -42,7 +42,7 @@ async def test_whoever_owes_it_and_whoever_presides_hear_again_until_it_is_done(
     assert len(since(await entered(either, key))) == 2
 
 
-async def test_without_that_rule_it_is_only_a_row_in_weekly_lists_that_officers_get_anyway(tmp_path):
+async def test_without_that_rule_officers_see_it_only_in_weekly_lists_that_they_get_anyway(tmp_path):
     world = await World.start(sqlite_url(tmp_path))
     await world.people()
     terms = {**terms_data(), "ladder": {"of": {}}}
@@ -50,6 +50,6 @@ async def test_without_that_rule_it_is_only_a_row_in_weekly_lists_that_officers_
     key = await give(world, GP)
     await goes_to(world, london(2, 10, year=2027))
     later = {(person, kind, day.weekday()) for person, kind, day in await entered(world, key) if day.year == 2027}
-    assert later == {(LEADING, "chair", MONDAY), (SECRETARY, "secretariat", MONDAY)}
-    assert [day for _, day in await list_digests_only_about(world, key) if day.year == 2027] == []
+    assert later == {(LEADING, "chair", MONDAY), (GP, "owner", MONDAY), (SECRETARY, "secretariat", MONDAY)}
+    assert {person for person, day in await list_digests_only_about(world, key) if day.year == 2027} == {GP}
     await world.store.stop()
