@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import sets_agenda
@@ -12,6 +12,7 @@ from bot.services.agenda.items import too_late
 from bot.services.common.cover import lasts, list_meeting_cover
 from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.refusals import refuse_unknown
+from bot.services.meetings.quorum import quorum_at
 from bot.services.people.at_meeting import (
     load_meeting,
     refuse_at,
@@ -23,14 +24,18 @@ from bot.services.people.attendance import load_attendance_list
 from bot.services.people.looking_at_meetings import presides_or_will
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import SECRETARIAT
-from bot.services.people.proxy_vote_receipts import will_confirm_apologies
+from bot.services.people.proxy_instructions import apply_instructions
+from bot.services.people.proxy_vote_receipts import has_apologies_message, will_confirm_apologies
+from bot.services.record.roll import assemble_roll
 from storage.facts import Act, MandateKind, OfferState, SittingState
 from storage.facts.around_meetings import ViewShared
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
     from datetime import datetime
 
+    from bot.rules.decision.quorum import Quorum
     from storage.facts import Mandate
     from storage.transaction import Transaction
 
@@ -102,15 +107,72 @@ def arranged(tx: Transaction, house: MeetingFacts, seat: str) -> Absent:
     )
 
 
+def load_absent(tx: Transaction, meeting: MeetingFacts) -> dict[str, Absent]:
+    """Return the cover of each member who has sent apologies, by seat."""
+    apologies = load_attendance_list(tx, meeting.meeting.id, meeting.holders).apologies
+    return {seat: arranged(tx, meeting, seat) for seat in apologies if seat in meeting.holders}
+
+
+def list_requests(absent: Mapping[str, Absent]) -> list[Mandate]:
+    """Return the absent members' unanswered requests for cover, except to deputies who have sent apologies."""
+    return [
+        mandate
+        for cover in absent.values()
+        for mandate in cover.mandates
+        if mandate.state is OfferState.OFFERED and mandate.person not in cover.absent_deputies
+    ]
+
+
+def forecast_quorum(
+    tx: Transaction, meeting: MeetingFacts, absent: Mapping[str, Absent], assumed: Sequence[Mandate] = ()
+) -> Quorum:
+    """Return the quorum if everyone else attends, with the accepted cover and any that is `assumed` to be accepted."""
+    away = {meeting.holders[seat] for seat in absent}
+    members = {person for person in meeting.holders.values() if person and person not in away}
+    there = {seat: person for person in sorted(members) for seat in meeting.seats_of(person)[:1]}
+    there |= {seat: cover.alternates[0] for seat, cover in absent.items() if cover.accepted}
+    there |= {mandate.seat: mandate.person for mandate in assumed if mandate.kind is MandateKind.ALTERNATE}
+    chair = next((seat for seat in (meeting.stand_in, *meeting.officers.values()) if seat in there), "")
+    expected = replace(meeting, there=there, sitting=replace(meeting.sitting, presiding=chair))
+    accepted = list_meeting_cover(tx, meeting.meeting)
+    accepted += [replace(mandate, state=OfferState.ACCEPTED) for mandate in assumed if mandate not in accepted]
+    mandates = apply_instructions(tx, accepted, meeting.meeting.id, None)
+    return quorum_at(meeting.terms, expected, record=assemble_roll(expected, mandates=mandates).to_record())
+
+
+def will_be_inquorate(
+    tx: Transaction, meeting: MeetingFacts, absent: Mapping[str, Absent], assumed: Sequence[Mandate] = ()
+) -> bool:
+    return bool(absent) and forecast_quorum(tx, meeting, absent, assumed).met is False
+
+
+def _ends_quorum(tx: Transaction, meeting: MeetingFacts, seat: str) -> bool:
+    """Return whether this member's apologies lose the quorum, even if every request for cover is accepted."""
+    absent = load_absent(tx, meeting)
+    if not will_be_inquorate(tx, meeting, absent, list_requests(absent)):
+        return False
+    others = {other: cover for other, cover in absent.items() if other != seat}
+    return not will_be_inquorate(tx, meeting, others, list_requests(others))
+
+
 def is_cover_shown(mandate: Mandate, meeting: str, held_at: datetime, *, is_away: bool) -> bool:
     """Return whether to show a member this cover beside a meeting. A standing deputy matters only if they are away."""
     return lasts(mandate, held_at, meeting) and (is_away or mandate.is_for_absence)
 
 
-def ask_absent(tx: Transaction, house: MeetingFacts, seat: str, person: str, *, is_for_period: bool = False) -> None:
+def ask_absent(
+    tx: Transaction,
+    house: MeetingFacts,
+    seat: str,
+    person: str,
+    *,
+    is_for_period: bool = False,
+    is_repeat: bool = False,
+) -> None:
     """Follow up a member's apologies by asking about cover. Warn officers if that leaves no chair, or no quorum.
 
     An absence for a period confirms all its apologies at once, so its member gets only the warning.
+    `is_repeat` means that the member's apologies already stood.
     """
     if house.holders.get(seat) != person or house.sitting.state is not SittingState.CALLED:
         return
@@ -118,6 +180,11 @@ def ask_absent(tx: Transaction, house: MeetingFacts, seat: str, person: str, *, 
         retell_at(tx, "absent-asked", house, person, seat=seat)
     if is_for_period and _needs_warning(tx, house, seat):
         retell_at(tx, "absent-asked", house, person, seat=seat, is_warning=True)
+    if not is_repeat and has_apologies_message(tx, house.meeting.id, person):
+        # An edit to the message about their earlier apologies would not notify the member.
+        is_recorded = person != tx.act.person and not is_for_period
+        if is_recorded or _ends_quorum(tx, house, seat):
+            tell_at(tx, "absent-asked", house, person, tx.new_id(), seat=seat)
     chairs = map(house.holders.get, (*house.terms.may_preside[:1], house.stand_in))
     if person in chairs and not chair_is_covered(tx, house):
         tx.log(house.body.id, "slack:meeting:chair-absent", {"meeting": house.meeting.id, "of_seat": seat})
@@ -129,7 +196,7 @@ def ask_absent(tx: Transaction, house: MeetingFacts, seat: str, person: str, *, 
 
 def _needs_warning(tx: Transaction, meeting: MeetingFacts, seat: str) -> bool:
     """Return whether an absent member must hear more about a meeting than that their apologies were sent."""
-    if seat in find_needed_in_person(meeting.terms):
+    if seat in find_needed_in_person(meeting.terms) or _ends_quorum(tx, meeting, seat):
         return True
     absent = arranged(tx, meeting, seat)
     if absent.alternates:

@@ -131,13 +131,15 @@ def note_self(tx: Transaction, command: NoteSelf, *, is_for_period: bool = False
     if finding is not None:
         return refuse_at(tx, "presence", finding, meeting)
 
-    now, is_back = tx.now(), command.state is PresenceState.EXPECTED and sent_apologies(tx, meeting, person)
+    now = tx.now()
+    is_back = command.state is PresenceState.EXPECTED and sent_apologies(tx, meeting, person)
+    is_repeat = command.state is PresenceState.APOLOGIES and sent_apologies(tx, meeting, person)
     if not meeting.stored:
         meeting = change(tx, meeting, called_at=now)
     with _offer_freed_places(tx, meeting):
         note(tx, meeting, seat, person, state, now)
     if seat and state is PresenceState.APOLOGIES:
-        ask_absent(tx, meeting, seat, person, is_for_period=is_for_period)
+        ask_absent(tx, meeting, seat, person, is_for_period=is_for_period, is_repeat=is_repeat)
     if seat and is_back and not is_for_period:
         welcome_back(tx, meeting, seat, person)
     _start_deputising(tx, meeting, seat, state, now)

@@ -11,9 +11,8 @@ from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.meetings.apologies import ask_absent, sent_apologies
 from bot.services.meetings.attendance import Noted, note, noted, own_place
-from bot.services.people.at_meeting import change, load_meeting, refuse_at, tell_at, unfit_at
+from bot.services.people.at_meeting import change, load_meeting, refuse_at, unfit_at
 from storage.facts import Act, PresenceState
-from storage.message_keys import make_key
 
 if TYPE_CHECKING:
     from bot.services.people.meeting_facts import MeetingFacts, MeetingQuery
@@ -63,8 +62,5 @@ def _check_people(meeting: MeetingFacts, command: RecordApologies) -> Finding | 
 
 def _record(tx: Transaction, meeting: MeetingFacts, person: str) -> None:
     seat, state = own_place(tx, meeting, person, PresenceState.APOLOGIES)
-    has_message = tx.posted_at(make_key("absent-asked", meeting.meeting.id, person)) is not None
     note(tx, meeting, seat, person, state, tx.now())
     ask_absent(tx, meeting, seat, person)
-    if has_message and person != tx.act.person:  # An edit to the earlier message would not notify the member.
-        tell_at(tx, "absent-asked", meeting, person, tx.new_id(), seat=seat)

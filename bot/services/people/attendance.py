@@ -71,3 +71,14 @@ def load_attendance_list(
         if (entry.seat, entry.person) in attended or (members or {}).get(entry.seat, entry.person) == entry.person
     }
     return AttendanceList(tuple(latest.values()))
+
+
+def list_apologies_ever(tx: Transaction, meeting: str) -> list[str]:
+    """Return the seat of every apology for a meeting, including any withdrawn. Pressing twice counts once."""
+    seats = []
+    previous: dict[str, PresenceState] = {}
+    for seat, person, state in tx.attendance_history(meeting):
+        if seat and state is PresenceState.APOLOGIES and previous.get(person) is not state:
+            seats.append(seat)
+        previous[person] = state
+    return seats

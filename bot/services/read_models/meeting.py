@@ -37,7 +37,7 @@ from bot.services.read_models.around_meeting import Around, around
 from bot.services.read_models.corrected_items import correct_items, list_applied
 from bot.services.read_models.items import ItemBrief, PutBrief, items_of
 from bot.services.read_models.meeting_as_seen import Parts, as_seen
-from bot.services.read_models.meeting_forecast import MeetingForecast, forecast_meeting
+from bot.services.read_models.meeting_forecast import MeetingForecast, find_shortfall, forecast_meeting
 from bot.services.read_models.minuted import Minuted, minuted, record_attendance
 from bot.services.read_models.minutes_file import FileBrief, describe_file
 from bot.services.read_models.readers import MeetingReader, reader_of
@@ -193,6 +193,8 @@ class MeetingBrief:
     elected: tuple[Elected, ...] = ()
     forecast: MeetingForecast | None = None
     """Only for those who may run the meeting, before it starts."""
+    shortfall: Quorum | None = None
+    """The forecast for a reader who has sent apologies, if the meeting will not be quorate."""
 
     @property
     def officers(self) -> tuple[str, ...]:
@@ -397,6 +399,7 @@ def _whole(tx: Transaction, house: MeetingFacts, reader: str | None) -> MeetingB
         is_corrected=any(not correction.is_slip for correction in applied),
         reader=rights,
         forecast=forecast_meeting(tx, house, items, details.absent) if rights and rights.may_run else None,
+        shortfall=find_shortfall(tx, house, details.absent, reader),
         now=tx.now(),
         around=details,
         stand_in=then.stand_in,

@@ -1,16 +1,15 @@
-"""What a meeting's officers need to know beforehand: whether it can be quorate, and which items have proxy votes."""
+"""What people need to know before a meeting: whether it can be quorate, and which items have proxy votes."""
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.services.common.cover import list_meeting_cover
-from bot.services.meetings.quorum import quorum_at
+from bot.services.meetings.apologies import forecast_quorum, list_requests
 from bot.services.people.meeting_hours import dispersed
-from bot.services.people.proxy_instructions import apply_instructions, load_instructions, read_choice
+from bot.services.people.proxy_instructions import load_instructions, read_choice
 from bot.services.people.proxy_items import is_votable
-from bot.services.record.roll import assemble_roll
 from storage.facts import MandateKind, SittingState
 
 if TYPE_CHECKING:
@@ -35,7 +34,7 @@ def forecast_meeting(
     tx: Transaction, meeting: MeetingFacts, items: Sequence[ItemBrief], absent: Mapping[str, Absent]
 ) -> MeetingForecast | None:
     """Return the forecast, or None once the meeting has started, been cancelled or must have ended."""
-    if meeting.sitting.state is not SittingState.CALLED or dispersed(meeting.terms, meeting.meeting, tx.now()):
+    if not _is_ahead(tx, meeting):
         return None
     return MeetingForecast(
         quorum=forecast_quorum(tx, meeting, absent) if absent else None,
@@ -43,15 +42,19 @@ def forecast_meeting(
     )
 
 
-def forecast_quorum(tx: Transaction, meeting: MeetingFacts, absent: Mapping[str, Absent]) -> Quorum:
-    away = {meeting.holders[seat] for seat in absent}
-    members = {person for person in meeting.holders.values() if person and person not in away}
-    there = {seat: person for person in sorted(members) for seat in meeting.seats_of(person)[:1]}
-    there |= {seat: cover.alternates[0] for seat, cover in absent.items() if cover.accepted}
-    chair = next((seat for seat in (meeting.stand_in, *meeting.officers.values()) if seat in there), "")
-    expected = replace(meeting, there=there, sitting=replace(meeting.sitting, presiding=chair))
-    mandates = apply_instructions(tx, list_meeting_cover(tx, meeting.meeting), meeting.meeting.id, None)
-    return quorum_at(meeting.terms, expected, record=assemble_roll(expected, mandates=mandates).to_record())
+def find_shortfall(
+    tx: Transaction, meeting: MeetingFacts, absent: Mapping[str, Absent], reader: str | None
+) -> Quorum | None:
+    """Return the forecast for a reader who has sent apologies, unless it is met or requested cover would meet it."""
+    if not reader or absent.keys().isdisjoint(meeting.seats_of(reader)) or not _is_ahead(tx, meeting):
+        return None
+    if forecast_quorum(tx, meeting, absent, list_requests(absent)).met is not False:
+        return None
+    return forecast_quorum(tx, meeting, absent)
+
+
+def _is_ahead(tx: Transaction, meeting: MeetingFacts) -> bool:
+    return meeting.sitting.state is SittingState.CALLED and not dispersed(meeting.terms, meeting.meeting, tx.now())
 
 
 def _list_proxy_items(tx: Transaction, meeting: MeetingFacts, items: Sequence[ItemBrief]) -> Iterator[str]:

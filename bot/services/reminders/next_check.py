@@ -16,7 +16,7 @@ from bot.services.agenda.guests import SettleGuests, guests_due
 from bot.services.alternates.applied_mandates import begun_since
 from bot.services.bodies.holders import SettlePlaces, next_change
 from bot.services.bodies.terms_versions import changes_due
-from bot.services.common.cover import list_cover_moments
+from bot.services.common.cover import list_cover_moments, list_cover_requests
 from bot.services.deadlines.vetoes import veto_over
 from bot.services.decisions.casting_vote import is_tie_due
 from bot.services.decisions.closing import CloseEarly, may_close_now
@@ -38,9 +38,10 @@ from bot.services.record.ratification_meetings import compute_follow_up_time
 from bot.services.record.rules_input import load_facts
 from bot.services.record.urgency import compute_last_call
 from bot.services.reminders.calendar_invitations import has_outdated_invitations
+from bot.services.reminders.lost_quorum import COVER_WAIT, plan_warnings
 from bot.services.reminders.redrawn_digests import told_changes
 from bot.services.reminders.reminders import owed_now, reminders_coming
-from bot.services.reminders.tomorrow import list_unwarned_officers, mornings_before
+from bot.services.reminders.tomorrow import mornings_before
 from bot.services.votes.calling import needs_vote_called
 from storage.facts import Act, DecisionState
 
@@ -102,7 +103,7 @@ class Look:
     guests: bool
     """Add guests to the body's channel, or remove them."""
     meetings: bool
-    """Send the notices due on the last working day before a meeting, or warn that its quorum was lost since."""
+    """Send the notices due on the last working day before a meeting, or warn that its quorum is lost."""
     settled: tuple[str, ...]
     """Ended decisions that no longer wait for anything."""
     next: datetime
@@ -175,9 +176,8 @@ def find_due_work(tx: Transaction, query: LookAt) -> Look | None:
         told=bool(digest_changes.lines),
         guests=guests_due(tx, SettleGuests(act=act, body=body.id)),
         meetings=any(
-            (since or now) < at or list_unwarned_officers(tx, meeting)
+            (since or now) < at <= now or plan_warnings(tx, meeting, at).has_work
             for at, meeting in mornings_before(tx, body, now)
-            if at <= now
         ),
         settled=tuple(decision.id for decision in tx.unsettled(body.id) if is_settled(tx, decision)),
         next=min(at for at in check_times if at is not None and at > now),
@@ -220,6 +220,7 @@ def _list_check_times(
     yield from (at for at, _ in mornings_before(tx, body, now))
     yield from (version.holds_from for version in tx.versions(body.id))
     yield from list_cover_moments(tx, body.id)
+    yield from (request.given_at + COVER_WAIT for request in list_cover_requests(tx, body.id))
     zone = ZoneInfo(tx.terms(body.terms).time_zone)
     yield next_change(tx, body, zone, now)
     yield next_yearly(tx, body, now)

@@ -256,7 +256,7 @@ TABLE: tuple[Told, ...] = (
     Told(
         what="A meeting is coming up",
         who="the secretary, and members who have not sent apologies or are still waiting for cover",
-        when="at 8am on the working day before (the Chair and secretary again, if the quorum is then lost)",
+        when="at 8am on the working day before. The Chair and secretary are also warned if the quorum is lost",
         weight=Weight.ALWAYS,
         kinds=("meeting-tomorrow",),
     ),
@@ -363,7 +363,8 @@ TABLE: tuple[Told, ...] = (
     Told(
         what="Any other task is due",
         who="its owner",
-        when="at 8am on the working day before. The Chair and secretary get a weekly list with overdue tasks",
+        when="at 8am on the working day before, and weekly for an overdue action. "
+        "The Chair and secretary get a weekly list with overdue tasks",
         weight=Weight.ALWAYS,
         kinds=("digest",),
     ),

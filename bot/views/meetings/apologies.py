@@ -24,6 +24,7 @@ from bot.views.components.blocks import (
 )
 from bot.views.components.cover import MAX_NAME_LENGTH, describe_cover, list_proxy_warnings, render_cover_rows
 from bot.views.components.message_data import text_of
+from bot.views.meetings.forecast import describe_quorum
 from bot.views.meetings.items import item_title
 
 if TYPE_CHECKING:
@@ -60,7 +61,7 @@ def absent_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
         return render_about_meeting(brief, words, words.say("absent-comes"), notes, *rows)
     (lead, *notes), row = render_apologies(brief, seat, words)
     if data.get("is_warning") and (warning := _warn_if_needed(brief, seat, words)):
-        return render_about_meeting(brief, words, warning, [], row)
+        return render_about_meeting(brief, words, warning, _describe_shortfall(brief, seat, words), row)
     requests = (mandate for mandate in brief.around.absent[seat].mandates if mandate.state == "offered")
     request = next((mandate for mandate in requests if mandate.meeting), None)
     if request is not None and brief.now < brief.meeting.held_at:
@@ -88,7 +89,14 @@ def render_apologies(brief: MeetingBrief, seat: str, words: Words) -> tuple[list
         button("meeting.share-view", words.say("away-submit-views"), brief.meeting.id),
         button("meeting.come", words.say("button-will-come"), brief.meeting.id),
     )
-    return [_describe_apologies(brief, seat, words), *notes], row
+    return [_describe_apologies(brief, seat, words), *_describe_shortfall(brief, seat, words), *notes], row
+
+
+def _describe_shortfall(brief: MeetingBrief, seat: str, words: Words) -> list[str]:
+    """Say that the meeting will not be quorate. A member who is needed in person has a warning of their own."""
+    if brief.shortfall is None or seat in find_needed_in_person(brief.terms):
+        return []
+    return [describe_quorum(brief.shortfall, words)]
 
 
 def _warn_if_needed(brief: MeetingBrief, seat: str, words: Words) -> str:

@@ -14,6 +14,7 @@ from bot.views.meetings.meeting import coming, heading, render_buttons, render_f
 from storage.facts.acts import REPEATED
 
 if TYPE_CHECKING:
+    from bot.rules.decision.quorum import Quorum
     from bot.services.read_models.meeting import MeetingBrief
     from bot.text import Words
 
@@ -30,8 +31,9 @@ def tomorrow(brief: MeetingBrief, _data: Data, words: Words) -> Message | None:
     status, replies = ("", []) if REPEATED in _data else coming(brief, words)
     agenda = button("agenda.show", words.say("button-agenda"), brief.meeting.id)
     if _data.get("is_warning"):
-        quorum = describe_quorum(brief.forecast.quorum, words) if brief.forecast else ""
-        return render_message(brief, words, headline, [quorum], [agenda])
+        quorum = _get_quorum(brief)
+        is_lost = quorum is not None and quorum.met is False and not _data.get("is_lifted")
+        return _render_warning(brief, words) if is_lost else None
     absences = (absent for seat, absent in brief.around.absent.items() if brief.reader and seat in brief.reader.seats)
     awaited = [absent.awaited for absent in absences if absent.awaited and brief.now < brief.meeting.held_at]
     warnings = [describe_not_covered(request, brief.names, words) for request in awaited]
@@ -51,6 +53,18 @@ def tomorrow(brief: MeetingBrief, _data: Data, words: Words) -> Message | None:
     return message(text, [*blocks, buttons])
 
 
+def _get_quorum(brief: MeetingBrief) -> Quorum | None:
+    return brief.forecast.quorum if brief.forecast else brief.shortfall
+
+
+def _render_warning(brief: MeetingBrief, words: Words) -> Message:
+    agenda = button("agenda.show", words.say("button-agenda"), brief.meeting.id)
+    quorum = describe_quorum(_get_quorum(brief), words)
+    return render_message(brief, words, words.say("tomorrow-headline"), [quorum], [agenda])
+
+
 def render_expired(brief: MeetingBrief, _data: Data, words: Words) -> Message:
-    """Replace a reminder that was sent, once its meeting is over or cancelled."""
+    """Replace a reminder that was sent, once its meeting is over or cancelled, or a warning that no longer applies."""
+    if _data.get("is_warning") and brief.sitting.state == "called":
+        return _render_warning(brief, words)
     return render_message(brief, words, words.say("tomorrow-headline"), [state_of(brief, words)])
