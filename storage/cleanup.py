@@ -32,7 +32,7 @@ _SELECT_LAST_NUMBER = Prepared(select(func.max(OUTBOX.c.number)))
 _CLEAR_OLD_MESSAGES = Prepared(
     update(OUTBOX)
     .where(OUTBOX.c.number > bindparam("after"), OUTBOX.c.number <= bindparam("until"))
-    .where(text("state IN ('sent', 'buried')"), OUTBOX.c.data != bindparam("nothing", type_=OUTBOX.c.data.type))
+    .where(text("state <> 'pending'"), OUTBOX.c.data != bindparam("nothing", type_=OUTBOX.c.data.type))
     .where(OUTBOX.c.ready_at < bindparam("before", type_=OUTBOX.c.ready_at.type))
     .values(data=bindparam("nothing", type_=OUTBOX.c.data.type), sent_channel="", sent_ts="", sent_hash="")
 )

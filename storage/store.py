@@ -24,7 +24,7 @@ from storage.linked_accounts import LinkedAccounts
 from storage.migrations import migrate, read_revisions, schema_is_current
 from storage.queries import everywhere, inbox, next_check, outbox
 from storage.queries.channels import PRACTICES_OVER
-from storage.queries.claiming import backlog, claim, list_retried_emails, next_message_at
+from storage.queries.claiming import backlog, claim, find_message, list_retried_emails, next_message_at
 from storage.queries.decisions import DECISIONS
 from storage.queries.feeds import feed_of
 from storage.queries.heartbeat import record_heartbeat
@@ -233,10 +233,6 @@ class Store:
         work = partial(claim, limit=limit, lease=timedelta(seconds=lease_seconds), only_emails=True)
         return await self._write(lambda link: work(link, now=self._delivery_clock(link)), repeatable=False)
 
-    async def allow_retry(self, parcel: OutboxMessage) -> bool:
-        """Let a claimed reminder be claimed again if its lease expires."""
-        return await self._write(partial(outbox.allow_retry, parcel=parcel), repeatable=True)
-
     async def take_place(self, parcel: OutboxMessage, earlier: str) -> tuple[str, str] | None:
         """Make a claimed message replace the one sent under the key `earlier`, and return where that is."""
         locked: set[str] = set()
@@ -370,3 +366,8 @@ class Store:
     next_look = next_check_at
     next_parcel = next_message_at
     wait_for_post = wait_for_messages
+
+    async def allow_retry(self, parcel: OutboxMessage) -> bool:
+        """Return whether no other sender has claimed the message since. Every message is retried without this."""
+        stored = await self._read(partial(find_message, team=parcel.team, key=parcel.key))
+        return stored is not None and stored.taken == parcel.taken

@@ -27,6 +27,7 @@ from storage.queries.matter_questions import MatterQuestionQueries
 from storage.queries.note_drafts import NoteDraftQueries
 from storage.queries.petitions import PetitionQueries
 from storage.queries.record_corrections import RecordCorrectionQueries
+from storage.queries.repeated_requests import has_newer_request
 from storage.queries.restoring import RestoreQueries
 from storage.queries.stating import StatementQueries
 from storage.queries.unsent import UnsentQueries
@@ -90,7 +91,7 @@ class Transaction(
         """Queue an outbox message for a channel or person. It is written by `finish` and sent after the commit.
 
         `key` deduplicates: posting a key again does nothing. With `share`, it makes the existing row pending again
-        instead, so many votes cause one refresh of a card. A reminder is sent at most once.
+        instead, so many votes cause one refresh of a card.
 
         The message follows `decision`, and the meeting that `data` gives as `meeting` or `meeting_id`.
         """
@@ -117,6 +118,10 @@ class Transaction(
     def messages_to(self, person: str, body: str, decision: str | None) -> list[OutboxMessage]:
         """Return the person's messages in a body about one decision, or about none, newest first."""
         return claiming.list_messages_to(self._link, self.team, person, body, decision)
+
+    def has_newer_request(self, message: OutboxMessage) -> bool:
+        """Return whether a later request for the same act has reached a claimed message's reader, or is on its way."""
+        return has_newer_request(self._link, message, self.now())
 
     def put_in_place(self, key: str, earlier: str) -> bool:
         """Make the message posted under `key` replace the same person's message with the key `earlier`.

@@ -31,6 +31,7 @@ from bot.services.minutes.copies import LETTER
 from bot.services.reminders.calendar_invitations import EMAILED
 from bot.services.reminders.digests import CarryOver, DigestBrief, carry_over, digest_query
 from bot.services.reminders.emails import TO_OLD_ADDRESS
+from bot.services.reminders.late_reminders import ReminderQuery, needs_plan, plan_reminder
 from bot.services.reminders.live_requests import find_proxy_request
 from bot.services.reminders.notices import Way, WayQuery, put_off, way_of
 from bot.services.reminders.notification_policy import WEIGHT, Weight
@@ -224,7 +225,7 @@ class Delivery:
                 await self.store.postpone(parcel, later, pause[1], unsent=True)
             elif await self._confirm_in_request(parcel, audience):
                 await self.store.mark_sent(parcel, "", "")
-            elif not await self._suppress(parcel):
+            elif not (await self._withhold(parcel, is_retry=parcel.attempts > 1) or await self._suppress(parcel)):
                 await self._render_and_send(await self._place_receipt(parcel), until, audience)
         except Exception as error:  # noqa: BLE001  e.g. the database is down; it is retried when the lease expires
             log.warning("parcel left", kind=parcel.kind, parcel=parcel.id, trouble=type(error).__name__)
@@ -260,8 +261,6 @@ class Delivery:
         assert task is not None  # noqa: S101  for the type checker
         self._emails.add(task)
         try:
-            if parcel.reminder:  # It may be the only request to vote, and a repeat has the same Message-ID.
-                await self.store.allow_retry(parcel)
             await lease.hold_during(self._send_email(parcel, language, lease))
         finally:
             self._emails.discard(task)
@@ -282,6 +281,8 @@ class Delivery:
 
     async def _suppress_email(self, parcel: OutboxMessage) -> bool:
         """Apply the reader's settings to what is an edit in Slack too, because every email notifies."""
+        if await self._withhold(parcel, is_retry=parcel.tried_at is not None):  # Waiting for a welcome is no failure.
+            return True
         is_unread = is_first_send(parcel) or WEIGHT.get(parcel.kind) is Weight.NEWS
         return is_unread and await self._suppress(replace(parcel, sent_ts=""))
 
@@ -403,6 +404,18 @@ class Delivery:
             return None
         self._limiter.wake_after(pace)
         return self.clock.now() + timedelta(seconds=pace)
+
+    async def _withhold(self, parcel: OutboxMessage, *, is_retry: bool) -> bool:
+        """Drop a reminder that is out of date, or keep its retry for the morning. Return whether either was done."""
+        if not needs_plan(parcel, is_retry=is_retry):
+            return False
+        act = Act(team=parcel.team, person="", request="", via="delivery")
+        plan = await self.store.read(plan_reminder, ReminderQuery(act=act, message=parcel, is_retry=is_retry))
+        if plan.is_stale:  # If it were marked as sent, a redraw in the meantime would make it a first attempt again.
+            await self.store.dead_letter(parcel, "out of date")
+        elif plan.wait_until is not None:
+            await self.store.postpone(parcel, plan.wait_until, "quiet hours", unsent=True)
+        return plan.is_stale or plan.wait_until is not None
 
     async def _suppress(self, parcel: OutboxMessage) -> bool:
         """Mark a message as sent if it repeats a request or its recipient does not want it. Return whether it was."""

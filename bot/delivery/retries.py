@@ -37,10 +37,7 @@ LINGER_SECONDS = 30.0
 
 @dataclass(slots=True)
 class RetryPolicy:
-    """Decides what happens after a failed send.
-
-    Dead letters are reported to the officers, except for a reminder that may have been sent.
-    """
+    """Decides what happens after a failed send. Dead letters are reported to the officers."""
 
     store: Store
     clock: Clock
@@ -85,18 +82,9 @@ class RetryPolicy:
             await self._handle_uncertain(parcel, type(error).__name__, pace)
 
     async def _handle_uncertain(self, parcel: OutboxMessage, why: str, pace: float) -> None:
-        """Handle a send that may have succeeded, or after a timeout may still succeed.
-
-        A new reminder is dead-lettered, because it must not be sent twice. Anything else is retried, with a duplicate
-        check. That includes an update to a reminder, which is safe to repeat.
-        """
-        if parcel.reminder and not parcel.sent_ts:
-            log.warning("reminder perhaps not sent", kind=parcel.kind, parcel=parcel.id, trouble=why)
-            await self.store.dead_letter(parcel, f"uncertain: {why}")
-        else:
-            await self._back_off(
-                parcel, f"uncertain: {why}", pace, min_seconds=LINGER_SECONDS if why == "TimeoutError" else 0.0
-            )
+        """Retry, with a duplicate check, a send that may have succeeded or after a timeout may still succeed."""
+        linger = LINGER_SECONDS if why == "TimeoutError" else 0.0
+        await self._back_off(parcel, f"uncertain: {why}", pace, min_seconds=linger)
 
     async def _back_off(
         self, parcel: OutboxMessage, why: str, pace: float, *, min_seconds: float = 0.0, unsent: bool = False

@@ -68,7 +68,7 @@ class OutboxMessage:
     decision: str | None = None
     data: Mapping[str, object] = field(default_factory=dict)
     reminder: bool = False
-    """Reminders are sent at most once. All other messages are sent at least once."""
+    """A reminder is sent only while its reader can act on it, and is not posted again if they delete it."""
     attempts: int = 0
     tried_at: datetime | None = None
     """The time of the first earlier attempt whose outcome is unknown, or None if there is none."""

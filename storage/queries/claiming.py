@@ -95,7 +95,6 @@ _LEASE = Prepared(
         attempts=TABLE.c.attempts + 1,
         tried_at=func.coalesce(TABLE.c.tried_at, _now),
         taken=TABLE.c.taken + 1,
-        state=case((and_(TABLE.c.reminder.is_(True), TABLE.c.sent_ts == ""), "taken"), else_="pending"),
     )
 )
 
@@ -158,9 +157,6 @@ def claim(
     """Lease up to `limit` ready messages, oldest first and at most one per recipient.
 
     Redraws take only the places that are left, and no more than `redraws` of them.
-
-    An unsent reminder moves to the state `taken`, so that it is sent at most once. One that has been sent stays
-    pending, because re-rendering it is safe to repeat.
     """
     times = {"now": now, "far": now + MAX_DELAY}
     rows = link.rows(_EMAILS if only_emails else _FROM_FRONT, **times, most=limit)

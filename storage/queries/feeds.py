@@ -133,7 +133,7 @@ class FeedQueries(MeetingDetailQueries):
         wanted = {"people": listed(people), "kinds": listed(sorted(kinds))}
         rows = self._link.rows(_SELECT_SUMMARIES, team=self.team, body=body, **wanted)
         return [
-            MessageSummary(key, kind, to, data, channel, state in ("pending", "taken") and not channel)
+            MessageSummary(key, kind, to, data, channel, state == "pending" and not channel)
             for key, kind, to, data, channel, state in rows
         ]
 

@@ -1,7 +1,8 @@
 """The transactional outbox: messages are written in the same transaction as the change that they report.
 
-A row's state is `pending`, `taken` (a claimed reminder), `sent` or `buried` (a dead letter). `claiming` leases rows to
-senders. The functions here that need a lease return False if another sender has claimed the row since.
+A row's state is `pending`, `sent` or `buried` (a dead letter). Releases up to 0.5.0 left an interrupted reminder as
+`taken`, which is a dead letter too. `claiming` leases rows to senders. The functions here that need a lease return
+False if another sender has claimed the row since.
 """
 
 from __future__ import annotations
@@ -23,8 +24,6 @@ TABLE: Table = t.table_of(t.Outbox)
 _INSERT_COLUMNS = ("team", "id", "key", "kind", "body", "to", "decision", "meeting", "data", "reminder", "ready_at")
 PENDING: Any = literal_column("'pending'")
 """A literal, not a bind parameter, because the partial index on pending rows is only used if the SQL matches it."""
-_TAKEN: Any = literal_column("'taken'")
-"""The state of a claimed reminder. It is not claimed again when the lease expires."""
 TIMED_KINDS = frozenset({"publication-notice"})
 """The kinds of message whose time of delivery is recorded, because a period of notice starts then."""
 _ZERO: Any = literal_column("0")
@@ -138,11 +137,7 @@ _DEAD_LETTER = Prepared(
         leased_until=None,
         sent_hash=FORGOTTEN_HASH,
         why=bindparam("why"),
-        state=case(
-            (TABLE.c.version == bindparam("by_version", type_=TABLE.c.version.type), "buried"),
-            (TABLE.c.state == _TAKEN, "buried"),
-            else_="pending",
-        ),
+        state=case((TABLE.c.version == bindparam("by_version", type_=TABLE.c.version.type), "buried"), else_="pending"),
     )
 )
 _GIVE_UP = Prepared(
@@ -162,9 +157,8 @@ _RENEW_ASIDE = Prepared(
     update(TABLE).where(*_holds_lease).values(ready_at=bindparam("until"), leased_until=TABLE.c.tried_at)
 )
 """Keeps other senders off a message by its `ready_at`. Unlike `leased_until`, that does not hold back its recipient."""
-_ALLOW_RETRY = Prepared(update(TABLE).where(*_holds_lease).values(state="pending"))
 _was_sent = TABLE.c.sent_ts != _EMPTY
-_waiting: Any = or_(TABLE.c.state == PENDING, TABLE.c.state == _TAKEN)
+_waiting: Any = TABLE.c.state == PENDING
 IS_SENT_OR_WAITING = or_(_was_sent, _waiting)
 
 
@@ -175,7 +169,7 @@ def build_redraw_values(redraw: Any) -> dict[str, Any]:
     `ready_at` is left alone, because reminders count from it.
     """
     return {
-        "state": case((and_(TABLE.c.state == _TAKEN, ~_was_sent), _TAKEN), else_=PENDING),
+        "state": PENDING,
         "version": TABLE.c.version + 1,
         "attempts": case((_waiting, TABLE.c.attempts), else_=_ZERO),
         "why": case((_waiting, TABLE.c.why), else_=_EMPTY),
@@ -382,8 +376,8 @@ def postpone(
 def dead_letter(link: DbConnection, parcel: OutboxMessage, why: str, *, is_unreachable: bool = False) -> bool:
     """Mark a message as permanently undeliverable.
 
-    If it was refreshed in the meantime it stays pending, unless it is a reminder that was never sent. Pass
-    `is_unreachable` if the recipient was refused, so that only a new recipient keeps it pending.
+    If it was refreshed in the meantime it stays pending. Pass `is_unreachable` if the recipient was refused, so that
+    only a new recipient keeps it pending.
     """
     if is_unreachable and link.change(_GIVE_UP, **_lease_params(parcel), why=why, by_to=parcel.to):
         return True
@@ -396,11 +390,6 @@ def renew(link: DbConnection, parcel: OutboxMessage, until: datetime) -> bool:
     A file can take minutes, so from now on its recipient's other messages may overtake it.
     """
     return link.change(_RENEW_ASIDE if parcel.kind == "file" else _RENEW, **_lease_params(parcel), until=until) == 1
-
-
-def allow_retry(link: DbConnection, parcel: OutboxMessage) -> bool:
-    """Let a claimed reminder be claimed again if its lease expires, like any other message."""
-    return link.change(_ALLOW_RETRY, **_lease_params(parcel)) == 1
 
 
 def save_data(link: DbConnection, parcel: OutboxMessage, data: Mapping[str, object]) -> bool:

@@ -7,18 +7,23 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping
+from datetime import datetime
 from typing import Any, NamedTuple
 
-from sqlalchemy import bindparam, literal_column, select, update
+from sqlalchemy import and_, bindparam, literal_column, or_, select, update
 
 from storage.database.batch_reads import among, listed
 from storage.database.connection import DbConnection, Prepared
 from storage.facts.acts import REPEATED, REPEATED_TASKS, TASKS, OutboxMessage, Redraw, omit_repeated
-from storage.queries.outbox import TABLE, build_redraw_values, replace_data
+from storage.queries.outbox import PENDING, TABLE, build_redraw_values, replace_data
 from storage.queries.redraws import mark_offers_to_vote, mark_requests_to_confirm
 
 VOTE_REQUESTS = ("reminder", "vote-asked", "nudge", "card-direct")
 PROXY_REQUESTS = ("proxy-ballot", "proxy-reminder")
+REMINDING = frozenset(
+    {"reminder", "proxy-reminder", "conflict-ruling", "signature-request", "task-reminder", "meeting-tomorrow"}
+)
+"""The kinds of request that are repeated in full, so that a reader needs only the newest."""
 _MAX_DIGESTS = 60
 """How many of a person's latest digests are searched for a task that is repeated."""
 
@@ -84,6 +89,18 @@ _SELECT_DIGESTS = Prepared(
     .order_by(_o.number.desc())
     .limit(literal_column(str(_MAX_DIGESTS)))
 )
+_earlier = TABLE.alias("earlier").c
+_is_on_its_way = and_(_o.state == PENDING, or_(_o.attempts > literal_column("0"), _o.ready_at <= bindparam("now")))
+_SELECT_NEWER = {
+    subject: Prepared(
+        select(_o.kind, _o.data)
+        .where(_earlier.team == bindparam("by_team"), _earlier.key == bindparam("by_key"))
+        .where(_o.team == _earlier.team, _o[subject] == _earlier[subject], _o.to == _earlier.to)
+        .where(_o.number > _earlier.number, among(_o.kind, "by_kinds"))
+        .where(or_(_o.sent_ts != literal_column("''"), _is_on_its_way))
+    )
+    for subject in _SELECT_POSTED
+}
 _select_data = select(_o.data).where(_o.team == bindparam("by_team"), _o.key == bindparam("by_key"))
 _LOCK = Prepared(_select_data.with_for_update())
 _LOCK_IF_FREE = Prepared(_select_data.with_for_update(skip_locked=True))
@@ -92,6 +109,15 @@ _RETIRE = Prepared(
     .where(_o.team == bindparam("by_team"), _o.key == bindparam("by_key"))
     .values(data=bindparam("data"), **build_redraw_values(literal_column(str(Redraw.OTHERS.value))))
 )
+
+
+def has_newer_request(link: DbConnection, message: OutboxMessage, now: datetime) -> bool:
+    if message.taken > message.attempts:  # Its row has been used again, so it is newer than its number suggests.
+        return False
+    request = _BY_KIND[message.kind]
+    kinds = listed(REMINDING.intersection(request.kinds))
+    rows = link.rows(_SELECT_NEWER[request.subject], by_team=message.team, by_key=message.key, by_kinds=kinds, now=now)
+    return any(request.unless not in data and _is_same_act(request, kind, message.data, data) for kind, data in rows)
 
 
 def retire_earlier_requests(link: DbConnection, posted: OutboxMessage, channel: str) -> list[str]:

@@ -76,9 +76,10 @@ I12. Each message is posted once.
     * `bot/delivery/sending.py::send` searches for an earlier attempt, updates it if found, and posts only under a lease.
     * `bot/delivery/sending.py::_reaches_before` decides how far back to search.
 
-I13. A reminder is sent at most once, and only to someone who still has to act.
-    Tests: `tests/faults/test_lost_answers.py`, `tests/faults/test_delivery.py`, `tests/faults/test_replicas.py`
-    * `storage/queries/claiming.py::_LEASE` moves a claimed reminder to the state `taken`.
+I13. A reminder is retried until it arrives, but only for someone who still has to act.
+    Tests: `tests/faults/test_lost_answers.py`, `tests/faults/test_delivery.py`, `tests/faults/test_replicas.py`,
+    `tests/faults/outgoing/test_vote_requests.py`, `tests/outside/test_late_reminders.py`
+    * `bot/services/reminders/late_reminders.py::plan_reminder` drops a reminder that is out of date or has a newer one.
     - `bot/services/decisions/vote_reminders.py::list_vote_reminders` chooses the recipients.
 
 I18. No secret appears in a log, in the database or on the terminal.

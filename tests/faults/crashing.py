@@ -91,7 +91,7 @@ class Crashing:
         return process
 
     async def settled(self):
-        """Wait until the outbox has no pending messages. A reminder that was claimed and lost is never retried."""
+        """Wait until the outbox has no pending messages."""
 
         async def settled():
             return not await pending(self.store)

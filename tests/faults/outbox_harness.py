@@ -70,10 +70,7 @@ class OutboxHarness:
         await self.until(self._is_drained, "an empty outbox")
 
     async def _is_drained(self) -> bool:
-        """Return whether nothing is pending and no worker claimed a message during the check.
-
-        The second condition is needed because a claimed reminder no longer counts as pending.
-        """
+        """Return whether nothing is pending and no worker claimed a message during the check."""
         before = self._count_if_idle()
         return before is not None and not await pending(self.store) and self._count_if_idle() == before
 

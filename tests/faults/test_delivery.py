@@ -1,8 +1,7 @@
-"""I12, I13: whatever Slack answers, each notice comes once, no reminder twice, and at its pace."""
+"""I12, I13: whatever Slack answers, each notice and reminder comes once, and at its pace."""
 
 from __future__ import annotations
 
-import asyncio
 import re
 from itertools import pairwise
 from types import SimpleNamespace
@@ -39,10 +38,7 @@ def _where(kind, tmp_path):
 
 
 async def storm(office, sends, seed=20261122):
-    """Half of the messages are notices and half reminders, for eight people, in the worst of weathers.
-
-    How many reminders were lost with their answers.
-    """
+    """Half of the messages are notices and half reminders, for eight people, in the worst of weathers."""
     for rule in STORM:
         office.slack.weather.add(method="chat.postMessage", **rule)
     office.slack.weather.add(method="conversations.*", kind="answer_lost", probability=0.1)
@@ -62,12 +58,10 @@ async def storm(office, sends, seed=20261122):
     reminders = [came[ident] for key, ident in stormed.items() if key[0] == "r"]
     assert len(stormed) == sends
     assert notices == {1}, f"a notice came not at all, or more than once: {history}"
-    assert max(reminders) == 1, "a reminder came twice"
-    assert sum(reminders) > len(reminders) * 0.9, "reminders were lost whose answers were not"
+    assert set(reminders) == {1}, f"a reminder came not at all, or more than once: {history}"
     assert office.errors["no_answer"] > sends * 0.05, "hardly an answer was lost: nothing is proved"
     assert office.errors["ratelimited"] > sends * 0.02
     assert office.errors["http_502"] + office.errors["http_503"]
-    return len(reminders) - sum(reminders)
 
 
 @pytest.mark.parametrize(("kind", "programs"), [("sqlite", 1), ("postgresql", 2)])
@@ -191,10 +185,7 @@ async def test_a_program_that_was_held_up_does_not_post_what_another_has_posted_
             found = await real(store, parcel, **options)
             if parcel.key == "n" and not first:
                 first.append(store)
-                if reminder:
-                    await asyncio.sleep(1.5)
-                else:
-                    await office.until(lambda: office.owed("id", key="n", state="sent"), "the other to send it")
+                await office.until(lambda: office.owed("id", key="n", state="sent"), "the other to send it")
             return found
 
         monkeypatch.setattr(delivery, "load_message_data", held_up)

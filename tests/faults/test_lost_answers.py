@@ -1,4 +1,4 @@
-"""I12, I13: a post whose answer is lost, even to a crash, is one message; a reminder comes at most once, and to debtors only."""
+"""I12, I13: a post whose answer is lost, even to a crash, is one message; a reminder goes only to those yet to vote."""
 
 from __future__ import annotations
 
@@ -79,7 +79,7 @@ async def _idle(store):
     """Until nothing is owed any more, not even later, but the digests, which wait for a better hour."""
 
     async def idle():
-        owed = [row for state in ("pending", "taken") for row in await rows(store, t.Outbox, "kind", state=state)]
+        owed = await rows(store, t.Outbox, "kind", state="pending")
         return all(row["kind"] == "digest" for row in owed)
 
     await until(idle, "the end of all messages")
@@ -107,7 +107,7 @@ async def test_a_bot_killed_after_slack_took_the_message_and_before_it_settled_p
         assert {row["state"] for row in await rows(stage.store, t.Outbox, "state", kind="receipt")} == {"sent"}
 
 
-async def test_a_reminder_comes_at_most_once_across_crashes_and_never_to_somebody_who_voted(database_url):
+async def test_a_reminder_comes_once_across_crashes_and_never_to_somebody_who_voted(database_url):
     async with Crashing(database_url) as stage:
         voted = ("U0GP", "U0DENTAL")
         for voter in voted:
@@ -121,21 +121,21 @@ async def test_a_reminder_comes_at_most_once_across_crashes_and_never_to_somebod
             async def reminded(before=before):
                 return len((await stage.reminders())[1]) > before
 
-            bot = await stage.bot(offset, history=False)
+            bot = await stage.bot(offset)
             await until(reminded, "a reminder that Slack has taken")
             await asyncio.to_thread(bot.kill)
         stage.through.set()
-        bot = await stage.bot(offset, history=False)
+        bot = await stage.bot(offset)
         await stage.settled()
         await asyncio.to_thread(bot.stop)
         reminders, came = await stage.reminders()
-        assert set(came.values()) == {1}
+        assert came == dict.fromkeys(reminders, 1)
         assert not {reminders[one] for one in came} & set(voted)
         assert len(reminders) == len(set(reminders.values())) == 10, "each debtor is owed one reminder and no more"
 
 
-async def test_a_reminder_whose_answer_is_lost_is_never_sent_again(database_url):
-    """Where history may not be read nobody can tell whether it came; twice would be worse than not at all."""
+async def test_a_reminder_whose_answer_is_lost_is_sent_again_if_history_cannot_be_read(database_url):
+    """No one can tell whether it came, and a duplicate is better than a member who was never asked."""
     async with open_workspace(database_url) as workspace:
         store = workspace.demo.bot.store
         await _idle(store)
@@ -144,11 +144,12 @@ async def test_a_reminder_whose_answer_is_lost_is_never_sent_again(database_url)
         lost = workspace.slack.weather.add(method="chat.postMessage", kind="answer_lost", count=20)
         await workspace.move(moment=next(one for one in await workspace.moments() if one.endswith("1d")))
         await workspace.until(lambda: lost.happened >= 7, "seven reminders")
-        await asyncio.sleep(3)  # had one been tried again, it would have come by now
+        workspace.slack.weather.clear()
+        await _idle_reminders(workspace)
         reminders = {row["id"] for row in await rows(store, t.Outbox, "id", kind="reminder")}
         came = {one: times for one, times in posts(workspace.slack, since).items() if one in reminders}
         assert len(came) == 7
-        assert set(came.values()) == {1}
+        assert max(came.values()) > 1
 
 
 async def test_a_reminder_on_its_way_is_dropped_when_its_reader_votes_first(database_url):
@@ -175,6 +176,6 @@ async def test_a_reminder_on_its_way_is_dropped_when_its_reader_votes_first(data
 async def _idle_reminders(workspace):
     async def idle():
         states = Counter(r["state"] for r in await rows(workspace.demo.bot.store, t.Outbox, "state", kind="reminder"))
-        return not states["pending"] and not states["taken"]
+        return not states["pending"]
 
     await until(idle, "the end of all reminders")

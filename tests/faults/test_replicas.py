@@ -185,8 +185,7 @@ async def _remind_all(decisions, programs, seconds):
         assert Counter((row["decision"], row["to"]) for row in owed).most_common(1)[0][1] == 1
         came = street.came()
         times = Counter(came[row["id"]] for row in owed)
-        assert set(times) <= {0, 1}, "a reminder came twice"
-        assert times[1] > times[0], "hardly a reminder came"
+        assert set(times) == {1}, "a reminder came not at all, or twice"
         return times
 
 
@@ -209,4 +208,4 @@ async def test_many_deadlines_close_once_each_whoever_is_killed(programs):
 @pytest.mark.parametrize("programs", [2, 3])
 async def test_of_many_reminders_none_comes_twice_whoever_is_killed(programs):
     times = await _remind_all(tries(17, 167), programs, 3600)
-    print(f"{programs} programs: {times[1]} reminders came once, {times[0]} were lost with the killed one, none twice")
+    print(f"{programs} programs: {times[1]} reminders came once")

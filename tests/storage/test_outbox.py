@@ -117,10 +117,13 @@ async def test_a_lease_given_by_a_clock_that_was_set_back_since_holds_nobody_up(
     assert await posting.claim(2, at + timedelta(seconds=2), 30) == []
 
 
-async def test_a_reminder_is_handed_out_at_most_once(posting):
+async def test_a_reminder_is_claimed_again_when_its_lease_expires(posting):
     await post(posting, "k", reminder=True)
-    assert len(await claim(posting)) == 1
-    assert await claim(posting, later=1000) == []
+    (first,) = await claim(posting)
+    assert await claim(posting) == []
+    (second,) = await claim(posting, later=1000)
+    assert second.tried_at is not None
+    assert [await posting.allow_retry(message) for message in (first, second)] == [False, True]
 
 
 async def test_a_reminder_that_stands_is_drawn_anew_though_whoever_did_so_was_ended(posting):

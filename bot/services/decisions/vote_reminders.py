@@ -92,7 +92,7 @@ def ask_to_vote(tx: Transaction, decision: Decision) -> None:
     requests = list_opening_requests(tx, decision)
     can_wait = not is_urgent(tx.terms_on(decision), decision)
     for request in select_direct(tx, requests):
-        send_at = _choose_send_time(tx, decision, request.person) if can_wait else tx.now()
+        send_at = choose_send_time(tx, decision, request.person) if can_wait else tx.now()
         queue_vote_reminder(tx, decision, request, OPENED, send_at)
 
 
@@ -193,7 +193,7 @@ def queue_vote_reminders(tx: Transaction, facts: DecisionFacts, terms: Terms, sl
             about = f"{conflict.id}:{person}" if rank else conflict.id
             reminders.append(Asked("conflict-ruling", about, person, {"conflict": conflict.id}))
     for reminder in select_direct(tx, reminders) if is_large else reminders:
-        queue_vote_reminder(tx, facts.decision, reminder, slot, _choose_send_time(tx, facts.decision, reminder.person))
+        queue_vote_reminder(tx, facts.decision, reminder, slot, choose_send_time(tx, facts.decision, reminder.person))
     return len(reminders)
 
 
@@ -205,7 +205,7 @@ def remind_all(tx: Transaction, decision: Decision, slot: str) -> None:
     )
 
 
-def _choose_send_time(tx: Transaction, decision: Decision, person: str) -> datetime:
+def choose_send_time(tx: Transaction, decision: Decision, person: str) -> datetime:
     """Return now or, during the person's quiet hours, the next morning unless that is too late to help."""
     now = tx.now()
     latest = (decision.closes_at or now) - timedelta(minutes=CUTOFF_MINUTES)

@@ -205,9 +205,16 @@ def not_gone(
 ) -> tuple[date, datetime]:
     """Return the digest day and send time in `found`, or the next ones whose digest has not been sent."""
     day, at = found
-    while not tx.waiting_parcel(digest_key(person, day))[0]:
+    while not _can_add_to_digest(tx, digest_key(person, day)):
         day, at = next_morning(morning(day + DAY, zone), zone, off)
     return day, at
+
+
+def _can_add_to_digest(tx: Transaction, key: str) -> bool:
+    """A digest that is being posted may already have been rendered, so a line added now would never be seen."""
+    is_waiting, _ = tx.waiting_parcel(key)
+    status = tx.standing(key) if is_waiting else None
+    return is_waiting and (status is None or status.sent or not status.busy)
 
 
 def _list_due(tx: Transaction, body: Body, owed: Sequence[Duty], since: datetime, now: datetime) -> tuple[Call, ...]:

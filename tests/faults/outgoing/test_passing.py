@@ -77,17 +77,14 @@ def test_only_what_never_left_was_surely_not_sent(error, unsent):
     assert failed_before_sending(error) is unsent
 
 
-async def test_a_reminder_that_may_have_come_is_not_repeated_and_the_log_says_which(database_url, capfd):
+async def test_a_reminder_that_may_have_come_is_looked_for_and_then_sent(database_url, soon):
     async with post_office(database_url) as office:
         since = office.slack.world.clock()
         office.slack.weather.add(method="chat.postMessage", kind="dropped", count=1)
         await office.post(("reminder", PEOPLE[1]), reminder=True)
-        await office.until(lambda: office.owed("id", key="reminder", state="buried"), "an end of it")
-        assert not office.came(since)
-        (row,) = await office.owed("id", key="reminder")
-        said = [line for line in "".join(capfd.readouterr()).splitlines() if "reminder perhaps not sent" in line]
-        assert len(said) == 1
-        assert row["id"] in said[0]
+        await office.idle()
+        assert list(office.came(since).values()) == [1]
+        assert _looks(office) == 1
 
 
 async def test_what_slack_had_no_patience_for_is_not_looked_for_and_what_was_lost_before_is(database_url):

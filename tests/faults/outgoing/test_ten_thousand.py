@@ -16,8 +16,8 @@ __all__ = ["hurried"]
 
 async def _messages(where, programs, count, seed):
     async with post_office(where, programs) as office:
-        lost = await storm(office, count, seed)
-        return {"messages": count, "answers lost": office.errors["no_answer"], "reminders not sent": lost, "doubled": 0}
+        await storm(office, count, seed)
+        return {"messages": count, "answers lost": office.errors["no_answer"], "doubled": 0}
 
 
 @pytest.mark.long(of="tests/faults/test_delivery.py::test_in_a_storm_each_notice_comes_once_and_no_reminder_twice")
