@@ -175,6 +175,7 @@ class Quorate:
         self._session = open_session(aiohttp.ClientTimeout(total=CALL_SECONDS, sock_connect=CONNECT_SECONDS))
         self._slack = connect(self.settings, self.store, self.clock, self._session, self.metrics)
         self.client, gate = self._slack.client, self._slack.gate
+        self.metrics.watch_tokens(self.client.count_refused_tokens)
         self.delivery = Delivery(
             self.store, self.client, self.clock, history=self.settings.slack_history, reasons=self.rehearsal, gate=gate
         )

@@ -13,11 +13,12 @@ from slack_sdk.web.async_slack_response import AsyncSlackResponse
 from bot.delivery.slack_answers import code_of, status_of
 from bot.handlers.core.linked_accounts import RECIPIENTS
 from bot.handlers.core.outside_names import is_outside_id
-from bot.oauth.accounts import Accounts
+from bot.oauth.accounts import GONE, Accounts
 from bot.tenant import TEAM
 
 NEED_TEAM_ID = frozenset({"users.list"})
 """With an organisation's token, these methods need the workspace's ID."""
+_APP_TOKEN = "app"  # noqa: S105  a name for the token, not its value
 Prepare = Callable[[Mapping[str, Any]], Awaitable[Mapping[str, Any]]]
 
 
@@ -35,6 +36,14 @@ class CountingClient(AsyncWebClient):
         """
         super().__init__(retry_handlers=[], **kwargs)
         self._failed, self._prepare = failed, prepare
+        self._refused_tokens: set[str] = set()
+
+    def count_refused_tokens(self) -> int:
+        """Count the tokens that Slack has refused, and has not accepted since."""
+        return len(self._refused_tokens)
+
+    def _name_bot_token(self) -> str:
+        return "bot"
 
     async def api_call(self, api_method: str, *args: Any, **kwargs: Any) -> AsyncSlackResponse:
         for part in ("json", "params", "data"):
@@ -42,14 +51,19 @@ class CountingClient(AsyncWebClient):
                 if self._prepare is not None:
                     kwargs[part] = await self._prepare(kwargs[part])
                 self._refuse_outside_user(api_method, kwargs[part])
+        token_name = _APP_TOKEN if api_method == "apps.connections.open" else self._name_bot_token()
         try:
-            return await super().api_call(api_method, *args, **kwargs)
+            response = await super().api_call(api_method, *args, **kwargs)
         except SlackApiError as error:
+            if code_of(error) in GONE:
+                self._refused_tokens.add(token_name)
             self._failed(api_method, code_of(error) or f"http_{status_of(error)}")
             raise
         except (SlackClientError, aiohttp.ClientError, TimeoutError):
             self._failed(api_method, "no_answer")
             raise
+        self._refused_tokens.discard(token_name)
+        return response
 
     def _refuse_outside_user(self, api_method: str, arguments: Mapping[str, Any]) -> None:
         """Raise the error that Slack would give for someone who has no account, without asking it."""
@@ -77,6 +91,13 @@ class MultiWorkspaceClient(CountingClient):
     @token.setter
     def token(self, _kwargs: str | None) -> None:
         """Ignore the token that the SDK's constructor sets."""
+
+    def count_refused_tokens(self) -> int:
+        """Leave out workspaces that have removed the app, because the operator has nothing to fix there."""
+        return sum(name == _APP_TOKEN or self._accounts.at_hand(name) is not None for name in self._refused_tokens)
+
+    def _name_bot_token(self) -> str:
+        return TEAM.get()
 
     async def api_call(self, api_method: str, *args: Any, **kwargs: Any) -> AsyncSlackResponse:
         """Call Slack with a current token. Raise AbsentError if the app is not installed in the workspace."""

@@ -29,6 +29,8 @@ Renew = Callable[[Tokens], Awaitable[tuple[Tokens, timedelta | None]]]
 
 REVOKED = frozenset({"account_inactive", "invalid_refresh_token", "token_revoked"})
 """Slack's codes for a token that will never work again. `invalid_auth` can also mean a disallowed IP address."""
+GONE = frozenset({"account_inactive", "invalid_auth", "not_authed", "token_expired", "token_revoked"})
+"""Slack's codes for a token that it does not accept now."""
 
 
 class AbsentError(SlackClientError):

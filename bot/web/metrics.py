@@ -80,6 +80,7 @@ class Metrics:
         self._outbox_depth = self._gauge("outbox_messages", "Messages that are due and not yet sent.")
         self._outbox_age = self._gauge("outbox_oldest_seconds", "How long the oldest due message has waited.")
         self._database_up = self._gauge("database_up", "1 if the database answered this scrape, otherwise 0.")
+        self._refused_tokens = self._gauge("slack_tokens_refused", "Tokens that Slack refuses, such as revoked ones.")
         self._clauses = Bounded(_CLAUSE, MAX_CLAUSES)
         self._codes = Bounded(_CODE, MAX_CODES)
         self._slack_codes = Bounded(_CODE, MAX_CODES)
@@ -103,6 +104,10 @@ class Metrics:
     def slack_failed(self, method: str, code: str) -> None:
         """Count a failed Slack API call. Only `code` needs bounding, because Quorate chooses `method`."""
         self._errors.labels(method, self._slack_codes(code)).inc()
+
+    def watch_tokens(self, count_refused: Callable[[], int]) -> None:
+        """Call `count_refused` at each scrape, for the number of tokens that Slack refuses."""
+        self._refused_tokens.set_function(count_refused)
 
     def swept(self, seconds: float, now: datetime) -> None:
         """Record the duration and end time of a run of the periodic jobs."""

@@ -50,6 +50,7 @@ async def test_workspaces_with_dead_tokens_do_not_hold_up_a_new_one(bot, slacks,
         return await list_installed(bot) == ["T1", *remaining]
 
     await until(is_settled, "the end of the dead installations")
+    await until(lambda: bot.client.count_refused_tokens() == len(remaining), "only installed workspaces to count")
 
 
 async def test_a_workspace_that_was_refused_is_listed_later(bot, slacks, monkeypatch):

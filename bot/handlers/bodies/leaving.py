@@ -9,18 +9,17 @@ from slack_sdk.errors import SlackApiError, SlackClientError
 
 from bot.handlers.core.context import Answer, HandlerContext, get_error_code
 from bot.handlers.core.interactions import Interaction
-from bot.oauth.accounts import Accounts
-
-GONE = frozenset({"account_inactive", "invalid_auth", "not_authed", "token_expired", "token_revoked"})
+from bot.oauth.accounts import GONE, Accounts
 
 
 async def on_uninstall(desk: HandlerContext, tap: Interaction) -> Answer:
     """End the installation if its token is really revoked. The uninstall event can arrive after a reinstall."""
-    if desk.accounts is None:
-        return None
     # If Slack cannot be reached, the next outbox message will find out.
     with suppress(SlackClientError, aiohttp.ClientError, TimeoutError):
-        await desk.call_with_deadline(_end_if_revoked(desk, desk.accounts, tap.act.team))
+        if desk.accounts is None:  # There is no installation to end, but a refusal shows in the metrics.
+            await desk.call_with_deadline(desk.client.auth_test())
+        else:
+            await desk.call_with_deadline(_end_if_revoked(desk, desk.accounts, tap.act.team))
     return None
 
 
