@@ -27,7 +27,7 @@ from bot.delivery.slack_client import CountingClient
 from bot.handlers.core.context import HandlerContext
 from bot.handlers.core.stored_minutes import store_outstanding_minutes
 from bot.handlers.listeners import create_bolt_app
-from bot.jobs import store_outstanding_headings, sweep
+from bot.jobs import JobContext, store_outstanding_headings, sweep
 from bot.portal.routes import PortalRoutes
 from bot.proxies import open_session
 from bot.scheduler import Scheduler, list_jobs
@@ -89,6 +89,7 @@ class Quorate:
     _requests: set[asyncio.Task[object]] = field(default_factory=set)
     _shutdown: AsyncExitStack = field(default_factory=AsyncExitStack)
     _sweeping: asyncio.Lock = field(default_factory=asyncio.Lock, init=False)
+    _job_context: JobContext | None = field(default=None, init=False)
     _ready: bool = False
     _stop_began_at: float = 0.0
     _socket: SocketConnection | None = field(default=None, init=False)
@@ -117,6 +118,7 @@ class Quorate:
         self._on_stop(CLOSE_SECONDS, self.store.stop)
         await store_outstanding_minutes(self.store)
         await store_outstanding_headings(self.store)
+        self._job_context = JobContext(self._can_hear_slack)
         self._connect()
         self._on_stop(CLOSE_SECONDS, self._session.close)
         words().say("help")  # Load the message catalogue now, so that the first request does not wait for it.
@@ -136,7 +138,7 @@ class Quorate:
         syncing = asyncio.create_task(self._slack.sync_people(desk))
         self._on_stop(FINISH_SECONDS, _cancel, syncing)
         interval = timedelta(seconds=self.settings.quorate_sweep_seconds)
-        self._scheduler = Scheduler(list_jobs(self.store, interval, self.sweep))
+        self._scheduler = Scheduler(list_jobs(self.store, interval, self.sweep, self._job_context))
         self._scheduler.start()
         self._on_stop(FINISH_SECONDS, self._scheduler.stop, PART_SECONDS)
         tune_python()
@@ -233,7 +235,7 @@ class Quorate:
         """Do the work that is due in every committee. The scheduler calls this, and so does the demo's clock."""
         async with self._sweeping:  # Two at once would do the same work, and wait for each other's row locks.
             started = time.perf_counter()
-            await sweep(self.store, rest)
+            await sweep(self.store, rest, self._job_context)
             self.metrics.swept(time.perf_counter() - started, self.clock.now())
 
 

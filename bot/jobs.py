@@ -5,11 +5,12 @@ Several processes may run a job at once. Each step is its own transaction, and d
 
 from __future__ import annotations
 
+import asyncio
 import contextlib
 import secrets
 from collections import Counter
-from collections.abc import Callable
-from dataclasses import replace
+from collections.abc import Awaitable, Callable
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import TypeVar
 
@@ -73,12 +74,21 @@ FEW_BODIES = 8
 """Home works out the tasks of this many committees while its reader waits, at about 7 ms each."""
 
 
-async def close_due_votes(store: Store) -> None:
+@dataclass(frozen=True, slots=True)
+class JobContext:
+    """What the jobs of one process share."""
+
+    can_hear_slack: Callable[[], Awaitable[bool]] | None = None
+    closing: asyncio.Lock = field(default_factory=asyncio.Lock)
+    """Held while closing due votes. Two jobs at once would wait for each other's row locks, and could time out."""
+
+
+async def close_due_votes(store: Store, context: JobContext | None = None) -> None:
     """Close every vote and practice vote whose deadline has passed."""
-    await _close_due_votes(store, await store.now())
+    await _close_due_votes(store, context or JobContext())
 
 
-async def sweep(store: Store, rest: timedelta = NO_COOLDOWN) -> None:
+async def sweep(store: Store, rest: timedelta = NO_COOLDOWN, context: JobContext | None = None) -> None:
     """Queue reminders and ratification prompts, and do everything else that has become due in each committee.
 
     A committee is checked when its next check is due, or when something has happened in it. In the second case it is
@@ -86,8 +96,8 @@ async def sweep(store: Store, rest: timedelta = NO_COOLDOWN) -> None:
     """
     checks: Counter[tuple[str, str]] = Counter()
     while True:
-        now = await store.now()
-        await _close_due_votes(store, now)  # After downtime, no one must be reminded of a vote that is already over.
+        # After downtime, no one must be reminded of a vote that is already over.
+        now = await _close_due_votes(store, context or JobContext())
         due = await store.bodies_to_check(now, rest=rest, most=BATCH_SIZE)
         bodies = [body for body in due if checks[body] < MAX_CHECKS]
         if not bodies:
@@ -97,9 +107,10 @@ async def sweep(store: Store, rest: timedelta = NO_COOLDOWN) -> None:
             await _check_body(store, *body)
 
 
-async def record_heartbeat(store: Store) -> None:
-    """Record that Quorate is running and can store a vote. A gap between heartbeats is downtime."""
-    await store.record_heartbeat()
+async def record_heartbeat(store: Store, context: JobContext | None = None) -> None:
+    """Record that Quorate is running and whether it can hear Slack, and add any downtime to the open votes."""
+    can_hear_slack = context is None or context.can_hear_slack is None or await context.can_hear_slack()
+    await store.record_heartbeat(can_hear_slack=can_hear_slack)
 
 
 async def clean_up(store: Store) -> None:
@@ -175,15 +186,19 @@ async def prepare_homes(store: Store) -> None:
             log.exception("sweep", incident=secrets.token_hex(4), step="prepare_home")
 
 
-async def _close_due_votes(store: Store, now: datetime) -> None:
-    due = await store.due(now)
-    if due:  # A result must know of the downtime that has just ended.
-        with contextlib.suppress(NotStoredError):  # One locked vote must not keep the others open.
-            await record_heartbeat(store)
-    for team, decision in due:
-        await _run_step(store, close_due, CloseDecision(act=_system_act(team), decision=decision))
-    for team, practice in await store.practices_over(now):
-        await _run_step(store, end_practice, EndPractice(act=_system_act(team), practice=practice))
+async def _close_due_votes(store: Store, context: JobContext) -> datetime:
+    """Close the votes that are due, and return the time that their deadlines were compared with."""
+    async with context.closing:
+        now = await store.now()
+        due = await store.due(now)
+        if due:  # A result must know of the downtime since the last heartbeat.
+            with contextlib.suppress(NotStoredError):  # One locked vote must not keep the others open.
+                await record_heartbeat(store, context)
+        for team, decision in due:
+            await _run_step(store, close_due, CloseDecision(act=_system_act(team), decision=decision))
+        for team, practice in await store.practices_over(now):
+            await _run_step(store, end_practice, EndPractice(act=_system_act(team), practice=practice))
+        return now
 
 
 async def _check_body(store: Store, team: str, body: str) -> None:

@@ -39,10 +39,15 @@ class Job:
     """Housekeeping first runs at start-up, and `/healthz` does not watch it. Other jobs wait one interval."""
 
 
-def list_jobs(store: Store, interval: timedelta, sweep: Callable[[timedelta], Awaitable[None]]) -> list[Job]:
+def list_jobs(
+    store: Store,
+    interval: timedelta,
+    sweep: Callable[[timedelta], Awaitable[None]],
+    context: jobs.JobContext | None = None,
+) -> list[Job]:
     """Return all periodic work. `interval` is `QUORATE_SWEEP_SECONDS`, and `sweep` runs and times `jobs.sweep`."""
     return [
-        Job("close-due-votes", partial(jobs.close_due_votes, store), interval),
+        Job("close-due-votes", partial(jobs.close_due_votes, store, context), interval),
         Job("reminders-and-ratification-prompts", partial(sweep, COOLDOWN_INTERVALS * interval), interval),
         Job("clean-up", partial(jobs.clean_up, store), _DAILY, is_housekeeping=True),
         Job("offer-new-terms", partial(jobs.offer_new_terms, store), _DAILY, is_housekeeping=True),
@@ -52,7 +57,7 @@ def list_jobs(store: Store, interval: timedelta, sweep: Callable[[timedelta], Aw
         Job("fingerprint-earlier-rows", partial(jobs.fingerprint_earlier_rows, store), _DAILY, is_housekeeping=True),
         Job("review-addresses", partial(jobs.review_address_requests, store), _DAILY, is_housekeeping=True),
         Job("prepare-homes", partial(jobs.prepare_homes, store), timedelta(minutes=1), is_housekeeping=True),
-        Job("heartbeat", partial(jobs.record_heartbeat, store), timedelta(minutes=1), is_housekeeping=True),
+        Job("heartbeat", partial(jobs.record_heartbeat, store, context), timedelta(minutes=1), is_housekeeping=True),
     ]
 
 

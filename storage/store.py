@@ -150,10 +150,13 @@ class Store:
             raise NotStoredError("the disk is full")
         await self._write(lambda link: link.change(everywhere.PING, at=self._engine.clock(link)), repeatable=True)
 
-    async def record_heartbeat(self) -> None:
+    async def record_heartbeat(self, *, can_hear_slack: bool = True) -> None:
         """Record that a server is running, and add any downtime since the last heartbeat to the open votes."""
         await self._write(
-            lambda link: record_heartbeat(link, self._engine.clock(link), self._offset()), repeatable=True
+            lambda link: record_heartbeat(
+                link, self._engine.clock(link), self._offset(), can_hear_slack=can_hear_slack
+            ),
+            repeatable=True,
         )
 
     async def now(self) -> datetime:

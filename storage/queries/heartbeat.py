@@ -1,4 +1,7 @@
-"""Detect downtime from a gap between heartbeats, and add it to the votes that were open, in every tenant."""
+"""Detect downtime from heartbeats, and add it to the votes that were open, in every tenant.
+
+Downtime is a gap between heartbeats, or an unbroken run of heartbeats from servers that cannot hear Slack.
+"""
 
 from __future__ import annotations
 
@@ -8,26 +11,42 @@ from sqlalchemy import bindparam, select, update
 
 from storage import tables as t
 from storage.database.connection import DbConnection, Prepared
+from storage.facts import PersonKind
 from storage.queries import everywhere
 from storage.queries.decisions import DECISIONS
 
 MIN_DOWNTIME = timedelta(minutes=5)
-"""A shorter gap is a restart or a busy server."""
+"""Anything shorter is a restart, a reconnection or a busy server."""
 
-_instance = t.table_of(t.Instance)
-_LOCK_HEARTBEAT = Prepared(select(_instance.c.heartbeat_at).with_for_update())
-_STORE_HEARTBEAT = Prepared(update(_instance).values(heartbeat_at=bindparam("at")))
+_instance, _electors, _people = map(t.table_of, (t.Instance, t.Electors, t.People))
+_LOCK_HEARTBEAT = Prepared(select(_instance.c.heartbeat_at, _instance.c.disconnected_at).with_for_update())
+_STORE_HEARTBEAT = Prepared(update(_instance).values(heartbeat_at=bindparam("at"), disconnected_at=bindparam("since")))
+_SELECT_ELECTOR_KINDS = Prepared(
+    select(_people.c.kind)
+    .select_from(_electors)
+    .outerjoin(_people, (_people.c.team == _electors.c.team) & (_people.c.id == _electors.c.person))
+    .where(_electors.c.team == bindparam("team"), _electors.c.decision == bindparam("decision"))
+    .where(_electors.c.person.is_not(None))
+)
 
 
-def record_heartbeat(link: DbConnection, now: datetime, offset: timedelta) -> None:
+def record_heartbeat(link: DbConnection, now: datetime, offset: timedelta, *, can_hear_slack: bool = True) -> None:
     """Record that a server is running. `now` leaves out the demo's `offset`, so moving its clock is not downtime."""
-    row = link.row(_LOCK_HEARTBEAT)
-    previous: datetime | None = row[0] if row else None
-    link.change(_STORE_HEARTBEAT, at=now)
-    if previous is None or now - previous < MIN_DOWNTIME:
+    row = link.row(_LOCK_HEARTBEAT) or (None, None)
+    previous: datetime = row[0] or now
+    disconnected_at: datetime | None = None if can_hear_slack else row[1] or now
+    link.change(_STORE_HEARTBEAT, at=now, since=disconnected_at)
+    web_down_from = previous if now - previous >= MIN_DOWNTIME else now
+    slack_down_from = web_down_from
+    if disconnected_at is not None and now - disconnected_at >= MIN_DOWNTIME:
+        is_partly_counted = previous - disconnected_at >= MIN_DOWNTIME
+        slack_down_from = previous if is_partly_counted else disconnected_at
+    if slack_down_from >= now:
         return
     for decision in DECISIONS.all(link, everywhere.OPEN):
-        start = max(previous + offset, decision.votes_from or decision.opened_at)
+        kinds = {kind for (kind,) in link.rows(_SELECT_ELECTOR_KINDS, team=decision.team, decision=decision.id)}
+        down_from = web_down_from if kinds == {PersonKind.OUTSIDE} else slack_down_from
+        start = max(down_from + offset, decision.votes_from or decision.opened_at)
         end = min(now + offset, decision.closes_at or start)
         if start < end:
             seconds = (decision.downtime_seconds or 0) + round((end - start).total_seconds())

@@ -194,4 +194,6 @@ class Instance(Row, table=True):
     clock: datetime | None = column(Instant(), nullable=True)
     heartbeat_at: datetime | None = column(Instant(), nullable=True)
     """When a server was last known to be running. Command-line tools move `clock`, but not this."""
+    disconnected_at: datetime | None = column(Instant(), nullable=True)
+    """Since when every heartbeat has come from a server that could not hear Slack. None if the last one could."""
     __table_args__ = (holds("single", "id = 1"),)

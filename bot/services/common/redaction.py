@@ -103,6 +103,7 @@ _PUBLIC_FIELDS = {
     "Naming": "body people",
     "Periods": """
         discussed_until extended extended_by extended_at veto_until unopposed sent_above is_urgent downtime_minutes
+        is_downtime_in_slack
     """,
     "ReaderBrief": """
         person seats acting_for is_chair is_signatory is_secretariat my_ballot owes recused proxies_held attendee

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.periods import discussion
 from bot.rules.decision.outcome import is_referred_to_parent
 from bot.rules.facts.findings import Finding
+from bot.services.common.outside_copies import select_outside
 from bot.services.record.urgency import is_urgent
 from storage.facts import DecisionState
 
@@ -37,6 +38,8 @@ class Periods:
     """It is an urgent vote, and is still open."""
     downtime_minutes: int = 0
     """For a closed vote, how long Quorate was unavailable, if that was much of the time for voting."""
+    is_downtime_in_slack: bool = False
+    """The downtime is certain only for its voters in Slack. Others use the web, which may have kept working."""
     closes_early: bool = False
     """It is open, and closes before its deadline if everyone votes."""
     is_closing: bool = False
@@ -49,6 +52,7 @@ NO_PERIODS = Periods()
 def periods_of(tx: Transaction, decision: Decision, outcome: Outcome | None, now: datetime) -> Periods:
     """Return the state of a decision's discussion period, extension, veto period and referral to the parent."""
     above = outcome is not None and is_referred_to_parent(outcome)
+    downtime_minutes = _count_downtime_minutes(decision)
     return Periods(
         discussed_until=decision.votes_from if decision.discussed_at(now) else None,
         extended=decision.extended_at is not None,
@@ -57,7 +61,8 @@ def periods_of(tx: Transaction, decision: Decision, outcome: Outcome | None, now
         veto_until=decision.veto_until,
         unopposed=decision.unopposed_at is not None,
         is_urgent=decision.state is DecisionState.OPEN and is_urgent(tx.terms_on(decision), decision),
-        downtime_minutes=_count_downtime_minutes(decision),
+        downtime_minutes=downtime_minutes,
+        is_downtime_in_slack=bool(downtime_minutes) and _has_slack_and_web_voters(tx, decision),
         sent_above=above and any(sent.id == decision.id for sent in tx.sent_up(decision.body)),
     )
 
@@ -68,6 +73,13 @@ def _count_downtime_minutes(decision: Decision) -> int:
         return 0
     period = decision.closed_at - (decision.votes_from or decision.opened_at)
     return decision.downtime_seconds // 60 if decision.downtime_seconds >= period.total_seconds() / 4 else 0
+
+
+def _has_slack_and_web_voters(tx: Transaction, decision: Decision) -> bool:
+    """Return whether a member uses Slack, while a member or someone who voted for one uses the web."""
+    members = {elector.person for elector in tx.electorate(decision.id) if elector.person}
+    on_web = select_outside(tx, members | {ballot.cast_by for ballot in tx.ballots(decision.id)})
+    return bool(on_web) and not members.issubset(on_web)
 
 
 def still_discussed(tx: Transaction, terms: Terms, decision: Decision) -> Finding | None:

@@ -33,6 +33,7 @@ standing-ratification-disputed = Mae anghydfod ynghylch ei gadarnhau.
 standing-refusal-unconfirmed = Cofnodwyd nas cadarnhawyd, ac mae’r cofnod hwnnw i’w wirio.
 standing-put-again = { $status }. Cynigiwyd eto fel { $ref }
 result-downtime = Nid oedd modd pleidleisio am o leiaf { $period }, gan nad oedd Quorate ar gael.
+result-downtime-slack = Nid oedd modd pleidleisio yn Slack am o leiaf { $period }, gan nad oedd Quorate ar gael.
 result-not-yet = Nid oes canlyniad.
 result-on-casting-vote = Penderfynwyd ar bleidlais fwrw { Y($chair) }.
     .other = Penderfynwyd ar bleidlais fwrw.

@@ -33,6 +33,7 @@ standing-ratification-disputed = Its ratification is disputed.
 standing-refusal-unconfirmed = A refusal to ratify it is to be confirmed.
 standing-put-again = { $status }. Put again as { $ref }
 result-downtime = No one could vote for at least { $period }, because Quorate was unavailable.
+result-downtime-slack = No one could vote in Slack for at least { $period }, because Quorate was unavailable.
 result-not-yet = There is no result.
 result-on-casting-vote = Decided on the { CAP($chair) }’s casting vote.
     .other = Decided on a casting vote.

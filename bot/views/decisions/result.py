@@ -90,7 +90,8 @@ def describe_downtime(brief: DecisionBrief, words: Words) -> str:
     hours = minutes // 60
     units = (("new-period-calendar", hours // 24), ("length-hours", hours))
     key, count = next(((key, count) for key, count in units if count > 1), ("length-minutes", minutes))
-    return words.say("result-downtime", period=words.say(key, count=count))
+    note = "result-downtime-slack" if brief.periods.is_downtime_in_slack else "result-downtime"
+    return words.say(note, period=words.say(key, count=count))
 
 
 def list_notes(brief: DecisionBrief, outcome: Outcome, words: Words) -> list[str]:
