@@ -9,8 +9,17 @@ Keys are stored for good, so these formats must not change: an earlier message w
 from __future__ import annotations
 
 from datetime import datetime
+from enum import StrEnum
 
 SINCE = ":since"
+
+
+class RulingStage(StrEnum):
+    """When a ruling on an interest in a vote is requested. Each stage has its own message."""
+
+    OPEN = ""
+    CLOSED = "closed"
+    RATIFICATION = "ratification"
 
 
 def make_key(kind: str, about: str, person: str | None = None) -> str:
@@ -53,9 +62,13 @@ def name_decision_at(decision: str, meeting: str) -> str:
     return f"{decision}:{meeting}"
 
 
-def name_repeat(first: str, occasion: str | int | None) -> str:
+def name_repeat(first: str, occasion: str | int) -> str:
     """Name one of a series of messages. `is_key_of` finds the whole series by `first`."""
     return f"{first}:{occasion}"
+
+
+def name_corrected(decision: str, correction: str | None) -> str:
+    return f"{decision}:{correction}"
 
 
 def name_agenda(meeting: str, at: datetime) -> str:
@@ -86,3 +99,21 @@ def name_address_check(body: str, person: str) -> str:
 
 def name_over_limit(nomination: str) -> str:
     return f"{nomination}:over-limit"
+
+
+def name_ruling_request(conflict: str, stage: str = RulingStage.OPEN, *, is_in_error: bool = False) -> str:
+    return ":".join(filter(None, (conflict, stage, "in-error" if is_in_error else "")))
+
+
+def name_scheduled_meeting(meeting: str, last_move: str | None) -> str:
+    return meeting if last_move is None else f"{meeting}:{last_move}"
+
+
+def name_vote_reminder(decision: str, about: str, slot: str, deadline: str = "") -> str:
+    """Name the reminder that is due in a `slot`. Pass `deadline` if it has moved."""
+    return f"{decision}:{about}:{slot}:{deadline}" if deadline else f"{decision}:{about}:{slot}"
+
+
+def is_same_request(key: str, reminder: str, slot: str) -> bool:
+    """Return whether `key` asks for the same vote as the key `reminder`, which is due in `slot`."""
+    return key.startswith(reminder.rpartition(f":{slot}")[0] + ":")

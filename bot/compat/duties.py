@@ -27,9 +27,13 @@ from bot.services.duties.names import SETTLED_BY
 from bot.services.duties.offers import on_offers as current_on_offers
 from bot.services.duties.open_decisions import on_open as current_on_open
 from bot.services.duties.people import about_people as current_about_people
+from bot.services.people.at_meeting import MeetingFacts
+from bot.services.people.meeting_notices import name_day_before
+from bot.services.reminders.own_messages import REQUESTS
 from bot.text import HOME_ZONE
 from storage.facts import Body, DecisionState
 from storage.facts.digests import ToldLine
+from storage.message_keys import make_key
 from storage.transaction import Transaction
 
 about_people = with_old_parameter(current_about_people, "ground", "here")
@@ -52,6 +56,8 @@ _OLD_ACTS = (
     *(*INTEREST_ACTS, *SETUP_ACTS),
 )
 """The task types of the first release, in the order in which it listed them."""
+
+ASKED_IN = {name: make_key(kind, f"{{{field}}}") for name, (kind, field) in REQUESTS.items()}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -163,3 +169,7 @@ def founding_waits(tx: Transaction, person: str) -> tuple[Waits, ...]:
 def HomeBrief(*, waits: tuple[Waits, ...], duties: tuple[DutyLine, ...] = (), **fields: Any) -> CurrentHomeBrief:
     lines = (DutyLine(owed=to_duty(wait), body=wait.body, late=False, mine=True) for wait in waits)
     return CurrentHomeBrief(duties=(*lines, *duties), **fields)
+
+
+def day_before(tx: Transaction, house: MeetingFacts) -> str:
+    return make_key("meeting-tomorrow", name_day_before(tx, house))

@@ -16,7 +16,7 @@ from bot.services.people.at_meeting import (
 )
 from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import ItemState, SittingState
-from storage.message_keys import name_agenda
+from storage.message_keys import name_agenda, name_scheduled_meeting
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -96,7 +96,7 @@ def _send_agenda(tx: Transaction, meeting: MeetingFacts, person: str) -> None:
         tell_at(tx, "agenda", meeting, person, name_agenda(meeting.meeting.id, posted_at))
 
 
-def day_before(tx: Transaction, house: MeetingFacts) -> str:
-    """Return the key prefix for the reminder on the day before a meeting. It changes each time the meeting moves."""
+def name_day_before(tx: Transaction, house: MeetingFacts) -> str:
+    """Return the subject of the reminder on the day before a meeting. It changes each time the meeting moves."""
     moved = tx.movings(house.meeting.id)
-    return ":".join(["meeting-tomorrow", house.meeting.id, *(move.id for move in moved[-1:])])
+    return name_scheduled_meeting(house.meeting.id, moved[-1].id if moved else None)

@@ -13,6 +13,7 @@ from bot.services.people.item_rulings import list_part_entries, needs_own_reques
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.presiding import list_item_rulers, list_vote_rulers
 from storage.facts import AgendaItem, Conflict, Decision, DecisionState, InError, ItemConflict
+from storage.message_keys import name_ruling_request
 from storage.transaction import Transaction
 
 
@@ -47,7 +48,7 @@ def _forward_on_item(tx: Transaction, entry: ItemConflict, on_votes: set[tuple[s
     for person in list_item_rulers(tx, meeting, entry):
         if (get_interest_id(entry), person) not in on_votes:
             data = describe_item_request(tx, meeting, item, entry, person)
-            notify_about_body(tx, "item-ruling", meeting.body, person, _make_key(entry), data=data)
+            notify_about_body(tx, "item-ruling", meeting.body, person, _name_request(entry), data=data)
 
 
 def forward_meeting_requests(tx: Transaction, meeting: str) -> None:
@@ -70,12 +71,12 @@ def _forward_for(tx: Transaction, votes: Iterable[Decision], meetings: Iterable[
 
 def send_vote_request(tx: Transaction, decision: Decision, entry: Conflict, person: str, stage: str = "") -> None:
     """Ask a person to rule on an interest in a vote, once at each `stage` after the close."""
-    notify(tx, "conflict-ruling", decision, person, _make_key(entry, stage), data={"conflict": entry.id})
+    notify(tx, "conflict-ruling", decision, person, _name_request(entry, stage), data={"conflict": entry.id})
 
 
-def _make_key(entry: Conflict | ItemConflict, stage: str = "") -> str:
+def _name_request(entry: Conflict | ItemConflict, stage: str = "") -> str:
     """A request to withdraw is a new message, because updating an old one notifies no one."""
-    return ":".join(filter(None, (entry.id, stage, "in-error" if entry.in_error is InError.ASKED else "")))
+    return name_ruling_request(entry.id, stage, is_in_error=entry.in_error is InError.ASKED)
 
 
 def describe_item_request(

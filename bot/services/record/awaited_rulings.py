@@ -21,6 +21,7 @@ from bot.services.record.ratification_votes import drop_void_casting_vote, judge
 from bot.services.record.rules_input import find_unruled_seats, load_facts
 from bot.services.record.ties import find_casting_voter, is_tied_as_recorded, list_unruled_interests
 from storage.facts import DecisionState
+from storage.message_keys import RulingStage
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -131,7 +132,8 @@ def ask_to_rule(tx: Transaction, facts: DecisionFacts) -> frozenset[str]:
     answer = answered(tx, facts)
     for conflict in awaited(tx, facts):
         for person in list_vote_rulers(tx, facts.decision, conflict):
-            send_vote_request(tx, facts.decision, conflict, person, "closed" if answer is None else "ratification")
+            stage = RulingStage.CLOSED if answer is None else RulingStage.RATIFICATION
+            send_vote_request(tx, facts.decision, conflict, person, stage)
             rulers.add(person)
     return frozenset(rulers)
 

@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import TYPE_CHECKING
 
 from bot.services.common.messages import notify
-from storage.message_keys import is_key_of, is_key_to, name_repeat
+from storage.message_keys import is_key_of, is_key_to, name_corrected
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable
@@ -38,5 +38,5 @@ def send_request(tx: Transaction, kind: str, decision: Decision, people: Collect
 
 def renew_request(tx: Transaction, kind: str, decision: Decision, person: str) -> None:
     """Ask again about a decision that has been corrected. The time allowed starts again."""
-    about = name_repeat(decision.id, decision.correction)
+    about = name_corrected(decision.id, decision.correction)
     notify(tx, kind, decision, person, about, data={"asked_at": tx.now().isoformat()})

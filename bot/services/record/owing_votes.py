@@ -15,6 +15,7 @@ from bot.services.record.rules_input import build_record
 from bot.services.record.second_votes import find_second_votes
 from bot.services.record.voteless import find_seats_over_limit, find_voteless_present
 from storage.facts import OfferState
+from storage.message_keys import make_key, name_vote_reminder
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
@@ -162,8 +163,9 @@ def spoken_for(terms: Terms, facts: DecisionFacts) -> frozenset[str]:
 
 def reminder_key(kind: str, decision: Decision, about: str, slot: str) -> str:
     """Return a reminder's deduplication key. It changes if the deadline moves, so the reminder is sent again."""
-    key = f"{kind}:{decision.id}:{about}:{slot}"
+    key = make_key(kind, name_vote_reminder(decision.id, about, slot))
     if not (decision.money_class or decision.extended_at or decision.chair_extended_at) or decision.closes_at is None:
         return key
     until = f"{decision.closes_at.astimezone(ZoneInfo(decision.zone)):%Y-%m-%dT%H:%M}"
-    return key if decision.closes_as_entered.startswith(until) else f"{key}:{until}"
+    has_moved = not decision.closes_as_entered.startswith(until)
+    return make_key(kind, name_vote_reminder(decision.id, about, slot, until)) if has_moved else key

@@ -15,12 +15,13 @@ from bot.services.decisions.vote_reminders import OPENED, choose_send_time
 from bot.services.duties.single_task import TaskQuery, find_task
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.clocks import clocks_of, when_awake
-from bot.services.people.meeting_notices import day_before
+from bot.services.people.meeting_notices import name_day_before
 from bot.services.record.awaited_rulings import missing_rulings
 from bot.services.record.disputes import waits_for
 from bot.services.record.rules_input import load_facts
 from bot.services.record.urgency import is_urgent
 from storage.facts import DecisionState
+from storage.message_keys import is_key_of
 from storage.queries.repeated_requests import REMINDING
 
 if TYPE_CHECKING:
@@ -78,7 +79,8 @@ def _choose_meeting_time(tx: Transaction, message: OutboxMessage) -> datetime | 
     facts = load_meeting(tx, str(message.data["meeting"]), lock=False)
     if facts is None or facts.meeting.held_at <= tx.now():
         return None
-    has_moved = not message.data.get("is_warning") and not message.key.startswith(day_before(tx, facts))
+    is_current = is_key_of(message.key, message.kind, name_day_before(tx, facts))
+    has_moved = not message.data.get("is_warning") and not is_current
     return None if has_moved else when_awake(tx, message.to, facts.terms, tx.now(), facts.meeting.held_at)
 
 

@@ -10,6 +10,15 @@ from typing import TYPE_CHECKING
 from bot.services.common.agenda_posts import list_agenda_posts
 from bot.services.decisions.vote_reminders import LAST_CALL
 from bot.services.reminders.calendar_invitations import EMAILED
+from storage.message_keys import (
+    RulingStage,
+    is_same_request,
+    make_key,
+    name_agenda,
+    name_corrected,
+    name_draft_minutes,
+    name_ruling_request,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -24,47 +33,59 @@ THE_SAME_HOURS = timedelta(hours=12)
 MINUTES_AGO = timedelta(minutes=15)
 BEFORE_RECEIPT = frozenset({"reminder", "vote-asked", "nudge", "card-direct", "receipt"})
 """The kinds of message that the receipt for a vote replaces."""
-ASKED_IN: Mapping[str, str] = {
-    "signature": "signature-request:{decision}",
-    "ratification": "ratification-prompt:{meeting}",
-    "casting-vote": "casting-request:{decision}",
-    "result-confirmation": "confirmation-request:{decision}",
-    "write-up-confirmation": "write-up-request:{subject}",
-    "committed": "committed-request:{decision}",
-    "rule-on-conflict": "conflict-ruling:{subject}",
-    "answer-nomination": "alternate-offer:{subject}",
-    "answer-proxy": "proxy-offer:{subject}",
-    "vote-proxy": "proxy-ballot:{subject}",
-    "answer-mandate": "mandate-offer:{subject}",
-    "answer-mandate-proxy": "mandate-offer:{subject}",
-    "confirm-alternate": "alternate-noted:{subject}",
-    "declarations": "declare-asked:{meeting}",
-    "rule-on-item": "item-ruling:{subject}",
-    "stand-down": "stand-down-asked:{meeting}",
-    "accuracy": "minutes-draft:{meeting}",
-    "minutes": "minutes-ready:{meeting}",
-    "same-matter": "matter-question:{subject}",
-    "action": "action-given:{subject}",
+REQUESTS: Mapping[str, tuple[str, str]] = {
+    "signature": ("signature-request", "decision"),
+    "ratification": ("ratification-prompt", "meeting"),
+    "casting-vote": ("casting-request", "decision"),
+    "result-confirmation": ("confirmation-request", "decision"),
+    "write-up-confirmation": ("write-up-request", "subject"),
+    "committed": ("committed-request", "decision"),
+    "rule-on-conflict": ("conflict-ruling", "subject"),
+    "answer-nomination": ("alternate-offer", "subject"),
+    "answer-proxy": ("proxy-offer", "subject"),
+    "vote-proxy": ("proxy-ballot", "subject"),
+    "answer-mandate": ("mandate-offer", "subject"),
+    "answer-mandate-proxy": ("mandate-offer", "subject"),
+    "confirm-alternate": ("alternate-noted", "subject"),
+    "declarations": ("declare-asked", "meeting"),
+    "rule-on-item": ("item-ruling", "subject"),
+    "stand-down": ("stand-down-asked", "meeting"),
+    "accuracy": ("minutes-draft", "meeting"),
+    "minutes": ("minutes-ready", "meeting"),
+    "same-matter": ("matter-question", "subject"),
+    "action": ("action-given", "subject"),
 }
-"""The outbox key prefix of the message that first asks for each duty, by the duty's name."""
+"""By a duty's name: the kind of message that first asks for it, and the duty's field that the message is about."""
 
 
 def just_asked(tx: Transaction, owed: Duty, person: str, at: datetime) -> bool:
     """Return whether the person was sent a separate request for the duty in the 12 hours before `at`."""
-    if owed.name not in ASKED_IN:
+    if owed.name not in REQUESTS:
         return False
-    about = ASKED_IN[owed.name].format(decision=owed.decision, meeting=owed.meeting, subject=owed.subject)
-    asked_at = tx.posted_at(f"{about}:{person}")
+    kind, field = REQUESTS[owed.name]
+    subjects = _list_subjects(tx, kind, getattr(owed, field) or "")
+    asked_at = max(filter(None, (tx.posted_at(make_key(kind, about, person)) for about in subjects)), default=None)
     if owed.name == "declarations" and asked_at is None:
         asked_at = _find_agenda_sent(tx, owed.meeting or "", person)
     return asked_at is not None and at - asked_at < THE_SAME_HOURS
 
 
+def _list_subjects(tx: Transaction, kind: str, ident: str) -> list[str]:
+    """Return the subjects that a request may have. A task that arises again has a new request."""
+    if kind == "minutes-draft" and (sitting := tx.sitting(ident)):
+        return [name_draft_minutes(ident, sitting.reopened_at)]
+    if kind == "signature-request" and (decision := tx.decision(ident)):
+        return [ident, name_corrected(ident, decision.correction)]
+    if kind in {"conflict-ruling", "item-ruling"}:
+        return [name_ruling_request(ident, stage, is_in_error=flag) for stage in RulingStage for flag in (False, True)]
+    return [ident]
+
+
 def _find_agenda_sent(tx: Transaction, meeting: str, person: str) -> datetime | None:
     """Return when the person was last sent the agenda, which asks about interests."""
     sitting = tx.sitting(meeting)
-    posts = list_agenda_posts(sitting) if sitting else []
-    sent = (datetime.fromisoformat(at) for at in posts if tx.has_message(f"agenda:{meeting}:{at}:{person}"))
+    posts = map(datetime.fromisoformat, list_agenda_posts(sitting) if sitting else [])
+    sent = (at for at in posts if tx.has_message(make_key("agenda", name_agenda(meeting, at), person)))
     return max(sent, default=None)
 
 
@@ -93,10 +114,10 @@ def is_scheduled_reminder(message: OutboxMessage) -> bool:
 def repeats_request(tx: Transaction, query: RepeatQuery) -> bool:
     """Return whether the person was asked for the same vote minutes ago, as when both were held up by downtime."""
     message = query.message
-    same_vote = message.key.rpartition(f":{message.data['slot']}")[0] + ":"
     now, window = tx.now().timestamp(), MINUTES_AGO.total_seconds()
     sent = tx.sent_requests(message.decision or "", message.to)
-    return any(key.startswith(same_vote) and abs(now - float(stamp)) < window for key, stamp in sent.items())
+    recent = (key for key, stamp in sent.items() if abs(now - float(stamp)) < window)
+    return any(is_same_request(key, message.key, str(message.data["slot"])) for key in recent)
 
 
 def is_new_receipt(message: OutboxMessage) -> bool:

@@ -12,9 +12,10 @@ from bot.services.meetings.apologies import arranged, load_absent, will_be_inquo
 from bot.services.people.at_meeting import days_off, load_meeting
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.clocks import when_awake
-from bot.services.people.meeting_notices import day_before, noticed
+from bot.services.people.meeting_notices import name_day_before, noticed
 from bot.services.reminders.lost_quorum import plan_warnings
 from storage.facts import Act, SittingState
+from storage.message_keys import make_key
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -70,7 +71,7 @@ def _queue_reminders(tx: Transaction, meeting: Meeting, morning_before: datetime
     recipients = [person for person in noticed(tx, facts) if person not in away]
     is_inquorate = will_be_inquorate(tx, facts, load_absent(tx, facts))
     for person in recipients:
-        _queue(tx, facts, person, f"{day_before(tx, facts)}:{person}", was_inquorate=is_inquorate)
+        _queue(tx, facts, person, name_day_before(tx, facts), was_inquorate=is_inquorate)
     return len(recipients)
 
 
@@ -82,16 +83,16 @@ def _update_warnings(tx: Transaction, meeting: Meeting, morning_before: datetime
     if recipients and (facts := load_meeting(tx, meeting.id, lock=False)):
         number = f":{plan.number}" if plan.number else ""
         for person in recipients:
-            _queue(tx, facts, person, f"{day_before(tx, facts)}:quorum{number}:{person}", is_warning=True)
+            _queue(tx, facts, person, f"{name_day_before(tx, facts)}:quorum{number}", is_warning=True)
     return len(recipients)
 
 
-def _queue(tx: Transaction, facts: MeetingFacts, person: str, key: str, **data: bool) -> None:
+def _queue(tx: Transaction, facts: MeetingFacts, person: str, about: str, **data: bool) -> None:
     tx.post(
         "meeting-tomorrow",
         body=facts.body.id,
         to=person,
-        key=key,
+        key=make_key("meeting-tomorrow", about, person),
         data={"meeting": facts.meeting.id, **data},
         reminder=True,
         not_before=when_awake(tx, person, facts.terms, tx.now(), facts.meeting.held_at),
