@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from bot.rules.parsing.links import PAPERS_LIMIT
+from bot.services.agenda.order import is_listed
 from bot.services.agenda.paper_dates import list_links
 from bot.services.common.fields import ITEM_TITLE_LIMIT
 from bot.text import Words, linked, own, own_lines, person, strong
@@ -98,10 +99,10 @@ def agenda(brief: MeetingBrief, _data: Data, words: Words) -> Message:
 
 
 def agenda_line(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
-    """Return an item's entry in the agenda message: status, presenter, summary, guests, lateness and papers."""
+    """Return an item's entry in the agenda message: title, presenter, summary, guests, lateness and papers."""
     if one.confidential == "":
         return words.say("agenda-confidential-number", number=brief.labels[one.item.id].cited)
-    line = item_stands(one, brief, words, ITEM_TITLE_LIMIT)
+    line = item_stands(one, brief, words, ITEM_TITLE_LIMIT, with_progress=False)
     line = join_facts(line, *list_arrangements(one, brief, words), *count_uploads(one, words))
     if one.item.words:
         line = words.say("dash", first=line, second=_summarise(one, words).removesuffix("."))
@@ -177,7 +178,7 @@ def agenda_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
         return _ask_about_late_items(brief, first, words)
     title, facts = (item_title(late, words), [_name_proposer(late, words)]) if late else ("", [])
     if late is not None and late.item.state != "proposed":
-        facts.append(item_now(late.item, brief, words))
+        facts.append(_describe_agreement(late, brief, words))
         return render_message(brief, words, words.say("headline-late-settled"), facts, title=title)
     if not _is_reader_awaited(brief):
         return render_message(brief, words, words.say("agenda-agreed-by-you"), facts, title=title)
@@ -185,6 +186,10 @@ def agenda_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
     buttons = [*_render_agenda_buttons(brief, words), *([_render_leave_out(late, brief, words)] if late else [])]
     headline = words.say("headline-late-items", count=1) if late else words.say("headline-agree-agenda")
     return render_message(brief, words, headline, facts, buttons, title=title)
+
+
+def _describe_agreement(late: ItemBrief, brief: MeetingBrief, words: Words) -> str:
+    return words.say("item-on-agenda") if is_listed(late.item) else item_now(late.item, brief, words)
 
 
 def _is_reader_awaited(brief: MeetingBrief) -> bool:
@@ -220,7 +225,7 @@ def _ask_about_late_items(brief: MeetingBrief, first: str, words: Words) -> Mess
     waiting = [item for item in late if item.item.state == "proposed"]
     if not waiting:
         outcomes = [
-            words.say("colon", label=item_title(item, words), said=item_now(item.item, brief, words))
+            words.say("colon", label=item_title(item, words), said=_describe_agreement(item, brief, words))
             for item in late[:MAX_LATE_ITEMS]
         ]
         return render_message(brief, words, words.say("headline-late-settled"), outcomes)

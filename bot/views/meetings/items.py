@@ -146,7 +146,9 @@ def with_guests(said: str, one: ItemBrief, brief: MeetingBrief, words: Words) ->
     return words.say("item-and", first=said, second=words.say("item-invited", names=names))
 
 
-def item_stands(one: ItemBrief, brief: MeetingBrief, words: Words, most: int = TITLE) -> str:
+def item_stands(
+    one: ItemBrief, brief: MeetingBrief, words: Words, most: int = TITLE, *, with_progress: bool = True
+) -> str:
     """Return an item's title with its amount, any reason for confidentiality, its request and its status."""
     words = words.in_currency(brief.terms.currency)
     title = item_title(one, words, most)
@@ -157,7 +159,7 @@ def item_stands(one: ItemBrief, brief: MeetingBrief, words: Words, most: int = T
     if one.asks:
         title = words.say("item-asks", title=title, asks=words.say(f"item-asks-{one.asks}"))
     now = brief.sitting.item == one.item.id and brief.sitting.state == "sitting"
-    if not now and one.item.state == "accepted":
+    if not with_progress or (not now and one.item.state == "accepted"):
         stop = describe_stop(one, words)
         return words.say("item-line", title=title, state=stop[:1].lower() + stop[1:]) if stop else title
     status = words.say("item-state-now") if now else describe_outcome(one, brief, words)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
+from bot.services.agenda.order import is_listed
 from bot.views.components.blocks import Message, actions, bullets, button, header, menu, message, paragraph, rich
 from bot.views.components.cover import describe_not_covered
 from bot.views.meetings.declarations import asked_to_declare
@@ -43,7 +44,7 @@ def tomorrow(brief: MeetingBrief, _data: Data, words: Words) -> Message | None:
         items = [
             listed_title(entry, brief, words)
             for entry in brief.items
-            if entry.item.state in AHEAD and entry.item.kind not in ALWAYS_THERE
+            if (is_listed(entry.item) or entry.item.state in AHEAD) and entry.item.kind not in ALWAYS_THERE
         ][:MAX_ITEMS]
         blocks += [rich(paragraph(words.say("tomorrow-agenda"), bold=True), bullets(items))] if items else []
         blocks += [] if REPEATED in _data else asked_to_declare(brief, words)
