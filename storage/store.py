@@ -294,6 +294,11 @@ class Store:
         work = partial(outbox.postpone, parcel=parcel, until=until, why=why, rest_until=rest_until, unsent=unsent)
         return await self._write(work, repeatable=True)
 
+    async def delay_edit(self, parcel: OutboxMessage, until: datetime, if_changed: datetime | None) -> bool:
+        """Put off an edit that is over the limit. See `outbox.delay_edit`."""
+        work = partial(outbox.delay_edit, parcel=parcel, until=until, if_changed=if_changed)
+        return await self._write(work, repeatable=True)
+
     async def dead_letter(self, parcel: OutboxMessage, why: str, *, is_unreachable: bool = False) -> bool:
         """Mark a message as permanently undeliverable."""
         work = partial(outbox.dead_letter, parcel=parcel, why=why, is_unreachable=is_unreachable)

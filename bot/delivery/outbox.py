@@ -16,14 +16,23 @@ from slack_sdk.web.async_client import AsyncWebClient
 from bot.clock import Clock
 from bot.delivery.audiences import Audiences
 from bot.delivery.card_links import CardLinks
+from bot.delivery.edit_priority import add_hidden_parts, choose_priority, has_same_content
 from bot.delivery.facts import has_subject, load_message_data
 from bot.delivery.gate import Gate
 from bot.delivery.guests import GUEST_KINDS, invite_or_remove_guest
 from bot.delivery.mailing import Mail
 from bot.delivery.member_mail import EMAILED_AFTER_CHANGE, MemberMail, is_first_send
-from bot.delivery.rate_limit import CARD_SECONDS, MAX_IN_FLIGHT, MAX_REDRAWS_IN_FLIGHT, PRIORITY_SECONDS, RateLimiter
+from bot.delivery.rate_limit import (
+    CARD_SECONDS,
+    MAX_IN_FLIGHT,
+    MAX_REDRAWS_IN_FLIGHT,
+    PRIORITY_SECONDS,
+    Priority,
+    RateLimiter,
+)
 from bot.delivery.retries import RetryPolicy
 from bot.delivery.sending import Lease, Sender, TooLateError, hash_message
+from bot.delivery.slack_answers import is_edit_rate_limited, seconds_to_wait
 from bot.delivery.uploading import SEEN_SECONDS, NotDrawnError, SeenLaterError, Uploads
 from bot.services.bodies.audience import Audience
 from bot.services.common.files import FILE
@@ -239,7 +248,9 @@ class Delivery:
         if request is None:
             return False
         try:
-            if (rendered := await self._render(request, audience)) is None:
+            if (rendered := await self._render(request, audience)) is None or self._reserve_edit(
+                request, Priority.URGENT
+            ):
                 return False
             return await self._sender.update(request.sent_channel, request.sent_ts, rendered.message)
         except Exception as error:  # noqa: BLE001  a second confirmation is better than none
@@ -286,18 +297,27 @@ class Delivery:
         is_unread = is_first_send(parcel) or WEIGHT.get(parcel.kind) is Weight.NEWS
         return is_unread and await self._suppress(replace(parcel, sent_ts=""))
 
-    async def _throttle_update(self, parcel: OutboxMessage) -> bool:
-        """Postpone an update that is over the limit, and return whether it was.
+    def _reserve_edit(self, parcel: OutboxMessage, priority: Priority) -> float:
+        if not CHANNEL_PACE_SECONDS:
+            return 0.0
+        return self._limiter.edits[parcel.team].reserve(parcel.id, priority, self.clock.now().timestamp())
 
-        Slack allows fewer updates than posts.
-        """
-        if not parcel.sent_ts or not CHANNEL_PACE_SECONDS:
+    async def _throttle_update(self, parcel: OutboxMessage, rendered: _Rendered) -> bool:
+        """Postpone an edit that is over the limit, and return whether it was."""
+        if not parcel.sent_ts:
             return False
-        has_priority = parcel.to[0] in "CG" or self.store.lately.within(parcel.to, PRIORITY_SECONDS)
-        wait = self._limiter.reserve_update(parcel.id, parcel.team, first=has_priority)
-        if wait:
-            await self.store.postpone(parcel, self.clock.now() + timedelta(seconds=wait), "makes way", unsent=True)
+        has_just_acted = self.store.lately.within(parcel.to, PRIORITY_SECONDS)
+        priority = choose_priority(parcel, rendered.hash, has_just_acted=has_just_acted)
+        if wait := self._reserve_edit(parcel, priority):
+            # A card changes with every ballot, and comes back soon anyway.
+            await self._delay_edit(parcel, wait, until_changed=priority is Priority.OTHER)
         return wait > 0
+
+    async def _delay_edit(self, parcel: OutboxMessage, seconds: float, *, until_changed: bool = False) -> None:
+        if not parcel.redraw:
+            self._limiter.spend_tokens(-1)  # Leave its token for a new message.
+        now = self.clock.now()
+        await self.store.delay_edit(parcel, now + timedelta(seconds=seconds), now if until_changed else None)
 
     async def _render_and_send(self, parcel: OutboxMessage, until: float, audience: Audience) -> None:
         pace = CARD_SECONDS if CHANNEL_PACE_SECONDS and parcel.sent_ts else CHANNEL_PACE_SECONDS
@@ -314,10 +334,10 @@ class Delivery:
             await self._retries.handle_render_error(parcel, error)
             return
         # An earlier attempt whose outcome is unknown may have changed what Slack shows.
-        if rendered is None or (parcel.sent_ts and rendered.hash == parcel.sent_hash and parcel.tried_at is None):
-            self._limiter.cancel_update(parcel.id)
+        if rendered is None or (parcel.sent_ts and has_same_content(parcel, rendered.hash) and parcel.tried_at is None):
+            self._limiter.edits[parcel.team].cancel(parcel.id)
             await self.store.mark_sent(parcel, parcel.sent_channel, parcel.sent_ts)
-        elif not await self._throttle_update(parcel):
+        elif not await self._throttle_update(parcel, rendered):
             await self._send(parcel, rendered, pace, self._make_lease(parcel, until))
 
     async def _render(self, parcel: OutboxMessage, audience: Audience) -> _Rendered | None:
@@ -344,7 +364,8 @@ class Delivery:
         if message is None:
             return None
         tasks = list_offered_tasks(about) if isinstance(about, DigestBrief) else ()
-        return _Rendered(message, hash_message(message), occasion(parcel, about) if self.reasons else {}, thread, tasks)
+        new_hash = add_hidden_parts(hash_message(message), parcel, about)
+        return _Rendered(message, new_hash, occasion(parcel, about) if self.reasons else {}, thread, tasks)
 
     async def _send(self, parcel: OutboxMessage, rendered: _Rendered, pace: float, lease: Lease) -> None:
         if parcel.redraw:
@@ -354,7 +375,11 @@ class Delivery:
         except TooLateError:
             log.warning("held up; another program has it", kind=parcel.kind, parcel=parcel.id)
         except SlackApiError as error:
-            await self._retries.handle_error_response(parcel, error, pace)
+            if is_edit_rate_limited(error):
+                self._limiter.edits[parcel.team].pause(seconds_to_wait(error), self.clock.now().timestamp())
+                await self._delay_edit(parcel, seconds_to_wait(error))
+            else:
+                await self._retries.handle_error_response(parcel, error, pace)
         except Exception as error:  # noqa: BLE001  the SDK raises assorted errors for a truncated response
             await self._retries.handle_no_response(parcel, error, pace)
         else:

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import asyncio
-from bisect import insort
+from collections import defaultdict
 from collections.abc import Callable
 from dataclasses import dataclass, field
+from enum import Enum, auto
 
 from storage.store import Store
 
@@ -17,12 +18,14 @@ MESSAGES_PER_SECOND, MAX_BURST = 8.0, 60.0
 """The token bucket's rate and size. Slack allows several hundred messages a minute, with bursts."""
 MULTI_TENANT_FACTOR = 8
 """Multiplies the limits above when there are several tenants, because Slack limits each workspace separately."""
-MAX_UPDATES, UPDATE_WINDOW_SECONDS = 40, 60.0
-"""The limit on message updates per workspace, and its window.
-
-Slack allows about fifty a minute. The rest are kept for updates with priority: cards in channels, and messages to
-someone who has just acted.
-"""
+MAX_UPDATES, UPDATE_WINDOW_SECONDS = 24, 60.0
+"""An ordinary edit waits while its workspace has had this many edits within the window."""
+KEPT_FOR_CHANNELS, KEPT_FOR_RECEIPTS = 18, 8
+"""The rest of the fifty edits a minute that Slack promises. They are enough for a vote of a typical committee."""
+MAKE_WAY_SECONDS = 2.0
+"""The head start that urgent edits have over others."""
+SLOW_CARD_SECONDS = 5.0
+"""The interval between edits of a channel's message while edits are scarce and receipts are being sent."""
 PRIORITY_SECONDS = 10.0
 """How long after someone acts their messages have priority."""
 CARD_SECONDS = 1.25
@@ -34,6 +37,75 @@ LULL_SECONDS = 0.5
 MIN_IDLE_SECONDS = 0.01
 HELD_BACK_SECONDS = 0.05
 """While a channel is held back, the least time between a claim that found nothing and the next one."""
+
+
+class Priority(Enum):
+    URGENT = auto()
+    """A receipt, or an edit that hides words. It waits only if Slack says so."""
+    CHANNEL = auto()
+    OTHER = auto()
+
+
+@dataclass(slots=True)
+class EditLimit:
+    """Shares out one workspace's edits. Slack limits each method separately, so new messages never wait for this."""
+
+    _made_at: list[float] = field(default_factory=list)
+    _turns: dict[str, float] = field(default_factory=dict)
+    """When each delayed ordinary edit comes back. They are spread out, because each attempt renders the message."""
+    _edited_at: dict[str, float] = field(default_factory=dict)
+    """The messages edited in the last `SLOW_CARD_SECONDS`."""
+    _urgent_at: float = 0.0
+    _paused_at: float = 0.0
+    _paused_until: float = 0.0
+
+    def reserve(self, ident: str, priority: Priority, now: float) -> float:
+        """Count an edit and return 0 if it can be made now. Otherwise return the seconds until it should ask again."""
+        self._made_at = [at for at in self._made_at if now - UPDATE_WINDOW_SECONDS < at <= now]
+        self._edited_at = {other: at for other, at in self._edited_at.items() if 0 <= now - at < SLOW_CARD_SECONDS}
+        ready_at = self._find_ready_time(ident, priority, now)
+        if ready_at <= now:
+            self.cancel(ident)
+            self._made_at.append(now)
+            self._edited_at[ident] = now
+            if priority is Priority.URGENT:
+                self._urgent_at = now
+            return 0.0
+        if priority is Priority.CHANNEL:
+            return MAKE_WAY_SECONDS
+        if priority is Priority.OTHER and ready_at > now + MAKE_WAY_SECONDS:
+            ready_at = max(ready_at, self._take_turn(ident, now))
+        return ready_at - now
+
+    def cancel(self, ident: str) -> None:
+        self._turns.pop(ident, None)
+
+    def pause(self, seconds: float, now: float) -> None:
+        """Stop all edits, because Slack has refused one."""
+        self._paused_at = now
+        self._paused_until = now + seconds
+
+    def _find_ready_time(self, ident: str, priority: Priority, now: float) -> float:
+        paused_until = self._paused_until if self._paused_at <= now else 0.0  # The clock may have gone back.
+        if priority is Priority.URGENT:
+            return paused_until
+        limit = MAX_UPDATES
+        expects_receipts = 0 <= now - self._urgent_at < MAKE_WAY_SECONDS
+        if priority is Priority.CHANNEL and not expects_receipts:
+            limit += KEPT_FOR_CHANNELS + KEPT_FOR_RECEIPTS
+        elif priority is Priority.CHANNEL and ident not in self._edited_at:
+            limit += KEPT_FOR_CHANNELS
+        return max(paused_until + MAKE_WAY_SECONDS, _find_free_time(self._made_at, limit))
+
+    def _take_turn(self, ident: str, now: float) -> float:
+        self._turns = {other: at for other, at in self._turns.items() if at > now}
+        planned = sorted([*self._made_at, *self._turns.values()])
+        return self._turns.setdefault(ident, _find_free_time(planned, MAX_UPDATES))
+
+
+def _find_free_time(times: list[float], limit: int) -> float:
+    """Return when fewer than `limit` of these sorted times will be within the window."""
+    return times[-limit] + UPDATE_WINDOW_SECONDS if len(times) >= limit else 0.0
 
 
 @dataclass(slots=True)
@@ -51,9 +123,8 @@ class RateLimiter:
     _refilled_at: float = 0.0
     _last_sample: tuple[float, int] = (0.0, 0)
     _high_rate: bool = False
-    _update_times: dict[str, list[float]] = field(default_factory=dict)
-    """For each workspace, the times of updates in the last minute and of slots reserved for delayed ones."""
-    _reserved: set[str] = field(default_factory=set)
+    edits: dict[str, EditLimit] = field(default_factory=lambda: defaultdict(EditLimit), init=False)
+    """By workspace."""
 
     @property
     def _multiplier(self) -> int:
@@ -75,29 +146,6 @@ class RateLimiter:
     def wake_after(self, seconds: float) -> None:
         """Note that a channel is held back for `seconds`, so that the delivery loop wakes when it is free."""
         self._channel_ready_at.append(asyncio.get_running_loop().time() + seconds)
-
-    def reserve_update(self, ident: str, team: str, *, first: bool) -> float:
-        """Reserve a slot for a message update, and return the seconds until it.
-
-        A message is delayed at most once, and never if it has priority (`first`).
-        """
-        if ident in self._reserved:
-            self._reserved.discard(ident)
-            return 0.0
-        now = asyncio.get_running_loop().time()
-        times = self._update_times[team] = [
-            at for at in self._update_times.get(team, ()) if at > now - UPDATE_WINDOW_SECONDS
-        ]
-        full = len(times) >= MAX_UPDATES and not first
-        at = max(now, times[-MAX_UPDATES] + UPDATE_WINDOW_SECONDS) if full else now
-        insort(times, at)
-        if at > now:
-            self._reserved.add(ident)
-        return at - now
-
-    def cancel_update(self, ident: str) -> None:
-        """Forget that a message has a slot, because it no longer needs one."""
-        self._reserved.discard(ident)
 
     def idle_seconds(self) -> float:
         """Return how long to wait for new messages: until a held-back channel is free, and at most a second."""
@@ -144,6 +192,14 @@ class RateLimiter:
         return int(self._tokens)
 
     # Names from earlier releases.
+    def reserve_update(self, ident: str, team: str, *, first: bool) -> float:
+        priority = Priority.URGENT if first else Priority.OTHER
+        return self.edits[team].reserve(ident, priority, asyncio.get_running_loop().time())
+
+    def cancel_update(self, ident: str) -> None:
+        for limit in self.edits.values():
+            limit.cancel(ident)
+
     room = capacity
     took = spend_tokens
     refill = wait_for_token

@@ -85,6 +85,10 @@ def meaning_of(error: SlackApiError) -> Meaning:
     return MEANINGS.get(code, Meaning.UNKNOWN)
 
 
+def is_edit_rate_limited(error: SlackApiError) -> bool:
+    return is_rate_limited(error) and str(getattr(error.response, "api_url", "")).endswith("/chat.update")
+
+
 def is_rate_limited(error: SlackApiError) -> bool:
     """Return whether the call was rate limited."""
     return meaning_of(error) is Meaning.PATIENCE

@@ -31,6 +31,12 @@ _EMPTY: Any = literal_column("''")
 _has_no_content_hash = TABLE.c.sent_hash.in_([_EMPTY, literal_column(f"'{WITHHELD}'")])
 FORGOTTEN_HASH = case((_has_no_content_hash, TABLE.c.sent_hash), else_=literal_column(f"'{UNKNOWN}'"))
 """The `sent_hash` that makes the next edit be sent, even if it seems to change nothing."""
+_MAKES_WAY: Any = literal_column("'makes way'")
+_ready_after_change = case(
+    (and_(TABLE.c.why == _MAKES_WAY, TABLE.c.leased_until < TABLE.c.ready_at), TABLE.c.leased_until),
+    else_=TABLE.c.ready_at,
+)
+"""Brings a delayed edit forward to the end of its last lease, because the change may have made it urgent."""
 _INITIAL_STATE = {"state": PENDING, "attempts": _ZERO, "taken": _ZERO, "version": _ZERO, "why": _EMPTY}
 _INITIAL_VALUES = {**_INITIAL_STATE, "sent_channel": _EMPTY, "sent_ts": _EMPTY}
 _NOWHERE = ("", "")
@@ -57,7 +63,9 @@ def _refresh(insert: Any) -> Any:
             "to": row.excluded.to,
             "sent_channel": case((TABLE.c.to == row.excluded.to, TABLE.c.sent_channel), else_=""),
             "sent_ts": case((TABLE.c.to == row.excluded.to, TABLE.c.sent_ts), else_=""),
-            "ready_at": case((and_(waiting, TABLE.c.redraw == _ZERO), TABLE.c.ready_at), else_=row.excluded.ready_at),
+            "ready_at": case(
+                (and_(waiting, TABLE.c.redraw == _ZERO), _ready_after_change), else_=row.excluded.ready_at
+            ),
             "redraw": _ZERO,
             "attempts": case((waiting, TABLE.c.attempts), else_=0),
             "tried_at": case((waiting, TABLE.c.tried_at), else_=None),
@@ -130,6 +138,24 @@ _POSTPONE_UNSENT = Prepared(
         tried_at=bindparam("before"),
     )
 )
+_DELAY_EDIT = Prepared(
+    update(TABLE)
+    .where(*_holds_lease)
+    .values(
+        ready_at=case(
+            (
+                TABLE.c.version == bindparam("by_version", type_=TABLE.c.version.type),
+                bindparam("until", type_=TABLE.c.ready_at.type),
+            ),
+            else_=bindparam("if_changed", type_=TABLE.c.ready_at.type),
+        ),
+        leased_until=bindparam("rest_until"),
+        why=_MAKES_WAY,
+        state=PENDING,
+        attempts=bindparam("attempts"),
+        tried_at=bindparam("before"),
+    )
+)
 _DEAD_LETTER = Prepared(
     update(TABLE)
     .where(*_holds_lease)
@@ -166,12 +192,13 @@ def build_redraw_values(redraw: Any) -> dict[str, Any]:
     """Return the column updates for a re-render. `redraw` is the SQL for a `Redraw`.
 
     A message in flight may already have been rendered. Incrementing its version keeps it pending after it is sent.
-    `ready_at` is left alone, because reminders count from it.
+    Except for a delayed edit, `ready_at` is left alone, because reminders count from it.
     """
     return {
         "state": PENDING,
         "version": TABLE.c.version + 1,
         "attempts": case((_waiting, TABLE.c.attempts), else_=_ZERO),
+        "ready_at": _ready_after_change,
         "why": case((_waiting, TABLE.c.why), else_=_EMPTY),
         "redraw": case((and_(_waiting, TABLE.c.redraw < redraw), TABLE.c.redraw), else_=redraw),
     }
@@ -371,6 +398,16 @@ def postpone(
     if unsent:
         return link.change(_POSTPONE_UNSENT, **values, before=parcel.tried_at) == 1
     return link.change(_POSTPONE, **values) == 1
+
+
+def delay_edit(link: DbConnection, parcel: OutboxMessage, until: datetime, if_changed: datetime | None) -> bool:
+    """Put off an edit without counting an attempt or holding back its recipient.
+
+    Pass the current time as `if_changed` to make the edit ready as soon as its subject changes again.
+    """
+    times = {"until": until, "if_changed": if_changed or until, "rest_until": if_changed, "before": parcel.tried_at}
+    counts = {"by_version": parcel.version, "attempts": parcel.attempts - 1}
+    return link.change(_DELAY_EDIT, **_lease_params(parcel), **times, **counts) == 1
 
 
 def dead_letter(link: DbConnection, parcel: OutboxMessage, why: str, *, is_unreachable: bool = False) -> bool:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import sys
 
 from tests.bench import (
+    brisk_meeting,
     corrections,
     crowd,
     documents,
@@ -35,6 +36,7 @@ SECTIONS = {
     "votes-and-files": votes.while_files,
     "crowd": crowd.show,
     "redraws": redraws.show,
+    "brisk-meeting": brisk_meeting.show,
     "page": page.show,
     "sweep": sweep.show,
     "files": files.show,
