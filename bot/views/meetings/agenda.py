@@ -102,7 +102,7 @@ def agenda_line(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     """Return an item's entry in the agenda message: title, presenter, summary, guests, lateness and papers."""
     if one.confidential == "":
         return words.say("agenda-confidential-number", number=brief.labels[one.item.id].cited)
-    line = item_stands(one, brief, words, ITEM_TITLE_LIMIT, with_progress=False)
+    line = item_stands(one, brief, words, ITEM_TITLE_LIMIT, with_progress=brief.sitting.state != "sitting")
     line = join_facts(line, *list_arrangements(one, brief, words), *count_uploads(one, words))
     if one.item.words:
         line = words.say("dash", first=line, second=_summarise(one, words).removesuffix("."))
