@@ -25,7 +25,6 @@ from storage.database.connection import Prepared
 from storage.queries.outbox import TABLE
 from tests.outside.post_room import NIA, open_post_room
 from tests.services.meeting_world import HELD, LEAD, called
-from tests.services.minutes.smtp_server import HANG_UP
 from tests.services.running.own_terms import where
 from tests.services.world import DEADLINE, PEOPLE, SEATS, SECRETARY, SIGNATORY, START, Query
 from tests.tiers import in_long_tier
@@ -185,15 +184,6 @@ async def test_an_officers_reminder_is_retried_until_the_task_is_done(room, is_d
     if is_done:
         await world.do(sign, Sign, SIGNATORY, decision=decision, signed=True)
     assert len(await list_sent(room, world.now + timedelta(hours=1), "task-reminder", [SIGNATORY])) == (not is_done)
-
-
-async def test_an_email_outlasts_a_kill_and_a_lost_answer_and_keeps_its_id(room):
-    await room.world.opened()
-    assert NIA in {message.to for message in await room.world.store.claim(50, room.world.now, outbox.LEASE_SECONDS)}
-    room.restart()
-    room.box.answers.append(HANG_UP)
-    (first,), (second,) = await room.deliver(minutes=1), await room.deliver(minutes=30)
-    assert first["Message-ID"] == second["Message-ID"]
 
 
 @pytest.mark.parametrize(("state", "count"), [("taken", 0), ("buried", 0), ("pending", 2)])

@@ -57,18 +57,15 @@ async def test_a_message_on_its_way_is_drawn_again_by_whatever_it_is_asked(datab
         assert drawn == ["chat.postMessage", "chat.update"]
 
 
-async def test_a_reminder_that_may_have_come_is_not_sent_again_because_it_is_to_be_drawn_anew(database_url):
+async def test_a_reminder_that_is_redrawn_while_its_answer_is_lost_is_found_and_not_posted_again(database_url):
     async with post_office(database_url) as office:
-        office.carriers[0]._sender.history = False
         since = office.slack.world.clock()
         office.slack.weather.add(method="chat.postMessage", kind="answer_lost", count=1)
         with hold_calls("chat.postMessage") as held:
-            await office.post(
-                ("k", PEOPLE[0]), kind="reminder", decision=office.decision, reminder=True, data={"slot": "1d"}
-            )
+            await office.post(("k", PEOPLE[0]), reminder=True)
             await office.until(lambda: held, "the message on its way")
             await _redraw(office, key="k")
-        await office.until(lambda: office.owed("id", key="k", state="buried"), "its end")
+        await office.until(lambda: office.owed("id", key="k", state="sent"), "its end")
         await office.idle()
         assert list(office.came(since).values()) == [1]
 

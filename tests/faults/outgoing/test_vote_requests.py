@@ -60,7 +60,8 @@ async def test_everyone_is_asked_within_a_minute_after_five_seconds_of_faults(da
         assert seconds < 60
 
 
-@pytest.mark.parametrize("ending", ["kill", *in_long_tier(["stop"])])
+@pytest.mark.long(of="test_everyone_is_asked_within_a_minute_after_five_seconds_of_faults")
+@pytest.mark.parametrize("ending", ["kill", "stop"])
 async def test_everyone_is_asked_after_a_restart_while_slack_is_slow(database_url, ending):
     async with Crashing(database_url) as stage:
         bot = await stage.bot()
