@@ -11,7 +11,7 @@ from functools import cache
 from importlib.metadata import version
 from typing import Any
 
-from sqlalchemy import bindparam, insert, select, text, update
+from sqlalchemy import bindparam, insert, or_, select, text, update
 
 from storage import tables as t
 from storage.canonical import encode, moment, plain
@@ -79,6 +79,13 @@ _SELECT_BY_TYPE = Prepared(
     EVENTS.select()
     .where(_events.c.origin == bindparam("origin"), _events.c.type == bindparam("type"))
     .order_by(_events.c.seq)
+)
+_SELECT_LAST_OR_EARLIER = Prepared(
+    select(_events.c.at)
+    .where(_events.c.team == bindparam("team"), _events.c.origin == bindparam("origin"))
+    .where(or_(_events.c.type == bindparam("type"), _events.c.at < bindparam("since")))
+    .order_by(_events.c.seq.desc())
+    .limit(1)
 )
 _SELECT_STORED_MINUTES = Prepared(
     EVENTS.select().where(_events.c.origin == bindparam("origin"), text(STORES_MINUTES)).order_by(_events.c.seq)
@@ -216,6 +223,11 @@ class AuditLogQueries(OutcomeQueries):
     def entries_of(self, body: str, type: str) -> tuple[AuditEvent, ...]:  # noqa: A002 - the event's field name
         """Return the body's events of one type, earliest first."""
         return self._all(EVENTS, _SELECT_BY_TYPE, origin=self.origin(body), type=type)
+
+    def has_event_since(self, body: str, kind: str, since: datetime) -> bool:
+        """Return whether the body logged such an event at or after `since`. Older events are not searched."""
+        row = self._link.row(_SELECT_LAST_OR_EARLIER, team=self.team, origin=self.origin(body), type=kind, since=since)
+        return row is not None and row[0] >= since
 
     def stored_minutes_events(self, body: str) -> tuple[AuditEvent, ...]:
         """Return the events that stored the body's minutes, earliest first. Unlike `entries_of`, it has an index."""

@@ -186,3 +186,13 @@ def test_the_quick_encoder_writes_what_rfc_8785_asks_for(value):
     document = plain(value)
     assert encode(document) == rfc8785.dumps(document)
     assert canonical(json.loads(encode(document))) == encode(document)
+
+
+async def test_an_event_is_found_since_its_own_time_but_not_since_a_later_one(events, voting):
+    first, tick = events[0], timedelta(microseconds=1)
+
+    def search(tx, _):
+        return [tx.has_event_since(BODY, first.type, first.at + step * tick) for step in (-1, 0, 1)]
+
+    assert await voting.read(search, Do(act=act())) == [True, True, False]
+    assert not await voting.read(lambda tx, _: tx.has_event_since(BODY, "other", first.at), Do(act=act()))

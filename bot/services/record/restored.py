@@ -76,4 +76,4 @@ def was_open_in_restore(tx: Transaction, decision: Decision) -> bool:
 
 def was_restored_since(tx: Transaction, body: str, moment: datetime) -> bool:
     """If so, a message from that moment may have been sent, although the backup has it as held."""
-    return any(event.at >= moment for event in tx.entries_of(body, RESTORED))
+    return tx.has_event_since(body, RESTORED, moment)
