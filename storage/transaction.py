@@ -123,6 +123,10 @@ class Transaction(
         """Return whether a later request for the same act has reached a claimed message's reader, or is on its way."""
         return has_newer_request(self._link, message, self.now())
 
+    def sent_messages_to(self, person: str, decision: str) -> list[OutboxMessage]:
+        """Return the person's messages about a decision that were sent and not replaced, newest first."""
+        return claiming.list_sent_messages(self._link, self.team, person, decision)
+
     def put_in_place(self, key: str, earlier: str) -> bool:
         """Make the message posted under `key` replace the same person's message with the key `earlier`.
 

@@ -123,6 +123,11 @@ _SELECT_ABOUT = Prepared(
         TABLE.c.body == bindparam("body"), func.coalesce(TABLE.c.decision, literal_column("''")) == bindparam("about")
     ).order_by(TABLE.c.number.desc())
 )
+_SELECT_SENT = Prepared(
+    _to_recipient.where(TABLE.c.decision == bindparam("decision"), TABLE.c.sent_ts != "").order_by(
+        TABLE.c.number.desc()
+    )
+)
 
 
 def find_message(link: DbConnection, team: str, key: str) -> OutboxMessage | None:
@@ -139,6 +144,10 @@ def find_message_to(link: DbConnection, team: str, to: str, ident: str) -> Outbo
 def list_messages_to(link: DbConnection, team: str, to: str, body: str, decision: str | None) -> list[OutboxMessage]:
     """Return a recipient's messages in a body about one decision, or about none, newest first."""
     return [_read_message(row) for row in link.rows(_SELECT_ABOUT, team=team, to=to, body=body, about=decision or "")]
+
+
+def list_sent_messages(link: DbConnection, team: str, to: str, decision: str) -> list[OutboxMessage]:
+    return [_read_message(row) for row in link.rows(_SELECT_SENT, team=team, to=to, decision=decision)]
 
 
 def _read_message(row: Sequence[Any]) -> OutboxMessage:

@@ -131,12 +131,13 @@ def is_new_receipt(message: OutboxMessage) -> bool:
 def find_message_to_replace(tx: Transaction, query: RepeatQuery) -> str:
     """Return the key of the reader's latest request or receipt for the same act in Slack, or "" if they have none."""
     receipt = query.message
-    messages = tx.messages_to(receipt.to, receipt.body, receipt.decision)
     if receipt.kind == "agenda":  # A request that was queued after it is about a later change.
+        messages = tx.messages_to(receipt.to, receipt.body, receipt.decision)
         older = dropwhile(lambda message: message.key != receipt.key, messages)
         whole_agenda = {"meeting": receipt.data["meeting"]}
         answered = [message for message in older if message.kind == "agenda-asked" and message.data == whole_agenda]
     else:
+        messages = tx.sent_messages_to(receipt.to, receipt.decision or "")
         seats = (None, receipt.data.get("seat"))
         answered = [
             message for message in messages if message.kind in BEFORE_RECEIPT and message.data.get("seat") in seats
