@@ -336,7 +336,9 @@ class Delivery:
         # An earlier attempt whose outcome is unknown may have changed what Slack shows.
         if rendered is None or (parcel.sent_ts and has_same_content(parcel, rendered.hash) and parcel.tried_at is None):
             self._limiter.edits[parcel.team].cancel(parcel.id)
-            await self.store.mark_sent(parcel, parcel.sent_channel, parcel.sent_ts)
+            # Every ballot queues the card again, even a changed vote that leaves it as it was.
+            pause = pace if parcel.kind == "card" and parcel.sent_ts and not parcel.redraw else 0.0
+            await self.store.mark_sent(parcel, parcel.sent_channel, parcel.sent_ts, self._hold_channel(pause))
         elif not await self._throttle_update(parcel, rendered):
             await self._send(parcel, rendered, pace, self._make_lease(parcel, until))
 

@@ -93,7 +93,7 @@ class BallotQueries(DecisionQueries):
         if not ballot.live or (all(click_times) and parse_action_ts(click_times[0]) < parse_action_ts(click_times[1])):
             ballot = replace(ballot, live=False, ended=ballot.ended or "superseded")
         elif previous is not None:
-            self.void_ballots(ballot.decision, ballot.seat, "superseded")
+            self._end_ballot(previous, "superseded")
         BALLOTS.add(self._link, ballot)
         if ballot.live:
             self._live[ballot.decision, ballot.seat] = ballot
@@ -118,9 +118,12 @@ class BallotQueries(DecisionQueries):
         ballot = self.live_ballot(decision, seat)
         if ballot is None:
             return ()
-        self._link.change(_END_BALLOT, by_team=self.team, by_decision=decision, by_id=ballot.id, ended=why)
-        self._live[decision, seat] = None
+        self._end_ballot(ballot, why)
         return (replace(ballot, live=False, ended=why),)
+
+    def _end_ballot(self, ballot: CastBallotFact, why: str) -> None:
+        self._link.change(_END_BALLOT, by_team=self.team, by_decision=ballot.decision, by_id=ballot.id, ended=why)
+        self._live[ballot.decision, ballot.seat] = None
 
     # Names from earlier releases.
     ballots_met = live_ballots_for

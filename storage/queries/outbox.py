@@ -39,6 +39,8 @@ _ready_after_change = case(
 """Brings a delayed edit forward to the end of its last lease, because the change may have made it urgent."""
 _INITIAL_STATE = {"state": PENDING, "attempts": _ZERO, "taken": _ZERO, "version": _ZERO, "why": _EMPTY}
 _INITIAL_VALUES = {**_INITIAL_STATE, "sent_channel": _EMPTY, "sent_ts": _EMPTY}
+IS_UNCLAIMED = and_(TABLE.c.state == PENDING, TABLE.c.tried_at.is_(None), TABLE.c.why == _EMPTY)
+"""The message is waiting for its first attempt since it last changed, so it has yet to be rendered."""
 _NOWHERE = ("", "")
 _PLACED_COLUMNS = (*_INSERT_COLUMNS, "sent_channel", "sent_ts")
 
@@ -54,8 +56,11 @@ def _insert(insert: Any) -> Any:
 def _refresh(insert: Any) -> Any:
     row = _insert(insert)
     waiting = TABLE.c.state == PENDING
+    has_queued_edit = and_(IS_UNCLAIMED, TABLE.c.sent_ts != _EMPTY, TABLE.c.redraw == _ZERO)
+    is_different = or_(TABLE.c.to != row.excluded.to, TABLE.c.data.is_distinct_from(row.excluded.data))
     return row.on_conflict_do_update(
         index_elements=["team", "key"],
+        where=or_(is_different, ~has_queued_edit),  # PostgreSQL locks the row in any case.
         set_={
             "state": PENDING,
             "version": TABLE.c.version + 1,

@@ -5,17 +5,17 @@ Marking is cheap and generous. Delivery renders each marked message again, and e
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from sqlalchemy import bindparam, case, func, literal_column, or_, select, text, union, union_all, update
+from sqlalchemy import Boolean, bindparam, case, func, literal_column, or_, select, text, union, union_all, update
 
 from storage import tables as t
 from storage.database.batch_reads import among, listed
 from storage.database.connection import DbConnection, Prepared
 from storage.facts.acts import OutboxMessage, Redraw
-from storage.queries.outbox import IS_SENT_OR_WAITING, TABLE, build_redraw_values
+from storage.queries.outbox import IS_SENT_OR_WAITING, IS_UNCLAIMED, TABLE, build_redraw_values
 
 HISTORY = frozenset(
     {
@@ -45,6 +45,7 @@ MATTER_TABLES = frozenset(
 """A request to sign or confirm can mention a bar on other business, so a change to one of these reaches them all."""
 PARTY_COLUMNS = ("person", "given_by", "holder_person", "lodged_by", "nominated_by", "declared_by", "member", "owner")
 """The columns that name the people whom a row is about."""
+_REFERENCES = frozenset({"decision", "meeting", *PARTY_COLUMNS})
 
 _o = TABLE.c
 _team: Any = bindparam("by_team")
@@ -174,7 +175,11 @@ def _prepare_mark_changed_vote(is_recipient: Any) -> Prepared:
         theirs.where(_o.kind > _RECEIPT),
         numbers.where(_o.key == bindparam("by_receipt")),
     )
-    return Prepared(update(TABLE).where(_o.number.in_(marked), IS_SENT_OR_WAITING).values(build_redraw_values(_OWN)))
+    # Where transactions overlap, the row's lock is what stops a sender from rendering it before this vote commits.
+    needs_mark = or_(bindparam("locks_rows", type_=Boolean), ~IS_UNCLAIMED, _o.redraw > _OWN)
+    return Prepared(
+        update(TABLE).where(_o.number.in_(marked), IS_SENT_OR_WAITING, needs_mark).values(build_redraw_values(_OWN))
+    )
 
 
 _MARK_CHANGED_VOTE = _prepare_mark_changed_vote(_to_party)
@@ -225,9 +230,10 @@ class Changes:
 
     def add(self, facts: Mapping[str, Any]) -> None:
         """Note the decision, meeting and people that an audit event's data or a row refers to."""
-        self.decisions.update(_pick(facts, "decision"))
-        self.meetings.update(_pick(facts, "meeting"))
-        self.people.update(_pick(facts, *PARTY_COLUMNS))
+        for name in _REFERENCES.intersection(facts):
+            if (value := facts[name]) and isinstance(value, str):
+                subjects = {"decision": self.decisions, "meeting": self.meetings}
+                subjects.get(name, self.people).add(value)
 
     def add_row(self, table: str, row: Mapping[str, Any]) -> None:
         own_column = {"decisions": "decision", "meetings": "meeting", "bodies": "body"}.get(table)
@@ -237,10 +243,6 @@ class Changes:
             self.bodies.add(facts["body"])
         elif table in MATTER_TABLES:
             self.matter_bodies.add(facts["body"])
-
-
-def _pick(facts: Mapping[str, Any], *names: str) -> Iterable[str]:
-    return (value for name in names if (value := facts.get(name)) and isinstance(value, str))
 
 
 def mark_all(link: DbConnection, team: str, changes: Changes) -> None:
@@ -253,8 +255,8 @@ def mark_all(link: DbConnection, team: str, changes: Changes) -> None:
     elif not (changes.keys or changes.matter_bodies):
         return
     values = {"by_decisions": subjects["decision"], "by_meetings": subjects["meeting"], "by_keys": changes.keys}
-    values["by_bodies"] = changes.matter_bodies
-    _mark(link, _MARK_ALL, team, changes, **{name: listed(sorted(ids)) for name, ids in values.items()})
+    values |= {"by_bodies": changes.matter_bodies, "by_people": changes.people}
+    _mark(link, _MARK_ALL, team, **{name: listed(sorted(ids)) for name, ids in values.items()})
 
 
 def mark_own(link: DbConnection, team: str, changes: Changes, last_receipt: str = "") -> None:
@@ -267,16 +269,17 @@ def mark_own(link: DbConnection, team: str, changes: Changes, last_receipt: str 
             if last_receipt and name == "decision":
                 _mark_changed_vote(link, team, changes, subject, last_receipt)
             else:
-                _mark(link, _MARK_OWN[name], team, changes, by_subject=subject)
+                _mark(link, _MARK_OWN[name], team, by_subject=subject, by_people=listed(sorted(changes.people)))
 
 
 def _mark_changed_vote(link: DbConnection, team: str, changes: Changes, decision: str, receipt: str) -> None:
     """Usually the vote concerns only the voter, and a statement without a list of people is quicker."""
+    vote = {"by_subject": decision, "by_receipt": receipt, "locks_rows": link.locks_rows}
     if len(changes.people) == 1:
         (voter,) = changes.people
-        _mark(link, _MARK_CHANGED_OWN_VOTE, team, changes, by_subject=decision, by_receipt=receipt, by_voter=voter)
+        _mark(link, _MARK_CHANGED_OWN_VOTE, team, **vote, by_voter=voter)
     else:
-        _mark(link, _MARK_CHANGED_VOTE, team, changes, by_subject=decision, by_receipt=receipt)
+        _mark(link, _MARK_CHANGED_VOTE, team, **vote, by_people=listed(sorted(changes.people)))
 
 
 def mark_linked(link: DbConnection, team: str, decision: str) -> None:
@@ -306,8 +309,7 @@ def mark_announced(link: DbConnection, team: str, data: Mapping[str, object]) ->
             link.posted = True
 
 
-def _mark(link: DbConnection, statement: Prepared, team: str, changes: Changes, **values: str) -> None:
+def _mark(link: DbConnection, statement: Prepared, team: str, **values: object) -> None:
     """On PostgreSQL this is written after the audit log's head is locked, so two transactions cannot deadlock."""
-    people = listed(sorted(changes.people))
-    link.at_the_end(("mark", team, repr([people, values])), statement, by_team=team, by_people=people, **values)
+    link.at_the_end(("mark", team, repr(values)), statement, by_team=team, **values)
     link.posted = True

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import asyncio
 
-from tests.storage.acting import Cast, act, cast
-from tests.storage.posting import claim, post, posting
+from tests.storage.acting import Cast, Do, act, cast
+from tests.storage.posting import claim, drain, post, posting
 
 __all__ = ["posting"]
 
@@ -70,3 +70,23 @@ async def test_the_same_key_again_is_nothing_new(posting):
     await posting.mark_sent(parcel, "C1", "1.0")
     await post(posting, "k")
     assert await claim(posting) == []
+
+
+async def test_an_edit_that_is_already_queued_is_only_written_again_if_it_differs(posting):
+    async def refresh(**changes):
+        await post(posting, "card", share=True, **changes)
+        return await posting.read(lambda tx, _: tx.parcel("card"), Do(act=act()))
+
+    await refresh()
+    await drain(posting)
+    assert [(await refresh()).version for _ in range(2)] == [1, 1]
+    assert (await refresh(data={"now": "newer"})).data == {"now": "newer"}
+    assert (await refresh(data={"now": "newer"}, to="C2")).to == "C2"
+
+
+async def test_the_same_refresh_during_an_edit_is_sent_again(posting):
+    await post(posting, "card", share=True)
+    for _ in range(3):
+        (parcel,) = await claim(posting)
+        await post(posting, "card", share=True)
+        assert await posting.mark_sent(parcel, "C1", "1.5")
