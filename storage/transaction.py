@@ -60,10 +60,13 @@ class Transaction(
 
     The queries come from mixins, one per aggregate, in `storage/queries/` and `storage/proof/`.
 
-    To avoid deadlocks, rows are always locked in this order. First come the decision, seat and ballot, as the service
+    To avoid deadlocks, rows are locked in this order. First come the decision, seat and ballot, as the service
     asks for them. Then `finish` writes the inbox row, and the outbox messages sorted by key. Last, just before the
     commit, come the rows that many transactions contend for, also sorted: audit log heads, the messages that are marked
     for redrawing, and shared messages.
+
+    The methods that lock, amend, release, replace or discard an earlier message are exceptions: they act at once,
+    because the service reads the result. If that deadlocks, the store retries. Keep them off the path of a ballot.
     """
 
     def __init__(self, *given: Any, **named: Any) -> None:
