@@ -27,7 +27,7 @@ from bot.services.duties.names import SETTLED_BY
 from bot.services.duties.offers import on_offers as current_on_offers
 from bot.services.duties.open_decisions import on_open as current_on_open
 from bot.services.duties.people import about_people as current_about_people
-from bot.services.people.at_meeting import MeetingFacts
+from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_notices import name_day_before
 from bot.services.reminders.own_messages import REQUESTS
 from bot.text import HOME_ZONE
