@@ -26,6 +26,7 @@ from bot.services.people.at_meeting import load_meeting, tell_at
 from bot.services.record.confirmation_requests import REQUEST, request_confirmations
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
+from storage.facts import PresenceState
 from storage.facts.acts import REPEATED
 from storage.facts.record_corrections import HowDecided, ResultChange
 from storage.queries import repeated_requests
@@ -36,7 +37,7 @@ from tests.services.agenda.test_uploads import upload
 from tests.services.corrections.correcting import confirm, correct, hold_meeting
 from tests.services.decisions.money_said import HIDDEN, says
 from tests.services.decisions.test_vote_papers import COLLEAGUE, declare
-from tests.services.meeting_world import DEVELOPMENT_MANAGER, LEAD, agree, called, matters
+from tests.services.meeting_world import DEVELOPMENT_MANAGER, LEAD, agree, called, here, matters
 from tests.services.meetings.proxy_world import GP, write
 from tests.services.meetings.test_following import carried, prompted
 from tests.services.meetings.test_moving import move
@@ -243,6 +244,7 @@ async def test_only_the_latest_agenda_or_reminder_asks_about_attendance_and_inte
             assert list_with(room, GP, action) == [False] * earlier + [True]
     assert all(list_with(room, GP, (await matters(room.world, meeting))[0].title))
     assert list_with(room, GP, "item.conflict") == [True, True, False, True]
+    await here(room.world, meeting, LEAD, PresenceState.APOLOGIES)
     await post_about(room, meeting, "meeting-tomorrow", GP, is_warning=True)
     assert list_with(room, GP, "meeting.come")[-2:] == [True, False]
 
@@ -291,9 +293,9 @@ async def test_a_request_that_another_transaction_has_locked_is_still_replaced(t
 
 async def test_only_the_latest_digest_or_reminder_has_a_button_for_a_task(room):
     world = room.world
-    task = await give(world, GP, due=day(10))
-    await give(world, GP, due=day(15), ident="A2")
-    for date in (9, 14):
+    task = await give(world, GP, due=day(8))
+    await give(world, GP, due=day(11), ident="A2")
+    for date in (7, 10):  # In one week, so that the overdue action is not repeated.
         await goes_to(world, london(12, date))
         await room.deliver(minutes=1)
     digests = [shown for shown in room.slack.list_contents(GP) if "the hub" in shown]
