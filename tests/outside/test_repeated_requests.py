@@ -244,9 +244,11 @@ async def test_only_the_latest_agenda_or_reminder_asks_about_attendance_and_inte
             assert list_with(room, GP, action) == [False] * earlier + [True]
     assert all(list_with(room, GP, (await matters(room.world, meeting))[0].title))
     assert list_with(room, GP, "item.conflict") == [True, True, False, True]
-    await here(room.world, meeting, LEAD, PresenceState.APOLOGIES)
-    await post_about(room, meeting, "meeting-tomorrow", GP, is_warning=True)
-    assert list_with(room, GP, "meeting.come")[-2:] == [True, False]
+    for seat in [seat for seat in SEATS if seat != "lead"][:8]:
+        await here(room.world, meeting, seat, PresenceState.APOLOGIES)
+    await post_about(room, meeting, "agenda", LEAD)
+    await post_about(room, meeting, "meeting-tomorrow", LEAD, is_warning=True)
+    assert list_with(room, LEAD, "meeting.come")[-2:] == [True, False]
 
 
 async def test_a_standing_attendee_gets_the_agenda_without_its_confidential_items(room):
