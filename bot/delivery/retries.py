@@ -22,7 +22,7 @@ from storage.store import Store
 log = structlog.get_logger(__name__)
 
 MAX_PAUSE_SECONDS, MAX_LATE_PAUSE_SECONDS = 60.0, 600.0
-"""The cap on backoff, before and after `LATE_AFTER` attempts."""
+"""The caps on backoff. The longer is for a late message that fails while others get through, so not for an outage."""
 LATE_AFTER = 20
 """Officers are told of a delay after this many attempts (about 15 minutes), if other messages are getting through."""
 RECENT_SUCCESS_SECONDS = 120.0
@@ -90,10 +90,11 @@ class RetryPolicy:
         self, parcel: OutboxMessage, why: str, pace: float, *, min_seconds: float = 0.0, unsent: bool = False
     ) -> None:
         """Retry with exponential backoff. Notify officers of a long delay if other messages are getting through."""
-        late = parcel.attempts >= LATE_AFTER
-        if late and self._last_success_at is not None and _now() - self._last_success_at < RECENT_SUCCESS_SECONDS:
+        is_slack_up = self._last_success_at is not None and _now() - self._last_success_at < RECENT_SUCCESS_SECONDS
+        is_stuck = is_slack_up and parcel.attempts >= LATE_AFTER
+        if is_stuck:
             await self._notify_officers(parcel, LATE, secrets.token_hex(4))
-        pause = min(2.0 ** min(parcel.attempts, 10), MAX_LATE_PAUSE_SECONDS if late else MAX_PAUSE_SECONDS)
+        pause = min(2.0 ** min(parcel.attempts, 10), MAX_LATE_PAUSE_SECONDS if is_stuck else MAX_PAUSE_SECONDS)
         await self._postpone(parcel, max(pause, min_seconds), why, rest=pace, unsent=unsent)
 
     async def handle_render_error(self, parcel: OutboxMessage, error: Exception) -> None:
