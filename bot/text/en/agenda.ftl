@@ -122,6 +122,8 @@ agenda-report-repeated = From the last report, sent on { $day }:
 meeting-forecast-quorate = The apologies so far leave a quorum.
 meeting-forecast-too-few = With the apologies so far, the meeting will not be quorate: { $present } can attend ({ $needed } needed).
 meeting-forecast-missing = With the apologies so far, the meeting will not be quorate. Someone who is needed will be missing.
+meeting-forecast-lacks = With the apologies so far, the meeting will not be quorate. { $reasons }
+meeting-forecast-outdated = This warning about the quorum is out of date.
 meeting-forecast-proxies =
     { $count ->
         [one] This item has proxy votes, so note who agrees: { $items }

@@ -96,7 +96,7 @@ def _describe_shortfall(brief: MeetingBrief, seat: str, words: Words) -> list[st
     """Say that the meeting will not be quorate. A member who is needed in person has a warning of their own."""
     if brief.shortfall is None or seat in find_needed_in_person(brief.terms):
         return []
-    return [describe_quorum(brief.shortfall, words)]
+    return [describe_quorum(brief.shortfall, words, brief.terms)]
 
 
 def _warn_if_needed(brief: MeetingBrief, seat: str, words: Words) -> str:

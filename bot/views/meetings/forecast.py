@@ -6,9 +6,13 @@ from typing import TYPE_CHECKING
 
 from bot.views.components.blocks import Block, paragraph, rich
 from bot.views.meetings.items import listed_title
+from bot.views.meetings.who_is_there import describe_needed_office
 
 if TYPE_CHECKING:
+    from collections.abc import Iterator
+
     from bot.rules.decision.quorum import Quorum
+    from bot.rules.terms.parts import Terms
     from bot.services.read_models.meeting import MeetingBrief
     from bot.text import Words
 
@@ -21,7 +25,7 @@ def describe_forecast(brief: MeetingBrief, words: Words) -> list[str]:
     if brief.forecast is None:
         return []
     lines = (
-        describe_quorum(brief.forecast.quorum, words),
+        describe_quorum(brief.forecast.quorum, words, brief.terms),
         _describe_proxy_votes(brief, brief.forecast.proxy_items, words),
     )
     return [line for line in lines if line]
@@ -31,7 +35,8 @@ def render_forecast(brief: MeetingBrief, words: Words) -> list[Block]:
     return [rich(paragraph(line)) for line in describe_forecast(brief, words)]
 
 
-def describe_quorum(quorum: Quorum | None, words: Words) -> str:
+def describe_quorum(quorum: Quorum | None, words: Words, terms: Terms | None = None) -> str:
+    """Say whether the apologies leave a quorum. With `terms`, name any officer or organisation that it lacks."""
     if quorum is None or quorum.met is None:
         return ""
     if quorum.met:
@@ -40,7 +45,17 @@ def describe_quorum(quorum: Quorum | None, words: Words) -> str:
     lacks_partner = any(finding.code == "quorum-organisations" and not finding.met for finding in quorum.findings)
     if not lacks_partner and quorum.needed is not None and quorum.present < quorum.needed:
         return words.say("meeting-forecast-too-few", present=quorum.present, needed=quorum.needed)
+    if terms is not None and (reasons := " ".join(dict.fromkeys(_name_missing(quorum, terms, words)))):
+        return words.say("meeting-forecast-lacks", reasons=reasons)
     return words.say("meeting-forecast-missing")
+
+
+def _name_missing(quorum: Quorum, terms: Terms, words: Words) -> Iterator[str]:
+    for finding in quorum.findings:
+        if finding.met is False and finding.code == "quorum-organisations":
+            yield words.finding(finding, terms)
+        elif finding.met is False and finding.code == "quorum-office":
+            yield describe_needed_office(finding, terms, words)
 
 
 def _describe_proxy_votes(brief: MeetingBrief, items: frozenset[str], words: Words) -> str:

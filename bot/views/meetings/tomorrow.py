@@ -60,7 +60,7 @@ def _get_quorum(brief: MeetingBrief) -> Quorum | None:
 
 def _render_warning(brief: MeetingBrief, words: Words) -> Message:
     agenda = button("agenda.show", words.say("button-agenda"), brief.meeting.id)
-    quorum = describe_quorum(_get_quorum(brief), words)
+    quorum = describe_quorum(_get_quorum(brief), words, brief.terms) or words.say("meeting-forecast-outdated")
     return render_message(brief, words, words.say("tomorrow-headline"), [quorum], [agenda])
 
 

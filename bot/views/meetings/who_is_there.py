@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from bot.services.people.meeting_hours import was_observed
 from bot.text import Words, body_words, holder_of, own, person, title_of
@@ -10,6 +10,7 @@ from bot.text import Words, body_words, holder_of, own, person, title_of
 if TYPE_CHECKING:
     from bot.rules.decision.quorum import Quorum
     from bot.rules.facts.findings import Finding
+    from bot.rules.terms.parts import Terms
     from bot.services.read_models.meeting import MeetingBrief
     from storage.facts import Presence
 
@@ -143,9 +144,15 @@ def _describe_unmet(finding: Finding, brief: MeetingBrief, words: Words) -> str:
         return words.finding(finding, brief.terms)
     if not any(entry.state == "left" and entry.seat in seats for entry in brief.presences):
         return words.finding(finding, brief.terms)
-    officers = words.listing((holder_of(brief.terms, seat, words) for seat in seats), of_choices=True)
+    return describe_needed_office(finding, brief.terms, words)
+
+
+def describe_needed_office(finding: Finding, terms: Terms, words: Words) -> str:
+    """Say who must be present to meet a `quorum-office` finding."""
+    seats = cast("tuple[str, ...]", finding.facts["seats"])
+    officers = words.listing((holder_of(terms, seat, words) for seat in seats), of_choices=True)
     key = "office-left-in-person" if finding.facts.get("in_person") else "office-left"
-    return words.say(key, seats=officers, cited=words.cited(finding.clause), **body_words(brief.terms))
+    return words.say(key, seats=officers, cited=words.cited(finding.clause), **body_words(terms))
 
 
 def counts_partners(quorum: Quorum) -> bool:

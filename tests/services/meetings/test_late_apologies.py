@@ -110,7 +110,7 @@ async def test_a_partner_by_email_is_told_that_the_meeting_needs_them(tmp_path):
         await here(world, meeting, FINANCE, PresenceState.APOLOGIES)
         assert await list_warned(world) == sorted([CHIEF, SECRETARY])
         emails = [" ".join(text_of(email).split()) for email in await room.deliver()]
-        assert sum("will not be quorate. Someone who is needed" in email for email in emails) == 1
+        assert sum("not met for Clinical Commissioning Group" in email for email in emails) == 1
         assert len(room.told_secretary("will not be quorate")) == 1
 
 
@@ -132,6 +132,15 @@ async def test_no_one_is_warned_until_the_cover_falls_through(world, failure):
         await here(world, meeting, COLLEAGUE, PresenceState.APOLOGIES)
     assert await list_warned(world) == [LEAD, MEMBER, SECRETARY]
     assert [SHORT in text for text in await inbox.texts(MEMBER)] == [True, True]
+
+
+async def test_a_warning_says_that_it_is_over_when_the_only_apologies_are_withdrawn(world):
+    meeting = await call_meeting(world)
+    await apologise(world, meeting, ["lead"])
+    inbox = Inbox(world, "meeting-tomorrow")
+    assert "will not be quorate" in (await inbox.texts(SECRETARY))[-1]
+    await here(world, meeting, "lead", PresenceState.EXPECTED)
+    assert "This warning about the quorum is out of date." in (await inbox.texts(SECRETARY))[-1]
 
 
 async def test_officers_wait_two_days_for_a_deputy_to_answer(world):

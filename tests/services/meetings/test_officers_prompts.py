@@ -49,12 +49,14 @@ async def read_forecast(world, meeting, reader=LEAD) -> str:
     return forecast
 
 
-@pytest.mark.parametrize("away", [COUNCIL, FINANCE])
-async def test_a_partnership_has_no_quorum_while_one_partner_is_away(world, away):
+@pytest.mark.parametrize(("away", "partner"), [(COUNCIL, "City Council"), (FINANCE, "Clinical Commissioning Group")])
+async def test_a_partnership_has_no_quorum_while_one_partner_is_away(world, away, partner):
     """Clause 4.2 needs a voting representative of each partner, however many others attend."""
     meeting, _ = await partners(world)
     await here(world, meeting, away, PresenceState.APOLOGIES)
-    assert "will not be quorate. Someone who is needed" in await read_forecast(world, meeting, SECRETARY)
+    forecast = await read_forecast(world, meeting, SECRETARY)
+    assert "will not be quorate" in forecast
+    assert f"not met for {partner}" in forecast
 
 
 async def test_an_emailed_agenda_tells_only_officers_and_names_no_confidential_item(world):
@@ -92,7 +94,9 @@ async def test_a_reminder_that_was_sent_follows_the_apologies_of_someone_who_is_
     await world.store.run(tell_of_meetings, TellOfMeetings(act=act, body=world.body, since=since))
     assert "apologies so far" not in (await inbox.texts(SECRETARY))[-1]
     await here(world, meeting, "lead", PresenceState.APOLOGIES)
-    assert "Someone who is needed will be missing" in (await inbox.messages(SECRETARY))[-1].text
+    assert (
+        f"not be quorate. The quorum needs Person {LEAD} or their deputy" in (await inbox.messages(SECRETARY))[-1].text
+    )
     await name_deputy(world, meeting, "lead")
     assert QUORATE in (await inbox.texts(SECRETARY))[-1]
 
