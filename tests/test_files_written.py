@@ -6,7 +6,6 @@ import asyncio
 import hashlib
 import json
 import re
-from contextlib import asynccontextmanager
 from datetime import UTC, date, datetime, timedelta
 from itertools import count
 from pathlib import Path
@@ -23,29 +22,11 @@ from bot.services.minutes.minutes import SendMinutes, send_minutes
 from bot.services.read_models.documents import OF_A_MEETING, OF_REGISTERS, Document, DocumentQuery, document
 from bot.views.papers.documents import DOCUMENTS
 from tests.databases import sqlite_url
+from tests.helpers.files_written import _world, closed
 from tests.services.meeting_world import LEAD, gathered, look
 from tests.services.world import DEADLINE, PEOPLE, SECRETARY, World
 
-
-@asynccontextmanager
-async def _world(url):
-    world = await World.start(url)
-    try:
-        await world.people()
-        await world.adopt()
-        yield world
-    finally:
-        await world.store.stop()
-
-
-@pytest.fixture
-async def closed(tmp_path):
-    """A database in which a meeting of 3 December 2026 is over, and one of 10 December was never begun."""
-    url = sqlite_url(tmp_path)
-    async with _world(url) as world:
-        meeting = await gathered(world)
-        await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True)
-    return url
+__all__ = ["closed"]
 
 
 def _run(capsys, *words):

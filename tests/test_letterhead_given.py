@@ -12,7 +12,7 @@ from bot.cli.command import main
 from bot.text import words
 from bot.views.bodies.letterheads import refused
 from bot.writers.letterhead import MAX_BYTES, Problem
-from tests.test_files_written import closed  # noqa: F401  a fixture
+from tests.helpers.files_written import closed  # noqa: F401  a fixture
 from tests.writers.letterheads import letterhead as made
 
 

@@ -29,9 +29,9 @@ from bot.services.restore.acceptance import accept_loss
 from tests.browsers import browser
 from tests.databases import sqlite_url
 from tests.services.meeting_world import LEAD, SEVEN, attended, close, gathered, matters, put
-from tests.services.meetings.test_meeting_run import begun_again
+from tests.services.meetings.helpers.meeting_run import begun_again
 from tests.services.world import MEETING, PEOPLE, SECRETARY, World, refused
-from tests.writers.test_letterhead_content import count_pictures, picture, with_pictures
+from tests.writers.helpers.letterhead_content import count_pictures, picture, with_pictures
 
 __all__ = ["browser"]
 LONG_AGO = 1_000_000_000

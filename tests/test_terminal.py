@@ -8,6 +8,7 @@ import pytest
 
 from tests.commands import PASSWORD, ROOT, run
 from tests.databases import postgres_url, sqlite_url
+from tests.helpers.terminal import own_file
 
 pytestmark = pytest.mark.e2e
 
@@ -56,20 +57,6 @@ def test_what_is_wrong_in_a_file_of_bodies_is_named_with_its_line(tmp_path):
     assert f"{file}:" in err
     assert "did you mean 'channel'?" in err
     assert "pydantic" not in err
-
-
-OWN = ROOT / "tests/rules/example/bodies.yaml"
-
-
-def own_file(tmp_path, **changes):
-    terms = OWN.with_name("allotments.yaml")
-    text = OWN.read_text(encoding="utf-8").replace("terms: allotments.yaml", f"terms: {terms}")
-    for old, new in changes.items():
-        assert old in text
-        text = text.replace(old, new, 1)
-    path = tmp_path / "own.yaml"
-    path.write_text(text, encoding="utf-8")
-    return str(path)
 
 
 @pytest.mark.parametrize(

@@ -16,7 +16,7 @@ from bot.services.duties.home import HomeQuery, home_of
 from storage.tables import METADATA
 from tests.bench.sweep import _moment, _resident, _round
 from tests.databases import postgres_url, sqlite_url
-from tests.services.duties.test_years import busy, carried
+from tests.services.duties.helpers.years import busy, carried
 from tests.services.world import PEOPLE, SEATS, START, TEAM, World
 from tests.services.years import _lifted, double_bodies
 

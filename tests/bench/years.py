@@ -32,7 +32,7 @@ from storage.facts.decision_search import LogOutcome
 from tests.bench.budgets import time_budgets_page
 from tests.bench.slow_line import slow_line
 from tests.databases import postgres_url, sqlite_url
-from tests.services.duties.test_years import busy
+from tests.services.duties.helpers.years import busy
 from tests.services.meeting_world import HELD, attended, called, close, put
 from tests.services.world import PEOPLE, SEATS, SECRETARY, START, World
 from tests.services.years import double_bodies, double_years, update_statistics

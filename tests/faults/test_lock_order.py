@@ -14,11 +14,11 @@ import pytest
 from bot.services.votes.ballots import BallotCast
 from storage.database.postgres import PostgresEngine
 from storage.database.server_connection import THREADS
-from tests.services.participation.test_deputies import MEMBER
-from tests.services.participation.test_deputies import record as record_absence
+from tests.services.participation.helpers.deputies import MEMBER
+from tests.services.participation.helpers.deputies import record as record_absence
 from tests.services.secrecy.months import accepted
 from tests.services.settled import settled
-from tests.services.votes.test_redrawing import delivered
+from tests.services.votes.helpers.redrawing import delivered
 from tests.services.world import PEOPLE
 from tests.tiers import in_long_tier
 from tests.waiting import patient, until

@@ -13,8 +13,9 @@ from bot.services.decisions.money import MoneySaid, SayMoney, say_money
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.votes.ballots import BallotCast, CastBallot, cast_ballot
 from storage.facts import Act
-from tests.faults.test_race import Track, patient, track
+from tests.faults.helpers.race import Track, track
 from tests.services.world import DEADLINE, PEOPLE, SEATS, TEAM
+from tests.waiting import patient
 
 __all__ = ["patient", "track"]
 ROUNDS = 30

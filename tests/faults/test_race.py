@@ -5,8 +5,7 @@ from __future__ import annotations
 import asyncio
 import json
 import random
-from dataclasses import dataclass, field
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 
 import psycopg
 import pytest
@@ -17,48 +16,14 @@ from bot.services.decisions.closing import Closed, CloseDecision, NotDue, close_
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.votes.ballots import BallotCast, CastBallot, cast_ballot
 from storage.facts import Act
-from storage.store import Store, open_store
-from tests.databases import postgres_url, sqlite_url
-from tests.services.world import DEADLINE, PEOPLE, START, TEAM, World
+from storage.store import Store
+from tests.databases import postgres_url
+from tests.faults.helpers.race import Track, track
+from tests.services.world import DEADLINE, PEOPLE, TEAM, World
 from tests.waiting import patient
 
-__all__ = ["patient"]
+__all__ = ["patient", "track"]
 VOTES = [(person, choice) for choice in (Choice.AGAINST, Choice.FOR) for person in PEOPLE.values()][:20]
-
-
-@dataclass
-class Track:
-    """Two replicas (one, where the database is a file of one process) whose clock the race sets and the database runs."""
-
-    worlds: list[World] = field(default_factory=list)
-    offset: timedelta = timedelta()
-
-    async def start(self, url: str, replicas: int) -> None:
-        self.set(START)
-        for _ in range(replicas):
-            store = open_store(url, clock=lambda: self.offset)
-            await store.start()
-            self.worlds.append(World(store))
-        await self.worlds[0].people()
-        await self.worlds[0].adopt()
-
-    def set(self, at: datetime) -> None:
-        self.offset = at - datetime.now(UTC)
-
-    def store(self, number: int) -> Store:
-        return self.worlds[number % len(self.worlds)].store
-
-
-@pytest.fixture(params=["sqlite", "postgresql"])
-async def track(request, tmp_path, patient):
-    made = Track()
-    if request.param == "sqlite":
-        await made.start(sqlite_url(tmp_path), 1)
-    else:
-        await made.start(postgres_url(), 2)
-    yield made
-    for world in made.worlds:
-        await world.store.stop()
 
 
 async def _race(

@@ -5,12 +5,14 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from tests.views import every
-from tests.views.bodies import approvals, earlier_previews, rule_pages, test_bodies
-from tests.views.meetings import test_around_meetings, test_meetings
+from tests.views.bodies import approvals, earlier_previews, rule_pages
+from tests.views.bodies.helpers import bodies as bodies_helpers
+from tests.views.meetings.helpers import around_meetings as around_meetings_helpers
+from tests.views.meetings.helpers import meetings as meetings_helpers
 
 TITLE = "Clinic"
 """Stands for everything that people wrote in the samples."""
-SOURCES = (every, rule_pages, test_bodies, test_meetings, test_around_meetings, earlier_previews, approvals)
+SOURCES = (every, rule_pages, bodies_helpers, meetings_helpers, around_meetings_helpers, earlier_previews, approvals)
 
 
 @dataclass(frozen=True, kw_only=True)

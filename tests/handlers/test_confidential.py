@@ -11,8 +11,8 @@ from bot.handlers import VERBS
 from tests.clauses.cluster.held import NINE, seats
 from tests.clauses.room import Room
 from tests.databases import sqlite_url
+from tests.handlers.helpers.private_answers import RECORDS
 from tests.handlers.look_ups import find_look_ups, press_in_message, press_on_home
-from tests.handlers.test_private_answers import RECORDS
 from tests.stories.workspace import open_workspace
 
 pytestmark = pytest.mark.e2e

@@ -18,7 +18,7 @@ from bot.services.reminders.calendars import MakeFeed, StopFeed, make_feed, stop
 from bot.web.calendar_feeds import FeedRoutes
 from tests.services.deciding import adopt
 from tests.services.meeting_world import HELD, LEAD, called
-from tests.services.meetings.test_meetings import group
+from tests.services.meetings.helpers.meetings import group
 from tests.services.settled import settled
 from tests.services.world import PEOPLE, terms_data
 

@@ -7,15 +7,14 @@ import pytest
 from bot.handlers import VERBS
 from bot.views.components.help import IN_WELSH
 from tests.databases import sqlite_url
+from tests.handlers.helpers.private_answers import RECORDS
 from tests.handlers.look_ups import LOOKS, find_look_ups, press_in_message, press_in_modal, press_on_home
 from tests.stories.console import Console
+from tests.stories.helpers.acting import card_of, opens_another
 from tests.stories.old_home import OLD_MENU
-from tests.stories.test_acting import card_of, opens_another
 from tests.stories.workspace import CHANNEL, open_workspace
 
 DENTAL, GP, LEAD = "U0DENTAL", "U0GP", "U0LEAD"
-RECORDS = frozenset({"agree", "authority", "authorised", "move-on", "here", "coming", "leaving", "nothing", "move"})
-"""Sub-verbs that record something at once, of which others may hear; all others answer, or open a form."""
 BESIDES = ("help all", "meeting new", "declare item", "vote for", "agree with it", "nonsense", *IN_WELSH)
 LATER = frozenset(
     {

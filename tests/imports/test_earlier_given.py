@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 import io
 import re
 import sqlite3
@@ -12,38 +11,14 @@ import pytest
 from openpyxl import load_workbook
 
 from bot.cli.adopt import adopt_file
-from storage.facts import Act, Person, PersonKind
-from storage.store import open_store
 from tests.commands import run
-from tests.databases import sqlite_url
+from tests.helpers.terminal import own_file
+from tests.imports.helpers.earlier_given import known
 from tests.imports.workbooks import save
-from tests.test_terminal import own_file
+
+__all__ = ["known"]
 
 pytestmark = pytest.mark.e2e
-
-PEOPLE = {"U0SECRETARY": "Mair Hopkin", "U0STEWARD": "Siân Maddocks"}
-
-
-@pytest.fixture
-def known(tmp_path):
-    """The database's address, once Slack has told who is there."""
-
-    async def remember():
-        store = open_store(url)
-        await store.start()
-        for ident, name in PEOPLE.items():
-            person = Person(team="T1", id=ident, name=name, kind=PersonKind.MEMBER)
-            await store.run(lambda tx, _, one=person: tx.put_person(one), _Told(ident))
-        await store.stop()
-
-    url = sqlite_url(tmp_path)
-    asyncio.run(remember())
-    return url
-
-
-class _Told:
-    def __init__(self, request):
-        self.act = Act(team="T1", person="", request=request, via="test")
 
 
 def filled(path, sheet, *rows):

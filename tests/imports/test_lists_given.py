@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from tests.commands import run
-from tests.imports.test_earlier_given import known
-from tests.test_terminal import own_file
+from tests.helpers.terminal import own_file
+from tests.imports.helpers.earlier_given import known
 
 __all__ = ["known"]
 

@@ -2,43 +2,18 @@
 
 from __future__ import annotations
 
-import io
 import random
-import zipfile
 from contextlib import suppress
 from datetime import date
 
 import pytest
-import xlsxwriter
 
 from bot.imports.cells import Cell
 from bot.imports.files import UnreadableError, read_workbook
 from bot.imports.limits import REASONS
 from bot.text import words
 from bot.views.bodies.unreadable import explain_unreadable
-
-SHEET = "xl/worksheets/sheet1.xml"
-
-
-def made(fill=lambda _book, sheet: sheet.write("A1", "text"), **options):
-    saved = io.BytesIO()
-    with xlsxwriter.Workbook(saved, {"in_memory": True, **options}) as book:
-        fill(book, book.add_worksheet("List"))
-    return saved.getvalue()
-
-
-def edited(part, old, new, data=None):
-    saved = io.BytesIO()
-    with zipfile.ZipFile(io.BytesIO(data or made())) as source, zipfile.ZipFile(saved, "w", zipfile.ZIP_DEFLATED) as to:
-        for name in source.namelist():
-            text = source.read(name).decode()
-            assert name != part or old in text
-            to.writestr(name, text.replace(old, new) if name == part else text)
-    return saved.getvalue()
-
-
-def with_rows(xml, data=None):
-    return edited(SHEET, "</sheetData>", f"{xml}</sheetData>", data)
+from tests.imports.helpers.xlsx import SHEET, edited, long_text, made, with_rows
 
 
 @pytest.mark.parametrize("date_1904", [False, True])
@@ -77,10 +52,6 @@ def test_empty_cells_count_against_no_limit():
 def test_a_sheet_that_is_not_wanted_is_named_and_not_read():
     (sheet,) = read_workbook(with_rows('<row r="99999"><c><v>1</v></c></row>'), lambda _: False)
     assert (sheet.name, sheet.rows, sheet.skipped) == ("List", {}, True)
-
-
-def long_text(length):
-    return edited("xl/sharedStrings.xml", ">text<", f">{'a' * length}<")
 
 
 REFUSED = {

@@ -8,7 +8,7 @@ import pytest
 
 from bot.imports import limits, xlsx
 from bot.imports.files import UnreadableError, read_workbook, text_of
-from tests.imports.test_xlsx import SHEET, edited, long_text, made, with_rows
+from tests.imports.helpers.xlsx import SHEET, edited, long_text, made, with_rows
 
 STRINGS = "xl/sharedStrings.xml"
 

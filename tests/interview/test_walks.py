@@ -11,8 +11,8 @@ from bot.interview.state import Interview
 from bot.interview.steps import SUMMARY, find_open_step, list_steps, render_step, revise, submit_step
 from bot.interview.summary import list_pairs
 from bot.text import words
+from tests.interview.helpers.steps import TEXTS
 from tests.interview.secretary import begin, terms_of
-from tests.interview.test_steps import TEXTS
 from tests.tiers import in_long_tier
 
 SENTENCES = (

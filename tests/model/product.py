@@ -26,7 +26,7 @@ from tests.model.database import TEAM, Database
 from tests.model.money import Budget
 from tests.model.reference import SECRETARY
 from tests.services.deciding import PARTNERS_FILL
-from tests.services.duties.test_confirming import FILL as PCPG_FILL
+from tests.services.duties.helpers.confirming import FILL as PCPG_FILL
 from tests.services.world import FILL, terms_data
 
 START = datetime(2027, 2, 8, 9, 0, tzinfo=UTC)

@@ -17,7 +17,7 @@ from storage.store import open_store
 from storage.tables import METADATA
 from tests.databases import postgres_url, sqlite_url
 from tests.operating.states import filled_database, read_rows, run_command
-from tests.services.agenda.test_uploads import upload
+from tests.services.agenda.helpers.uploads import upload
 from tests.services.meeting_world import add, called
 from tests.services.world import World
 from tests.storage.raw import REFUSED, count, execute

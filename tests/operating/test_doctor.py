@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
-import io
 from datetime import timedelta
 from pathlib import Path
 from types import SimpleNamespace
@@ -14,40 +12,16 @@ import yaml
 from bot import manifests
 from bot.app import Quorate
 from bot.doctor import database, workspace
-from bot.doctor.run import doctor
 from bot.doctor.site import look_at_site
 from bot.settings import Settings
-from bot.slack_simulator import SlackSimulator
 from storage.database.care import network_drive
 from storage.store import open_store
-from tests.bench import SECRET
 from tests.cluster import open_cluster
 from tests.databases import new_database
 from tests.faults.bot_process import free_port
+from tests.operating.helpers.doctor import said, slack
 
-
-@pytest.fixture
-async def slack(monkeypatch):
-    """A workspace whose tokens and address are the settings; other settings are as if unset."""
-    for name in Settings.model_fields:
-        monkeypatch.delenv(name.upper(), raising=False)
-    one = SlackSimulator(signing_secret=SECRET, manifest=manifests.SOURCE)
-    await one.start()
-    monkeypatch.setenv("SLACK_API_URL", one.api_url)
-    monkeypatch.setenv("SLACK_BOT_TOKEN", one.world.app.bot_token)
-    monkeypatch.setenv("SLACK_SIGNING_SECRET", SECRET)
-    yield one
-    await one.stop()
-
-
-async def said():
-    """The status, and the lines by their grade."""
-    out = io.StringIO()
-    status = await asyncio.to_thread(doctor, out=out)
-    lines = [line for line in out.getvalue().splitlines() if line[0] != " "]
-    return status, {
-        grade: " ".join(line for line in lines if line.startswith(grade)) for grade in ("mend", "note", "ok")
-    }
+__all__ = ["slack"]
 
 
 @pytest.mark.parametrize("kind", ["sqlite", "postgresql"])

@@ -3,71 +3,43 @@
 from __future__ import annotations
 
 import asyncio
-import io
 import re
 import signal
 import sys
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from pathlib import Path
-from unittest.mock import AsyncMock
 
 import pytest
 import yaml
 
 from bot import manifests, text
 from bot.delivery import uploading
-from bot.doctor.live import checks, cleanup, client, samples, screens
+from bot.doctor.live import checks, samples
 from bot.doctor.live.checklist import list_manual_checks
-from bot.doctor.live.run import run_self_test
 from bot.settings import Settings
 from bot.slack_simulator import SlackSimulator
 from bot.slack_simulator.api.methods import METHODS
 from bot.slack_simulator.errors import SlackError
 from bot.slack_simulator.workspace.files import SharedFile
 from bot.slack_simulator.workspace.manifest import read_manifest
-from bot.slack_simulator.workspace.state import Channel
 from bot.views.components import blocks
 from tests.bench import SECRET
-from tests.operating.test_doctor import slack
+from tests.operating.helpers.doctor import slack
+from tests.operating.helpers.doctor_live import (
+    ADMIN,
+    CHANNEL,
+    Report,
+    add_test_channel,
+    change_method,
+    list_contents,
+    run,
+    short_waits,
+)
 from tests.waiting import until
 
-__all__ = ["slack"]
-
-ADMIN, CHANNEL = "U0SECRETARY", "C0SELFTEST"
+__all__ = ["short_waits", "slack"]
 CHANNEL_METADATA, DIRECT_METADATA = "Finding a message in a channel", "Finding a direct message"
 FILE_CHECKS = {"Sending files", "Repeating an upload", "Downloading files"}
-
-
-@dataclass
-class Report:
-    status: int
-    out: str
-    err: str
-
-    def results(self, grade):
-        lines = [line[6:].split(": ", 1) for line in self.out.splitlines() if line.startswith(f"{grade:<5} ")]
-        return dict(lines)
-
-
-SAMPLES = [
-    screens.Screen("Home", "view", {"type": "home", "blocks": [{"type": "divider"}]}),
-    screens.Screen("Message (card)", "message", {"blocks": [{"type": "divider"}]}),
-]
-
-
-@pytest.fixture(autouse=True)
-def short_waits(monkeypatch):
-    """Also replace the private demo, which `test_doctor_screens` runs, with two samples."""
-    monkeypatch.setattr(screens, "collect_screens", AsyncMock(return_value=SAMPLES))
-    monkeypatch.setattr(screens, "VALIDATE_SECONDS", 0)
-    monkeypatch.setattr(client, "POST_SECONDS", 0)
-    monkeypatch.setattr(checks, "POLL_SECONDS", 0.01)
-    monkeypatch.setattr(cleanup, "RETRY_SECONDS", 0)
-
-
-def add_test_channel(slack):
-    members = dict.fromkeys((ADMIN, slack.world.app.bot_user))
-    slack.world.channels[CHANNEL] = Channel(id=CHANNEL, name="try-quorate", private=True, members=members)
 
 
 @pytest.fixture
@@ -80,23 +52,6 @@ async def before(slack):
         world.post(channel, ADMIN, "Hello")
         world.post(channel, world.app.bot_user, "Your vote was recorded.", metadata=metadata)
     return list_contents(slack)
-
-
-def list_contents(slack):
-    messages = {(channel.id, ts) for channel in slack.world.channels.values() for ts in channel.messages}
-    return messages | set(slack.stage.files)
-
-
-async def run(channel=CHANNEL, **options):
-    out, err = io.StringIO(), io.StringIO()
-    status = await asyncio.to_thread(run_self_test, channel, out=out, err=err, **options)
-    return Report(status, out.getvalue(), err.getvalue())
-
-
-def change_method(monkeypatch, name, behaviour):
-    """Make Slack behave differently: `behaviour` gets the call and the usual implementation."""
-    usual = METHODS[name]
-    monkeypatch.setitem(METHODS, name, replace(usual, run=lambda call: behaviour(call, usual.run)))
 
 
 def remove_scopes(slack, *scopes):

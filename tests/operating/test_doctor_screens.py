@@ -16,7 +16,7 @@ from bot.doctor.live.client import SelfTestClient, StoppedError
 from bot.doctor.live.screens import Screen, check_screens
 from bot.doctor.remark import Grade
 from bot.slack_simulator import SlackSimulator
-from tests.operating.test_doctor_live import change_method
+from tests.operating.helpers.doctor_live import change_method
 from tests.waiting import until
 
 

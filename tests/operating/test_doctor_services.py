@@ -21,8 +21,8 @@ from storage.store import open_store
 from tests.bench import SECRET
 from tests.databases import new_database, postgres_url, sqlite_url
 from tests.oauth.slacks import Slacks
-from tests.operating.test_doctor import said, slack
-from tests.operating.test_doctor_live import add_test_channel, list_contents, run, short_waits
+from tests.operating.helpers.doctor import said, slack
+from tests.operating.helpers.doctor_live import add_test_channel, list_contents, run, short_waits
 from tests.services.minutes.smtp_server import open_post_box
 from tests.storage.raw import execute
 

@@ -14,8 +14,8 @@ from bot.doctor.site import look_at_site
 from tests.browsers import NARROW, TIMEOUT_SECONDS, browser
 from tests.operating.nginx import SHIPPED, Nginx
 from tests.outside.phone import HUW, list_codes
-from tests.stories.over_time.test_calendar import link, summaries
-from tests.stories.papers.test_uploaded_papers import SECRETARY, open_form, submit, wait_for
+from tests.stories.over_time.helpers.calendar import link, summaries
+from tests.stories.papers.helpers.uploaded_papers import SECRETARY, open_form, submit, wait_for
 from tests.stories.workspace import CHANNEL, open_prepared_workspace, text_of
 from tests.writers.uploaded import make_pdf
 

@@ -2,28 +2,24 @@
 
 from __future__ import annotations
 
-from contextlib import asynccontextmanager
-
 import pytest
 
 from bot.rules.facts.record import Channel, Ruling
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.signature import Sign, sign
-from bot.text import words
-from bot.views.messages import render
 from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.databases import new_database
+from tests.operating.helpers.restore_changes import open_world, read_notices
 from tests.operating.restoring import Database
-from tests.services.conflicts.test_conflicts import declare, rule
+from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.corrections.correcting import LEAD, confirm, correct, draft, hold_meeting
-from tests.services.corrections.test_slips import enter_spending, never_put
+from tests.services.corrections.helpers.slips import enter_spending, never_put
 from tests.services.meetings.proxy_world import DENTIST, GP, NURSE, instruct, lodge, plan
 from tests.services.personal_text import BUSINESS, SENTENCES, erase_tomos, record_about_tomos
 from tests.services.secrecy.months import accepted
-from tests.services.world import CHANNEL, PEOPLE, SECRETARY, SIGNATORY, TEAM, World
+from tests.services.world import CHANNEL, PEOPLE, SECRETARY, SIGNATORY, TEAM
 from tests.services.write_up_world import enter_motion
 from tests.traces import find_traces
-from tests.views.reading import read
 
 pytestmark = pytest.mark.e2e
 
@@ -33,26 +29,11 @@ def database(request, tmp_path):
     return Database(new_database(request.param, tmp_path), tmp_path)
 
 
-@asynccontextmanager
-async def open_world(database):
-    world = await World.start(database.url)
-    await world.people()
-    try:
-        yield world
-    finally:
-        await world.store.stop()
-
-
 async def take_signed_action(world, title):
     action = {"channel": Channel.URGENT, "reason": "It has failed.", "amount": "£4,000", "date": "", "time": ""}
     decision = await world.opened(title=title, text=f"That we pay for the {title.lower()}.", **action)
     accepted(await world.do(sign, Sign, SIGNATORY, decision=decision, signed=True))
     return decision
-
-
-def read_notices(database, kind):
-    rows = database.rows("outbox", kind=kind)
-    return {row["to"]: "\n".join(read(render(kind, None, row["data"], (words(),)).blocks)) for row in rows}
 
 
 async def test_a_lost_withdrawal_and_a_lost_correction_are_named_to_everyone_who_could_spend(database, capsys):

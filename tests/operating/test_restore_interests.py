@@ -10,8 +10,8 @@ from bot.services.alternates.vote_stand_ins import NameVoteStandIn, name_vote_st
 from bot.services.record.restored import AcceptLoss
 from bot.services.restore.acceptance import accept_loss
 from tests.databases import new_database
+from tests.operating.helpers.restore_changes import open_world, read_notices
 from tests.operating.restoring import Database
-from tests.operating.test_restore_changes import open_world, read_notices
 from tests.services.conflicts.lifting import defer_and_close, erase, list_barred, rule_out, sit
 from tests.services.corrections.correcting import LEAD, confirm, correct, get_count
 from tests.services.inbox import Inbox

@@ -16,8 +16,8 @@ from bot.services.meetings.standing_down import StandDown, stand_down
 from tests.outside.post_room import NIA, open_post_room, text_of
 from tests.services.alternates import naming
 from tests.services.meeting_world import DEVELOPMENT_MANAGER, LEAD, agree, called, matters
-from tests.services.meetings.test_moving import move
-from tests.services.meetings.test_venue import change_venue
+from tests.services.meetings.helpers.moving import move
+from tests.services.meetings.helpers.venue import change_venue
 from tests.services.secrecy.months import accepted
 from tests.services.world import COLLEAGUE, SECRETARY, Query
 

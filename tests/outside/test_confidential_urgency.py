@@ -9,7 +9,7 @@ from bot.views.email_subjects import shorten
 from bot.views.email_urgency import describe_urgency
 from bot.views.emails import write_text
 from tests.outside.post_room import open_post_room
-from tests.services.meetings.test_following import ratifies
+from tests.services.meetings.helpers.following import ratifies
 from tests.services.reminded import london
 from tests.services.world import MEETING, SEATS, SIGNATORY
 

@@ -8,7 +8,7 @@ from bot.delivery import mail_rate_limit, outbox
 from bot.services.common.write_ups import MAX_HOLD
 from tests.outside.post_room import NIA, open_post_room
 from tests.services.corrections.correcting import draft
-from tests.services.corrections.test_slips import never_put
+from tests.services.corrections.helpers.slips import never_put
 from tests.services.write_up_world import enter_motion, finish_meeting, start_write_up
 
 

@@ -26,8 +26,8 @@ from tests.browsers import TIMEOUT_SECONDS, browser
 from tests.outside.pages import act_of, count_rows, demo, find_decision, find_huw, frozen, phone, run, sign_in_as
 from tests.outside.phone import HUW, Phone, list_codes
 from tests.storage.raw import execute
+from tests.stories.meetings.helpers.console import at_start
 from tests.stories.meetings.running import LEAD
-from tests.stories.meetings.test_console import at_start
 from tests.stories.workspace import CHANNEL
 
 __all__ = ["browser", "demo", "frozen", "phone"]

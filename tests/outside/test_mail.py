@@ -45,16 +45,19 @@ from bot.views import email_subjects, emails
 from bot.views.messages import AT_MEETINGS, RENDER, RENDER_DAILY
 from storage.facts import Notices, PersonKind
 from storage.proof.erasing import AFTER_ERASURE
+from tests.outside.helpers.mail import bare, do, no_waiting
 from tests.outside.post_room import NIA, SENDER, SITE, open_post_room, text_of
 from tests.services.alternates import naming
 from tests.services.meeting_world import DEVELOPMENT_MANAGER, LEAD, agree, called
-from tests.services.meetings.test_moving import move
-from tests.services.meetings.test_venue import change_venue
+from tests.services.meetings.helpers.moving import move
+from tests.services.meetings.helpers.venue import change_venue
 from tests.services.minutes.smtp_server import HANG_UP
 from tests.services.secrecy import months
-from tests.services.secrecy.test_played_twice import ZEBRA
+from tests.services.secrecy.helpers.played_twice import ZEBRA
 from tests.services.world import COLLEAGUE, GUEST, PEOPLE, SEATS, SECRETARY, SIGNATORY, Query
 from tests.views import every
+
+__all__ = ["bare", "no_waiting"]
 
 VOTE = "Vote by Tue 1 Dec, 5pm GMT: Wound clinic at the hub, £12,500"
 SLACK_ONLY = re.compile(
@@ -63,27 +66,11 @@ SLACK_ONLY = re.compile(
 """A hyphen rules out a verification code, one of whose four random words can be "channel"."""
 
 
-@pytest.fixture(autouse=True)
-def no_waiting(monkeypatch):
-    monkeypatch.setattr(outbox, "CHANNEL_PACE_SECONDS", 0)
-    monkeypatch.setattr(mail_rate_limit, "WINDOW_SECONDS", 0)
-
-
-@pytest.fixture
-async def bare(tmp_path):
-    async with open_post_room(tmp_path) as room:
-        yield room
-
-
 @pytest.fixture
 async def room(bare):
     await bare.move_outside(NIA)
     await bare.welcome()
     return bare
-
-
-async def do(room, work):
-    await room.world.do(lambda tx, _: work(tx) and None, Query, SECRETARY)
 
 
 async def test_the_welcome_comes_first_in_both_languages_and_says_whom_to_ask(bare):

@@ -8,7 +8,7 @@ from datetime import datetime
 from bot.handlers.meetings import own_minutes
 from tests.outside.phone import HUW, Phone
 from tests.stories.meetings.running import SECRETARY
-from tests.stories.papers.test_own_minutes import WORD, hold_meeting, submit
+from tests.stories.papers.helpers.own_minutes import WORD, hold_meeting, submit
 from tests.stories.workspace import open_prepared_workspace, text_of
 
 

@@ -9,7 +9,7 @@ from pypdf import PdfReader
 
 from tests.outside.pages import run
 from tests.outside.phone import Phone
-from tests.stories.papers.test_uploaded_papers import open_form, submit, wait_for
+from tests.stories.papers.helpers.uploaded_papers import open_form, submit, wait_for
 from tests.stories.workspace import open_prepared_workspace
 from tests.writers.uploaded import make_pdf
 

@@ -3,34 +3,38 @@
 from __future__ import annotations
 
 import re
-from dataclasses import replace
 from unittest.mock import Mock
 
 import pytest
 
 from bot.delivery import outbox as delivery
 from bot.handlers.core import incidents
-from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
 from bot.services.alternates.mandates import NameAlternate, name_alternate
 from bot.services.alternates.nominations import NominateAlternate, nominate_alternate
-from bot.services.common.fields import FieldErrors
 from bot.services.common.permissions import PERMISSIONS
 from bot.services.common.roles import Role
 from bot.services.conflicts.on_decisions import DeclareConflict, declare_conflict
-from bot.services.people.addresses import give_address
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.services.votes.proxies import GiveProxy, give_proxy
 from bot.services.votes.recorded_votes import ReceivedBy, RecordVote, record_vote
-from storage.facts import Act, PersonKind
 from tests.databases import sqlite_url
 from tests.outside.crawl import Crawl, Watch, fill_in
+from tests.outside.helpers.reach import (
+    ATTENDEE,
+    DEPUTY,
+    LEAD,
+    PREPARED,
+    SECRETARY,
+    SIGNATORY,
+    act,
+    find_subjects,
+    sign_in_without_slack,
+)
 from tests.outside.phone import HUW, Phone
-from tests.services.world import Query
 from tests.stories.forms import read_store
 from tests.stories.workspace import open_workspace, text_of
 
-LEAD, SECRETARY, SIGNATORY, ATTENDEE, DEPUTY = "U0LEAD", "U0SECRETARY", "U0SIGNATORY", "U0FINANCE", "U0ALTERNATE1"
 OFFICERS = {Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT, Role.PRESIDING, Role.AGENDA_SETTER, Role.CHAIRS_ALTERNATE}
 BETWEEN_MEETINGS = {
     "ballot": "vote.for",
@@ -59,37 +63,6 @@ AROUND_A_MEETING = {
     "correction": "form:minutes.correct",
     "agenda-after-vote": "agenda.bring",
 }
-PREPARED = {
-    "money": ("money.say", "money:said"),
-    "consensus": ("consensus.agree", "consensus:answered"),
-    "vote-calling": ("plan.call-vote", "vote:opened"),
-    "authority": ("authority.lack", "statement:made"),
-    "approval": ("approval.need", "statement:made"),
-    "position": ("position.state", "statement:made"),
-    "money-end": ("money.back", "money:taken-back"),
-    "objection-end": ("vote.object", "objection:withdrawn"),
-    "proxy-revocation": ("proxy.revoke", "proxy:ended"),
-    "proxy-vote": ("proxyvote.for", "proxy:voted"),
-    "alternate-confirmation": ("alternate.sent", "alternate:confirmation"),
-    "short-notice": ("meeting.withdraw-consent", "meeting:consent-answered"),
-    "return": ("return.ask", "return:asked"),
-    "membership-confirmation": ("confirm.member", "confirmation:given"),
-    "petition-joining": ("petition.join", "petition:backed"),
-    "interest-change": ("interest.change", "interest:changed"),
-    "view-shared": ("meeting.share-view", "meeting:view-shared"),
-    "duty-done": ("duty.done", "duty:done"),
-    "duty-undone": ("duty.undo", "duty:undone"),
-    "withdrawal": ("decision.withdraw", "decision:withdrawn"),
-    "mistake": ("decision.correct", "decision:opened"),
-    "title": ("decision.change", "decision:retitled"),
-    "vote-paper": ("decision.change", "decision:note-sent"),
-    "disclosure": ("decision.disclose", "decision:disclosed"),
-    "reminding": ("vote.remind", "decision:reminded"),
-    "confidence": ("agenda.confidential", "agenda:item-confidential"),
-    "objection": ("vote.object", "ballot:objected"),
-    "presence": ("meeting.here", "meeting:presence"),
-}
-"""The button and the audit event of each act that test_reach_prepared.py performs."""
 ENDING = frozenset(
     {
         *(
@@ -136,42 +109,6 @@ def crawl(monkeypatch):
     assert [pair for pair in headings if len(set(pair)) < len(pair)] == []
     assert [page.text for page in crawling.pages if NEEDS_SLACK.search(page.text)] == []
     assert crawling.reached.isdisjoint({"setup.new", "home.go earlier", "home.go letterhead", "letterhead.ask"})
-
-
-async def move_to_email(workspace, person: str) -> str:
-    """Make someone in the demo take part by email, as if they had left Slack, and return their address."""
-    email = f"{person.lower()}@example.org"
-
-    def leave_slack(tx, _command):
-        tx.put_person(replace(tx.person(person), kind=PersonKind.OUTSIDE))
-        give_address(tx, person, email)
-
-    await workspace.demo.bot.store.run(leave_slack, Query(act=Act(team=workspace.slack.world.team_id, person=person)))
-    return email
-
-
-async def sign_in_without_slack(workspace, person: str) -> Phone:
-    phone = Phone(workspace)
-    await phone.sign_in(email=await move_to_email(workspace, person))
-    return phone
-
-
-async def act(workspace, person: str, service, command, /, **facts):
-    """Do something in Slack's place."""
-    request = Act(team=workspace.slack.world.team_id, person=person)
-    result = await workspace.demo.bot.store.run(service, command(act=request, **facts))
-    assert not isinstance(result, Refusal | FieldErrors), result
-    return result
-
-
-async def find_subjects(workspace):
-    """Return the cluster, its open vote and its next meeting."""
-
-    def find(tx):
-        body = next(body for body in tx.bodies() if body.key == "cluster")
-        return body, tx.unsettled(body.id)[0], tx.meetings(body.id, tx.now())[0]
-
-    return await read_store(workspace, find)
 
 
 async def find_link(workspace, words: str) -> str:

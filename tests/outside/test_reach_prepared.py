@@ -29,8 +29,7 @@ from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, giv
 from bot.services.votes.recorded_votes import ReceivedBy, RecordVote, record_vote
 from storage.facts import PresenceState
 from tests.outside.crawl import Watch, fill_in
-from tests.outside.phone import Item, Phone, Shown
-from tests.outside.test_reach import (
+from tests.outside.helpers.reach import (
     DEPUTY,
     LEAD,
     PREPARED,
@@ -41,6 +40,7 @@ from tests.outside.test_reach import (
     move_to_email,
     sign_in_without_slack,
 )
+from tests.outside.phone import Item, Phone, Shown
 from tests.services.world import FILL, terms_data
 from tests.stories.forms import read_store
 from tests.stories.workspace import Workspace, open_prepared_workspace, text_of

@@ -3,17 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections import defaultdict
 
-import htpy as h
 import pytest
 
-from bot.portal.blocks import Renderer
-from bot.portal.page import Page
-from bot.text import words
 from tests.gallery.screens import SOURCES, TITLE
-from tests.outside.phone import Shown
-from tests.views.test_safe import HOSTILE
+from tests.outside.helpers.rendering import show
+from tests.views.helpers.safe import HOSTILE
 
 OUR_TAGS = {
     *("h2", "p", "div", "hr", "ul", "ol", "li", "blockquote", "pre", "strong", "em", "code", "a", "span", "small"),
@@ -28,12 +23,6 @@ def list_views(own, sources=SOURCES):
     for source in sources:
         yield from ((name, {"blocks": message.blocks}) for name, message in source.messages(own))
         yield from source.views(own)
-
-
-def show(view) -> Shown:
-    page = Page(path="", views=[view], people=[("U1", "Nia")])
-    nodes = Renderer(page=page, words=words(), names=defaultdict(lambda: "Nia")).render(view["blocks"])
-    return Shown(200, {"Content-Type": "text/html"}, str(h.div[nodes]).encode(), "")
 
 
 def list_texts(node):

@@ -15,7 +15,6 @@ from bot.services.common.messages import notify, send_confidential_copies
 from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
 from bot.services.conflicts.on_items import DeclareOnItem, declare_on_item
 from bot.services.conflicts.withdrawing import AnswerWithdrawal, WithdrawInterest, answer_withdrawal, withdraw_interest
-from bot.services.decisions.reminding import RemindNow, remind_now
 from bot.services.decisions.signature import Sign, sign
 from bot.services.decisions.vote_reminders import Remind, remind, reminder_times, repeat_requests
 from bot.services.duties.single_task import RemindOwners, remind_owners
@@ -30,20 +29,21 @@ from storage.facts import PresenceState
 from storage.facts.acts import REPEATED
 from storage.facts.record_corrections import HowDecided, ResultChange
 from storage.queries import repeated_requests
+from tests.outside.helpers.repeated_requests import list_with, queue_reminder
 from tests.outside.post_room import open_post_room
-from tests.services.agenda.test_editing import send
-from tests.services.agenda.test_papers import adds
-from tests.services.agenda.test_uploads import upload
+from tests.services.agenda.helpers.editing import send
+from tests.services.agenda.helpers.papers import adds
+from tests.services.agenda.helpers.uploads import upload
 from tests.services.corrections.correcting import confirm, correct, hold_meeting
+from tests.services.decisions.helpers.vote_papers import declare
 from tests.services.decisions.money_said import HIDDEN, says
-from tests.services.decisions.test_vote_papers import COLLEAGUE, declare
 from tests.services.meeting_world import DEVELOPMENT_MANAGER, LEAD, agree, called, here, matters
+from tests.services.meetings.helpers.following import carried, prompted
+from tests.services.meetings.helpers.moving import move
 from tests.services.meetings.proxy_world import GP, write
-from tests.services.meetings.test_following import carried, prompted
-from tests.services.meetings.test_moving import move
 from tests.services.reminded import day, give, goes_to, london
 from tests.services.secrecy.months import accepted
-from tests.services.world import CHANNEL, MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY
+from tests.services.world import CHANNEL, COLLEAGUE, MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY
 from tests.services.write_up_world import SPENDING, answer, enter_motion, start_write_up
 
 REPLACED = "This request has been replaced by a later message."
@@ -54,15 +54,6 @@ async def room(tmp_path, monkeypatch):
     monkeypatch.setattr(outbox, "CHANNEL_PACE_SECONDS", 0)
     async with open_post_room(tmp_path) as room:
         yield room
-
-
-def list_with(room, person, words):
-    return [words in content for content in room.slack.list_contents(person)]
-
-
-async def queue_reminder(room, decision):
-    await room.deliver(hours=1)
-    accepted(await room.world.do(remind_now, RemindNow, LEAD, decision=decision))
 
 
 async def test_a_reminder_replaces_the_request_and_the_vote_is_confirmed_once(room):

@@ -10,8 +10,8 @@ from bot.services.common.messages import refresh_result
 from bot.services.corrections.notices import tell_result
 from storage.facts.record_corrections import Hold
 from tests.outside.post_room import NIA, open_post_room, text_of
-from tests.services.alternates.test_acting_here import acts
-from tests.services.alternates.test_alternate_confirmations import answers, voted
+from tests.services.alternates.helpers.acting_here import acts
+from tests.services.alternates.helpers.alternate_confirmations import answers, voted
 from tests.services.corrections.correcting import TEN, confirm, correct, hold_meeting, never_there
 from tests.services.meeting_world import LEAD, SEVEN, gathered, matters
 from tests.services.meetings.proxy_world import write

@@ -12,8 +12,8 @@ from bot.services.decisions.opening import open_decision
 from bot.services.decisions.proposal import OpenDecision
 from tests.outside.pages import act_of, count_rows, demo, find_huw, phone, run
 from tests.outside.phone import HUW, Phone, list_codes
+from tests.stories.meetings.helpers.console import at_start
 from tests.stories.meetings.running import THERE, console, day
-from tests.stories.meetings.test_console import at_start
 from tests.stories.workspace import text_of
 
 __all__ = ["demo", "phone"]

@@ -21,18 +21,15 @@ from bot.views.components import form
 from bot.views.components.blocks import paragraph, rich, section
 from storage.facts import Act, PersonKind
 from tests.databases import sqlite_url
+from tests.outside.helpers.seating import MEMBER, NIA, NIA_EMAIL, SECRETARY, X, appoint, name_deputy, open_form, write
 from tests.outside.phone import HUW, Phone
-from tests.services.world import Query
 from tests.stories.forms import find_option, list_fields, read_store, submit
+from tests.stories.meetings.helpers.console import at_start
 from tests.stories.meetings.running import console, workspace
-from tests.stories.meetings.test_console import at_start
 from tests.stories.sent_forms import each_sent_twice
 from tests.stories.workspace import CHANNEL, open_workspace, shown
 
 __all__ = ["workspace"]
-
-SECRETARY, MEMBER = "U0SECRETARY", "U0OPTOMETRY"
-NIA, NIA_EMAIL, X = "Nia Puw", "nia@dental.example", "X0123456789"
 REQUIRED_LIST = "person+outside+only"
 
 
@@ -46,35 +43,10 @@ def list_person_fields(workspace, user):
     return [(block["block_id"], bool(block.get("optional"))) for block in inputs if "person" in block["block_id"]]
 
 
-async def open_form(workspace, user, verb, *, by_email=False):
-    while workspace.slack.view(user):
-        await workspace.slack.close(user)
-    await workspace.slack.command(user, CHANNEL, f"/quorate {verb}")
-    if by_email:
-        await workspace.slack.press_view(user, "person.swap")
-
-
-async def appoint(workspace, name=NIA, email=NIA_EMAIL, place="seat:dental", **more):
-    await open_form(workspace, SECRETARY, "appoint", by_email=True)
-    values = {"place": place, "person": name, "person.email": email, "agreed": "Minute 3", **more}
-    outcome = await submit(workspace, SECRETARY, **values)
-    return await submit(workspace, SECRETARY) if outcome.result == "push" else outcome
-
-
-async def name_deputy(workspace, name, email, **more):
-    await open_form(workspace, MEMBER, "away on leave" if more else "alternate", by_email=True)
-    return await submit(workspace, MEMBER, **{"person": name, "person.email": email, **more})
-
-
 async def list_outside(workspace):
     return await read_store(
         workspace, lambda tx: {p.name: p.id for p in tx.everybody() if p.kind is PersonKind.OUTSIDE}
     )
-
-
-async def write(workspace, change):
-    act = Act(team=workspace.slack.stage.world.team_id, person=SECRETARY)
-    return await workspace.demo.bot.store.run(lambda tx, _: change(tx), Query(act=act))
 
 
 async def list_members(workspace, user):

@@ -24,19 +24,18 @@ from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from bot.text import words
 from bot.views.votes.receipts import render_own_vote
 from storage.facts import PresenceState
+from tests.outside.helpers.repeated_requests import list_with, queue_reminder
 from tests.outside.post_room import open_post_room
-from tests.outside.test_repeated_requests import list_with, queue_reminder
-from tests.services.agenda.test_editing import send
+from tests.services.agenda.helpers.editing import send
 from tests.services.deciding import adopt
-from tests.services.decisions.test_vote_papers import COLLEAGUE
 from tests.services.meeting_world import DEVELOPMENT_MANAGER, LEAD, add, agree, called, gathered, here
+from tests.services.meetings.helpers.proxy_holders import HOLDER, put_one_vote_short
 from tests.services.meetings.proxy_world import GP
-from tests.services.meetings.test_proxy_holders import HOLDER, put_one_vote_short
-from tests.services.minutes.test_action_log import add as add_action
-from tests.services.minutes.test_action_log import change as change_action
+from tests.services.minutes.helpers.action_log import add as add_action
+from tests.services.minutes.helpers.action_log import change as change_action
 from tests.services.reminded import goes_to, london
 from tests.services.secrecy.months import accepted
-from tests.services.world import FILL, PEOPLE, SECRETARY, terms_data
+from tests.services.world import COLLEAGUE, FILL, PEOPLE, SECRETARY, terms_data
 
 
 @pytest.fixture

@@ -24,9 +24,9 @@ from bot.text import Words, words
 from bot.web.server import listen
 from tests.browsers import TIMEOUT_SECONDS, browser
 from tests.databases import new_database
+from tests.outside.helpers.seating import NIA_EMAIL, appoint
 from tests.outside.phone import list_codes
-from tests.outside.test_seating import NIA_EMAIL, appoint
-from tests.stories.browser.test_accessibility import RUN_AXE
+from tests.stories.browser.helpers.accessibility import RUN_AXE
 from tests.stories.workspace import open_workspace, text_of
 
 __all__ = ["browser"]

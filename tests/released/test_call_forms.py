@@ -15,9 +15,9 @@ from bot.rules.days.ladder import RungKind
 from bot.rules.facts.problems import problems_of
 from bot.rules.facts.record import FIRST_EDITION, Channel
 from bot.terms.reading import load_terms
+from tests.released.helpers.released_names import FIRST, RELEASES
 from tests.released.old import old
 from tests.released.snapshot import format_signature
-from tests.released.test_released_names import FIRST, RELEASES
 from tests.views.duty_briefs import VOTE
 
 

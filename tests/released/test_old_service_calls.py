@@ -9,9 +9,9 @@ import pytest
 from slack_sdk.errors import SlackApiError
 
 from tests.released.old import old
-from tests.services.alternates.test_acting_here import acts
-from tests.services.bodies.test_founding import ready
-from tests.services.duties.test_confirming import FILL as PCPG_FILL
+from tests.services.alternates.helpers.acting_here import acts
+from tests.services.bodies.founding import ready
+from tests.services.duties.helpers.confirming import FILL as PCPG_FILL
 from tests.services.meeting_world import HELD, LEAD, begun, called, gathered, here, matters, put
 from tests.services.settled import settled
 from tests.services.world import (

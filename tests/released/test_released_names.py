@@ -6,33 +6,26 @@ import re
 import subprocess
 import sys
 import warnings
-from collections import defaultdict
 from importlib import import_module
 from importlib.util import module_from_spec
-from pathlib import Path
 from types import ModuleType
 
 import pytest
 
 from bot.moved import GONE, NOW, Finder
+from tests.released.helpers.released_names import (
+    FIFTH,
+    FIRST,
+    FOURTH,
+    HERE,
+    RELEASES,
+    SECOND,
+    SIXTH,
+    THIRD,
+)
 from tests.released.snapshot import API, find_break, format_signature, has_member
 
-HERE = Path(__file__).parent
-FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH = "066c955", "fab34837", "f93654ed", "54304bfc", "963f4e5f", "59b114e9"
 MISSING = object()
-
-
-def read_release(commit):
-    """Each module's public names, with their signatures."""
-    modules = defaultdict(dict)
-    for line in (HERE / f"{commit}.txt").read_text("utf-8").splitlines():
-        location, _, signature = line.partition(" ")
-        module, _, name = location.partition(":")
-        modules[module].update({name: signature} if name else {})
-    return modules
-
-
-RELEASES = {commit: read_release(commit) for commit in (FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH)}
 
 
 def list_offered_names(commit):

@@ -134,9 +134,9 @@ def _list_other_tests(module: str) -> Iterator[str]:
 def _run_quick_checks(kinds: tuple[str, ...]) -> int:
     """Run the written cases and the brute-force check of small bodies, which detect most mutations."""
     from bot.cases.run import check
+    from tests.rules.proof.helpers.exhaustive import CASTINGS, LEAST, all_agree
     from tests.rules.proof.primitives import FRANCHISES
     from tests.rules.proof.small import RICH, body, every, plain, rich
-    from tests.rules.proof.test_exhaustive import CASTINGS, LEAST, all_agree
     from tests.rules.proof.ties import PLAIN, TIES
 
     for path in sorted((ROOT / "tests/rules/cases").glob("*.yaml")):

@@ -8,7 +8,7 @@ from bot.services.decisions.budget_moves import MoveSpending, move_spending
 from bot.services.decisions.budgets import BudgetsQuery, budgets_shown
 from bot.text import words
 from bot.views.bodies.budgets import budgets
-from tests.services.bodies.test_budgets import enters
+from tests.services.bodies.helpers.budgets import enters
 from tests.services.registers.a_year import tree
 from tests.services.world import PEOPLE, SECRETARY
 

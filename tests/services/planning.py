@@ -6,7 +6,7 @@ from bot.services.bodies.known_people import RememberPerson, remember_person
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.beginning import Begin, begin
 from storage.facts import Person, PersonKind
-from tests.services.duties.test_confirming import FILL
+from tests.services.duties.helpers.confirming import FILL
 from tests.services.meeting_world import HELD, called
 from tests.services.world import SECRETARY, TEAM, terms_data
 

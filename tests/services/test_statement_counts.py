@@ -22,8 +22,8 @@ from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from storage.database.connection import DbConnection, Prepared
 from tests.databases import sqlite_url
 from tests.services.alternates.naming import answer, name
+from tests.services.participation.helpers.deputies import record as record_absence
 from tests.services.participation.routes import close_awaiting_ruling
-from tests.services.participation.test_deputies import record as record_absence
 from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY, World
 
 DENTIST = PEOPLE["dental"]

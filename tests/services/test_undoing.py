@@ -49,8 +49,8 @@ from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, sta
 from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, RecordHands, find_show_of_hands
 from storage.facts import DecisionState, ItemState, PresenceState
 from storage.facts.record_corrections import AttendanceChange, HowDecided, ResultChange
-from tests.services.alternates import test_returning as returning
-from tests.services.alternates.test_alternate_confirmations import answers
+from tests.services.alternates.helpers import returning
+from tests.services.alternates.helpers.alternate_confirmations import answers
 from tests.services.corrections.correcting import (
     confirm,
     correct,
@@ -59,13 +59,17 @@ from tests.services.corrections.correcting import (
     voted,
 )
 from tests.services.meeting_world import HELD, SEVEN, attended, called, close, gathered, here, matters
-from tests.services.meetings import test_record_outcome as outcomes
-from tests.services.meetings.test_to_be_confirmed import HALF, casts
+from tests.services.meetings.helpers import record_outcome as outcomes
+from tests.services.meetings.helpers.following import carried
+from tests.services.meetings.helpers.to_be_confirmed import HALF, casts
+from tests.services.participation.helpers.deputies import go_away, register, remove
 from tests.services.participation.routes import set_up
-from tests.services.participation.test_deputies import go_away, register, remove
-from tests.services.secrecy import test_deputy_addresses as addresses
+from tests.services.secrecy.helpers import deputy_addresses as addresses
+from tests.services.secrecy.helpers.deputies_and_leavers import SECRET, reads_vote
+from tests.services.secrecy.helpers.deputies_and_leavers import cover as addresses_cover
 from tests.services.secrecy.months import accepted
-from tests.services.votes import test_stopping as stopping
+from tests.services.votes.helpers import stopping
+from tests.services.votes.helpers.seconding import proposes, seconds
 from tests.services.world import CHANNEL, COLLEAGUE, PEOPLE, SEATS, SECRETARY, terms_data
 from tests.services.write_up_world import enter_motion, finish_meeting, get_result, start_write_up
 
@@ -208,7 +212,7 @@ async def test_a_recorded_casting_vote_is_refused(world):
 
 
 async def test_a_refusal_that_was_recorded_by_mistake_is_corrected(world):
-    decision = await outcomes.carried(world)
+    decision = await carried(world)
     world.now = outcomes.AFTER
     refusal = ItemOutcome(decision=decision, answer=Answer.REFUSED)
     accepted(await outcomes.record(world, refusal, who=SECRETARY))
@@ -245,7 +249,7 @@ async def test_a_vote_that_members_stopped_is_started_again(world):
     for member in (stopping.WEST, stopping.CHAIR):
         await world.do(join, Join, member, petition=asked.petition)
     assert await stopping.state(world, stopped) is DecisionState.WITHDRAWN
-    await stopping.seconds(world, await stopping.proposes(world, after=stopped.id), stopping.SOUTH)
+    await seconds(world, await proposes(world, after=stopped.id), stopping.SOUTH)
     (again,) = await world.look(lambda tx: tx.decisions(world.body, DecisionState.OPEN))
     assert (again.text, again.again_of) == (stopped.text, stopped.id)
 
@@ -284,10 +288,10 @@ async def test_a_committee_is_moved_back_to_its_channel(world):
 
 
 async def test_a_deputy_whose_address_was_confirmed_by_mistake_is_removed(world):
-    deputy, decision = await addresses.enter(world), await world.opened(**addresses.SECRET)
-    await addresses.cover(world, deputy, scope="standing")
+    deputy, decision = await addresses.enter(world), await world.opened(**SECRET)
+    await addresses_cover(world, deputy, scope="standing")
     await addresses.check(world, deputy)
-    assert await addresses.reads_vote(world, decision, deputy)
+    assert await reads_vote(world, decision, deputy)
     (cover,) = await world.look(lambda tx: tx.mandates(world.body))
     accepted(await remove(world, cover.id))
-    assert not await addresses.reads_vote(world, decision, deputy)
+    assert not await reads_vote(world, decision, deputy)

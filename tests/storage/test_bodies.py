@@ -7,8 +7,8 @@ from storage.migrations import migrate
 from storage.store import open_store
 from tests.databases import copy_of, postgres_url, run_folder, sqlite_url
 from tests.storage.acting import BODY, Do, act
+from tests.storage.helpers.migrations import load_first, revisions
 from tests.storage.raw import REFUSED, execute
-from tests.storage.test_migrations import load_first, revisions
 
 _grown: dict[str, str] = {}
 

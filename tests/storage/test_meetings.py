@@ -14,7 +14,7 @@ from storage.facts import PresenceState
 from tests.databases import copy_of, new_database, run_folder, sqlite_url
 from tests.examples import each
 from tests.services.meeting_world import LEAD, agree, called, gathered, here, matters, put
-from tests.services.meetings.test_moving import move
+from tests.services.meetings.helpers.moving import move
 from tests.services.world import COLLEAGUE, PEOPLE, TEAM, World
 from tests.storage.raw import REFUSED, count, execute
 

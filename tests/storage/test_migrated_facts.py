@@ -17,8 +17,8 @@ from storage.migrations import migrate
 from storage.migrations.versions import r0119_chosen_notices as chosen_notices
 from storage.store import open_store
 from tests.databases import sqlite_url
+from tests.storage.helpers.migrations import empty, load_first, revisions
 from tests.storage.raw import REFUSED, execute
-from tests.storage.test_migrations import empty, load_first, revisions
 
 pytestmark = pytest.mark.e2e
 

@@ -1,59 +1,24 @@
 from __future__ import annotations
 
 import asyncio
-import json
-from pathlib import Path
 
 import pytest
 from alembic.autogenerate import compare_metadata
 from alembic.migration import MigrationContext
-from alembic.script import ScriptDirectory
-from sqlalchemy import text
 
-from storage.migrations import config, migrate, schema_is_current
+from storage.migrations import migrate, schema_is_current
 from storage.queries.audit import verify_chain
 from storage.store import open_store
 from storage.tables import METADATA
-from tests.databases import postgres_url, sqlite_url
 from tests.storage.acting import BODY, DECISION, Cast, Do, act, cast, found_body, open_decision
+from tests.storage.helpers.migrations import LATER, empty, later, load_first, revisions
 from tests.storage.raw import REFUSED, execute
 from tests.tiers import in_long_tier
 
+__all__ = ["empty"]
+
 pytestmark = pytest.mark.e2e
-
-LATER = '''
-"""Later: decisions have a colour, and conflicts a longer kind."""
-import sqlalchemy as sa
-from alembic import op
-
-revision = "9999"
-down_revision = "{head}"
-
-
-def upgrade() -> None:
-    with op.batch_alter_table("decisions") as table:
-        table.add_column(sa.Column("colour", sa.String(), nullable=False, server_default="red"))
-    with op.batch_alter_table("conflicts") as table:
-        table.alter_column("kind", type_=sa.Text())
-'''
 FAILS = LATER + "    raise RuntimeError('half way')\n"
-
-
-@pytest.fixture(params=["sqlite", "postgres"])
-def empty(request, tmp_path):
-    return sqlite_url(tmp_path, migrated=False) if request.param == "sqlite" else postgres_url(migrated=False)
-
-
-def revisions():
-    script = ScriptDirectory.from_config(config())
-    return [revision.revision for revision in reversed(list(script.walk_revisions()))]
-
-
-def later(tmp_path, text=LATER):
-    folder = tmp_path / "later"
-    folder.mkdir()
-    (folder / "r9999_later.py").write_text(text.format(head=revisions()[-1]))
-    return config(folder)
 
 
 async def fill(url):
@@ -65,18 +30,6 @@ async def fill(url):
     for n in range(5):
         await store.run(cast, Cast(act=act(f"U{n}", f"r{n}"), seat=f"m{n}"))
     await store.stop()
-
-
-def load_first(database):
-    """What a program of the first revision wrote, as it lay in its tables."""
-    kept = json.loads((Path(__file__).parent / "first_revision.json").read_text())
-    with database.begin() as connection:
-        connection.execute(text("DELETE FROM instance"))
-        for table, rows in kept.items():
-            for row in rows:
-                given = {key: bytes.fromhex(v["hex"]) if isinstance(v, dict) else v for key, v in row.items()}
-                names, binds = ", ".join(f'"{key}"' for key in given), ", ".join(f":{key}" for key in given)
-                connection.execute(text(f"INSERT INTO {table} ({names}) VALUES ({binds})"), given)  # noqa: S608 - ours
 
 
 def said(url):

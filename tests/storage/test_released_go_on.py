@@ -2,13 +2,11 @@
 
 from __future__ import annotations
 
-import asyncio
 import io
 import json
 from dataclasses import fields, is_dataclass
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 from functools import cache
-from itertools import count
 
 import docx
 import pytest
@@ -17,7 +15,6 @@ from sqlalchemy import select
 from structlog.testing import capture_logs
 
 from bot import jobs
-from bot.cli.command import main
 from bot.delivery.facts import load_message_data
 from bot.delivery.files import make_file
 from bot.delivery.guests import GUEST_KINDS
@@ -59,33 +56,33 @@ from storage.facts import DraftState, MinutesState, OfferState, SittingState
 from storage.queries.inbox import find_result
 from tests.services.budget_years import read_log
 from tests.services.meeting_world import LEAD, SEVEN, attended, close, look
-from tests.services.meetings.test_following import ratifies, state
+from tests.services.meetings.helpers.following import ratifies, state
 from tests.services.planning import CHAIR, PCPG
 from tests.services.registers.a_year import rows
 from tests.services.reminded import jumps_to
 from tests.services.residents import RESIDENTS
 from tests.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SECRETARY, SIGNATORY, TEAM, World, refused
+from tests.storage.helpers.released_go_on import (
+    DEADLINE,
+    any_decision,
+    body,
+    decision,
+    only_0062,
+    resume,
+    since_0062,
+    world,
+)
 from tests.storage.released import workspaces
 from tests.storage.released.kept import EACH, since, upgraded
 from tests.storage.released.meeting import GROUP_SITS, PLAN
-from tests.storage.released.story import Told
 from tests.storage.released.valley import AMENDED, PUT_AGAIN, TIED
 from tests.storage.released.voting import CLINIC, FREEZER, LIFTS, TALKS
+
+__all__ = ["world"]
 
 pytestmark = pytest.mark.e2e
 
 _inbox, _outbox, _issued, _states = (t.METADATA.tables[name] for name in ("inbox", "outbox", "issued", "installstates"))
-DEADLINE = datetime(2026, 12, 18, 17, 0, tzinfo=UTC)
-
-
-@pytest.fixture(params=EACH, ids="-".join)
-async def world(request, tmp_path):
-    """A world in which a test finishes some business. `verify` must pass afterwards."""
-    url = upgraded(*request.param, tmp_path)
-    resumed = await resume(url)
-    yield resumed
-    await resumed.store.stop()
-    assert await asyncio.to_thread(main, ["verify", "--database", url]) == 0
 
 
 @pytest.fixture(params=EACH, ids="-".join)
@@ -96,38 +93,9 @@ async def reader(request, tmp_path):
     await resumed.store.stop()
 
 
-def since_0062(fixture):
-    return pytest.mark.parametrize(fixture, since("0062"), indirect=True, ids="-".join)
-
-
-def only_0062(fixture):
-    return pytest.mark.parametrize(fixture, [each for each in EACH if each[0] == "0062"], indirect=True, ids="-".join)
-
-
-async def resume(url):
-    """Start in the cluster, an hour after the story ended."""
-    world = await Told.start(url)
-    world.now, world.requests = GROUP_SITS + timedelta(hours=1), count(10_000)
-    world.body = await body(world, "cluster")
-    return world
-
-
 async def select_rows(world, *columns):
     query = Prepared(select(*columns))
     return await world.store._read(lambda link: link.rows(query))
-
-
-async def body(world, key):
-    return next(one.id for one in await world.store.bodies() if one.key == key)
-
-
-async def decision(world, title):
-    return next(one.id for one in await world.store.open_decisions() if one.stored_title == title)
-
-
-async def any_decision(world, title):
-    decisions = await world.look(lambda tx: tx.decisions(body=world.body))
-    return next(candidate.id for candidate in decisions if candidate.stored_title == title)
 
 
 async def test_offers_on_an_open_decision_are_answered_its_conflict_is_ruled_on_and_it_is_closed(world):

@@ -19,9 +19,9 @@ from tests.services.meeting_world import look
 from tests.services.past_meeting_world import read_minutes
 from tests.services.world import PEOPLE, SECRETARY, SIGNATORY
 from tests.services.write_up_world import audit, get_result
+from tests.storage.helpers.released_go_on import any_decision, body, resume
 from tests.storage.released import coast
 from tests.storage.released.kept import get_bundle, upgraded
-from tests.storage.test_released_go_on import any_decision, body, resume
 
 pytestmark = pytest.mark.e2e
 

@@ -26,10 +26,10 @@ from tests.services.meetings.proxy_world import SPENDING, ask_to_ratify, list_er
 from tests.services.secrecy.months import accepted
 from tests.services.world import ATTENDING, DEADLINE, PEOPLE, SEATS, SECRETARY, SIGNATORY, World, refused
 from tests.services.write_up_world import answer, audit, get_result, record_hands
+from tests.storage.helpers.released_go_on import any_decision, body, resume
 from tests.storage.released import moor
 from tests.storage.released.kept import opened
 from tests.storage.released.story import Told
-from tests.storage.test_released_go_on import any_decision, body, resume
 
 pytestmark = pytest.mark.e2e
 

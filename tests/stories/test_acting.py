@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from tests.stories.helpers.acting import card_of, opens_another
 from tests.stories.workspace import CHANNEL, open_prepared_workspace
 from tests.stories.workspace import shown as as_shown
 from tests.views.reading import read
@@ -15,20 +16,6 @@ async def workspace(tmp_path):
         moments = await open_one.moments()
         open_one.day = next(at for one, at in moments.items() if one.endswith(":close"))[:10]
         yield open_one
-
-
-async def opens_another(workspace):
-    """The Lead opens a second decision; what is owed about it is on its way."""
-    await workspace.slack.command("U0LEAD", CHANNEL, "/quorate open")
-    values = {"title": "A second clinic", "text": "Why", "amount": "", "date": workspace.day}
-    outcome = await workspace.fill_in("U0LEAD", **values, time="17:00")
-    assert outcome.errors == {}, outcome
-
-
-async def card_of(workspace, words):
-    return await workspace.until(
-        lambda: next((m for m in reversed(workspace.cards()) if words in m["text"]), None), f"a card about {words!r}"
-    )
 
 
 async def shown_in_channel(workspace, words):

@@ -14,8 +14,8 @@ from tests.services.bodies.interviewed import hall
 from tests.stories.body_set_up import GENERAL, workspace
 from tests.stories.forms import list_fields, read_page, read_store, submit
 from tests.stories.hall import CHAIR, REQUEST, ask_chair, make_runner
+from tests.stories.helpers.second_person import answer_examples
 from tests.stories.interviews import USER, add_old_change
-from tests.stories.test_second_person import answer_examples
 from tests.stories.workspace import CHANNEL
 from tests.stories.your_rules import get_form, read_draft, read_terms
 from tests.views.reading import read

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from tests.stories.deciding.talks import answered, opens
 from tests.stories.forms import list_fields, read_page, read_store, submit
-from tests.stories.test_new_decision import LEAD, MEMBER, find_decision, follow, list_buttons, workspace
+from tests.stories.helpers.new_decision import LEAD, MEMBER, find_decision, follow, list_buttons, workspace
 from tests.stories.workspace import CHANNEL
 from tests.stories.years import YEAR
 

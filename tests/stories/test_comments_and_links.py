@@ -13,8 +13,16 @@ from storage.facts import Act
 from tests.databases import sqlite_url
 from tests.outside.phone import Phone
 from tests.stories.console import Console
+from tests.stories.helpers.one_status import (
+    CLINIC,
+    SECOND,
+    YET_TO_VOTE,
+    add_budget,
+    carry,
+    read_messages,
+    start_meeting,
+)
 from tests.stories.one_status import LEAD, SIGNATORY, Story, with_story
-from tests.stories.test_one_status import CLINIC, SECOND, YET_TO_VOTE, add_budget, carry, read_messages, start_meeting
 from tests.stories.workspace import CHANNEL, is_card, open_workspace, shown
 
 GP, NURSE, PHARMACIST = "U0GP", "U0NURSING", "U0PHARMACY"

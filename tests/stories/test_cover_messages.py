@@ -9,7 +9,7 @@ import pytest
 from bot.handlers.votes import own_vote
 from bot.views.votes.receipts import render_own_vote
 from tests.stories.deciding.talks import opens
-from tests.stories.test_away import CHAIR, DEPUTY, HOLDER, MEMBER, TASKS, away
+from tests.stories.helpers.away import CHAIR, DEPUTY, HOLDER, MEMBER, TASKS, away
 from tests.stories.workspace import CHANNEL, shown
 from tests.views.reading import read
 

@@ -11,7 +11,7 @@ from bot.services.conflicts.on_decisions import DeclareConflict, declare_conflic
 from storage.facts import Act
 from tests.databases import new_database
 from tests.stories.forms import read_page, read_store, submit, wait_for_confirmation
-from tests.stories.over_time.test_year import played
+from tests.stories.over_time.helpers.year import played
 from tests.stories.sent_forms import each_sent_twice
 from tests.stories.workspace import CHANNEL, open_prepared_workspace, open_workspace
 from tests.tiers import in_long_tier

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.services.bodies.holders import leave
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from tests.outside.test_seating import write
+from tests.outside.helpers.seating import write
 from tests.stories.meetings.running import LEAD, begun, words, workspace
 from tests.stories.workspace import CHANNEL
 

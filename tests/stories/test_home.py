@@ -9,6 +9,7 @@ import pytest
 from bot.services.duties.home import JUST_VOTED
 from tests.clauses.cluster.held import NINE
 from tests.stories.deciding.talks import opens
+from tests.stories.helpers.home import press_row
 from tests.stories.old_home import OLD_MENU
 from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
 from tests.views.reading import buttons, read
@@ -29,13 +30,6 @@ def home_blocks(workspace, user):
 
 def window(workspace, user):
     return "\n".join(read(workspace.slack.view(user)["blocks"]))
-
-
-async def press_row(workspace, user, words):
-    blocks = (await workspace.slack.home(user))["blocks"]
-    assert words in read(blocks), "\n".join(read(blocks))
-    row = next(block for block in blocks if words in read([block]))
-    await workspace.slack.press_view(user, row["accessory"]["action_id"], block_id=row["block_id"], home=True)
 
 
 async def choose(workspace, user, block, command, *, home):

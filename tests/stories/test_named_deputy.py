@@ -7,7 +7,7 @@ from bot.services.people.attendance import load_attendance_list
 from tests.databases import sqlite_url
 from tests.outside.phone import Phone
 from tests.stories.console import Console
-from tests.stories.test_away import CHAIR, DEPUTY, HOLDER, MEMBER, away
+from tests.stories.helpers.away import CHAIR, DEPUTY, HOLDER, MEMBER, away
 from tests.stories.workspace import CHANNEL, open_workspace, shown
 
 __all__ = ["away"]

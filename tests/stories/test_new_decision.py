@@ -2,48 +2,18 @@
 
 from __future__ import annotations
 
-from datetime import datetime, timedelta
-
-import pytest
+from datetime import timedelta
 
 from bot.rules.facts.record import Channel
 from tests.stories.deciding.talks import talks
 from tests.stories.forms import list_fields, read_page, read_store, submit, wait_for_confirmation
+from tests.stories.helpers.home import press_row
+from tests.stories.helpers.new_decision import LEAD, MEMBER, find_decision, follow, list_buttons, workspace
 from tests.stories.meetings.running import day
-from tests.stories.test_home import press_row
-from tests.stories.workspace import CHANNEL, open_prepared_workspace
-from tests.views.reading import buttons
+from tests.stories.workspace import CHANNEL
 
-LEAD, MEMBER = "U0LEAD", "U0GP"
+__all__ = ["workspace"]
 FRIDGE = {"title": "Vaccine fridge", "text": "That we buy a vaccine fridge."}
-
-
-@pytest.fixture
-async def workspace(tmp_path):
-    async with open_prepared_workspace(tmp_path) as opened:
-        opened.now = datetime.fromisoformat((await opened.move(seconds=1))["now"])
-        yield opened
-
-
-async def follow(workspace, route, user=LEAD, channel=CHANNEL):
-    """Type a command or open Home, then press each of the route's buttons."""
-    start, *presses = route.split(" > ")
-    if start == "home":
-        await workspace.slack.home(user)
-        await workspace.slack.press_view(user, presses.pop(0), home=True)
-    else:
-        await workspace.slack.command(user, channel, f"/quorate {start}")
-    for action in presses:
-        await workspace.slack.press_view(user, action)
-
-
-async def find_decision(workspace, title):
-    decisions = await read_store(workspace, lambda tx: tx.decisions(limit=20))
-    return next((decision for decision in decisions if decision.title == title), None)
-
-
-def list_buttons(workspace, user):
-    return [button["text"]["text"] for button in buttons(workspace.slack.view(user)["blocks"]) if "text" in button]
 
 
 async def test_every_route_to_a_vote_stores_the_same_spending_decision(workspace):

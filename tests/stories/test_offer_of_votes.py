@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.services.bodies.terms_versions import NewVersion, add_version
 from bot.services.setup.offers import OfferTerms, offer_terms
 from tests.rules.editing.editing import change, load
-from tests.rules.editing.test_head_counts import as_released
+from tests.rules.editing.helpers.head_counts import as_released
 from tests.services.world import Query
 from tests.stories.body_set_up import workspace
 from tests.stories.forms import read_page, read_store

@@ -9,7 +9,7 @@ from bot.services.read_models.meetings import MeetingsQuery, meetings_listed
 from bot.text import words
 from bot.views.meetings.pages import meetings
 from tests.stories.forms import read_store
-from tests.stories.test_new_decision import follow, workspace
+from tests.stories.helpers.new_decision import follow, workspace
 from tests.stories.workspace import CHANNEL
 from tests.views.reading import buttons
 

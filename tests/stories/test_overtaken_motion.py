@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from tests.stories.one_status import SECRETARY, with_story
-from tests.stories.test_one_status import CHANNEL, LEAD, NINE, add_budget, carry, start_meeting
+from tests.stories.helpers.one_status import NINE, add_budget, carry, start_meeting
+from tests.stories.one_status import LEAD, SECRETARY, with_story
+from tests.stories.workspace import CHANNEL
 from tests.stories.years import YEAR
 
 

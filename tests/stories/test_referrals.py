@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+from tests.stories.helpers.one_status import PMG, PMG_CHAIR, start_meeting
 from tests.stories.one_status import SECRETARY, with_story
-from tests.stories.test_one_status import PMG, PMG_CHAIR, start_meeting
 from tests.stories.workspace import shown
 from tests.stories.years import YEAR
 

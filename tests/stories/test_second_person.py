@@ -15,25 +15,11 @@ from tests.stories.body_set_up import GENERAL, shown, workspace
 from tests.stories.console import Console
 from tests.stories.forms import list_fields, read_page, read_store, submit, wait_for_confirmation
 from tests.stories.hall import CHAIR, REQUEST, SECRETARY, ask_chair, call_meeting_now, make_runner, read_document
+from tests.stories.helpers.second_person import answer_examples
 from tests.stories.workspace import open_prepared_workspace
 from tests.waiting import LoopLimit
 
 __all__ = ["workspace"]
-
-
-async def answer_examples(workspace, judge=read_document):
-    """Answer every page of examples, and return their questions."""
-    questions = []
-    limit = LoopLimit()
-    while shown(workspace, CHAIR)[0] == "setup.examples":
-        limit.count_turn()
-        _, blocks = shown(workspace, CHAIR)
-        assert "initial_option" not in blocks
-        assert "Quorate’s answer:" not in blocks
-        asked = {name: block["label"]["text"] for name, block in list_fields(workspace, CHAIR).items()}
-        questions += asked.values()
-        await submit(workspace, CHAIR, **{name: "yes" if judge(text) else "no" for name, text in asked.items()})
-    return questions
 
 
 def find_hall(workspace):

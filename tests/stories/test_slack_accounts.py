@@ -11,7 +11,7 @@ from bot.slack_simulator.workspace.manifest import read_manifest
 from bot.slack_simulator.workspace.state import Person
 from tests.stories.body_set_up import shown, start_setup, workspace
 from tests.stories.forms import read_store
-from tests.stories.test_setup_pages import DATES, USER
+from tests.stories.helpers.setup_pages import DATES, USER
 
 __all__ = ["workspace"]
 

@@ -9,8 +9,8 @@ import pytest
 
 from bot.slack_simulator.workspace.state import Person
 from tests.databases import sqlite_url
+from tests.outside.helpers.seating import MEMBER, NIA, NIA_EMAIL, name_deputy
 from tests.outside.phone import HUW, Phone
-from tests.outside.test_seating import MEMBER, NIA, NIA_EMAIL, name_deputy
 from tests.stories.acts import HOME, MESSAGES, OPEN, Step, play
 from tests.stories.workspace import CHANNEL, open_workspace, shown, text_of
 

@@ -25,7 +25,8 @@ from tests.services.world import FILL, Query
 from tests.stories.body_set_up import BLANKS, GENERAL, send_for_activation, workspace
 from tests.stories.forms import list_fields, read_page, read_store, submit, submit_pages
 from tests.stories.hall import REQUEST, ask_chair, make_runner
-from tests.stories.test_second_person import answer_examples
+from tests.stories.helpers.second_person import answer_examples
+from tests.stories.helpers.your_rules import finish, start
 from tests.stories.workspace import CHANNEL
 from tests.stories.your_rules import (
     CHAIR,
@@ -50,35 +51,6 @@ DOCUMENT = """1. Board meetings
 1.1 The quorum is three trustees.
 2. General meetings
 2.1 The quorum is twenty members."""
-
-
-async def start(workspace, source, details=None):
-    """Start a new committee, and return how many questions it was asked before its rules."""
-    world, asked = workspace.slack.stage.world, 0
-    world.join(world.channels[GENERAL], world.app.bot_user)
-    await workspace.slack.command(USER, GENERAL, "/quorate setup")
-    assert not (await submit(workspace, USER, source=source, name="Blaenau", key="blaenau")).errors
-    limit = LoopLimit()
-    while get_form(workspace) == "setup.blanks":
-        limit.count_turn()
-        fields = list_fields(workspace, USER)
-        asked += len(fields)
-        given = {name: value for name, value in (details or {}).items() if name in fields}
-        assert not (await submit(workspace, USER, **given)).errors
-    return asked
-
-
-async def finish(workspace, seats):
-    await submit(workspace, USER)
-    assert not (await workspace.slack.submit(USER, seats)).errors
-    limit = LoopLimit()
-    while get_form(workspace) != "setup.review":
-        limit.count_turn()
-        assert not (await submit(workspace, USER)).errors
-    await send_for_activation(workspace, USER)
-    await workspace.answer(CHAIR, "Approve the rules", "setup.activate")
-    await workspace.told(USER, "approved the rules")
-    return await read_terms(workspace, GENERAL)
 
 
 async def test_a_varied_cluster_keeps_its_signatory_and_tasks(workspace):

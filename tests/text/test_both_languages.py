@@ -6,8 +6,8 @@ import re
 
 import pytest
 
+from tests.text.helpers.welsh import PLURALS
 from tests.text.sentences import sentences
-from tests.text.test_welsh import PLURALS
 
 SAME = {
     "button-agenda",

@@ -13,11 +13,11 @@ from bot.text import body_words, person, plainly, tongues, words
 from bot.text.catalogue import languages
 from bot.text.welsh import article, aspirate, soften
 from tests.services.world import FILL, terms_data
+from tests.text.helpers.welsh import PLURALS
 from tests.text.sentences import sentences
 from tests.views.handed_in import terms
 
 SAY = words("cy")
-PLURALS = {"zero", "one", "two", "few", "many", "other"}
 LABEL, MODAL_WORD = 75, 24
 OWN = ("alternate", "deputy", "substitute", "representative")
 BRACED = {"date-token", "date-token-short", "problem-name-or-blank", "problem-true-or-blank", "problem-number-or-blank"}

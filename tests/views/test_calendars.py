@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-import dataclasses
 import json
-from datetime import UTC, date, datetime
+from datetime import date
 
 import pytest
 from icalendar import Calendar
 
-from bot.services.reminders.calendar_entries import Entry, EntryKind
-from bot.services.reminders.calendars import CalendarBrief, FeedBrief
+from bot.services.reminders.calendar_entries import EntryKind
+from bot.services.reminders.calendars import FeedBrief
 from bot.slack_simulator.blocks.surfaces import check_message, check_view
 from bot.text import words
 from bot.views.components import home_pages
@@ -18,23 +17,12 @@ from bot.views.duties import icalendar
 from bot.views.duties.calendar_lines import called
 from bot.views.duties.calendars import address, calendar
 from tests.views import briefs as b
+from tests.views.helpers.calendars import HELD, NOW, brief, entry
+from tests.views.helpers.safe import HOSTILE, _no_harm
 from tests.views.reading import buttons
-from tests.views.test_safe import HOSTILE, _no_harm
 
-NOW = datetime(2026, 11, 24, 9, tzinfo=UTC)
 SAY = words().at(NOW)
-HELD = datetime(2026, 12, 3, 14, tzinfo=UTC)
 SITE = "https://quorate.example.org"
-
-
-def entry(kind=EntryKind.MEETING, **changes):
-    plain = {"uid": "meeting-M0", "kind": kind, "body": b.body(), "zone": "Europe/London", "name": "additional", "modified": NOW, "about": HELD}  # fmt: skip
-    return Entry(**{**plain, "at": HELD, **changes} if "on" not in changes else {**plain, **changes})
-
-
-def brief(*entries, **changes):
-    made = CalendarBrief(bodies=(b.body(),), here=b.body(), entries=entries, alive=frozenset(), now=NOW)
-    return dataclasses.replace(made, **changes)
 
 
 def everything(own="Cluster"):

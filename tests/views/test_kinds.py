@@ -12,8 +12,9 @@ from bot.views.messages import AT_MEETINGS, RENDER, RENDER_DAILY
 from tests.authority import MESSAGES, written
 from tests.syntax import parse, walk
 from tests.views import every
-from tests.views.bodies import test_bodies
-from tests.views.meetings import test_around_meetings, test_meetings
+from tests.views.bodies.helpers import bodies as bodies_helpers
+from tests.views.meetings.helpers import around_meetings as around_meetings_helpers
+from tests.views.meetings.helpers import meetings as meetings_helpers
 
 ROOT = Path(__file__).parents[2]
 DRAWN = {*RENDER, *AT_MEETINGS, *RENDER_DAILY}
@@ -82,7 +83,7 @@ def test_the_page_has_the_table_of_who_is_told_what():
 
 def test_every_message_is_drawn_with_whatever_people_write():
     """But the digest, for which a brief of its own is needed: see `test_digest.py`."""
-    places = (every, test_bodies, test_meetings, test_around_meetings)
+    places = (every, bodies_helpers, meetings_helpers, around_meetings_helpers)
     drawn = {name.partition(" (")[0] for place in places for name, _ in place.messages("Clinic")}
     missing = [f"add {kind} to data() in tests/views/every.py" for kind in sorted(DRAWN - drawn - RENDER_DAILY.keys())]
     assert not missing, "\n".join(["no test draws it", *missing])

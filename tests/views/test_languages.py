@@ -13,32 +13,22 @@ from bot.views.components import languages
 from bot.views.components.blocks import Message, actions, asking_first, button, header, message, note, paragraph, rich
 from bot.views.components.both import both
 from bot.views.components.form import modal
+from bot.views.duties.calendars import calendar
 from bot.views.meetings.meeting import notice
 from bot.views.messages import render
 from bot.views.votes import explanation as pages
-from tests.views import (
-    acting_briefs,
-    action_briefs,
-    away_briefs,
-    body_briefs,
-    decision_briefs,
-    duty_briefs,
-    every,
-    form_briefs,
-    interest_briefs,
-    result_briefs,
-    test_calendars,
-)
 from tests.views import briefs as b
-from tests.views.bodies import test_bodies
-from tests.views.meetings import consoles, test_meetings
+from tests.views import (
+    every,
+)
+from tests.views.bodies.helpers import bodies as bodies_helpers
+from tests.views.helpers import calendars as calendars_helpers
+from tests.views.helpers.languages import SPEAKING
+from tests.views.meetings.helpers import meetings as meetings_helpers
+from tests.views.meetings.meeting_briefs import brief as meetings_brief
 from tests.views.reading import buttons, read
 
-SPEAKING = (
-    *(every, test_bodies, test_meetings, acting_briefs, action_briefs, away_briefs, body_briefs),
-    *(decision_briefs, duty_briefs, form_briefs, interest_briefs, result_briefs, consoles),
-)
-DRAWING = (every, test_bodies, test_meetings)
+DRAWING = (every, bodies_helpers, meetings_helpers)
 WELSH, ENGLISH = words("cy"), words()
 PAIR = (WELSH, ENGLISH)
 OWN = [
@@ -138,15 +128,15 @@ def test_in_welsh_a_deadline_and_a_meeting_have_their_days_written_out_once():
     shown = read(render("card", b.opened(), {}, (WELSH,)).blocks)
     assert shown[1] == "Pleidleisiwch erbyn dydd Mawrth 1 Rhagfyr 2026, 17:00 · £12,500"
     assert "dydd Mawrth" not in " ".join(shown[2:])
-    meeting = test_meetings.brief()
+    meeting = meetings_brief()
     assert read(notice(meeting, {}, WELSH).blocks)[0] == "Cyfarfod ychwanegol: dydd Iau 3 Rhagfyr 2026, 14:00"
-    entry = test_calendars.entry()
-    page = test_calendars.calendar(test_calendars.brief(entry), WELSH, site="")
+    entry = calendars_helpers.entry()
+    page = calendar(calendars_helpers.brief(entry), WELSH, site="")
     assert any("dydd Iau 3 Rhagfyr 2026, 14:00: " in line for line in read(page.blocks))
 
 
 def test_no_heading_is_left_with_nothing_below_it():
-    meeting = test_meetings.brief()
+    meeting = meetings_brief()
     meeting = dataclasses.replace(meeting, sitting=dataclasses.replace(meeting.sitting, matters="Winter beds"))
     shown = read(both(*(notice(meeting, {}, one) for one in PAIR), PAIR).blocks)
     for one in PAIR:

@@ -18,7 +18,8 @@ from bot.views.notifications import PUBLIC_KINDS, as_rich_text, guard_notificati
 from tests.gallery.screens import list_samples
 from tests.views import briefs as b
 from tests.views import every
-from tests.views.meetings import test_meetings as meetings
+from tests.views.meetings.meeting_briefs import DATA, called, closed
+from tests.views.meetings.meeting_briefs import brief as meetings_brief
 from tests.views.reading import buttons, controls, read
 
 SECRET, NATURE = "Hafan settlement", "Owns the supplier"
@@ -59,7 +60,7 @@ def test_a_confidential_decision_is_shown_but_not_notified(state, languages):
 
 
 @LANGUAGES
-@pytest.mark.parametrize("make", [meetings.called, meetings.brief, meetings.closed])
+@pytest.mark.parametrize("make", [called, meetings_brief, closed])
 def test_a_confidential_item_is_shown_but_not_notified(make, languages):
     def hide(entry):
         hidden = {"title": SECRET, "confidential": "Staffing"}
@@ -68,7 +69,7 @@ def test_a_confidential_item_is_shown_but_not_notified(make, languages):
 
     brief = make("x")
     brief = replace(brief, items=tuple(map(hide, brief.items)))
-    sent = send_all(AT_MEETINGS, brief, lambda _kind: meetings.DATA, languages)
+    sent = send_all(AT_MEETINGS, brief, lambda _kind: DATA, languages)
     assert count_showing(sent, SECRET)
     assert list_leaks(sent, SECRET) == []
     careless = guard_notification("agenda", brief, message(["Agenda"], [section(SECRET)]), languages)
@@ -94,9 +95,9 @@ def test_notifications_are_the_same_whichever_way_someone_voted(state):
             seats=tuple(replace(seat, voted=seat.voted and choice) for seat in brief.seats),
             proxies=tuple(replace(proxy, instruction=choice) for proxy in brief.proxies),
         )
-        meeting = meetings.brief("x")
+        meeting = meetings_brief("x")
         entry = OwnEntry(decision=meeting.items[2].put[0].decision.id, by="U0LEAD", how="voted", choice=choice.value)
-        data = {**meetings.DATA, "holder": "U0GP", "rest": "free", "answers": {meeting.items[2].item.id: choice.value}}
+        data = {**DATA, "holder": "U0GP", "rest": "free", "answers": {meeting.items[2].item.id: choice.value}}
         at_meeting = send_all(AT_MEETINGS, replace(meeting, own_entries=(entry,)), lambda _kind: data)
         return send_about_decision(brief, choice=choice.value, instruction=choice.value) | at_meeting
 

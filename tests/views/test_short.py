@@ -9,8 +9,9 @@ import pytest
 
 from bot.services.reminders.reasons import KINDS
 from tests.views import every
-from tests.views.bodies import test_bodies
-from tests.views.meetings import test_around_meetings, test_meetings
+from tests.views.bodies.helpers import bodies as bodies_helpers
+from tests.views.meetings.helpers import around_meetings as around_meetings_helpers
+from tests.views.meetings.helpers import meetings as meetings_helpers
 from tests.views.reading import read
 
 MAX_WORDS = 60
@@ -32,7 +33,7 @@ def _before_the_first_button(blocks) -> list[str]:
 @cache
 def _drawn():
     """Render every message once for all the tests."""
-    places = (every, test_bodies, test_meetings, test_around_meetings)
+    places = (every, bodies_helpers, meetings_helpers, around_meetings_helpers)
     return [message for place in places for message in place.messages(THEIRS)]
 
 

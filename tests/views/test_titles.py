@@ -16,13 +16,13 @@ from bot.views.people.away import render_form
 from bot.views.votes import explanation as pages
 from tests.views import away_briefs, every
 from tests.views import briefs as b
-from tests.views.bodies import test_bodies
-from tests.views.meetings import test_meetings
+from tests.views.bodies.helpers import bodies as bodies_helpers
+from tests.views.helpers.languages import SPEAKING
+from tests.views.meetings.helpers import meetings as meetings_helpers
 from tests.views.reading import read
-from tests.views.test_languages import SPEAKING
 
 CY = words("cy")
-DRAWING = (every, test_bodies, test_meetings)
+DRAWING = (every, bodies_helpers, meetings_helpers)
 
 
 def shown(kind, brief, data=None, language="cy"):

@@ -3,31 +3,17 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import date, datetime, timedelta
+from datetime import date, timedelta
 
 import pytest
 
-from tests.model.counting import CLUSTER
 from tests.tiers import in_long_tier
-from tests.write_ups.description import ZONE, Gap, Meeting, Motion, Proxy, Ratification, make_gap, make_meeting
+from tests.write_ups.description import Gap, make_gap, make_meeting
 from tests.write_ups.entering import enter_meeting
+from tests.write_ups.helpers.late_equals_live import YEAR_END
 from tests.write_ups.record import compare_late_with_live, read_attendance_lines, read_record
 
 LAST_DAY = date(2027, 3, 31)
-YEAR_END = Meeting(
-    committee=CLUSTER,
-    starts=datetime(2027, 3, 31, 19, 0, tzinfo=ZONE),
-    present=CLUSTER.seats[:9],
-    deputised=("medicines",),
-    proxies=(Proxy(giver="senior-manager", holder="gp", instruction="for"),),
-    ratification=Ratification(pounds=1000, ratified=True),
-    motions=(
-        Motion(subject="Flu clinics", pounds=8000, hands=None, arrivals=(), leavers=()),
-        Motion(
-            subject="Car parking", pounds=0, hands=dict.fromkeys(CLUSTER.seats, "for"), arrivals=(), leavers=("ahp",)
-        ),
-    ),
-)
 
 
 @pytest.mark.parametrize("seed", [*range(3), *in_long_tier(range(3, 6))])

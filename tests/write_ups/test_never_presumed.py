@@ -17,7 +17,7 @@ from bot.services.people.at_meeting import load_meeting
 from tests.model.reference import SECRETARY
 from tests.write_ups.description import ZONE
 from tests.write_ups.entering import prepare_meeting
-from tests.write_ups.test_late_equals_live import YEAR_END
+from tests.write_ups.helpers.late_equals_live import YEAR_END
 
 
 def test_a_ratification_and_a_referred_matter_stay_open():

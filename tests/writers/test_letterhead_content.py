@@ -6,14 +6,13 @@ import io
 import zipfile
 
 import docx
-import pikepdf
 import pytest
-from PIL import Image
 
 from bot.writers import written
 from bot.writers.letterhead import unfit
 from bot.writers.letterhead_content import find_logo
 from tests.writers.examples import SHORT
+from tests.writers.helpers.letterhead_content import count_pictures, picture, with_pictures
 from tests.writers.letterheads import changed, letterhead
 
 BY = 'w:id="9" w:author="Okapi Zebra" w:date="2026-01-01T00:00:00Z"'
@@ -28,27 +27,6 @@ TRACES = {
 def unzipped(file):
     with zipfile.ZipFile(io.BytesIO(file)) as package:
         return b"".join(package.read(name) for name in package.namelist())
-
-
-def picture(kind="PNG", size=(300, 100)):
-    out = io.BytesIO()
-    Image.new("RGB", size, "teal").save(out, kind)
-    return out.getvalue()
-
-
-def with_pictures(header=None, body=None):
-    document = docx.Document(io.BytesIO(letterhead("Minutes", "{{paper}}")))
-    for data, paragraph in ((body, document.paragraphs[0]), (header, document.sections[0].header.paragraphs[0])):
-        if data:
-            paragraph.add_run().add_picture(io.BytesIO(data))
-    out = io.BytesIO()
-    document.save(out)
-    return out.getvalue()
-
-
-def count_pictures(file):
-    with pikepdf.open(io.BytesIO(file)) as opened:
-        return sum(len(page.Resources.get("/XObject", {})) for page in opened.pages)
 
 
 @pytest.mark.parametrize("part", ["word/document.xml", "word/header1.xml"])

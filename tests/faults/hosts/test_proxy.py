@@ -14,8 +14,8 @@ from bot.handlers.core.uploaded_files import read_file
 from bot.slack_simulator import SlackSimulator
 from tests.cluster import open_cluster
 from tests.databases import sqlite_url
-from tests.faults.hosts.test_readiness import _running
-from tests.faults.outgoing.test_files import READER, _asked, _called, _query
+from tests.faults.hosts.helpers.readiness import _running
+from tests.faults.outgoing.helpers.files import READER, _asked, _called, _query
 from tests.waiting import until
 
 HOST = "slack.test"

@@ -14,36 +14,17 @@ from pathlib import Path
 import aiohttp
 import pytest
 
-from bot.app import Quorate
 from bot.jobs import sweep
-from bot.settings import Settings
 from bot.slack_simulator import SlackSimulator
 from bot.web import server
 from storage.database.faults import FaultSwitch, only_reads, reconnect
-from tests.commands import SECRET, slack, until_status
+from tests.commands import slack, until_status
 from tests.databases import sqlite_url
 from tests.faults.bot_process import BotProcess
+from tests.faults.hosts.helpers.readiness import _running
 from tests.services.world import DEADLINE, World
 
 __all__ = ["slack"]
-
-
-@asynccontextmanager
-async def _running(slack, url, **tokens):
-    settings = Settings(
-        **{"slack_bot_token": "xoxb-faults", **tokens},
-        slack_signing_secret=SECRET,
-        slack_api_url=slack,
-        quorate_port=0,
-        database_url=url,
-        quorate_sweep_seconds=1,
-    )
-    bot = Quorate(settings)
-    await bot.start()
-    try:
-        yield bot
-    finally:
-        await bot.stop()
 
 
 @asynccontextmanager

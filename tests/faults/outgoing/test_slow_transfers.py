@@ -16,7 +16,16 @@ from bot.delivery import outbox, uploading
 from bot.delivery.rate_limit import MAX_IN_FLIGHT
 from bot.handlers.core import uploaded_files
 from tests.faults.outbox_harness import PEOPLE
-from tests.faults.outgoing.test_files import ASKED, READER, _query, ask, bytes_of, files_of, office_with_a_meeting, soon
+from tests.faults.outgoing.helpers.files import (
+    ASKED,
+    READER,
+    _query,
+    ask,
+    bytes_of,
+    files_of,
+    office_with_a_meeting,
+    soon,
+)
 from tests.waiting import until
 
 __all__ = ["soon"]

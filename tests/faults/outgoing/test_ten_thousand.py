@@ -7,8 +7,8 @@ import asyncio
 import pytest
 
 from tests.databases import postgres_url, sqlite_url
+from tests.faults.helpers.delivery import hurried, storm
 from tests.faults.outbox_harness import post_office
-from tests.faults.test_delivery import hurried, storm
 from tests.proofs import parts, prove
 
 __all__ = ["hurried"]

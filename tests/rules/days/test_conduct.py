@@ -5,16 +5,11 @@ import pytest
 from bot.rules.conduct import votes as conduct
 from bot.terms.reading import parse_terms
 from tests.rules.bodies import MEETING, REMOTE, URGENT, alternate, cluster, pcpg, pmg
-from tests.rules.written.test_terms import text_of
+from tests.rules.days.helpers.conduct import said
+from tests.rules.written.helpers.terms import text_of
 
 NOW = datetime(2026, 11, 22, 9, tzinfo=UTC)
 DAY = timedelta(days=1)
-
-
-def said(finding):
-    """The code of a refusal, or None when the act is in order."""
-    assert finding.met is (finding.code == "in-order")
-    return None if finding.met else finding.code
 
 
 class TestOpening:

@@ -2,7 +2,7 @@ import pytest
 
 from bot.rules.conduct import meetings as conduct
 from tests.rules.bodies import cluster, pcpg, pmg
-from tests.rules.days.test_conduct import said
+from tests.rules.days.helpers.conduct import said
 
 
 class TestPresiding:
@@ -169,7 +169,7 @@ class TestTheAgenda:
         import yaml
 
         from bot.rules.terms.reading import TermsError, read_terms
-        from tests.rules.decision.test_codes import TERMS
+        from tests.rules.decision.helpers.codes import TERMS
 
         data = copy.deepcopy(yaml.safe_load((TERMS / "cluster.yaml").read_text("utf-8")))
         data["meetings"]["agenda"]["with_seats"] = ["development-manger"]

@@ -10,9 +10,9 @@ from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import CODES
 from bot.rules.facts.record import Channel
 from tests.rules.bodies import FOR, alternate, cluster, first, pcpg, pmg, proxy, record
+from tests.rules.decision.helpers.codes import TERMS
 
 RULES = Path(__file__).parents[3] / "bot/rules"
-TERMS = Path(__file__).parents[3] / "bot/terms"
 
 
 def list_literals(node):

@@ -16,7 +16,7 @@ from bot.terms.strict_yaml import ReadingError
 from tests.rules.bodies import AGAINST, FOR, pcpg, proxy, record, votes
 from tests.rules.proof.small import body
 from tests.rules.small_body import NONE, changed, small
-from tests.rules.written.test_terms import load_terms_raw
+from tests.rules.written.helpers.terms import load_terms_raw
 
 ONE_FOR = "{count: for, at_least: 1}"
 BLANKS = [

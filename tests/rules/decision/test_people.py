@@ -16,7 +16,7 @@ from tests.rules.bodies import (
     record,
     through_alternate,
 )
-from tests.rules.written.test_terms import text_of
+from tests.rules.written.helpers.terms import text_of
 
 
 class TestAlternates:

@@ -20,21 +20,12 @@ from tests.rules.bodies import (
     through_alternate,
     votes,
 )
+from tests.rules.decision.helpers.told_numbers import BLANK, NO_SUM, THREE_TO_ONE, told
 from tests.rules.proof.primitives import HEAVY, HOMES, LAY
 from tests.rules.proof.primitives import votes as fors
 from tests.rules.proof.small import body, ready
 
-NO_SUM = {"base": 0, "share": "", "exact": "", "of": ""}
-THREE_TO_ONE = votes(s1=FOR, s2=FOR, s3=FOR, s4=AGAINST)
 TALLY = {"for": 3, "against": 1, "abstain": 0, "unit": "seat"}
-
-
-def told(code, vote=None, quorum=None, cast=THREE_TO_ONE, size=4, **slots):
-    more = {} if vote is None else {"vote": vote}
-    outcome = decide(ready(body(size, quorum=quorum, **more, **slots)), record(ballots=cast))
-    one = finding(outcome, code)
-    assert one.clause == "1"
-    return one.met, dict(one.facts)
 
 
 class TestVotes:
@@ -87,9 +78,6 @@ class TestVotes:
     )
     def test_what_else_a_vote_must_hold(self, code, part, met, facts):
         assert told(code, {"all": [fors("at_least", 1), part]}) == (met, facts)
-
-
-BLANK = [{"name": "least", "clause": "2", "kind": "number", "question": "How many?"}]
 
 
 class TestWithoutAVoteFor:

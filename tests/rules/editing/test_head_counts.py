@@ -9,28 +9,14 @@ from bot.rules.editing.edit import Written
 from bot.rules.editing.head_counts import correct_head_counts
 from bot.rules.facts.record import Alternate, Channel, Choice, Proxy
 from tests.rules.editing.editing import change, get_answers, load, read, start_own, vote
+from tests.rules.editing.helpers.head_counts import PRACTICES, as_released, of_all, of_present
 
-PRACTICES = "Chair / A\nManager / A\nPartner / B\nNurse / B\nDoctor / C\nPharmacist / C\nLead / D\nDeputy lead / E"
 PROXIES = tuple(Proxy(grantor=f"member-{n + 5}", holder=f"member-{n}", instruction=Choice.AGAINST) for n in (1, 2))
-
-
-def as_released(written):
-    """Return the terms as version 0.3.0 wrote the same answers."""
-    text = json.dumps(written.data).replace('"of": "votes_present"', '"of": "present", "of_who": {"votes": true}')
-    return replace(written, data=json.loads(text.replace('9999", "of": "eligible"', '9999", "of": "in_post"')))
 
 
 def correct(written):
     data = correct_head_counts(written.data, written.fill)
     return data and Written(data=data)
-
-
-def of_present(**members):
-    return change(start_own(**members), "majority", base="present")
-
-
-def of_all(written):
-    return change(written, "remote", carries="half", starters="chair")
 
 
 def count(written, *figures, **facts):

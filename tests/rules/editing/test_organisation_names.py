@@ -5,9 +5,8 @@ from random import Random
 import pytest
 
 from bot.rules.editing.officers import name_line
-from bot.rules.engine.decide import decide
-from bot.rules.facts.record import Ballot, Channel, Choice, Record
 from tests.rules.editing.editing import change, get_answers, load, read, refuse, start_own
+from tests.rules.editing.helpers.organisation_names import hold_vote
 
 OWN_ROLES = {"voters": "Head of Finance / Taf UHB\nLeader / Cwm Council", "voteless": "Programme Manager / Taf UHB"}
 
@@ -25,16 +24,6 @@ def describe(written):
     terms = read(written)
     roles = {seat.id: (seat.organisations, seat.votes) for seat in terms.seats}
     return roles, terms.units, terms.leads, terms.offices, terms.quorum_to_meet.condition
-
-
-def hold_vote(terms, in_favour, against=(), present=None):
-    choices = dict.fromkeys(in_favour, Choice.FOR) | dict.fromkeys(against, Choice.AGAINST)
-    ballots = tuple(Ballot(seat=seat, choice=choice) for seat, choice in choices.items())
-    present = frozenset(present or terms.seat_by_id)
-    outcome = decide(
-        terms, Record(channel=Channel.MEETING, decision_class="ordinary", ballots=ballots, present=present)
-    )
-    return outcome.result.value, outcome.votes_for, outcome.votes_against
 
 
 @pytest.mark.parametrize("lists", [("voters", "voteless"), ("voters",)])

@@ -11,7 +11,7 @@ from bot.rules.editing.questions import CLAUSE, KEEP, SHARE, UnfitAnswerError
 from bot.rules.terms.differences import changes
 from bot.terms.reading import MODELS, read_terms_data
 from tests.rules.editing.editing import PUBLISHED, change, get_answers, load, read, start_own
-from tests.rules.proof.test_explanations import chance_terms
+from tests.rules.proof.helpers.explanations import chance_terms
 from tests.tiers import in_long_tier
 
 pytestmark = pytest.mark.e2e

@@ -11,7 +11,7 @@ from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Ballot, Channel, Choice, Record
 from tests.examples import tried
 from tests.rules.bodies import AGAINST, FOR, cluster, pcpg, pmg
-from tests.rules.decision.test_properties import facts
+from tests.rules.decision.helpers.properties import facts
 
 
 def reckoned(record):

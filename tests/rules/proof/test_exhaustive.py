@@ -4,9 +4,9 @@ from itertools import islice
 
 import pytest
 
-from bot.rules.engine.decide import decide
 from tests.proofs import tries
 from tests.rules.proof.brute import reckon
+from tests.rules.proof.helpers.exhaustive import CASTINGS, LEAST, all_agree
 from tests.rules.proof.primitives import FRANCHISES
 from tests.rules.proof.small import (
     LODGING,
@@ -16,8 +16,6 @@ from tests.rules.proof.small import (
     every,
     going_on,
     plain,
-    ready,
-    record,
     rich,
     told_apart,
     unreasoned,
@@ -28,41 +26,12 @@ pytestmark = pytest.mark.e2e
 
 SMALL, LARGE, LARGEST = 3, 7, tries(7, 9)
 FEW = 700
-LEAST = dict.fromkeys(
-    ("quorum: one of two seats", "majority: weights, and two members", "majority: a class without the chair"), 3
-) | dict.fromkeys(("majority: an electorate without the chair", "tie: the casting vote in an electorate of its own"), 2)
-"""The size from which a body has every seat that the rule names."""
 ONLY_BY_CASTING = "tie: the casting vote of a chair without whom it is lost"
 """Nobody casts it here; the tests of ties do."""
 
 
-def compare(data, terms, situation):
-    """Both reckonings of one situation; every number that the second gives must be the first one's."""
-    outcome, expected = decide(terms, record(situation)), reckon(data, situation)
-    got = {
-        "result": outcome.result.value,
-        "quorate": outcome.quorate,
-        "present": outcome.present,
-        "quorum": outcome.quorum,
-        "for": outcome.votes_for,
-        "against": outcome.votes_against,
-        "abstain": outcome.abstentions,
-        "needed": outcome.needed,
-        "base": outcome.base,
-    }
-    wrong = {key: (got[key], value) for key, value in expected.items() if got[key] != value}
-    assert not wrong, (vars(situation), wrong)
-    return expected["result"]
-
-
 def agree(name, size, choose):
     return all_agree(body(size, **PLAIN[name]), choose, size)
-
-
-def all_agree(data, choose, size, make=plain, castings=(None,)):
-    terms = ready(data)
-    situations = (make(states, casting) for states in choose(data, size) for casting in castings)
-    return {compare(data, terms, situation) for situation in situations}
 
 
 def few_enough(name, size):
@@ -100,7 +69,6 @@ class TestEveryAssignment:
             agree(name, size, some)
 
 
-CASTINGS = (None, "for", "against", "abstain")
 INSTEAD = "quorum: fewer instead"
 
 

@@ -12,12 +12,10 @@ from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
 from bot.rules.facts.sets import set_of
 from bot.rules.terms.editions import in_edition
-from bot.rules.terms.reading import TermsError, read_terms
 from bot.text import words
 from tests.proofs import tries
-from tests.rules.proof.primitives import FRANCHISES, MAJORITIES, QUORUMS
-from tests.rules.proof.small import RICH, body, record, rich
-from tests.rules.proof.ties import TIES
+from tests.rules.proof.helpers.explanations import chance_terms
+from tests.rules.proof.small import RICH, record, rich
 
 pytestmark = pytest.mark.e2e
 
@@ -28,21 +26,6 @@ COUNTED = {
 }
 """Findings that so many are enough, and the fact that says how many there were."""
 VOTED = {*COUNTED, "ceiling", "no-vote-for", "quorum-organisations"}
-
-
-def chance_terms(draw):
-    """A quorum, a majority, a franchise and a way with ties, each by chance; None where they do not go together."""
-    parts = [draw.choice([*one.values()]) for one in (QUORUMS, MAJORITIES, FRANCHISES, TIES)]
-    draw.shuffle(parts)
-    seats = {}
-    for part in parts:
-        for number, more in part.get("seats", {}).items():
-            seats[number] = seats.get(number, {}) | more
-    slots = {name: value for part in parts for name, value in part.items()}
-    try:
-        return read_terms(body(draw.randint(3, 6), **slots | {"seats": seats}))
-    except TermsError:
-        return None
 
 
 def chance_record(draw, terms):

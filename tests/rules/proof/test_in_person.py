@@ -11,24 +11,11 @@ from bot.rules.lint.run import lint
 from bot.text import words
 from bot.views.bodies.rules import list_rules
 from tests.rules.proof.brute import reckon
+from tests.rules.proof.helpers.certainty import every_way, situations, ways_of
+from tests.rules.proof.helpers.in_person import CHAIR, RULES, SLOTS, present
 from tests.rules.proof.small import RICH, body, every, ready, record, rich
-from tests.rules.proof.test_certainty import every_way, situations, ways_of
 
 pytestmark = pytest.mark.e2e
-
-SLOTS = {
-    "alternates": {"clause": "1"},
-    "stand_in": {"clause": "1"},
-    "proxies": {"clause": "1", "counts_as_present": True},
-}
-
-
-def present(number=1, **who):
-    return {"count": "present", "who": {**who, "in_person": True}, "at_least": number}
-
-
-CHAIR = present(office="chair")
-RULES = {"chair": CHAIR, "role": present(seats=["s2"]), "any two": present(2), "negated": {"not": present(2)}}
 
 
 def terms_with(rule, size=3):

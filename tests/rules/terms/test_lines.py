@@ -11,7 +11,7 @@ from bot.rules.decision.franchise import build_roll, build_sets
 from bot.rules.decision.quorum import get_quorum_rules
 from bot.rules.facts.conditions import counts
 from bot.rules.terms.by_class import as_for
-from tests.rules.terms.test_other_bodies import CASES
+from tests.rules.terms.helpers.other_bodies import CASES
 
 
 def rules_of(terms, record):

@@ -1,5 +1,4 @@
 from io import StringIO
-from pathlib import Path
 
 import pytest
 
@@ -7,9 +6,8 @@ from bot.cases.run import check
 from bot.cli.lint import run_lint
 from bot.rules.terms.reading import canonical, from_canonical
 from bot.terms.reading import load_terms
+from tests.rules.terms.helpers.other_bodies import CASES, HERE
 
-HERE = Path(__file__).parent
-CASES = sorted(HERE.glob("*-cases.yaml"))
 PUBLISHED = sorted(HERE.parent.glob("published/*-cases.yaml"))
 """Written by a model from published rules and the documentation alone, with a few cases each; each says what it lacks."""
 TERMS = sorted(path for path in HERE.glob("*.yaml") if path not in CASES)

@@ -11,7 +11,7 @@ from bot.rules.terms.reading import TermsError, canonical, from_canonical, read_
 from bot.terms.reading import parse_terms, read_terms_data
 from bot.terms.strict_yaml import ReadingError
 from tests.rules.bodies import AGAINST, FOR, finding, record, votes
-from tests.rules.written.test_terms import text_of
+from tests.rules.written.helpers.terms import text_of
 
 FILL = {"pcpg": {"quorum": 2, "chair": "director-of-public-health", "vice_chair": "county-director"}}
 ANSWERS = [

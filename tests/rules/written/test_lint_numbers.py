@@ -10,7 +10,7 @@ from bot.rules.lint.run import lint
 from bot.rules.schema.form import TermsForm
 from bot.terms.strict_yaml import read_yaml
 from tests.rules.lint_example import TERMS, TWO_THIRDS
-from tests.rules.written.test_terms import text_of
+from tests.rules.written.helpers.terms import text_of
 
 SHIPPED = ("cluster", "pcpg", "pmg")
 OTHERS = sorted(path for path in (Path(__file__).parents[1] / "terms").glob("*.yaml") if "-cases" not in path.stem)

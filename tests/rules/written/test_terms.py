@@ -1,25 +1,10 @@
-from pathlib import Path
-
 import pytest
 
 from bot.rules.terms.reading import TermsError, canonical, from_canonical, read_terms
 from bot.terms.reading import load_terms, parse_terms
 from bot.terms.strict_yaml import ReadingError
 from tests.rules.bodies import cluster, pcpg, pmg
-
-TERMS = Path(__file__).parents[3] / "bot/terms"
-
-
-def text_of(name):
-    return (TERMS / f"{name}.yaml").read_text("utf-8")
-
-
-def problems(name, old, new):
-    text = text_of(name)
-    assert old in text
-    with pytest.raises(ReadingError) as caught:
-        parse_terms(text.replace(old, new, 1), name="own.yaml")
-    return "\n".join(caught.value.lines())
+from tests.rules.written.helpers.terms import load_terms_raw, problems, text_of
 
 
 class TestShipped:
@@ -134,12 +119,6 @@ class TestFill:
         none = load_terms("pcpg", {"executive_sponsor_organisation": "none"})
         assert not none.seat("executive-sponsor").votes
         assert "executive_sponsor_organisation" not in {blank.name for blank in none.open_blanks}
-
-
-def load_terms_raw(name, fill):
-    from bot.terms.reading import read_terms_document
-
-    return read_terms(read_terms_document(name).data, fill)
 
 
 class TestCanonical:

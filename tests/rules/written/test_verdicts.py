@@ -15,6 +15,7 @@ from bot.rules.lint.verdicts import Judge
 from bot.rules.terms.reading import read_terms
 from bot.terms.strict_yaml import read_yaml
 from tests.rules.bodies import cluster, pcpg, pmg
+from tests.rules.written.helpers.verdicts import ask_engine
 
 RULES = Path(__file__).parents[1]
 MAJORITY = {"count": "for", "more_than": "1/2", "of": "votes_cast"}
@@ -46,11 +47,6 @@ def make_terms(seats, *classes, quorum=A_THIRD, **slots):
 
 def read_file(path):
     return read_yaml(path.read_text("utf-8"), path.name).data
-
-
-def ask_engine(trial, state):
-    outcome = trial.outcome(state)
-    return outcome.result, outcome.quorate, outcome.votes_for > outcome.votes_against
 
 
 def list_counts(trial, group):

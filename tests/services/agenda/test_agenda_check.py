@@ -8,66 +8,26 @@ import pytest
 
 from bot.rules.facts.record import Ruling
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.common.rehearsal import make_rehearsal
-from bot.services.meetings.agenda_check import PART_TWO, PART_TWO_REASON, ROW_PREFIX, UNCHECKED, LineAnswers
+from bot.services.meetings.agenda_check import UNCHECKED, LineAnswers
 from bot.services.meetings.agenda_editing import AddItems, add_items
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.calling import CallMeeting, call_meeting
 from bot.services.meetings.running import SettleItem, settle_item
-from bot.services.read_models.agenda_check import describe_check
 from bot.views.components.blocks import get_options
-from bot.views.meetings.agenda_check import add_check
 from storage.facts import ItemKind, ItemState
-from tests.services.agenda.test_leftovers import extraordinary, refused_once
-from tests.services.agenda.test_next_agenda import get_first_meeting, list_items
-from tests.services.agenda.test_pasted import DECLARATIONS, EN, OTHER, WELCOME, finish, ids, paste, titles
-from tests.services.conflicts.test_item_conflicts import declare, rule
+from tests.services.agenda.helpers.agenda_check import FINAL, KEPT, LEFT_OFF, Check, list_codes, show
+from tests.services.agenda.helpers.leftovers import extraordinary, refused_once
+from tests.services.agenda.helpers.next_agenda import get_first_meeting, list_items
+from tests.services.agenda.helpers.pasted import DECLARATIONS, OTHER, WELCOME, finish, ids, paste, titles
+from tests.services.conflicts.helpers.item_conflicts import declare, rule
 from tests.services.inbox import Inbox
 from tests.services.meeting_world import HELD, LEAD, add, agree, attended, called, look, matters
+from tests.services.meetings.helpers.following import carried
+from tests.services.meetings.helpers.meeting_others import COUNCIL
 from tests.services.meetings.proxy_world import DENTIST, add_under, instruct
-from tests.services.meetings.test_following import carried
-from tests.services.meetings.test_meeting_others import COUNCIL
 from tests.services.world import PEOPLE, SECRETARY
 
-FINAL = ["1. Apologies", "2. Declarations of interest", "3. Flu clinics", "4. Physio", "5. AOB"]
 STAFFING = "Staffing (confidential: Personal)"
-KEPT, LEFT_OFF = "Not in my list: keep it", "Not in my list: leave it off"
-
-
-class Check:
-    """The rendered check of one form. Rows and options are named by their labels."""
-
-    def __init__(self, world, by, service, command, **form):
-        self.world, self.by, self.service, self.command, self.form = world, by, service, command, form
-        self.answers = LineAnswers()
-
-    async def show(self):
-        brief = await self.world.do(make_rehearsal(describe_check), self.command, self.by, request="", **self.form)
-        self.version = brief.check.version
-        view = add_check({"blocks": [], "state": {"values": {}}}, brief, self.answers, EN, submit="submit-call")
-        fields = (block for block in view["blocks"] if block["type"] == "input")
-        self.rows = {block["label"]["text"]: block for block in fields if block["block_id"] != PART_TWO_REASON}
-        initial = {label: row["element"].get("initial_option") for label, row in self.rows.items()}
-        self.presets = {label: option["text"]["text"] if option else "" for label, option in initial.items()}
-        return self
-
-    async def answer(self, changes=None):
-        chosen = {}
-        for label, wanted in (self.presets | (changes or {})).items():
-            row = self.rows[label]
-            values = {option["text"]["text"]: option["value"] for option in get_options(row["element"])}
-            chosen[row["block_id"].removeprefix(ROW_PREFIX)] = values[wanted] if wanted else ""
-        start = chosen.pop(PART_TWO, None)
-        self.answers = LineAnswers(version=self.version, chosen=chosen, part_two=start, part_two_reason="Personal")
-        return await self.world.do(self.service, self.command, self.by, line_answers=self.answers, **self.form)
-
-
-async def show(world, meeting, *lines, by=SECRETARY, **form):
-    return await Check(world, by, add_items, AddItems, meeting=meeting, titles="\n".join(lines), **form).show()
-
-
-def list_codes(response):
-    return [error.code for error in response.errors.values()]
 
 
 async def test_nothing_is_stored_until_the_check_is_answered(world):

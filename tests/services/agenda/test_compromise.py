@@ -7,9 +7,9 @@ import pytest
 from bot.services.console.commands import SetProgress, change_progress
 from bot.services.console.steps import Stage
 from bot.services.meetings.running import TakeItem, take_item
-from tests.services.agenda.test_leftovers import refused_once
-from tests.services.agenda.test_unfinished import AGAINST, FOR, finish, list_business, vote_on
-from tests.services.meetings.test_meeting_others import CHIEF, not_agreed
+from tests.services.agenda.helpers.leftovers import refused_once
+from tests.services.agenda.helpers.unfinished import AGAINST, FOR, finish, list_business, vote_on
+from tests.services.meetings.helpers.meeting_others import CHIEF, not_agreed
 from tests.services.secrecy.months import accepted
 from tests.services.world import MEETING
 

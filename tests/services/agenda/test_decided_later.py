@@ -7,7 +7,7 @@ import pytest
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from storage.facts import ItemState
-from tests.services.agenda.test_unfinished import list_titles
+from tests.services.agenda.helpers.unfinished import list_titles
 from tests.services.meeting_world import LEAD, called, matters
 from tests.services.meetings.proxy_world import start
 from tests.services.secrecy.months import accepted

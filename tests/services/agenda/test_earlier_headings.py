@@ -8,8 +8,8 @@ from bot.cli.command import main
 from bot.jobs import store_outstanding_headings
 from bot.rules.facts.record import Ruling
 from bot.services.agenda import carried_parts, sub_items
-from tests.services.agenda import test_sub_items as parts
-from tests.services.agenda.test_pasted import finish
+from tests.services.agenda.helpers import sub_items as parts
+from tests.services.agenda.helpers.pasted import finish
 from tests.services.corrections.correcting import confirm, correct, get_count, never_there
 from tests.services.meeting_world import called, gathered
 from tests.services.meetings.proxy_world import lodge, start

@@ -7,25 +7,21 @@ from datetime import timedelta
 import pytest
 
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.agenda.order import is_listed
 from bot.services.meetings.agenda_editing import (
     AddItems,
-    EditItem,
     MoveItem,
     RemoveItem,
     add_items,
-    edit_item,
     move_item,
     remove_item,
 )
-from bot.services.meetings.agenda_sending import SendAgenda, Sent, send_agenda
+from bot.services.meetings.agenda_sending import Sent
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
-from bot.text import plainly, words
-from bot.views.meetings.items import item_title
 from storage.facts import ItemKind, ItemState
-from tests.services.agenda.test_leftovers import extraordinary, refused_once
-from tests.services.conflicts.test_item_conflicts import declare, rule
+from tests.services.agenda.helpers.editing import DECLARATIONS, FLU, OTHER, WELCOME, WINTER, agenda, edit, send
+from tests.services.agenda.helpers.leftovers import extraordinary, refused_once
+from tests.services.conflicts.helpers.item_conflicts import declare, rule
 from tests.services.matters.questions import confirm_same
 from tests.services.meeting_world import (
     DEVELOPMENT_MANAGER,
@@ -40,32 +36,14 @@ from tests.services.meeting_world import (
     matters,
     put,
 )
-from tests.services.meetings.test_meeting_others import CHIEF, not_agreed, partners
-from tests.services.running.test_motions import where, wrong
+from tests.services.meetings.helpers.meeting_others import CHIEF, not_agreed, partners
+from tests.services.running.helpers.motions import wrong
+from tests.services.running.own_terms import where
 from tests.services.world import MEETING, PEOPLE, SECRETARY, refused
-
-WELCOME, DECLARATIONS, OTHER = "Welcome and apologies", "Declarations of interest", "Any other business"
-WINTER, FLU = "Winter pressures", "Flu clinics"
-
-
-async def agenda(world, meeting, language="en"):
-    """Return the listed items' IDs by title, in order."""
-    listed = (entry for entry in (await look(world, meeting, SECRETARY)).items if is_listed(entry.item))
-    return {plainly(item_title(entry, words(language))): entry.item.id for entry in listed}
-
-
-async def edit(world, item, by=SECRETARY, **fields):
-    world.now += timedelta(minutes=1)
-    return await world.do(edit_item, EditItem, by, item=item, **fields)
 
 
 async def remove(world, item, by=SECRETARY):
     return await world.do(remove_item, RemoveItem, by, item=item)
-
-
-async def send(world, meeting, by=SECRETARY):
-    world.now += timedelta(minutes=1)
-    return await world.do(send_agenda, SendAgenda, by, meeting=meeting)
 
 
 async def agreed(world):

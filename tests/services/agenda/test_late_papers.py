@@ -27,8 +27,8 @@ from bot.views.meetings import pages
 from bot.views.meetings.uploads import render_papers
 from bot.views.messages import AT_MEETINGS
 from bot.views.papers import agenda, minutes
-from tests.services.agenda.test_papers import adds, sends
-from tests.services.agenda.test_uploads import upload
+from tests.services.agenda.helpers.papers import adds, sends
+from tests.services.agenda.helpers.uploads import upload
 from tests.services.meeting_world import HELD, LEAD, add, agree, attended, called, look
 from tests.services.secrecy.months import accepted
 from tests.services.world import PEOPLE, SECRETARY

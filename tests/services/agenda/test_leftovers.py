@@ -14,40 +14,13 @@ from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_mi
 from bot.text import words
 from bot.views.meetings.pages import agenda as render_agenda
 from storage.facts import ItemKind, ItemState
+from tests.services.agenda.helpers.leftovers import extraordinary, matters_of, refused_once
 from tests.services.duties.owing import named, owed
 from tests.services.matters.questions import confirm_same
 from tests.services.meeting_world import HELD, LEAD, add, agree, attended, called, close, gathered, here, look, put
-from tests.services.meetings.test_meeting_others import CHIEF, COUNCIL, FINANCE, not_agreed, partners
-from tests.services.meetings.test_meetings import CHAIR, group
+from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, not_agreed, partners
+from tests.services.meetings.helpers.meetings import CHAIR, group
 from tests.services.world import MEETING, refused
-
-EXTRA = "2026-12-07"
-
-
-OF_TERMS = "terms of reference"
-"""What a body below asks for by itself."""
-
-
-async def matters_of(world, meeting):
-    """The titles of what is to be taken, with the decision that was tried before."""
-    items = [one.item for one in (await look(world, meeting)).items]
-    taken = [one for one in items if one.kind is ItemKind.MATTER and one.state is ItemState.ACCEPTED]
-    return {one.title: one for one in taken if not one.title.endswith(OF_TERMS)}
-
-
-async def refused_once(world):
-    """A first meeting at which one partner votes against; the second is called."""
-    first, second = await partners(world)
-    item = (await add(world, first, CHIEF, title="Falls pilot")).item
-    await not_agreed(world, first, item, HELD)
-    return first, second, item
-
-
-async def extraordinary(world, matters, date=EXTRA):
-    facts = {"body": world.body, "kind": "extraordinary", "date": date, "time": "14:00", "matters": matters}
-    answer = await world.do(call_meeting, CallMeeting, COUNCIL, **facts)
-    assert hasattr(answer, "meeting"), answer
-    return answer.meeting
 
 
 async def test_what_the_terms_refer_goes_on_the_next_agenda_whatever_is_said_to_have_become_of_it(either):

@@ -18,13 +18,14 @@ from bot.text import words
 from bot.views.decisions.wording import following
 from bot.views.meetings import pages
 from storage.facts import ItemKind, ItemState
-from tests.services.conflicts.test_conflicts import declare, rule
+from tests.services.agenda.helpers.next_agenda import agree_agenda, get_first_meeting, list_items
+from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.duties.owing import meet, named, owed
-from tests.services.meeting_world import DEVELOPMENT_MANAGER, LEAD, SEVEN, add, agree, called, look
-from tests.services.meetings.test_everybody_heard import sits
-from tests.services.meetings.test_following import carried, ratifies
-from tests.services.meetings.test_moving import move
-from tests.services.meetings.test_next_meeting import drawn
+from tests.services.meeting_world import LEAD, SEVEN, add, called, look
+from tests.services.meetings.helpers.everybody_heard import sits
+from tests.services.meetings.helpers.following import carried, ratifies
+from tests.services.meetings.helpers.moving import move
+from tests.services.meetings.helpers.next_meeting import drawn
 from tests.services.world import DEADLINE, MEETING, PEOPLE, SEATS, Query
 from tests.views.reading import read
 
@@ -32,22 +33,8 @@ LATER = MEETING + timedelta(days=63)
 ORDINARY = {"decision_class": "ordinary", "amount": "", "money": NONE}
 
 
-async def get_first_meeting(world):
-    return (await world.look(lambda tx: tx.meetings(world.body)))[0].id
-
-
-async def list_items(world, meeting, kind=ItemKind.RATIFICATION):
-    items = [brief.item for brief in (await look(world, meeting)).items]
-    return [item for item in items if item.kind is kind and item.state is ItemState.ACCEPTED]
-
-
 async def list_decisions(world, meeting, kind=ItemKind.RATIFICATION):
     return [item.decision for item in await list_items(world, meeting, kind)]
-
-
-async def agree_agenda(world, meeting):
-    await agree(world, meeting, LEAD)
-    return await agree(world, meeting, DEVELOPMENT_MANAGER)
 
 
 async def test_members_read_a_ratification_at_once_and_can_declare_an_interest_and_agree_the_agenda(either):

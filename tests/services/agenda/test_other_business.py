@@ -8,8 +8,8 @@ from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import TakeItem, take_item
 from storage.facts import ItemState, StandingItem
 from tests.services.meeting_world import HELD, LEAD, SEVEN, add, agree, attended, called, gathered, look, matters, put
-from tests.services.meetings.test_one_line_each import close
-from tests.services.meetings.test_secretary_closes import adopt_with
+from tests.services.meetings.helpers.one_line_each import close
+from tests.services.meetings.helpers.secretary_closes import adopt_with
 from tests.services.secrecy.months import accepted
 from tests.services.world import SECRETARY
 

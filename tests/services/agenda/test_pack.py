@@ -7,9 +7,9 @@ from bot.papers.kept import said_in
 from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
 from bot.views.papers.documents import drawn
-from tests.services.agenda.test_editing import FLU, agenda, edit
-from tests.services.between import test_sending_up as sending
-from tests.services.between.test_sending_up import two
+from tests.services.agenda.helpers.editing import FLU, agenda, edit
+from tests.services.between.helpers import sending_up as sending
+from tests.services.between.helpers.sending_up import two
 from tests.services.meeting_world import LEAD, add, called
 from tests.services.minutes import stored_world as minutes
 from tests.services.planning import CHAIR

@@ -7,25 +7,15 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.agenda.papers import AddPaper, SendPapers, add_paper, send_papers
 from bot.services.common.fields import FieldErrors
 from bot.services.people.meeting_facts import ItemQuery
 from bot.services.read_models.meeting import meeting_of_item
 from bot.services.record.frozen import text_digest
+from tests.services.agenda.helpers.papers import adds, sends
 from tests.services.duties.owing import named, owed
 from tests.services.meeting_world import HELD, LEAD, add, agree, called, gathered, look, matters, put
 from tests.services.world import ATTENDING, PEOPLE, SECRETARY, refused
 from tests.views.meetings.consoles import motion_step
-
-PLACES = {"title": "Rota", "link": "https://files.example/rota"}
-
-
-async def adds(world, item, by, **changes):
-    return await world.do(add_paper, AddPaper, by, item=item, **{**PLACES, **changes})
-
-
-async def sends(world, meeting, by=SECRETARY):
-    return await world.do(send_papers, SendPapers, by, meeting=meeting)
 
 
 async def test_whoever_brought_an_item_and_the_secretariat_add_papers_to_it(either):

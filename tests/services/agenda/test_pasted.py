@@ -11,26 +11,35 @@ from bot.rules.facts.record import Ruling
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.agenda.items import not_in_notice
 from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
-from bot.services.agenda.missing_items import AddMissingItem, add_missing_item
 from bot.services.matters.labels import label_in_order
-from bot.services.meetings.agenda_editing import AddItems, EditItem, add_items, edit_item
+from bot.services.meetings.agenda_editing import EditItem, edit_item
 from bot.services.meetings.agenda_heading import EditHeading, edit_heading
 from bot.services.meetings.beginning import Begin, begin
-from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
+from bot.services.meetings.running import SettleItem, settle_item
 from bot.services.people.at_meeting import load_meeting
-from bot.text import plainly, words
+from bot.text import plainly
 from bot.views.meetings.agenda_lines import add_last_agenda
-from bot.views.meetings.items import numbered_title
 from bot.views.papers.agenda import agenda
 from bot.views.papers.minutes import minutes
 from storage.facts import ItemKind, ItemState
-from tests.services.agenda.test_leftovers import extraordinary, refused_once
-from tests.services.conflicts.test_item_conflicts import declare, rule
+from tests.services.agenda.helpers.leftovers import extraordinary, refused_once
+from tests.services.agenda.helpers.pasted import (
+    DECLARATIONS,
+    EN,
+    OTHER,
+    WELCOME,
+    add_in_write_up,
+    finish,
+    ids,
+    paste,
+    titles,
+    write_up,
+)
+from tests.services.conflicts.helpers.item_conflicts import declare, rule
 from tests.services.meeting_world import HELD, LEAD, add, attended, call, called, gathered, look, matters
 from tests.services.world import PEOPLE, SECRETARY, Query, refused
 from tests.views.papers.reading import lines
 
-EN = words("en")
 PASTED = [
     "1. Election of a treasurer",
     "2. Apologies for absence",
@@ -45,29 +54,6 @@ PASTED = [
     "7. Date of next meeting",
 ]
 TEXT = "\n".join(PASTED)
-WELCOME, DECLARATIONS, OTHER = "Welcome and apologies", "Declarations of interest", "Any other business"
-
-
-async def titles(world, meeting):
-    brief = await look(world, meeting, SECRETARY)
-    return [plainly(numbered_title(entry, brief, EN)) for _, entry in brief.agenda]
-
-
-async def ids(world, meeting):
-    return {label.cited: item for item, label in (await look(world, meeting, SECRETARY)).labels.items()}
-
-
-async def paste(world, meeting, text):
-    return await world.do(add_items, AddItems, SECRETARY, meeting=meeting, titles=text)
-
-
-async def finish(world, meeting, *numbers):
-    items = await ids(world, meeting)
-    for number in numbers:
-        world.now += timedelta(minutes=1)
-        await world.do(settle_item, SettleItem, LEAD, item=items[number], outcome=ItemState.DONE)
-    await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True)
-    assert (await look(world, meeting)).sitting.state == "closed"
 
 
 @pytest.mark.parametrize(
@@ -250,19 +236,6 @@ async def test_a_meeting_that_is_limited_to_its_notice_can_decide_each_numbered_
     ]
     assert not_in_notice(house, replace(business[1], title="2.1 Roof")) is None  # As an earlier release stored it.
     assert not_in_notice(house, replace(business[1], title="Hall")).code == "not-in-the-notice"
-
-
-async def add_in_write_up(world, meeting, after, title, **fields):
-    world.now += timedelta(minutes=1)
-    item = (await ids(world, meeting))[after]
-    await world.do(add_missing_item, AddMissingItem, SECRETARY, after=item, title=title, **fields)
-
-
-async def write_up(world, text):
-    meeting = await called(world, matters=text)
-    world.now = HELD + timedelta(days=1)
-    await world.do(begin, Begin, LEAD, meeting=meeting)
-    return meeting
 
 
 async def test_a_sub_item_keeps_its_place_and_its_words_whatever_it_starts_with(world):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.services.agenda.test_agenda_check import FINAL, KEPT, show
+from tests.services.agenda.helpers.agenda_check import FINAL, KEPT, show
 from tests.services.meeting_world import called
 from tests.services.past_meeting_world import set_up, write_up
 from tests.services.write_up_world import finish_meeting

@@ -8,11 +8,11 @@ from bot.services.agenda.sub_items import set_heading
 from bot.services.matters.interests import has_interest
 from bot.services.meetings.untouched import sort_unfinished
 from bot.services.people.at_meeting import load_meeting
-from tests.services.agenda.test_referrals import AGREE, REFUSE, SPLIT, Partnership
-from tests.services.agenda.test_unfinished import finish, list_titles
-from tests.services.conflicts.test_heading_interests import declare
+from tests.services.agenda.helpers.referrals import AGREE, REFUSE, SPLIT, Partnership
+from tests.services.agenda.helpers.unfinished import finish, list_titles
+from tests.services.conflicts.helpers.heading_interests import declare
 from tests.services.meeting_world import add
-from tests.services.meetings.test_meeting_others import CHIEF, FINANCE
+from tests.services.meetings.helpers.meeting_others import CHIEF, FINANCE
 from tests.services.world import Query, refused
 
 

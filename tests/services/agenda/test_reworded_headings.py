@@ -6,9 +6,9 @@ import pytest
 
 from bot.rules.parsing.agendas import read_agenda
 from bot.services.meetings.agenda_check import UNCHECKED
-from tests.services.agenda.test_agenda_check import KEPT, list_codes, show
-from tests.services.agenda.test_pasted import ids
-from tests.services.agenda.test_sub_items import find, mark, read_headings
+from tests.services.agenda.helpers.agenda_check import KEPT, list_codes, show
+from tests.services.agenda.helpers.pasted import ids
+from tests.services.agenda.helpers.sub_items import find, mark, read_headings
 from tests.services.meeting_world import called, matters, put
 from tests.services.meetings.proxy_world import WAITING, agree, count_hands, instruct, list_errors, start
 from tests.services.write_up_world import get_result

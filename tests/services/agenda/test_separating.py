@@ -7,9 +7,9 @@ import pytest
 from bot.rules.facts.record import Ruling
 from bot.services.conflicts.changed_rulings import ChangeRuling, change_ruling
 from bot.services.meetings.agenda_editing import EditItem, edit_item
-from tests.services.agenda.test_agenda_check import KEPT, list_codes, show
-from tests.services.agenda.test_pasted import titles
-from tests.services.agenda.test_sub_items import (
+from tests.services.agenda.helpers.agenda_check import KEPT, list_codes, show
+from tests.services.agenda.helpers.pasted import titles
+from tests.services.agenda.helpers.sub_items import (
     NUMBERED,
     STYLES,
     act_on,
@@ -20,7 +20,7 @@ from tests.services.agenda.test_sub_items import (
     read_headings,
     renumber,
 )
-from tests.services.conflicts.test_item_conflicts import declare
+from tests.services.conflicts.helpers.item_conflicts import declare
 from tests.services.inbox import Inbox
 from tests.services.meeting_world import LEAD, called, put
 from tests.services.meetings.proxy_world import DENTIST, NURSE, instruct, start

@@ -9,13 +9,12 @@ from random import Random
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
 from bot.services.agenda.summons import AnswerSummons, answer_summons
 from bot.services.console.opening_items import OpenItem
 from bot.services.console.undoing import undo_deferral
 from bot.services.matters.labels import label_items
-from bot.services.meetings.agenda_editing import EditItem, MoveItem, RemoveItem, edit_item, move_item, remove_item
+from bot.services.meetings.agenda_editing import MoveItem, RemoveItem, move_item, remove_item
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import SettleItem, settle_item
 from bot.services.restore.protections import Protections, keep_protections
@@ -24,7 +23,23 @@ from bot.views.papers.agenda import agenda
 from bot.views.papers.minutes import minutes
 from storage.facts import ItemState
 from storage.facts.record_corrections import ItemChange
-from tests.services.agenda.test_pasted import EN, OTHER, add_in_write_up, finish, paste, titles, write_up
+from tests.services.agenda.helpers.pasted import EN, OTHER, add_in_write_up, finish, paste, titles, write_up
+from tests.services.agenda.helpers.sub_items import (
+    BULLETED,
+    LETTERED,
+    NUMBERED,
+    STYLES,
+    act_on,
+    find,
+    find_next,
+    list_confidential,
+    list_deferred,
+    list_rulings,
+    mark,
+    read_headings,
+    read_items,
+    renumber,
+)
 from tests.services.corrections.correcting import correct
 from tests.services.meeting_world import HELD, LEAD, SEVEN, add, agree, attended, called, close, gathered, look, put
 from tests.services.meetings.proxy_world import lodge
@@ -33,47 +48,8 @@ from tests.services.world import PEOPLE, SECRETARY, refused, terms_data
 from tests.storage.released.moor import rule_out
 from tests.views.papers.reading import lines
 
-NUMBERED = "3. Staff\n3.1 Pay\n3.2 Grievance\n4. Hall\n4.1 Roof"
-LETTERED = "3. Staff\na) Pay\nb) Grievance\n4. Hall\na) Roof"
-BULLETED = "Staff\n- Pay\n- Grievance\nHall\n- Roof"
-STYLES = [NUMBERED, LETTERED, BULLETED, "3.0 Staff\n3.1 Pay\n3.2 Grievance\n4.0 Hall\n4.1 Roof"]
 DEEP = "3. Staff\n3.1 Pay\na) Nurses\n- Nights\n3.2 Grievance\n4. Hall"
 HEADINGS = {"Pay": "Staff", "Grievance": "Staff", "Roof": "Hall"}
-
-
-async def read_items(world, meeting):
-    items = await world.look(lambda tx: tx.items(meeting))
-    return {item.title: item for item in items if item.title and item.state is not ItemState.NOT_TAKEN}
-
-
-async def find(world, meeting, title):
-    return (await read_items(world, meeting))[title].id
-
-
-async def read_headings(world, meeting):
-    parts = [item for item in (await read_items(world, meeting)).values() if item.heading]
-    return await world.look(lambda tx: {part.title: tx.item(part.heading).title for part in parts})
-
-
-async def list_confidential(world, meeting):
-    return [title for title, item in (await read_items(world, meeting)).items() if item.confidential]
-
-
-async def list_deferred(world, meeting):
-    return [title for title, item in (await read_items(world, meeting)).items() if item.state is ItemState.DEFERRED]
-
-
-async def act_on(world, meeting, title, service, command, *, by=SECRETARY, **facts):
-    world.now += timedelta(minutes=1)
-    return await world.do(service, command, by, item=await find(world, meeting, title), **facts)
-
-
-async def mark(world, meeting, title, reason="Personal", by=SECRETARY):
-    return await act_on(world, meeting, title, keep_confidential, KeepConfidential, by=by, reason=reason)
-
-
-async def renumber(world, meeting, title, label):
-    return await act_on(world, meeting, title, edit_item, EditItem, label=label)
 
 
 async def defer(world, meeting, title, **facts):
@@ -90,15 +66,6 @@ async def carry(world, meeting, title):
     await world.votes(motion, dict.fromkeys(("lead", *SEVEN)))
     await close(world, motion)
     return motion
-
-
-async def find_next(world):
-    return await world.look(lambda tx: tx.meetings(world.body, after=HELD)[0].id)
-
-
-async def list_rulings(world, meeting, title):
-    item = await find(world, meeting, title)
-    return [entry.ruling for entry in await world.look(lambda tx: tx.item_conflicts(meeting, item))]
 
 
 @pytest.mark.parametrize("text", STYLES)

@@ -4,61 +4,34 @@ from __future__ import annotations
 
 import pytest
 
-from bot.rules.facts.record import Choice
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.agenda.items import enter_item
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate
 from bot.services.meetings.alternate_confirmations import AnswerSending, answer_sending
-from bot.services.meetings.beginning import Begin, begin
-from bot.services.meetings.calling import CallMeeting, call_meeting
-from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
+from bot.services.meetings.running import SettleItem, settle_item
 from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.people.at_meeting import load_meeting
 from bot.text import words
 from bot.views.decisions.wording import following
 from storage.facts import ItemKind, ItemState
-from tests.services.agenda.test_leftovers import extraordinary, refused_once
-from tests.services.agenda.test_next_agenda import list_items
-from tests.services.alternates.test_acting_here import acts
+from tests.services.agenda.helpers.leftovers import extraordinary, refused_once
+from tests.services.agenda.helpers.unfinished import (
+    AGAINST,
+    FOR,
+    call_ordinary,
+    finish,
+    list_business,
+    list_titles,
+    start,
+    vote_on,
+)
+from tests.services.alternates.helpers.acting_here import acts
 from tests.services.duties.owing import named, owed
 from tests.services.matters.questions import confirm_same
-from tests.services.meeting_world import HELD, add, agree, close, here, put
-from tests.services.meetings.test_meeting_others import CHIEF, COUNCIL, FINANCE, not_agreed, partners
+from tests.services.meeting_world import HELD, add, agree, here, put
+from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, not_agreed, partners
 from tests.services.world import COLLEAGUE, MEETING, Query, refused
-
-FOR, AGAINST = Choice.FOR, Choice.AGAINST
-
-
-async def list_business(world, meeting):
-    return await list_items(world, meeting, ItemKind.MATTER)
-
-
-async def list_titles(world, meeting):
-    return [item.title for item in await list_business(world, meeting)]
-
-
-async def vote_on(world, meeting, item, council, ccg, *, voter=FINANCE):
-    decision = (await put(world, meeting, by=CHIEF, item=item)).decision
-    await world.vote(decision, COUNCIL, council)
-    await world.vote(decision, voter, ccg)
-    return (await close(world, decision, CHIEF)).result
-
-
-async def start(world, meeting, at, people=(COUNCIL, FINANCE)):
-    world.now = at
-    await world.do(begin, Begin, CHIEF, meeting=meeting)
-    for person in people:
-        await here(world, meeting, person)
-
-
-async def finish(world, meeting):
-    await world.do(close_meeting, CloseMeeting, CHIEF, meeting=meeting)
-
-
-async def call_ordinary(world, date):
-    facts = {"body": world.body, "kind": "ordinary", "date": date, "time": "14:00"}
-    return (await world.do(call_meeting, CallMeeting, CHIEF, **facts)).meeting
 
 
 async def link(world, meeting, earlier, title="The falls pilot"):

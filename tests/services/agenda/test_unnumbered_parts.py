@@ -11,11 +11,11 @@ from bot.services.meetings.agenda_check import UNCHECKED
 from bot.services.meetings.agenda_editing import EditItem, edit_item
 from bot.views.meetings.agenda_lines import add_last_agenda
 from bot.views.papers.minutes import minutes
-from tests.services.agenda.test_agenda_check import KEPT, LEFT_OFF, list_codes, show
-from tests.services.agenda.test_next_agenda import get_first_meeting
-from tests.services.agenda.test_pasted import EN, OTHER, finish, ids, titles
-from tests.services.agenda.test_sub_items import list_rulings
-from tests.services.conflicts.test_item_conflicts import declare, rule
+from tests.services.agenda.helpers.agenda_check import KEPT, LEFT_OFF, list_codes, show
+from tests.services.agenda.helpers.next_agenda import get_first_meeting
+from tests.services.agenda.helpers.pasted import EN, OTHER, finish, ids, titles
+from tests.services.agenda.helpers.sub_items import list_rulings
+from tests.services.conflicts.helpers.item_conflicts import declare, rule
 from tests.services.corrections.correcting import get_count
 from tests.services.inbox import Inbox
 from tests.services.meeting_world import LEAD, add, agree, called, look

@@ -6,18 +6,15 @@ import io
 import re
 import sqlite3
 from contextlib import closing
-from dataclasses import replace
 from datetime import timedelta
 from zipfile import ZipFile
 
 import pytest
 from pypdf import PdfReader
 
-from bot.delivery.files import issue, make_file
 from bot.evidence.bundle import Export, export
 from bot.evidence.verifier.main import verify
 from bot.papers.kept import said_in, unpacked
-from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Ruling
 from bot.services.agenda import pack_contents
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
@@ -29,11 +26,12 @@ from bot.services.common.visibility import Readers
 from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.documents import Document, DocumentQuery, document
+from bot.services.read_models.documents import Document
 from bot.services.read_models.uploads import meeting_uploads
 from bot.text import words
 from bot.views.meetings.uploads import render_papers
 from bot.writers import uploads as pdf_checks
+from tests.services.agenda.helpers.uploads import ROTA, download, list_titles, read_pages, upload
 from tests.services.meeting_world import HELD, LEAD, add, called, gathered, matters
 from tests.services.secrecy.months import accepted
 from tests.services.world import ATTENDING, GUEST, PEOPLE, SECRETARY, refused
@@ -41,34 +39,6 @@ from tests.writers.uploaded import make_filled_form, make_pdf, make_word
 
 pytestmark = pytest.mark.e2e
 GP, DENTIST = PEOPLE["gp"], PEOPLE["dental"]
-ROTA = make_pdf("Rota one", "Rota two")
-
-
-async def upload(world, item, title="Winter rota", data=ROTA, *, ending="pdf", pages=2, by=SECRETARY):
-    """Upload a paper, and return the value of its download button."""
-    facts = {"item": item, "title": title, "ending": ending, "data": data, "pages": pages}
-    accepted(await world.do(upload_paper, UploadPaper, by, **facts))
-    stored = await world.look(lambda tx: tx.item(item))
-    return f"{stored.meeting} {item} {stored.uploads.split()[-1]}"
-
-
-async def download(world, person, about, kind=Document.PAPER, form="pdf", *, via="site", **query):
-    brief = await world.ask(document, DocumentQuery, person, document=kind, about=about, **query)
-    if isinstance(brief, Refusal):
-        return None
-    act = replace(world.act(person), via=via)
-    file = await make_file(world.store, act, brief, "en", form, site="https://quorate.example")
-    await issue(world.store, act, brief, file, person)
-    return file
-
-
-async def list_titles(world, person, meeting):
-    found = await world.ask(meeting_uploads, MeetingQuery, person, meeting=meeting, reader=person)
-    return [paper.upload.title for paper in found[1]] if found else []
-
-
-def read_pages(file):
-    return [" ".join(page.extract_text().split()) for page in PdfReader(io.BytesIO(file.data)).pages]
 
 
 def find_page(pages, text):

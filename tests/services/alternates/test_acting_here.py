@@ -5,13 +5,10 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Choice
-from bot.services.meetings.attendance import NoteActing, NoteOthers, note_acting, note_others
+from bot.services.meetings.attendance import NoteOthers, note_others
+from tests.services.alternates.helpers.acting_here import acts
 from tests.services.meeting_world import LEAD, gathered, put
 from tests.services.world import COLLEAGUE, OTHER, STRANGER, refused
-
-
-async def acts(world, meeting, seat, person=COLLEAGUE, by=LEAD):
-    return await world.do(note_acting, NoteActing, by, meeting=meeting, seat=seat, person=person)
 
 
 async def noted(world, meeting, seat, state):

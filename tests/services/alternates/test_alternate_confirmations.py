@@ -10,56 +10,36 @@ import pytest
 from bot.papers.kept import said_in
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
-from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
-from bot.services.alternates.mandates import NameAlternate, name_alternate
-from bot.services.corrections.sending_answers import answer_sending_and_release
 from bot.services.decisions.casting_vote import GiveCastingVote, give_casting_vote
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.owed import owed_by
 from bot.services.meetings.alternate_confirmations import AnswerSending, answer_sending
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.beginning import Begin, Preside, begin, preside
-from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import words
 from bot.views.meetings.closing import closing
 from bot.views.papers import first_minutes
 from storage.facts import PresenceState
-from tests.services.alternates.test_acting_here import acts
+from tests.services.alternates.helpers.acting_here import acts
+from tests.services.alternates.helpers.alternate_confirmations import (
+    CHAIRS_SEAT,
+    FRIENDS,
+    answers,
+    asked,
+    named,
+    sound,
+    voted,
+)
 from tests.services.meeting_world import LEAD, SEVEN, attended, begun, close, gathered, here, look, put
-from tests.services.meetings.test_following import carried, ratifies
-from tests.services.meetings.test_meeting_told import end, minuted
+from tests.services.meetings.helpers.following import carried, ratifies
+from tests.services.meetings.helpers.meeting_told import end, minuted
 from tests.services.planning import CHAIR, PCPG, planning_group
 from tests.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SECRETARY, refused
-
-CHAIRS_SEAT = "director-of-public-health"
-FRIENDS = (COLLEAGUE, OTHER, "U21", "U22", "U23", "U24")
-
-
-async def asked(world, seat):
-    """What the member was asked last."""
-    parcels = [p["data"]["sending"] for p in await world.parcels("alternate-noted") if p["to"] == PEOPLE[seat]]
-    return parcels[-1]
-
-
-async def answers(world, seat, *, sent=True, by=None):
-    return await world.do(
-        answer_sending_and_release, AnswerSending, by or PEOPLE[seat], sending=await asked(world, seat), sent=sent
-    )
 
 
 async def announced(world):
     """What the channel was told of the answers."""
     return [p["data"] for p in await world.parcels("alternate-confirmed") if p["to"].startswith("C")]
-
-
-async def sound(world):
-    return (await world.ask(verify, VerifyQuery, "")).problems == ()
-
-
-async def named(world, meeting, seat, person=COLLEAGUE):
-    facts = {"body": world.body, "scope": "meeting", "meeting": meeting}
-    given = await world.do(name_alternate, NameAlternate, PEOPLE[seat], person=person, **facts)
-    await world.do(answer_mandate, AnswerMandate, person, mandate=given.mandate, accept=True)
 
 
 async def test_a_chair_alone_carries_nothing_with_alternates_whom_no_member_has_confirmed(either):
@@ -75,15 +55,6 @@ async def test_a_chair_alone_carries_nothing_with_alternates_whom_no_member_has_
     await answers(either, SEVEN[4])
     assert (await either.brief(answer.decision)).outcome.result == "carried"
     assert await sound(either)
-
-
-async def voted(world):
-    """Six members vote for, and on the Lead's word somebody for a seventh: seven of twelve carry it."""
-    meeting = await gathered(world, SEVEN[:5])
-    await acts(world, meeting, "medicines")
-    decision = (await put(world, meeting)).decision
-    await world.votes(decision, ("lead", *SEVEN[:5], COLLEAGUE))
-    return decision, await close(world, decision)
 
 
 @pytest.mark.parametrize(("sent", "result"), [(True, "carried"), (False, "lost")])

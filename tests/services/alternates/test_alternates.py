@@ -8,27 +8,14 @@ from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Capacity, Choice
 from bot.services.alternates.nominations import (
     AlternateNominated,
-    AnswerNomination,
-    NominateAlternate,
     NominationAnswered,
-    answer_nomination,
-    nominate_alternate,
 )
 from bot.services.record.rules_input import build_record, load_facts
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from storage.facts import OfferState
+from tests.services.alternates.helpers.alternates import answer, nominate
 from tests.services.alternates.naming import name
 from tests.services.world import ATTENDING, COLLEAGUE, DEADLINE, OTHER, PEOPLE, STRANGER, refused
-
-
-async def nominate(world, decision, person=COLLEAGUE, by="dental"):
-    by = PEOPLE.get(by, by)
-    return await world.do(nominate_alternate, NominateAlternate, by, decision=decision, person=person)
-
-
-async def answer(world, nominated, by=COLLEAGUE, *, accept=True):
-    facts = {"nomination": nominated.nomination, "accept": accept}
-    return await world.do(answer_nomination, AnswerNomination, by, **facts)
 
 
 async def test_a_nominated_alternate_who_accepts_votes_in_the_seat(world):

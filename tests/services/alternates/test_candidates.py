@@ -14,7 +14,7 @@ from bot.services.alternates.nominations import (
 )
 from bot.services.alternates.overview import ActingQuery, acting_in
 from storage.facts import PersonKind
-from tests.services.conflicts.test_conflicts import declare, rule
+from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SIGNATORY, Query
 
 

@@ -29,8 +29,8 @@ from tests.services.meeting_world import (
     matters,
     put,
 )
-from tests.services.meetings.test_meeting_others import CHIEF, COUNCIL, FINANCE, not_agreed, partners
-from tests.services.votes.test_urgent import URGENT
+from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, not_agreed, partners
+from tests.services.votes.helpers.urgent import URGENT
 from tests.services.world import COLLEAGUE, MEETING
 from tests.views.reading import buttons
 

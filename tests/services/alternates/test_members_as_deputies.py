@@ -18,10 +18,10 @@ from bot.services.record.rules_input import build_record, load_facts
 from bot.text import words
 from storage.facts import Person, PresenceState
 from tests.evidence.random_records import written
+from tests.services.alternates.helpers.acting_here import acts
 from tests.services.alternates.naming import answer, appoint, name
-from tests.services.alternates.test_acting_here import acts
 from tests.services.meeting_world import HELD, add, close, here, put
-from tests.services.meetings.test_meeting_others import CHIEF, COUNCIL, FINANCE, partners
+from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, partners
 from tests.services.world import COLLEAGUE, OTHER, PEOPLE, TEAM, refused
 
 S151, QUALITY = COLLEAGUE, OTHER

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from bot.services.meetings.attendance import NoteOthers, note_others
-from tests.services.alternates.test_acting_here import acts
-from tests.services.alternates.test_alternate_confirmations import answers, named, sound
+from tests.services.alternates.helpers.acting_here import acts
+from tests.services.alternates.helpers.alternate_confirmations import answers, named, sound
 from tests.services.meeting_world import LEAD, SEVEN, begun, close, here, put
 from tests.services.world import COLLEAGUE, OTHER, refused
 

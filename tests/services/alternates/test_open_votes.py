@@ -10,8 +10,8 @@ from bot.services.alternates.nominations import NominateAlternate, nominate_alte
 from bot.text import words
 from bot.views.votes.ended import alternate_ended, proxy_void
 from tests.services.alternates.naming import answer, lodge, name
-from tests.services.conflicts.test_conflicts import declare, rule
-from tests.services.votes.test_proxy_votes import choose
+from tests.services.conflicts.helpers.conflicts import declare, rule
+from tests.services.votes.helpers.proxy_votes import choose
 from tests.services.world import COLLEAGUE, OTHER, PEOPLE, refused
 
 

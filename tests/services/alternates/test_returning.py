@@ -5,38 +5,15 @@ import pytest
 from bot.rules.facts.record import Capacity, Choice
 from bot.services.alternates.overview import ActingQuery, acting_in
 from bot.services.alternates.returns import (
-    AnswerReturn,
-    AskToReturn,
     ReturnAnswered,
     ReturnAsked,
-    answer_return,
-    ask_to_return,
 )
 from bot.services.meetings.attendance import NoteActing, note_acting
 from tests.services import meeting_world as meetings
+from tests.services.alternates.helpers.returning import ask, at_the_meeting, give_leave, there
 from tests.services.alternates.naming import answer, end, lodge, meeting, name
 from tests.services.mandate_acts import sit
 from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, refused
-
-
-async def at_the_meeting(world, **more):
-    """Dental's alternate for the meeting sits there; the lead presides."""
-    given = await name(world, scope="meeting", meeting=await meeting(world))
-    await answer(world, given)
-    held = await sit(world, world.body, {"lead": PEOPLE["lead"], "dental": COLLEAGUE, **more})
-    return given, held
-
-
-async def ask(world, given, by="dental"):
-    return await world.do(ask_to_return, AskToReturn, PEOPLE.get(by, by), mandate=given.mandate)
-
-
-async def give_leave(world, given, by="lead", *, agree=True):
-    return await world.do(answer_return, AnswerReturn, PEOPLE.get(by, by), mandate=given.mandate, agree=agree)
-
-
-async def there(world, held):
-    return await world.look(lambda tx: tx.present_seats(held))
 
 
 async def test_the_member_who_comes_back_sits_again_by_the_chairs_leave(either):

@@ -8,10 +8,10 @@ from bot.text import words
 from bot.views.meetings import alternate_confirmations
 from bot.views.votes import answers as telling
 from bot.views.votes import explanation as pages
-from tests.services.alternates.test_acting_here import acts
-from tests.services.alternates.test_alternate_confirmations import answers, voted
+from tests.services.alternates.helpers.acting_here import acts
+from tests.services.alternates.helpers.alternate_confirmations import answers, voted
 from tests.services.meeting_world import LEAD, SEVEN, close, gathered, look, put
-from tests.services.votes.test_redrawing import delivered, redrawn
+from tests.services.votes.helpers.redrawing import delivered, redrawn
 from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY
 from tests.views.reading import buttons, read
 

@@ -16,10 +16,10 @@ from bot.text import words
 from bot.views.console.screen import render_console
 from bot.views.meetings.closing import closing
 from bot.views.votes.steps import casting_request
-from tests.services.alternates.test_acting_here import acts
-from tests.services.alternates.test_alternate_confirmations import answers, sound
+from tests.services.alternates.helpers.acting_here import acts
+from tests.services.alternates.helpers.alternate_confirmations import answers, sound
 from tests.services.corrections.correcting import correct, never_there
-from tests.services.corrections.test_waiting_ties import cast
+from tests.services.corrections.helpers.waiting_ties import cast
 from tests.services.meeting_world import LEAD, SEVEN, look
 from tests.services.secrecy.months import accepted
 from tests.services.world import SECRETARY, Query, refused

@@ -20,13 +20,12 @@ from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.lists import DutiesQuery, duties_of
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.text import words
-from bot.views.duties.home import home
+from tests.services.alternates.helpers.what_deputies_get import read_home
 from tests.services.alternates.naming import answer, end, name
-from tests.services.conflicts.test_conflicts import declare, rule
+from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.meeting_world import HELD, LEAD, agree, called
-from tests.services.meetings.test_everybody_heard import sits
+from tests.services.meetings.helpers.everybody_heard import sits
 from tests.services.world import COLLEAGUE, OTHER, PEOPLE
-from tests.views.reading import read
 
 SCOPES = [{"scope": "standing"}, {"scope": "period", "last": "2026-12-31"}]
 each_scope = pytest.mark.parametrize("scope", SCOPES, ids=["standing", "period"])
@@ -42,10 +41,6 @@ async def list_tasks(world, person=COLLEAGUE):
     listed = {(line.owed.act, line.owed.subject) for line in (await world.ask(duties_of, DutiesQuery, person)).mine}
     assert at_home <= listed
     return at_home
-
-
-async def read_home(world, person=COLLEAGUE):
-    return "\n".join(read(home(await world.ask(home_of, HomeQuery, person), words())["blocks"]))
 
 
 async def remind(world, decision):

@@ -10,27 +10,12 @@ from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.people.came import Came
 from bot.services.read_models.attendance import AttendanceQuery, attendance
-from storage.facts import PresenceState
+from tests.services.between.helpers.attendance import met
 from tests.services.duties.owing import named, owed
-from tests.services.meeting_world import HELD, LEAD, attended, called, here
+from tests.services.meeting_world import HELD, LEAD, called
 from tests.services.world import CHANNEL, PEOPLE, SECRETARY, STRANGER
 
 GP, AHP = PEOPLE["gp"], PEOPLE["ahp"]
-
-
-async def met(world, number, *, away=(), seats=("pharmacy", "dental", "optometry", "nursing", "ahp")):
-    """One meeting of several, each a month after the last."""
-
-    day = HELD + timedelta(days=28 * number)
-    world.now = day - timedelta(days=9)
-    meeting = await called(world, date=day.date().isoformat())
-    for seat in away:
-        await here(world, meeting, seat, PresenceState.APOLOGIES)
-    world.now = day
-    await world.do(begin, Begin, LEAD, meeting=meeting)
-    await attended(world, meeting, seats)
-    await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True, log="")
-    return meeting
 
 
 def absent(found):

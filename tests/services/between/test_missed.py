@@ -14,7 +14,7 @@ from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Channel, Choice
 from bot.services.people.missed import lapsed_by
 from bot.services.votes.proxies import GiveProxy, give_proxy
-from tests.services.between.test_attendance import met
+from tests.services.between.helpers.attendance import met
 from tests.services.duties.owing import named, owed
 from tests.services.meeting_world import LEAD
 from tests.services.world import PEOPLE, refused, terms_data

@@ -11,7 +11,7 @@ from bot.services.duties.sending_up import SendingQuery, sending
 from bot.services.read_models.documents import Document, DocumentBrief, DocumentQuery, document
 from bot.text import words
 from bot.views.papers.documents import drawn
-from tests.services.between.test_sending_up import UPDATE, above, send
+from tests.services.between.helpers.sending_up import UPDATE, above, send
 from tests.services.duties.owing import owed
 from tests.services.planning import CHAIR
 from tests.services.world import COLLEAGUE, PEOPLE, SEATS, START

@@ -13,45 +13,22 @@ from bot.services.agenda.leftovers import last_tried
 from bot.services.bodies.parent_naming import NamedParent, NameParent, name_parent
 from bot.services.common.fields import FieldErrors
 from bot.services.decisions.casting_vote import EndTie, GiveCastingVote, give_casting_vote
-from bot.services.duties.sending_up import SendingQuery, SendUp, WentUp, send_up, sending
+from bot.services.duties.sending_up import SendingQuery, WentUp, sending
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from storage.facts import ItemState
 from storage.transaction import Transaction
+from tests.services.between.helpers.sending_up import LEAD, UPDATE, above, send, two
 from tests.services.duties.owing import owed
-from tests.services.duties.test_confirming import FILL as GROUP_FILL
 from tests.services.meeting_world import called, close, matters, put
 from tests.services.planning import CHAIR, PCPG
 from tests.services.registers.a_year import tree
 from tests.services.registers.written import lines
-from tests.services.world import CHANNEL, COLLEAGUE, PEOPLE, SECRETARY, START, refused, terms_data
+from tests.services.world import CHANNEL, COLLEAGUE, PEOPLE, SECRETARY, refused
 
-LEAD = PEOPLE["lead"]
+__all__ = ["two"]
 MET = datetime(2027, 2, 25, 14, 0, tzinfo=UTC)
-UPDATE = "programme-update:2027-02-10"
-
-
-@pytest.fixture
-async def two(either):
-    """A cluster, and the planning group above it with a secretary of its own; its meeting is called."""
-    either.group = await above(either)
-    either.now = START + timedelta(days=60)
-    cluster, either.body = either.body, either.group
-    either.meeting = await called(either, by=CHAIR, kind="ordinary", date="2027-02-25", matters="Flu clinics")
-    either.body = cluster
-    return either
-
-
-async def above(world):
-    facts = {"terms": terms_data("pcpg"), "fill": GROUP_FILL, "seats": PCPG, "attendees": {}, "meetings": ()}
-    officers = {"secretariat": (COLLEAGUE,)}
-    return (await world.adopt(key="pcpg", name="Planning Group", channel="C0PCPG", officers=officers, **facts)).body
-
-
-async def send(world, by=LEAD, **changes):
-    facts = {"body": world.body, "duty": UPDATE, "title": "Update", "words": "No fault.", "asks": "note"}
-    return await world.do(send_up, SendUp, by, **{**facts, **changes})
 
 
 async def held(world, meeting=""):

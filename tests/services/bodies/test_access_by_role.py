@@ -21,12 +21,13 @@ from bot.services.minutes import actions
 from bot.services.minutes.action_log import ActionsQuery, read_action_log
 from bot.services.read_models.proxy_votes import ProxyVotesQuery, read_proxy_votes_form
 from storage.facts import ReceivedBy
-from tests.services.alternates.test_alternates import answer, nominate
+from tests.services.alternates.helpers.alternates import answer, nominate
 from tests.services.bodies.every_role import TREASURER, WHO, adopt_with_every_role
-from tests.services.bodies.test_authority import probe
+from tests.services.bodies.helpers.authority import probe
 from tests.services.meeting_world import HELD, LEAD, matters
+from tests.services.meetings.helpers.recorded_nominations import chaired_by_the_gp
 from tests.services.meetings.proxy_world import instruct, lodge, plan
-from tests.services.meetings.test_recorded_nominations import chaired_by_the_gp
+from tests.services.minutes.helpers.own_minutes import PDF, WORD, add_copy, download, tick, upload
 from tests.services.minutes.stored_world import (
     DISPUTE_NOTE,
     GP,
@@ -37,7 +38,6 @@ from tests.services.minutes.stored_world import (
     hold_meeting,
     read,
 )
-from tests.services.minutes.test_own_minutes import PDF, WORD, add_copy, download, tick, upload
 from tests.services.secrecy.months import accepted
 from tests.services.world import ATTENDING, COLLEAGUE, GUEST, OTHER, PEOPLE, SECRETARY, SIGNATORY
 

@@ -10,6 +10,7 @@ from bot.services.common.fields import FieldErrors
 from storage.facts import Person
 from tests.databases import sqlite_url
 from tests.examples import each
+from tests.services.bodies.helpers.adopting import PCPG
 from tests.services.world import FILL, PEOPLE, TEAM, World, refused, terms_data
 
 
@@ -71,21 +72,6 @@ async def test_key_and_channel_are_each_bodys_own(world):
     }
 
 
-PCPG = {
-    "county": "Rhondda",
-    "health_board": "Cwm Taf",
-    "regional_partnership_board": "Cwm Taf RPB",
-    "local_authority_departments": "Adult services",
-    "clusters": "North and South",
-    "delegated_budgets": "Schedule 2",
-    "executive_sponsor_organisation": "none",
-    "chair": "county-director",
-    "vice_chair": "director-of-planning",
-    "meeting_day": "the first Tuesday",
-    "secretariat": "Planning office",
-    "quorum": 7,
-    "reports_to": "Strategy committee",
-}
 PMG = {"approved_on": "2026-01-15", "authorised_officers": "Ann and Ben", "monitoring": "Schedule 4"}
 
 

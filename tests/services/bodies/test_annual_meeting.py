@@ -10,7 +10,6 @@ from bot.services.bodies.handover_requests import seconders
 from bot.services.bodies.handovers import AnswerHandover, answer_handover
 from bot.services.bodies.members import MembersQuery, members
 from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
-from bot.services.decisions.casting_vote import GiveCastingVote, give_casting_vote
 from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.recorded_casting import RecordCastingVote, record_casting_vote
 from bot.services.meetings.running import TakeItem, take_item
@@ -20,22 +19,16 @@ from bot.text import words
 from bot.views.people.members import members as render_members
 from tests.services import meeting_world as m
 from tests.services.bodies.boards import ANN, BOB, CAT, DAN, EVE, agree, ask, make_board, read_seats, start, sweep
-from tests.services.bodies.test_elections import FIVE, move, read_minutes
+from tests.services.bodies.helpers.annual_meeting import AGAINST, VICE, cast
+from tests.services.bodies.helpers.elections import FIVE, move, read_minutes
 from tests.services.secrecy.months import accepted
 from tests.services.world import SECRETARY
 from tests.services.write_up_world import LATER, answer, audit, finish_meeting, get_result
-
-AGAINST = ("councillor-1", "councillor-2")
-VICE = "seat:vice-chair"
 
 
 async def hold(world, **board):
     await make_board(world, "council", **board)
     return await start(world, LATER)
-
-
-async def cast(world, person, tie):
-    return await world.do(give_casting_vote, GiveCastingVote, person, decision=tie, choice=Choice.FOR)
 
 
 async def test_the_new_vice_chair_rules_on_the_new_chair_and_takes_the_chair(world, tmp_path):

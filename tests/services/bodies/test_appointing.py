@@ -9,42 +9,15 @@ from bot.services.bodies.appointments import (
     Appoint,
     Appointed,
     AppointmentEnded,
-    EndAppointment,
     appoint,
-    end_appointment,
-    settle,
 )
-from bot.services.bodies.holders import SettlePlaces, chair_since, places_due
+from bot.services.bodies.holders import chair_since
 from bot.services.bodies.members import MembersQuery, members
 from bot.services.common.fields import FieldErrors
 from storage.facts import PlaceKind
 from tests.examples import each
+from tests.services.bodies.helpers.appointing import AGREED, day, end, give, holder, settled
 from tests.services.world import COLLEAGUE, GUEST, OTHER, PEOPLE, SECRETARY, SIGNATORY, STRANGER, refused
-
-AGREED = "The meeting of 10 November, minute 3"
-
-
-async def give(world, person=OTHER, place="seat:dental", by=SECRETARY, **more):
-    facts = {"body": world.body, "place": place, "person": person, "agreed": AGREED}
-    return await world.do(appoint, Appoint, by, **{**facts, **more})
-
-
-async def end(world, place="seat:dental", by=SECRETARY, **more):
-    return await world.do(end_appointment, EndAppointment, by, body=world.body, place=place, agreed=AGREED, **more)
-
-
-async def holder(world, seat="dental"):
-    return (await world.look(lambda tx: tx.holders(world.body)))[seat]
-
-
-def day(world, ahead):
-    return (world.now + timedelta(days=ahead)).date().isoformat()
-
-
-async def settled(world):
-    command = SettlePlaces(act=world.act("", ""), body=world.body)
-    due = await world.store.read(places_due, command)
-    return due, await world.store.run(settle, command)
 
 
 async def test_an_appointment_takes_the_seat_and_says_who_agreed(either):

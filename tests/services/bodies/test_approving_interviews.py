@@ -11,32 +11,18 @@ from bot.interview.terms import build_terms
 from bot.services.bodies.interviews import find_interview, list_cases
 from bot.services.read_models.drafts import DraftQuery, draft_brief
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
-from bot.services.setup.approval import Approval, stamp_of
 from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
 from bot.views.bodies.review import review
 from bot.views.messages import RENDER
 from tests.interview.secretary import EN
+from tests.services.bodies.helpers.approving_interviews import CHAIR, SEATS, VICE_CHAIR, activate, agree
 from tests.services.bodies.interviewed import LEFT, hall, send, submit_hall
-from tests.services.world import PEOPLE, SECRETARY, Query, refused
+from tests.services.world import SECRETARY, Query, refused
 from tests.views.reading import read
-
-CHAIR, VICE_CHAIR, TREASURER = PEOPLE["lead"], PEOPLE["gp"], PEOPLE["dental"]
-SEATS = {"chair": CHAIR, "vice-chair": VICE_CHAIR, "treasurer": TREASURER}
 
 
 def submit(world, interview=None):
     return submit_hall(world.do, SECRETARY, SEATS, "C0HALL", interview)
-
-
-async def agree(world, draft, interview=None):
-    interview = interview or hall()
-    answers = {check.key: "yes" if check.outcome else "no" for check in list_checks(interview, EN)}
-    stamp = stamp_of(await world.look(lambda tx: tx.draft(draft)))
-    return Approval(stamp=stamp, answers=answers, cases=build_cases(interview, EN))
-
-
-def activate(world, draft, approval, by=CHAIR):
-    return world.do(answer_draft, AnswerDraft, by, draft=draft, activate=True, approval=approval)
 
 
 async def adopt(world):

@@ -36,26 +36,24 @@ from tests.authority import COMMITTEE, PAGE, written
 from tests.permission_words import ACTS as ACT_WORDS
 from tests.permission_words import ROLES, STAGES
 from tests.services import body_acts, deciding_acts, duty_acts, interest_acts, mandate_acts
-from tests.services.alternates.test_alternates import nominate
-from tests.services.conflicts.test_conflicts import declare
+from tests.services.alternates.helpers.alternates import nominate
+from tests.services.bodies.helpers.authority import EVERYBODY, probe
+from tests.services.conflicts.helpers.conflicts import declare
 from tests.services.world import (
     ATTENDING,
     COLLEAGUE,
     FILL,
-    GUEST,
     MEETING,
     OTHER,
     PEOPLE,
     SEATS,
     SECRETARY,
     SIGNATORY,
-    STRANGER,
     refused,
     terms_data,
 )
 
 MEMBERS = frozenset(PEOPLE.values())
-EVERYBODY = (*PEOPLE.values(), *ATTENDING.values(), SIGNATORY, SECRETARY, COLLEAGUE, GUEST, STRANGER, "U123")
 ALLOWED = {
     "open": {
         "withdrawal": {PEOPLE["lead"]},
@@ -83,25 +81,6 @@ ALLOWED = {
     },
     "withdrawn": {},
 }
-
-
-class Probed(Exception):  # noqa: N818  it carries an answer out of an act that is then undone
-    def __init__(self, answer):
-        self.answer = answer
-
-
-async def probe(world, service, command):
-    """What the act would answer, undone at once."""
-    answers = []
-
-    def undone(tx, asked):
-        if not answers:  # The store runs work a second time if it raises.
-            answers.append(service(tx, asked))
-        raise Probed(answers[0])
-
-    with pytest.raises(Probed) as probed:
-        await world.store.run(undone, command)
-    return probed.value.answer
 
 
 async def matter(world, state):

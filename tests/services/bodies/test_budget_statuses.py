@@ -8,9 +8,10 @@ from bot.services.decisions.budgets import BudgetsQuery, budgets_shown
 from bot.text import words
 from bot.views.bodies.budgets import MAX_USED, budgets
 from storage.database.connection import DbConnection
-from tests.services.bodies.test_budgets import enters
+from tests.services.bodies.helpers.budgets import enters
 from tests.services.corrections.correcting import correct, hold_meeting, voted
-from tests.services.decisions.test_spending import carry, signs
+from tests.services.decisions.helpers.spending import carry
+from tests.services.meetings.helpers.following import signs
 from tests.services.world import ATTENDING, PEOPLE
 from tests.services.years import double_years
 

@@ -6,7 +6,6 @@ import pytest
 
 from bot.rules.facts.record import Choice
 from bot.services.common.fields import FieldErrors
-from bot.services.decisions.budgets import BudgetsQuery, EnterBudget, budgets_shown, enter_budget
 from bot.services.decisions.entry_answers import AnswerEntries, answer_entries
 from bot.services.decisions.signature import Sign, sign
 from bot.services.record.confirmers import list_confirmers
@@ -15,27 +14,11 @@ from bot.text import words
 from bot.views.decisions.card import card
 from bot.views.meetings.closing import money_lines
 from bot.views.votes import explanation as pages
+from tests.services.bodies.helpers.budgets import YEAR, carried, enters, left
 from tests.services.meeting_world import LEAD, gathered, look, matters, put
 from tests.services.planning import CHAIR, planning_group
-from tests.services.votes.test_urgent import URGENT
-from tests.services.world import PEOPLE, SEATS, SECRETARY, SIGNATORY
-
-YEAR = {"name": "Cluster money 2026/27", "source": "The PCPG", "begins": "2026-04-01", "ends": "2027-03-31"}
-
-
-async def enters(world, by=SECRETARY, **facts):
-    return await world.do(enter_budget, EnterBudget, by, **{"body": world.body, "amount": "20,000", **YEAR, **facts})
-
-
-async def left(world):
-    (brief,) = await world.ask(budgets_shown, BudgetsQuery, PEOPLE["gp"], body=world.body)
-    return [(one.amount // 100, one.decided // 100, one.left // 100) for one in brief.budgets]
-
-
-async def carried(world, **facts):
-    decision = await world.opened(**facts)
-    await world.votes(decision, SEATS[:10])
-    return decision
+from tests.services.votes.helpers.urgent import URGENT
+from tests.services.world import SEATS, SIGNATORY
 
 
 async def test_a_sum_is_taken_from_the_only_budget_once_it_is_carried_signed_or_not(either):

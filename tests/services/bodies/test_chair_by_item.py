@@ -13,7 +13,7 @@ from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.running import TakeItem, take_item
 from tests.services import meeting_world as m
 from tests.services.bodies.boards import ANN, BOB, CAT, ask, make_board, start, sweep
-from tests.services.bodies.test_elections import move, read_minutes
+from tests.services.bodies.helpers.elections import move, read_minutes
 from tests.services.secrecy.months import accepted
 from tests.services.world import SECRETARY, refused
 from tests.services.write_up_world import LATER, audit, finish_meeting, get_result

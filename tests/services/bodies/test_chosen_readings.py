@@ -11,9 +11,9 @@ from bot.services.setup.blanks import FillBlanks, fill_blanks
 from bot.services.setup.drafts import StartDraft, start_draft
 from bot.text import words
 from bot.views.messages import render
-from tests.services.alternates.test_alternate_confirmations import named
+from tests.services.alternates.helpers.alternate_confirmations import named
 from tests.services.meeting_world import HELD, LEAD, called, here, look
-from tests.services.votes.test_urgent import URGENT
+from tests.services.votes.helpers.urgent import URGENT
 from tests.services.world import COLLEAGUE, FILL, OTHER, PEOPLE, SECRETARY, SIGNATORY, refused
 
 

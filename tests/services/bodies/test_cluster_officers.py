@@ -12,7 +12,7 @@ from bot.views.bodies.handovers import asked, receipt
 from bot.views.people.members import members as render_members
 from tests.rules.editing.editing import load, read
 from tests.services.bodies.boards import ANN, BOB, agree, ask, elect, get_errors, start, sweep
-from tests.services.bodies.test_elections import day
+from tests.services.bodies.helpers.elections import day
 from tests.services.deciding import adopt
 from tests.services.past_meeting_world import read_minutes
 from tests.services.world import COLLEAGUE, FILL, OTHER, PEOPLE, SEATS, SECRETARY, SIGNATORY

@@ -7,7 +7,7 @@ from datetime import timedelta
 import pytest
 
 from tests.services.bodies.boards import ANN, BOB, CAT, agree, ask, get_errors, make_board, read_seats, start, sweep
-from tests.services.bodies.test_elections import FIVE, move
+from tests.services.bodies.helpers.elections import FIVE, move
 from tests.services.secrecy.months import accepted
 from tests.services.world import COLLEAGUE, OTHER
 from tests.services.write_up_world import LATER, audit, finish_meeting

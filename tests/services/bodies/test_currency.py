@@ -50,7 +50,8 @@ from bot.views.papers.documents import DOCUMENTS
 from bot.views.papers.site_pages import render_lists
 from bot.views.votes.explanation import explanation
 from tests.imports.workbooks import save
-from tests.services.bodies.test_budgets import enters
+from tests.services.bodies.helpers.budgets import enters
+from tests.services.bodies.helpers.currency import POUND
 from tests.services.deciding import adopt
 from tests.services.inbox import Inbox
 from tests.services.meeting_world import HELD, LEAD, attended, called, close, put
@@ -58,8 +59,6 @@ from tests.services.minutes.random_meeting import succeed
 from tests.services.world import FILL, PEOPLE, SEATS, SECRETARY, SIGNATORY, Query, terms_data
 
 pytestmark = pytest.mark.real_codes
-
-POUND = re.compile(r"£|\bGBP\b|\bpounds?\b|\bpence\b|punnoedd|bunnoedd|\b[pb]unt\b", re.IGNORECASE)
 TODAY, LATER = "2026-11-24", "2026-11-25"
 
 

@@ -13,10 +13,10 @@ from bot.services.common.fields import FieldErrors
 from bot.terms.reading import MODELS, read_terms_data
 from storage.facts import Person, PersonKind
 from tests.services.bodies.boards import agree, ask, get_errors, read_seats, start, sweep
-from tests.services.bodies.test_elections import day
-from tests.services.bodies.test_office_moves import read_rules
+from tests.services.bodies.helpers.elections import day
+from tests.services.bodies.helpers.office_moves import read_rules
 from tests.services.deciding import PARTNERS_FILL, adopt
-from tests.services.duties.test_confirming import FILL as PLANNING_FILL
+from tests.services.duties.helpers.confirming import FILL as PLANNING_FILL
 from tests.services.secrecy.months import accepted
 from tests.services.world import FILL, SECRETARY, TEAM
 from tests.services.write_up_world import LATER, answer, audit, enter_motion, finish_meeting, get_result

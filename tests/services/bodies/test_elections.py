@@ -7,10 +7,9 @@ from datetime import timedelta
 import pytest
 
 from bot.jobs import ask_to_check_members
-from bot.papers.kept import said_in
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.bodies.appointments import Appointed, EndAppointment, end_appointment
+from bot.services.bodies.appointments import Appointed
 from bot.services.bodies.double_roles import CheckMembers, check_members, read_double_roles
 from bot.services.bodies.handovers import AnswerHandover, answer_handover
 from bot.services.bodies.holders import Place, Term, current, enrol, leave
@@ -29,8 +28,6 @@ from bot.services.people.attendance import load_attendance_list
 from bot.services.people.came import Came
 from bot.services.read_models.attendance import AttendanceQuery, attendance
 from bot.terms.reading import read_terms_data
-from bot.text import words
-from bot.views.papers.minutes import minutes
 from storage.facts import PlaceKind, PresenceState
 from tests.services import meeting_world as m
 from tests.services.alternates import naming
@@ -52,38 +49,20 @@ from tests.services.bodies.boards import (
     start,
     sweep,
 )
+from tests.services.bodies.helpers.elections import FIVE, day, leave_role, move, read_minutes
 from tests.services.corrections.correcting import confirm, correct, read, voted
 from tests.services.deciding import adopt
-from tests.services.meetings.test_ratification_roll import carry
+from tests.services.meetings.helpers.ratification_roll import carry
 from tests.services.secrecy.months import accepted
 from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, Query, refused, terms_data
-from tests.services.write_up_world import LATER, answer, audit, enter_motion, finish_meeting, get_result
+from tests.services.write_up_world import LATER, answer, audit, finish_meeting, get_result
 
 ORDINARY = {"decision_class": "ordinary", "amount": ""}
-FIVE = {"chair": ANN, "vice-chair": BOB, "councillor-1": CAT, "councillor-2": DAN, "councillor-3": EVE}
-
-
-def day(world, ahead):
-    return (world.now + timedelta(days=ahead)).date().isoformat()
-
-
-async def move(world, meeting, number=0, against=(), by=(ANN, BOB)):
-    return await enter_motion(world, meeting, number, against, supported_by=by)
-
-
-async def read_minutes(world, meeting):
-    return said_in(minutes(await m.look(world, meeting, SECRETARY), words()))
 
 
 async def list_tasks(world, name):
     duties = await world.look(lambda tx: to_do(tx, tx.body(world.body), tx.now(), tx.now(), only=SECRETARY))
     return [duty for duty in duties if duty.name == name]
-
-
-async def leave_role(world, place, **more):
-    return await world.do(
-        end_appointment, EndAppointment, SECRETARY, body=world.body, place=place, agreed="Resigned", **more
-    )
 
 
 @pytest.mark.parametrize(

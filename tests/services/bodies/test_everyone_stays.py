@@ -29,8 +29,8 @@ from tests.services.bodies.boards import (
     start,
     sweep,
 )
-from tests.services.bodies.test_elections import day, move
-from tests.services.bodies.test_office_moves import VICE, adopt_school, make_school, read_needed, read_officers
+from tests.services.bodies.helpers.elections import day, move
+from tests.services.bodies.helpers.office_moves import VICE, adopt_school, make_school, read_needed, read_officers
 from tests.services.deciding import adopt
 from tests.services.secrecy.months import accepted
 from tests.services.world import FILL, OTHER, PEOPLE, SECRETARY

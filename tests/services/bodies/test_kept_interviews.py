@@ -10,7 +10,7 @@ import pytest
 from bot.evidence.bundle import Export, export
 from bot.services.bodies.erasure import Erase, erase
 from bot.services.bodies.interviews import find_interview, keep_interview, list_cases
-from tests.services.bodies.test_versions import change, smaller
+from tests.services.bodies.helpers.versions import change, smaller
 from tests.services.world import SECRETARY, Query
 
 INTERVIEW = {"documents": [{"name": "terms.txt", "sentences": [{"text": "Olwen Pugh keeps the keys."}]}]}

@@ -33,9 +33,9 @@ from tests.services.bodies.boards import (
     start,
     sweep,
 )
-from tests.services.bodies.test_annual_meeting import AGAINST, VICE, cast
-from tests.services.bodies.test_elections import move, read_minutes
-from tests.services.bodies.test_office_moves import CHAIR, make_partnership, read_officers
+from tests.services.bodies.helpers.annual_meeting import AGAINST, VICE, cast
+from tests.services.bodies.helpers.elections import move, read_minutes
+from tests.services.bodies.helpers.office_moves import CHAIR, make_partnership, read_officers
 from tests.services.corrections.correcting import confirm, correct, read, voted
 from tests.services.secrecy.months import accepted
 from tests.services.world import SECRETARY

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 
 from bot.services.read_models.explanation import VerifyQuery, verify
-from tests.services.bodies.test_appointing import give, settled
+from tests.services.bodies.helpers.appointing import give, settled
 from tests.services.meeting_world import HELD, SEVEN, close, gathered, here, put
 from tests.services.world import OTHER, refused
 

@@ -7,10 +7,10 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Choice
+from tests.services.alternates.helpers.alternates import answer as answer_nomination
+from tests.services.alternates.helpers.alternates import nominate
 from tests.services.alternates.naming import answer, name
-from tests.services.alternates.test_alternates import answer as answer_nomination
-from tests.services.alternates.test_alternates import nominate
-from tests.services.bodies.test_appointing import day, end, give, holder, settled
+from tests.services.bodies.helpers.appointing import day, end, give, holder, settled
 from tests.services.meeting_world import LEAD, attended, begun, close, gathered, put
 from tests.services.planning import CHAIR, PCPG, planning_group
 from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SEATS, refused

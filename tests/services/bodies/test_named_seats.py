@@ -11,9 +11,9 @@ from bot.services.setup.blanks import FillBlanks, fill_blanks, told_blanks
 from bot.services.setup.checks import terms_of
 from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
 from tests.services.bodies.boards import sweep
-from tests.services.bodies.test_appointing import AGREED, day, give
-from tests.services.bodies.test_versions import change
-from tests.services.duties.test_confirming import FILL
+from tests.services.bodies.helpers.appointing import AGREED, day, give
+from tests.services.bodies.helpers.versions import change
+from tests.services.duties.helpers.confirming import FILL
 from tests.services.planning import CHAIR, PCPG
 from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, terms_data
 

@@ -6,7 +6,7 @@ from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft
 from bot.text import words
 from bot.views.messages import RENDER
 from tests.services.bodies.founding import ready
-from tests.services.bodies.test_appointing import day, give, settled
+from tests.services.bodies.helpers.appointing import day, give, settled
 from tests.services.world import OTHER, PEOPLE, SECRETARY
 from tests.views.reading import buttons, read
 

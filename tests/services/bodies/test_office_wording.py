@@ -8,7 +8,7 @@ from bot.services.bodies.appointments import EndAppointment, end_appointment
 from bot.text import words
 from bot.views.bodies.changes import appointment_over
 from tests.services.bodies.boards import CAT, ask, elect, make_board, start, sweep
-from tests.services.bodies.test_elections import day, move, read_minutes
+from tests.services.bodies.helpers.elections import day, move, read_minutes
 from tests.services.secrecy.months import accepted
 from tests.services.world import PEOPLE, SECRETARY
 from tests.services.write_up_world import finish_meeting

@@ -11,7 +11,7 @@ from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, sta
 from bot.services.setup.offers import OfferTerms, offer_terms
 from bot.text import words
 from bot.views.bodies.renewal import terms_offer
-from tests.services.bodies.test_appointing import AGREED, day
+from tests.services.bodies.helpers.appointing import AGREED, day
 from tests.services.world import FILL, PEOPLE, SECRETARY, terms_data
 
 SAY = words()

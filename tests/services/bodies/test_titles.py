@@ -11,9 +11,9 @@ from bot.text import tongues, words
 from bot.views.duties.digest import digest as drawn_digest
 from bot.views.duties.pages import duties
 from bot.views.messages import render
-from tests.services.bodies.test_appointing import give
+from tests.services.bodies.helpers.appointing import give
+from tests.services.duties.helpers.settling_duties import say
 from tests.services.duties.owing import owed
-from tests.services.duties.test_settling_duties import say
 from tests.services.reminded import goes_to, london
 from tests.services.world import CHANNEL, OTHER, PEOPLE, SECRETARY, START
 from tests.views.reading import read

@@ -7,34 +7,13 @@ import pytest
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
 from bot.services.bodies.holders import chair_since
 from bot.services.bodies.terms_versions import BringIntoForce, bring_into_force, version_due
-from bot.services.common.fields import FieldErrors
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
 from bot.services.setup.blanks import FillBlanks, fill_blanks
 from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
 from storage.facts import AppointmentState
-from tests.services.bodies.test_adopting import PCPG
+from tests.services.bodies.helpers.adopting import PCPG
+from tests.services.bodies.helpers.versions import change, smaller
 from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, refused, terms_data
-
-
-def smaller():
-    """The cluster's terms without the seat for dental, and with one that is new."""
-    data = terms_data()
-    seats = [seat for seat in data["seats"] if seat["id"] != "dental"]
-    return {**data, "seats": [*seats, {"id": "carers", "title": "Carers"}], "titles": {}}
-
-
-async def change(world, day, *, terms=None, values=None):
-    """A change that the secretariat submits and the chair activates."""
-    draft = (await world.do(start_draft, StartDraft, SECRETARY, body=world.body)).draft
-    about = {"holds_from": day, "agreed": "The meeting of 10 December, minute 4"}
-    source = "own" if terms else "kept"
-    await world.do(choose_terms, ChooseTerms, SECRETARY, draft=draft, source=source, terms=terms or {}, **about)
-    if values:
-        await world.do(fill_blanks, FillBlanks, SECRETARY, draft=draft, values=values)
-    answer = await world.do(submit_draft, SubmitDraft, SECRETARY, draft=draft)
-    if isinstance(answer, FieldErrors):
-        return answer
-    return await world.do(answer_draft, AnswerDraft, PEOPLE["lead"], draft=draft, activate=True)
 
 
 def body_of(world):

@@ -23,7 +23,7 @@ from bot.views.bodies.renewal import terms_offer
 from bot.views.decisions.prospects import prospects
 from tests.evidence import tampering
 from tests.rules.editing.editing import change, read, start_own
-from tests.rules.editing.test_head_counts import PRACTICES, as_released, of_all, of_present
+from tests.rules.editing.helpers.head_counts import PRACTICES, as_released, of_all, of_present
 from tests.services.alternates.naming import answer
 from tests.services.deciding import adopt
 from tests.services.meeting_world import HELD, called, close, put

@@ -19,8 +19,8 @@ from storage.facts.around_meetings import Denies
 from tests.services.conflicts.denying import MONEY, hands, is_stopped, says
 from tests.services.inbox import Inbox
 from tests.services.meeting_world import LEAD, SEVEN, add, close, gathered, here, matters, put
-from tests.services.meetings.test_everybody_heard import sits
-from tests.services.meetings.test_following import carried, ratifies, signs
+from tests.services.meetings.helpers.everybody_heard import sits
+from tests.services.meetings.helpers.following import carried, ratifies, signs
 from tests.services.world import CHANNEL, MEETING, PEOPLE, SECRETARY, SIGNATORY
 from tests.views.papers.reading import lines
 

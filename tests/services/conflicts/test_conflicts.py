@@ -13,28 +13,15 @@ from bot.services.common.fields import FieldErrors
 from bot.services.conflicts.on_decisions import (
     ConflictDeclared,
     ConflictRuled,
-    DeclareConflict,
-    RuleOnConflict,
-    declare_conflict,
-    rule_on_conflict,
 )
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from bot.text import words
 from bot.views.decisions.conflicts import many_recused
 from bot.views.messages import render
 from storage.facts import OfferState
+from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.inbox import Inbox
 from tests.services.world import ATTENDING, COLLEAGUE, DEADLINE, PEOPLE, SEATS, SECRETARY, STRANGER, refused
-
-
-async def declare(world, decision, who="pharmacy", kind="financial", nature="My shop would supply the dressings"):
-    facts = {"decision": decision, "kind": kind, "nature": nature}
-    return await world.do(declare_conflict, DeclareConflict, PEOPLE.get(who, who), **facts)
-
-
-async def rule(world, conflict, ruling=Ruling.WITHDRAW, who="lead"):
-    facts = {"conflict": conflict.conflict, "ruling": ruling}
-    return await world.do(rule_on_conflict, RuleOnConflict, PEOPLE.get(who, who), **facts)
 
 
 async def test_a_cleared_member_who_never_voted_is_asked_to_vote(world):

@@ -15,8 +15,8 @@ from storage.facts import PresenceState
 from storage.facts.around_meetings import Denies
 from tests.services.conflicts.denying import says
 from tests.services.meeting_world import LEAD, called, here, list_receipted, look
-from tests.services.meetings.test_everybody_heard import sits
-from tests.services.meetings.test_following import carried, prompted, ratifies
+from tests.services.meetings.helpers.everybody_heard import sits
+from tests.services.meetings.helpers.following import carried, prompted, ratifies
 from tests.services.world import MEETING, PEOPLE, SEATS, SECRETARY, refused
 
 

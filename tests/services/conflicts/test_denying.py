@@ -18,11 +18,11 @@ from bot.views.votes.objection import render_objection
 from bot.views.votes.presence_denied import counted
 from storage.facts import MinutesState
 from storage.facts.around_meetings import Denies
-from tests.services.alternates.test_acting_here import acts
-from tests.services.alternates.test_alternate_confirmations import FRIENDS, answers
+from tests.services.alternates.helpers.acting_here import acts
+from tests.services.alternates.helpers.alternate_confirmations import FRIENDS, answers
 from tests.services.conflicts.denying import MONEY, by_the_secretary, says
 from tests.services.meeting_world import LEAD, SEVEN, close, gathered, here, list_receipted, put
-from tests.services.meetings.test_everybody_heard import sits
+from tests.services.meetings.helpers.everybody_heard import sits
 from tests.services.planning import CHAIR, PCPG, planning_group
 from tests.services.world import CHANNEL, COLLEAGUE, MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY, Query, refused
 

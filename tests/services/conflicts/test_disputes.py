@@ -11,26 +11,12 @@ from bot.services.decisions.signature import Signed
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.meetings.ratification import Ratified
 from bot.services.read_models.explanation import ExplainQuery, VerifyQuery, explain, verify
+from tests.services.conflicts.helpers.disputes import closed, dispute
 from tests.services.deciding import with_casting_vote
 from tests.services.duties.owing import owed
-from tests.services.meetings.test_following import prompted, ratifies, signs
-from tests.services.votes.test_recording import objects, takes_down
+from tests.services.meetings.helpers.following import prompted, ratifies, signs
+from tests.services.votes.helpers.recording import objects, takes_down
 from tests.services.world import DEADLINE, MEETING, SEATS, SIGNATORY, refused
-
-
-async def closed(world, taken, own=(), *, choice=Choice.FOR, against=(), **changes):
-    """A decision whose votes were `taken` down, or cast by the members themselves."""
-    decision = await world.opened(**changes)
-    await world.votes(decision, own)
-    await world.votes(decision, against, Choice.AGAINST)
-    for seat in taken:
-        await takes_down(world, decision, seat, choice)
-    await world.close(decision)
-    return decision
-
-
-async def dispute(world, decision):
-    return (await world.brief(decision)).dispute
 
 
 async def test_nine_votes_by_phone_that_nine_members_disown_bind_nobody(either):

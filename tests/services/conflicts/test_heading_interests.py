@@ -6,7 +6,6 @@ import pytest
 
 from bot.rules.facts.record import Ruling
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.conflicts.recording import RecordInterest, record_interest
 from bot.services.conflicts.withdrawing import AnswerWithdrawal, WithdrawInterest, answer_withdrawal, withdraw_interest
 from bot.services.console.commands import FinishItem, finish_item
@@ -18,39 +17,24 @@ from bot.services.people.confidence import decision_told, is_item_hidden
 from storage.facts import ItemState
 from storage.facts.record_corrections import InterestChange
 from tests.services.bodies.boards import sweep
-from tests.services.bodies.test_elections import read_minutes
+from tests.services.bodies.helpers.elections import read_minutes
+from tests.services.conflicts.helpers.heading_interests import (
+    INTEREST,
+    PHARMACIST,
+    declare,
+    find_entry,
+    plan,
+    rule,
+    rule_out,
+)
 from tests.services.corrections.correcting import correct, get_count, was_there
-from tests.services.meeting_world import LEAD, called, matters, put
+from tests.services.meeting_world import LEAD, put
 from tests.services.meetings.proxy_world import SPENDING, agree, count_hands, instruct, list_errors, start
 from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SECRETARY, refused
+from tests.services.world import SECRETARY, refused
 from tests.services.write_up_world import LATER, audit, finish_meeting, get_result, record_hands
 
-PHARMACIST = PEOPLE["pharmacy"]
-INTEREST = {"kind": "financial", "nature": "Owns a bidder"}
 WITH_HER, WITHOUT_HER = ("carried", 9, 0), ("lost", 8, 0)
-
-
-async def plan(world, agenda="3. Funding bids\n3.1 Minor ailments\n3.2 Flu clinics"):
-    meeting = await called(world, kind="ordinary", matters=agenda)
-    return meeting, *(item.id for item in await matters(world, meeting))
-
-
-async def declare(world, item, member=PHARMACIST):
-    return accepted(await world.do(declare_on_item, DeclareOnItem, member, item=item, **INTEREST))
-
-
-async def find_entry(world, item):
-    (entry,) = await world.look(lambda tx: tx.item_conflicts(tx.item(item).meeting, item))
-    return entry
-
-
-async def rule(world, item, ruling=Ruling.WITHDRAW, by=LEAD):
-    return await world.do(rule_on_item, RuleOnItem, by, conflict=(await find_entry(world, item)).id, ruling=ruling)
-
-
-async def rule_out(world, item, member=PHARMACIST):
-    accepted(await rule(world, item, by=(await declare(world, item, member)).asked))
 
 
 async def record(world, item, ruling, by=SECRETARY):

@@ -13,9 +13,9 @@ from bot.services.interests.register import declared_on
 from bot.text import words
 from bot.views.papers.minutes import minutes
 from bot.views.votes.recorded_votes import render_late_interest
-from tests.services.conflicts.test_recorded_interests import DENTIST, GP, OTHERS, record, start
+from tests.services.conflicts.helpers.recorded_interests import DENTIST, GP, OTHERS, record, start
 from tests.services.meeting_world import HELD, LEAD, called, close, look, put
-from tests.services.meetings.test_ratification_roll import carry, convene
+from tests.services.meetings.helpers.ratification_roll import carry, convene
 from tests.services.secrecy.months import accepted
 from tests.services.world import SECRETARY, SIGNATORY
 

@@ -10,12 +10,8 @@ from bot.services.conflicts.declaration_options import DeclarationQuery, read_de
 from bot.services.conflicts.items_ahead import ItemsQuery, items_to_declare_on
 from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
 from bot.services.conflicts.on_items import (
-    DeclareOnItem,
     ItemConflictDeclared,
     ItemConflictRuled,
-    RuleOnItem,
-    declare_on_item,
-    rule_on_item,
 )
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.interests.register import InterestsQuery, interests_of
@@ -23,26 +19,9 @@ from bot.services.meetings.running import TakeItem, take_item
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import words
 from bot.views.people.declaration_form import render_form
+from tests.services.conflicts.helpers.item_conflicts import conflicts, declare, item_of, rule
 from tests.services.meeting_world import HELD, LEAD, SEVEN, called, close, gathered, look, matters, put
 from tests.services.world import ATTENDING, CHANNEL, PEOPLE, SECRETARY, STRANGER, refused
-
-
-async def item_of(world, meeting):
-    return (await matters(world, meeting))[0].id
-
-
-async def declare(world, item, who="pharmacy", **facts):
-    given = {"item": item, "kind": "financial", "nature": "My shop would give the jabs", **facts}
-    return await world.do(declare_on_item, DeclareOnItem, PEOPLE.get(who, who), **given)
-
-
-async def rule(world, declared, ruling=Ruling.WITHDRAW, who="lead"):
-    facts = {"conflict": declared.conflict, "ruling": ruling}
-    return await world.do(rule_on_item, RuleOnItem, PEOPLE.get(who, who), **facts)
-
-
-async def conflicts(world, decision):
-    return await world.look(lambda tx: tx.conflicts(decision))
 
 
 async def test_before_the_meeting_the_chair_is_asked_and_rules(either):

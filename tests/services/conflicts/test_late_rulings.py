@@ -14,25 +14,16 @@ from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.owed import owed_by
 from bot.services.read_models.explanation import ExplainQuery, VerifyQuery, explain, verify
 from bot.services.read_models.register import RegisterQuery, register
-from tests.services.alternates.test_alternates import answer as answer_nomination
-from tests.services.alternates.test_alternates import nominate
-from tests.services.conflicts.test_conflicts import declare, rule
+from tests.services.alternates.helpers.alternates import answer as answer_nomination
+from tests.services.alternates.helpers.alternates import nominate
+from tests.services.conflicts.helpers.conflicts import declare, rule
+from tests.services.conflicts.helpers.late_rulings import OTHERS, closed
 from tests.services.deciding import with_casting_vote
-from tests.services.decisions.test_casting import gives, prompted
-from tests.services.world import COLLEAGUE, DEADLINE, MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
+from tests.services.decisions.helpers.casting import gives
+from tests.services.meetings.helpers.following import prompted
+from tests.services.world import COLLEAGUE, DEADLINE, MEETING, PEOPLE, SECRETARY, SIGNATORY, refused
 
-OTHERS = tuple(seat for seat in SEATS if seat != "dental")
 LATER = DEADLINE + timedelta(hours=1)
-
-
-async def closed(world, others, *, dental=Choice.FOR):
-    """Money, with so many for besides Dental, who declared a conflict; nobody ruled."""
-    decision = await world.opened()
-    await world.votes(decision, OTHERS[:others])
-    conflict = await declare(world, decision, "dental")
-    if dental is not None:
-        await world.vote(decision, "dental", dental)
-    return decision, conflict, await world.close(decision)
 
 
 async def outcome(world, decision):

@@ -12,7 +12,7 @@ from bot.services.conflicts.changed_rulings import ChangeRuling, change_ruling
 from bot.services.votes.proxies import RevokeProxy, revoke_proxy
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from storage.facts import OfferState
-from tests.services.conflicts.test_matters import (
+from tests.services.conflicts.helpers.matters import (
     DENTAL,
     SECOND_DEADLINE,
     VAN,

@@ -6,9 +6,9 @@ from bot.rules.engine import decide as deciding
 from bot.rules.engine import ends
 from bot.rules.facts.record import Choice
 from storage.facts import PresenceState
-from tests.services.alternates.test_acting_here import acts
-from tests.services.alternates.test_alternate_confirmations import FRIENDS, sound
-from tests.services.conflicts.test_conflicts import declare
+from tests.services.alternates.helpers.acting_here import acts
+from tests.services.alternates.helpers.alternate_confirmations import FRIENDS, sound
+from tests.services.conflicts.helpers.conflicts import declare
 from tests.services.meeting_world import LEAD, SEVEN, close, gathered, here, put
 from tests.services.world import SEATS
 

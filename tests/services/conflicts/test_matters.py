@@ -5,49 +5,45 @@ The figures are those of clause 3.2.4: spending needs 75% of the members who may
 
 from __future__ import annotations
 
-from datetime import timedelta
-
 import pytest
 
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import GiveStandingProxy, NameAlternate, give_standing_proxy, name_alternate
-from bot.services.bodies.appointments import Appoint, appoint
 from bot.services.common.fields import FieldErrors
 from bot.services.common.visibility import WITHHELD
 from bot.services.conflicts.abstaining import AskToAbstain, ask_to_abstain
 from bot.services.conflicts.changed_rulings import ChangeRuling, change_ruling
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
 from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.decisions.matter_interests import join_matters
 from bot.services.decisions.opening import WithdrawDecision, Withdrawn, withdraw_decision
 from bot.services.interests.register import InterestsQuery, interests_of
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
-from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import words
 from bot.views.votes.further_buttons import acts
 from storage.facts import ItemState
 from tests.services.alternates import naming
+from tests.services.conflicts.helpers.matters import (
+    DENTAL,
+    EIGHT,
+    OWNS,
+    SECOND_DEADLINE,
+    THREE,
+    VAN,
+    WHY,
+    again,
+    assert_verifies,
+    declare,
+    lost_after_ruling,
+    name_deputy,
+    replace_dental,
+    rule,
+    tally,
+)
 from tests.services.meeting_world import LEAD, attended, close, gathered, matters, put
-from tests.services.world import COLLEAGUE, DEADLINE, MEETING, OTHER, PEOPLE, SEATS, SECRETARY, Query, refused
-
-EIGHT = ("lead", "gp", "pharmacy", "optometry", "nursing", "ahp", "third-sector", "mental-health")
-THREE = ("medicines", "senior-manager", "development-manager")
-DENTAL = PEOPLE["dental"]
-VAN = {"title": "Dental van", "text": "That we buy a dental van.", "amount": "£6,000"}
-OWNS = {"kind": "financial", "nature": "I own the van"}
-SECOND_DEADLINE = DEADLINE + timedelta(days=8)
-WHY = "He has sold the van."
-
-
-async def declare(world, decision, who=DENTAL):
-    return (await world.do(declare_conflict, DeclareConflict, who, decision=decision, **OWNS)).conflict
-
-
-async def rule(world, conflict, ruling=Ruling.WITHDRAW, by=LEAD):
-    return await world.do(rule_on_conflict, RuleOnConflict, by, conflict=conflict, ruling=ruling)
+from tests.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SEATS, SECRETARY, Query, refused
 
 
 async def split(world, decision):
@@ -55,25 +51,9 @@ async def split(world, decision):
     await world.votes(decision, THREE, Choice.AGAINST)
 
 
-async def lost_after_ruling(world, ruling=Ruling.WITHDRAW, who=DENTAL, by=LEAD, **changes):
-    decision = await world.opened(**VAN, **changes)
-    await rule(world, await declare(world, decision, who), ruling, by)
-    await world.close(decision)
-    return decision
-
-
-async def again(world, earlier, **changes):
-    return await world.opened(**{**VAN, "after": earlier, "date": f"{SECOND_DEADLINE:%Y-%m-%d}", **changes})
-
-
 async def entry_on(world, decision):
     (conflict,) = await world.look(lambda tx: tx.conflicts(decision))
     return conflict
-
-
-async def tally(world, decision):
-    outcome = (await world.look(lambda tx: tx.decision(decision))).outcome
-    return outcome.result, outcome.votes_for, outcome.needed
 
 
 async def change(world, decision, ruling=Ruling.TAKE_PART, by=LEAD, reason=WHY):
@@ -83,20 +63,6 @@ async def change(world, decision, ruling=Ruling.TAKE_PART, by=LEAD, reason=WHY):
 
 async def notices(world):
     return {message["to"]: message["data"] for message in await world.parcels("earlier-ruling")}
-
-
-async def name_deputy(world, person=COLLEAGUE):
-    named = await world.do(name_alternate, NameAlternate, DENTAL, body=world.body, scope="standing", person=person)
-    await world.do(answer_mandate, AnswerMandate, person, mandate=named.mandate, accept=True)
-
-
-async def replace_dental(world, person=OTHER):
-    facts = {"body": world.body, "place": "seat:dental", "person": person, "agreed": "By the collaborative"}
-    assert (await world.do(appoint, Appoint, LEAD, **facts)).now
-
-
-async def assert_verifies(world):
-    assert (await world.ask(verify, VerifyQuery)).problems == ()
 
 
 async def test_a_member_who_was_ruled_out_cannot_carry_it_when_it_is_started_again(either):

@@ -10,9 +10,9 @@ from bot.services.meetings.attendance import NoteActing, note_acting
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from tests.services import meeting_world as meetings
-from tests.services.conflicts.test_conflicts import declare, rule
-from tests.services.votes.test_one_vote import acts, moves, seated
-from tests.services.votes.test_proxy_votes import choose
+from tests.services.conflicts.helpers.conflicts import declare, rule
+from tests.services.votes.helpers.one_vote import acts, moves, seated
+from tests.services.votes.helpers.proxy_votes import choose
 from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SEATS
 
 

@@ -10,8 +10,8 @@ from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import plainly, words
 from bot.views.decisions.hindrances import objections
 from storage.facts import PresenceState
-from tests.services.alternates.test_acting_here import acts
-from tests.services.alternates.test_alternate_confirmations import answers, named
+from tests.services.alternates.helpers.acting_here import acts
+from tests.services.alternates.helpers.alternate_confirmations import answers, named
 from tests.services.conflicts.denying import says
 from tests.services.deciding import with_casting_vote
 from tests.services.meeting_world import LEAD, SEVEN, close, gathered, here, list_receipted, put

@@ -9,25 +9,18 @@ import pytest
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Ruling
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
-from bot.services.conflicts.received import RecordVoteInterest, record_vote_interest
 from bot.services.conflicts.recording import RecordInterest, record_interest
 from bot.services.conflicts.withdrawing import AnswerWithdrawal, WithdrawInterest, answer_withdrawal, withdraw_interest
 from bot.services.decisions.matter_interests import join_matters
 from bot.text import words
 from bot.views.messages import render
 from storage.facts import ItemKind
+from tests.services.conflicts.helpers.received_interests import NATURE, record
 from tests.services.meeting_world import LEAD, called, look
 from tests.services.meetings.proxy_world import GP, OTHERS, list_errors, plan, start, write
 from tests.services.secrecy.months import accepted
 from tests.services.world import SECRETARY, STRANGER, terms_data
 from tests.services.write_up_world import audit
-
-NATURE = "His brother runs the clinic"
-
-
-async def record(world, decision, member=GP, by=SECRETARY):
-    command = {"decision": decision, "person": member, "nature": NATURE}
-    return await world.do(record_vote_interest, RecordVoteInterest, by, **command)
 
 
 async def rule(world, interest, by=LEAD, ruling=Ruling.WITHDRAW):

@@ -21,27 +21,14 @@ from bot.views.messages import render
 from bot.views.papers.documents import drawn
 from bot.views.papers.minutes import minutes
 from bot.views.votes.decided import render_modal
+from tests.services.conflicts.helpers.recorded_interests import DENTIST, GP, NATURE, OTHERS, record, start
 from tests.services.meeting_world import LEAD, close, gathered, look, matters, put
 from tests.services.minutes.stored_world import change
-from tests.services.participation.test_declared_in_error import assert_verifies
+from tests.services.participation.helpers.declared_in_error import assert_verifies
 from tests.services.secrecy.months import accepted
 from tests.services.world import PEOPLE, SEATS, SECRETARY, terms_data
 from tests.services.write_up_world import enter_motion, finish_meeting
 from tests.views.reading import read
-
-DENTIST, GP = PEOPLE["dental"], PEOPLE["gp"]
-OTHERS = [seat for seat in SEATS if seat != "dental"]
-NATURE = "His practice would run the outreach"
-
-
-async def start(world, present=SEATS):
-    meeting = await gathered(world, [seat for seat in present if seat != "lead"])
-    return meeting, (await matters(world, meeting))[0].id
-
-
-async def record(world, item, ruling=Ruling.WITHDRAW, person=DENTIST, by=SECRETARY):
-    facts = {"item": item, "person": person, "kind": "financial", "nature": NATURE, "ruling": ruling}
-    return await world.do(record_interest, RecordInterest, by, **facts)
 
 
 async def read_messages(world, kind):

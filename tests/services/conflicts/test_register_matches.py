@@ -18,8 +18,8 @@ from bot.views.console.parts import Entered
 from bot.views.console.write_up import render_write_up
 from bot.views.emails import write_text
 from bot.views.votes.vote_details import render_details
-from tests.services.decisions.test_spending import carry
-from tests.services.duties.test_interests import declare, end
+from tests.services.decisions.helpers.spending import carry
+from tests.services.duties.helpers.interests import declare, end
 from tests.services.inbox import Inbox
 from tests.services.meeting_world import HELD, LEAD, add, attended, called, gathered, look, matters, put
 from tests.services.secrecy.months import accepted

@@ -10,8 +10,8 @@ from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_o
 from bot.services.meetings.alternate_confirmations import AnswerSending, answer_sending
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.beginning import Preside, preside
-from tests.services.alternates.test_acting_here import acts
-from tests.services.alternates.test_alternate_confirmations import CHAIRS_SEAT
+from tests.services.alternates.helpers.acting_here import acts
+from tests.services.alternates.helpers.alternate_confirmations import CHAIRS_SEAT
 from tests.services.meeting_world import close, matters, put
 from tests.services.planning import CHAIR, PCPG, VICE, planning_group
 from tests.services.world import COLLEAGUE, SECRETARY, refused

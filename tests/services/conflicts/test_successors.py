@@ -15,8 +15,16 @@ from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from tests.evidence import tampering
-from tests.services.conflicts.test_matters import DENTAL, EIGHT, THREE, assert_verifies, declare, replace_dental, rule
-from tests.services.votes.test_proxy_votes import choose
+from tests.services.conflicts.helpers.matters import (
+    DENTAL,
+    EIGHT,
+    THREE,
+    assert_verifies,
+    declare,
+    replace_dental,
+    rule,
+)
+from tests.services.votes.helpers.proxy_votes import choose
 from tests.services.world import OTHER, PEOPLE
 
 

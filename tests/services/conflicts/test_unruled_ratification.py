@@ -10,14 +10,13 @@ from bot.rules.facts.record import Ruling
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.meetings.ratification import Ratified
 from bot.services.read_models.explanation import VerifyQuery, verify
-from tests.services.conflicts.test_conflicts import declare, rule
-from tests.services.conflicts.test_late_rulings import OTHERS
+from tests.services.conflicts.helpers.conflicts import declare, rule
+from tests.services.conflicts.helpers.late_rulings import OTHERS
+from tests.services.conflicts.helpers.unruled_ratification import SIX
 from tests.services.duties.owing import owed
-from tests.services.meetings.test_following import prompted, ratifies, state
+from tests.services.meetings.helpers.following import prompted, ratifies, state
 from tests.services.world import MEETING, PEOPLE, SEATS, refused
 
-SIX = ("dental", *OTHERS[:5])
-"""With Dental a quorum; without, none."""
 ALL = ("carried", {"signature", "ratification"})
 
 

@@ -16,7 +16,7 @@ from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.meetings.tabling import PutDecision
 from storage.facts import ItemState
-from tests.services.agenda.test_agenda_check import show
+from tests.services.agenda.helpers.agenda_check import show
 from tests.services.conflicts.sidesteps import (
     DIFFERENT,
     MINIBUS,

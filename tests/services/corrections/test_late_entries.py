@@ -20,7 +20,7 @@ from bot.services.meetings.everybody import NobodyDeclares, nobody_declares
 from bot.services.people.meeting_facts import MeetingQuery
 from storage.facts.record_corrections import InterestChange
 from tests.services.bodies.boards import sweep
-from tests.services.bodies.test_elections import read_minutes
+from tests.services.bodies.helpers.elections import read_minutes
 from tests.services.corrections.correcting import LEAD, confirm, correct, get_count, never_there, read
 from tests.services.meeting_world import HELD, close, put
 from tests.services.meetings.proxy_world import DENTIST, OTHERS, SIGNATURE, WAITING, agree, count_hands, plan, start

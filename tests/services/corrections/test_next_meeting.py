@@ -6,16 +6,14 @@ from datetime import timedelta
 
 import pytest
 
-from bot.handlers.core.stored_minutes import approve_and_store, send_and_store
+from bot.handlers.core.stored_minutes import send_and_store
 from bot.services.console.reading import read_console
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.corrections.drafts import AcceptObjection, accept_objection
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
-from bot.services.corrections.settling import SettleDoubt, settle_doubt
 from bot.services.decisions.objections import ObjectToVote, object_to_vote
-from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
-from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, send_minutes
+from bot.services.minutes.minutes import SendMinutes, send_minutes
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.record.disputes import is_disputed
 from bot.text import words
@@ -34,7 +32,8 @@ from tests.services.corrections.correcting import (
     read,
     save,
 )
-from tests.services.meeting_world import HELD, attended, called, matters
+from tests.services.corrections.helpers.next_meeting import approve, settle, start_next
+from tests.services.meeting_world import HELD, called, matters
 from tests.services.past_meeting_world import read_minutes
 from tests.services.secrecy.months import accepted
 from tests.services.world import PEOPLE, SECRETARY, refused
@@ -59,21 +58,6 @@ async def check_disputed(world, motion):
     return await world.look(lambda tx: is_disputed(tx, tx.decision(motion)))
 
 
-async def start_next(world, earlier, seats=TEN, send=send_minutes):
-    accepted(await world.do(send, SendMinutes, SECRETARY, meeting=earlier))
-    meeting = await called(world, date="2027-01-14", kind="ordinary")
-    world.now = HELD + timedelta(days=42)
-    accepted(await world.do(begin, Begin, LEAD, meeting=meeting))
-    await attended(world, meeting, seats)
-    return meeting
-
-
-async def settle(world, meeting, by=SECRETARY, *, accepts, votes):
-    key = (await read(world, meeting)).options.doubts[0].key
-    answer = {"key": key, "accepts": accepts, "votes": votes, "note": "The record was settled."}
-    return await world.do(settle_doubt, SettleDoubt, by, meeting=meeting, **answer)
-
-
 async def read_run_meeting(world, meeting, reader):
     console = await world.ask(read_console, MeetingQuery, reader, meeting=meeting, reader=reader)
     return str(render_console(console, words()))
@@ -82,10 +66,6 @@ async def read_run_meeting(world, meeting, reader):
 async def close_and_read(world, meeting):
     accepted(await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True))
     return await read_minutes(world, meeting)
-
-
-async def approve(world, meeting):
-    return await world.do(approve_and_store, ApproveMinutes, LEAD, meeting=meeting)
 
 
 @pytest.mark.parametrize(("claim", "count"), [({"claim": "against"}, (8, 2)), ({"was_absent": True}, (8, 1))])

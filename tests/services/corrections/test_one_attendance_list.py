@@ -16,9 +16,9 @@ from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.ratification_outcomes import Answer, ItemOutcome
 from storage.facts import ItemKind
 from tests.services.corrections.correcting import confirm, correct, draft, never_there, was_there
-from tests.services.meetings.test_ratification_interests import item_of
-from tests.services.meetings.test_ratification_roll import carry, give_proxies
-from tests.services.meetings.test_record_outcome import AFTER, record
+from tests.services.meetings.helpers.ratification_interests import item_of
+from tests.services.meetings.helpers.ratification_roll import carry, give_proxies
+from tests.services.meetings.helpers.record_outcome import AFTER, record
 from tests.services.secrecy.months import accepted
 from tests.services.world import SEATS, SECRETARY
 from tests.services.write_up_world import audit, finish_meeting, get_result

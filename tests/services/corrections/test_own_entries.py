@@ -11,8 +11,6 @@ from bot.rules.facts.record import Ruling
 from bot.services.common.interest_receipts import list_held_receipts
 from bot.services.common.write_ups import MAX_HOLD
 from bot.services.conflicts.on_items import DeclareOnItem, declare_on_item
-from bot.services.conflicts.recording import RecordInterest, record_interest
-from bot.services.corrections.interest_changes import ChangeRecordedInterest, change_recorded_interest
 from bot.services.corrections.mistaken_ticks import CorrectTicks, correct_ticks, save_attendance
 from bot.services.meetings.attendance import NoteOthers, note_others
 from storage.facts import PresenceState
@@ -26,31 +24,12 @@ from tests.services.corrections.correcting import (
     never_there,
     was_there,
 )
+from tests.services.corrections.helpers.own_entries import SEAT, begin, record, remove
 from tests.services.meeting_world import close, here, put
 from tests.services.meetings.proxy_world import OTHERS, agree, count_hands, plan, start
 from tests.services.secrecy.months import accepted
 from tests.services.world import PEOPLE, SECRETARY
 from tests.services.write_up_world import audit, finish_meeting
-
-SEAT = OTHERS[1]
-INTEREST = {"person": PEOPLE[SEAT], "kind": "financial", "nature": "Owns the van"}
-
-
-async def begin(world, present=10):
-    meeting, item, other = await plan(world)
-    await start(world, meeting, present)
-    world.now += timedelta(minutes=1)
-    return meeting, item, other
-
-
-async def record(world, item, by=SECRETARY):
-    recorded = await world.do(record_interest, RecordInterest, by, item=item, ruling=Ruling.WITHDRAW, **INTEREST)
-    return accepted(recorded).conflict
-
-
-async def remove(world, item, conflict):
-    form = {"conflict": conflict, "item": item, "ruling": None, **INTEREST}
-    return accepted(await world.do(change_recorded_interest, ChangeRecordedInterest, SECRETARY, **form))
 
 
 async def test_an_interest_that_was_a_slip_is_in_no_query_and_no_message(either, tmp_path):

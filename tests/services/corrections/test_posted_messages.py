@@ -4,36 +4,21 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.services.agenda.agenda import AgreeAgenda, agree_agenda
 from bot.services.decisions.signature import Sign, sign
-from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.text import plainly, words
 from bot.views.corrections.wording import describe_effects
 from bot.views.votes.decided import render_sections
 from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.services.corrections.correcting import LEAD, confirm, correct, draft, hold_meeting, never_there
 from tests.services.corrections.correcting import read as read_correcting
+from tests.services.corrections.helpers.posted_messages import THREE, hold_ratification
 from tests.services.inbox import Inbox
 from tests.services.meeting_world import look
-from tests.services.meetings.test_ratification_interests import records
-from tests.services.meetings.test_ratification_roll import carry, convene
 from tests.services.secrecy.months import accepted
-from tests.services.world import CHANNEL, PEOPLE, SEATS, SIGNATORY
+from tests.services.world import CHANNEL, PEOPLE, SIGNATORY
 from tests.views.reading import read
 
 GP, DENTAL = PEOPLE["gp"], PEOPLE["dental"]
-THREE = ("gp", *[seat for seat in SEATS if seat not in ("lead", "gp", "dental")][:2])
-"""With these against, 9 of 12 are in favour, which is just the 75% that spending needs."""
-
-
-async def hold_ratification(world, present=12, **answer):
-    decision, meeting = await carry(world)
-    for seat in ("lead", "development-manager"):
-        accepted(await world.do(agree_agenda, AgreeAgenda, PEOPLE[seat], meeting=meeting))
-    await convene(world, meeting, present)
-    accepted(await records(world, decision, **answer))
-    accepted(await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True))
-    return meeting, decision
 
 
 async def test_the_agenda_and_receipts_follow_a_ratification_that_a_correction_reverses(world):

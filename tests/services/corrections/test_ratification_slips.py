@@ -8,31 +8,19 @@ from bot.rules.facts.record import Choice, Ruling
 from bot.services.common.write_ups import MAX_HOLD
 from bot.services.record.confirmation_requests import WRITE_UP_REQUEST
 from storage.facts import ItemState
-from storage.facts.record_corrections import HowDecided, ResultChange
+from storage.facts.record_corrections import HowDecided
 from tests.services import past_meeting_world as past
 from tests.services.corrections.correcting import LEAD, confirm, draft, list_told, save, voted
-from tests.services.meetings.test_following import carried, signs
-from tests.services.meetings.test_past_meetings import carry_vote, record_ratification
-from tests.services.meetings.test_ratification_interests import item_of, records
-from tests.services.meetings.test_ratification_roll import carry, convene, give_proxies
+from tests.services.corrections.helpers.ratification_slips import enter_answer, is_slip
+from tests.services.meetings.helpers.following import carried, signs
+from tests.services.meetings.helpers.past_meetings import carry_vote, record_ratification
+from tests.services.meetings.helpers.ratification_interests import item_of, records
+from tests.services.meetings.helpers.ratification_roll import convene
 from tests.services.secrecy.months import accepted
 from tests.services.world import SECRETARY, SIGNATORY
 from tests.services.write_up_world import audit, finish_meeting, get_result
 
 TRACES = ("result-corrected", "correction-request", "record-corrected", "write-up-refused")
-
-
-async def enter_answer(world, *, ruling=None, proxies=(), **answer):
-    """The Lead records the answer of ten members. Ratifying spending by a vote needs nine (clause 3.2.4)."""
-    decision, meeting = await carry(world, ruling)
-    await give_proxies(world, meeting, *proxies)
-    await convene(world, meeting, 10)
-    accepted(await records(world, decision, **answer))
-    return meeting, decision
-
-
-async def is_slip(world, meeting, decision, how=HowDecided.NOT_PUT, by=LEAD):
-    return accepted(await draft(world, meeting, ResultChange(decision=decision, how=how), by)).is_saved
 
 
 async def assert_no_trace(world, tmp_path):

@@ -20,9 +20,9 @@ from tests.services.corrections.correcting import (
     voted,
 )
 from tests.services.meeting_world import gathered, matters
-from tests.services.meetings.test_past_meetings import carry_vote, record_ratification
-from tests.services.meetings.test_ratification_interests import records
-from tests.services.meetings.test_ratification_roll import carry, convene
+from tests.services.meetings.helpers.past_meetings import carry_vote, record_ratification
+from tests.services.meetings.helpers.ratification_interests import records
+from tests.services.meetings.helpers.ratification_roll import carry, convene
 from tests.services.secrecy.months import accepted
 from tests.services.world import PEOPLE, SEATS, SIGNATORY, refused
 from tests.services.write_up_world import SPENDING, audit, enter_motion, finish_meeting, get_result

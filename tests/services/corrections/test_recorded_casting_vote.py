@@ -13,11 +13,12 @@ from bot.services.decisions.casting_vote import ConfirmResult, confirm_result
 from bot.services.meetings.recorded_casting import RecordCastingVote, record_casting_vote
 from bot.services.record.ledger_facts import read_versions
 from bot.text import words
+from bot.views.minutes.drafted import minutes
 from storage.facts.record_corrections import ChairChange, HowDecided, InterestChange, ResultChange
 from tests.services.corrections.correcting import LEAD, TEN, confirm, correct, list_told, never_there, read, voted
 from tests.services.inbox import Inbox
 from tests.services.meeting_world import close, look, matters, put
-from tests.services.minutes.test_each_decision import minutes, shown
+from tests.services.minutes.helpers.each_decision import shown
 from tests.services.secrecy.months import accepted
 from tests.services.world import SECRETARY, refused
 from tests.services.write_up_world import (

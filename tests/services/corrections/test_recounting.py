@@ -36,7 +36,7 @@ from storage.facts.record_corrections import (
     ResultChange,
     SeatVote,
 )
-from tests.services.bodies.test_budgets import enters
+from tests.services.bodies.helpers.budgets import enters
 from tests.services.corrections.correcting import (
     LEAD,
     TEN,
@@ -52,7 +52,7 @@ from tests.services.corrections.correcting import (
     voted,
     was_there,
 )
-from tests.services.decisions.test_spending import answer as record_spent
+from tests.services.decisions.helpers.spending import answer as record_spent
 from tests.services.meeting_world import called, gathered, matters
 from tests.services.secrecy.months import accepted
 from tests.services.world import CHANNEL, PEOPLE, SECRETARY, SIGNATORY, refused

@@ -13,8 +13,8 @@ from storage.facts.around_meetings import Denies
 from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.services.conflicts.denying import is_stopped, says
 from tests.services.corrections.correcting import TEN, confirm, correct, get_count, hold_meeting, list_told, read, save
-from tests.services.corrections.test_next_meeting import approve, settle, start_next
-from tests.services.corrections.test_objection_form import (
+from tests.services.corrections.helpers.next_meeting import approve, settle, start_next
+from tests.services.corrections.helpers.objection_form import (
     DENTAL,
     GP,
     SILENT,
@@ -23,10 +23,10 @@ from tests.services.corrections.test_objection_form import (
     hold_vote,
     open_form,
 )
-from tests.services.corrections.test_posted_messages import THREE, hold_ratification
+from tests.services.corrections.helpers.posted_messages import THREE, hold_ratification
 from tests.services.inbox import Inbox
 from tests.services.meeting_world import gathered
-from tests.services.meetings.test_unnamed_counts import count, put_motion
+from tests.services.meetings.helpers.unnamed_counts import count, put_motion
 from tests.services.secrecy.months import accepted
 from tests.services.world import CHANNEL, PEOPLE, SEATS, SECRETARY
 from tests.services.write_up_world import SPENDING, audit, enter_motion, finish_meeting, start_write_up

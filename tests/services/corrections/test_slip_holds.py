@@ -9,7 +9,7 @@ import pytest
 from bot.services.corrections.wording import DraftWording, draft_wording
 from bot.services.meetings.beginning import Preside, preside
 from tests.services.corrections.correcting import LEAD, draft, list_told, voted
-from tests.services.corrections.test_slip_limits import reword
+from tests.services.corrections.helpers.slip_limits import reword
 from tests.services.meeting_world import matters
 from tests.services.meetings.proxy_world import write
 from tests.services.secrecy.months import accepted

@@ -7,10 +7,8 @@ from datetime import timedelta
 
 import pytest
 
-from bot.rules.facts.record import Ruling
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.agenda.papers import AddPaper, add_paper
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.console.commands import FinishItem, finish_item, put_with_all_in_favour
 from bot.services.console.entered_motions import list_entered
 from bot.services.console.entering_again import EnterAgain, enter_again
@@ -21,31 +19,16 @@ from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.people.meeting_facts import ItemQuery
 from storage.facts import ItemState
 from tests.services.corrections.correcting import LEAD, draft, get_count, voted
-from tests.services.corrections.test_slip_limits import MINIBUS, reword
-from tests.services.corrections.test_slips import never_put
+from tests.services.corrections.helpers.slip_joins import declare, start
+from tests.services.corrections.helpers.slip_limits import MINIBUS, reword
+from tests.services.corrections.helpers.slips import never_put
 from tests.services.duties.owing import owed
 from tests.services.inbox import Inbox
 from tests.services.meeting_world import HELD, attended, called, matters, put
 from tests.services.meetings.proxy_world import write
 from tests.services.secrecy.months import accepted
 from tests.services.world import PEOPLE, SECRETARY
-from tests.services.write_up_world import MEMBERS, SPENDING, audit, enter_motion, start_write_up
-
-
-async def declare(world, item, seat, ruling=Ruling.WITHDRAW):
-    form = {"item": item.id, "kind": "financial", "nature": "Paid"}
-    declared = accepted(await world.do(declare_on_item, DeclareOnItem, PEOPLE[seat], **form))
-    if ruling:
-        accepted(await world.do(rule_on_item, RuleOnItem, LEAD, conflict=declared.conflict, ruling=ruling))
-
-
-async def start(world):
-    """Return a meeting and its two items. The dentist is ruled out of the first, and the nurse out of the second."""
-    meeting = await start_write_up(world)
-    first, second = await matters(world, meeting)
-    await declare(world, first, "dental")
-    await declare(world, second, "nursing")
-    return meeting, first, second
+from tests.services.write_up_world import MEMBERS, SPENDING, audit, enter_motion
 
 
 async def read_agenda(world, meeting):

@@ -11,7 +11,6 @@ from bot.services.alternates.at_meetings import let_act
 from bot.services.common.write_ups import MAX_HOLD
 from bot.services.console.commands import FinishItem, finish_item
 from bot.services.corrections.drafts import DraftVotes, draft_votes, list_drafts
-from bot.services.corrections.wording import DraftWording, draft_wording
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.record.status_facts import read_status
 from bot.services.registers.acting import acting_lines
@@ -22,26 +21,19 @@ from bot.views.messages import render
 from storage.facts import ItemState
 from storage.facts.record_corrections import InterestChange, SeatVote
 from tests.services.corrections.correcting import LEAD, correct, draft, get_count, list_told, voted, was_there
-from tests.services.corrections.test_own_entries import INTEREST, begin, record, remove
-from tests.services.corrections.test_ratification_slips import is_slip
-from tests.services.corrections.test_slips import enter_spending, never_put
+from tests.services.corrections.helpers.own_entries import INTEREST, begin, record, remove
+from tests.services.corrections.helpers.ratification_slips import is_slip
+from tests.services.corrections.helpers.slip_limits import MINIBUS, reword
+from tests.services.corrections.helpers.slips import enter_spending, never_put
 from tests.services.meeting_world import matters
+from tests.services.meetings.helpers.following import signs
+from tests.services.meetings.helpers.ratification_interests import records
+from tests.services.meetings.helpers.ratification_roll import carry, convene
 from tests.services.meetings.proxy_world import write
-from tests.services.meetings.test_following import signs
-from tests.services.meetings.test_ratification_interests import records
-from tests.services.meetings.test_ratification_roll import carry, convene
 from tests.services.secrecy.months import accepted
 from tests.services.world import PEOPLE, SECRETARY
 from tests.services.write_up_world import MEMBERS, SPENDING, enter_motion, finish_meeting, start_write_up
 from tests.views.reading import read
-
-MINIBUS = {"title": "Lease of the Aberaeron minibus", "text": "That we renew the lease of the Aberaeron minibus."}
-
-
-async def reword(world, motion, **form):
-    return accepted(
-        await world.do(draft_wording, DraftWording, SECRETARY, decision=motion, decision_class="ordinary", **form)
-    )
 
 
 async def test_new_wording_cannot_silently_avoid_the_question_about_earlier_business(world):

@@ -14,9 +14,9 @@ from bot.services.votes.my_votes import VotesQuery, my_votes
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from storage.facts.record_corrections import InterestChange
 from tests.services.corrections.correcting import LEAD, draft, list_told, never_there, save, voted
-from tests.services.corrections.test_own_entries import INTEREST, begin, record, remove
-from tests.services.corrections.test_ratification_slips import enter_answer, is_slip
-from tests.services.corrections.test_slips import never_put
+from tests.services.corrections.helpers.own_entries import INTEREST, begin, record, remove
+from tests.services.corrections.helpers.ratification_slips import enter_answer, is_slip
+from tests.services.corrections.helpers.slips import never_put
 from tests.services.deciding import adopt
 from tests.services.meeting_world import matters, put
 from tests.services.meetings.proxy_world import (

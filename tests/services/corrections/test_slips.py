@@ -18,8 +18,8 @@ from bot.services.record.restored import AcceptLoss, Freeze, freeze
 from bot.services.restore.acceptance import accept_loss
 from bot.text import words
 from bot.views.votes.signing import signature_request
-from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.services.corrections.correcting import LEAD, TEN, confirm, draft, get_count, list_told, save, voted
+from tests.services.corrections.helpers.slips import enter_spending, never_put
 from tests.services.meeting_world import gathered, matters, put
 from tests.services.meetings import proxy_world
 from tests.services.secrecy.months import accepted
@@ -35,17 +35,6 @@ from tests.services.write_up_world import (
     start_write_up,
 )
 from tests.views.reading import read
-
-
-async def enter_spending(world, **motion):
-    """Return an open meeting of the cluster, and £6,000 that is recorded as carried by 9 to 1."""
-    await world.adopt(meetings=())
-    meeting = await gathered(world, TEN)
-    return meeting, await enter_motion(world, meeting, against=("gp",), **{"is_in_slack": False, **SPENDING, **motion})
-
-
-def never_put(motion):
-    return ResultChange(decision=motion, how=HowDecided.NOT_PUT)
 
 
 async def test_a_wrong_count_is_put_right_and_no_one_is_asked_to_sign(either, tmp_path):

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from bot.rules.facts.record import Choice, Ruling
+from bot.rules.facts.record import Ruling
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
 from bot.services.corrections.wording import DraftWording, draft_wording
-from bot.services.decisions.casting_vote import GiveCastingVote, give_casting_vote
 from storage.facts.record_corrections import ChairChange, InterestChange
 from tests.services.corrections.correcting import LEAD, TEN, confirm, correct, draft, never_there, save, voted
+from tests.services.corrections.helpers.waiting_ties import cast
 from tests.services.meeting_world import matters
 from tests.services.secrecy.months import accepted
 from tests.services.world import PEOPLE, SECRETARY, refused
@@ -25,10 +25,6 @@ from tests.services.write_up_world import (
 async def enter_tie(world, **motion):
     meeting = await start_write_up(world, seats=TEN)
     return meeting, await enter_motion(world, meeting, against=TEN[:5], **motion)
-
-
-async def cast(world, motion, by=LEAD):
-    return await world.do(give_casting_vote, GiveCastingVote, by, decision=motion, choice=Choice.FOR)
 
 
 async def reopen(world, meeting):

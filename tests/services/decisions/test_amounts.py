@@ -13,7 +13,7 @@ from bot.services.decisions.money import SayMoney, say_money
 from bot.text import words
 from bot.views.decisions.wording import kind
 from tests.services.meeting_world import close, gathered, matters, put
-from tests.services.votes.test_urgent import URGENT, withdraws
+from tests.services.votes.helpers.urgent import URGENT, withdraws
 from tests.services.world import PEOPLE
 from tests.services.write_up_world import get_result
 

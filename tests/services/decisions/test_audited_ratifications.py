@@ -11,8 +11,8 @@ from bot.evidence.bundle import Export, export
 from bot.evidence.verifier import main as auditor
 from tests.evidence import tampering
 from tests.services.alternates.naming import meeting as next_meeting
-from tests.services.decisions.test_casting import gives, tied
-from tests.services.meetings.test_following import prompted, ratifies
+from tests.services.decisions.helpers.casting import gives, tied
+from tests.services.meetings.helpers.following import prompted, ratifies
 from tests.services.world import MEETING
 
 

@@ -13,9 +13,9 @@ from bot.services.record.chosen_budget import find_budget
 from bot.text import words
 from bot.views.decisions.details import list_background
 from bot.views.meetings.closing import money_lines
-from tests.services.bodies.test_budgets import enters
+from tests.services.bodies.helpers.budgets import enters
 from tests.services.budget_years import enter_years, list_decided, move, read_log, show_budgets
-from tests.services.decisions.test_spending import carry, finish, say_spending, start
+from tests.services.decisions.helpers.spending import carry, finish, say_spending, start
 from tests.services.meeting_world import LEAD, gathered, look, put
 from tests.services.minutes.stored_world import Held, approve, send, text
 from tests.services.registers.a_year import asked, rows

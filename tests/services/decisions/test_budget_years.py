@@ -17,9 +17,9 @@ from bot.services.read_models.register import BodiesQuery, bodies_to_open_in
 from bot.services.record.budgets import budgets_of
 from bot.text import words
 from bot.views.votes import filling, statement_forms
-from tests.services.bodies.test_budgets import enters
+from tests.services.bodies.helpers.budgets import enters
 from tests.services.budget_years import enter_years, list_decided, read_log
-from tests.services.decisions.test_spending import carry, finish, say_spending, start
+from tests.services.decisions.helpers.spending import carry, finish, say_spending, start
 from tests.services.meeting_world import LEAD, attended, called, gathered, matters, put
 from tests.services.past_meeting_world import read_minutes
 from tests.services.registers.a_year import asked, rows

@@ -2,45 +2,17 @@ from __future__ import annotations
 
 import pytest
 
-from bot.rules.facts.record import Choice, Ruling
+from bot.rules.facts.record import Choice
 from bot.services.decisions.casting_vote import (
     CastingGiven,
     Confirmed,
-    ConfirmResult,
-    GiveCastingVote,
-    confirm_result,
-    give_casting_vote,
 )
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.read_models.explanation import ExplainQuery, VerifyQuery, explain, verify
-from tests.services.conflicts.test_conflicts import declare, rule
 from tests.services.deciding import TALKS, with_casting_vote
-from tests.services.meetings.test_following import prompted, ratifies, signs
+from tests.services.decisions.helpers.casting import OTHERS, THREE, confirms, gives, tied
+from tests.services.meetings.helpers.following import prompted, ratifies, signs
 from tests.services.world import MEETING, PEOPLE, SECRETARY, SIGNATORY, refused
-
-THREE, OTHERS = ("lead", "pharmacy", "dental"), ("gp", "nursing", "ahp")
-
-
-async def gives(world, decision, by="lead", choice=Choice.FOR):
-    return await world.do(give_casting_vote, GiveCastingVote, PEOPLE.get(by, by), decision=decision, choice=choice)
-
-
-async def confirms(world, decision, by="lead", note=""):
-    return await world.do(confirm_result, ConfirmResult, PEOPLE.get(by, by), decision=decision, note=note)
-
-
-async def tied(world, *, recuse_the_lead=False):
-    await with_casting_vote(world)
-    decision = await world.opened(decision_class="ordinary", amount="")
-    await world.votes(decision, THREE)
-    await world.votes(decision, OTHERS, Choice.AGAINST)
-    if recuse_the_lead:
-        await rule(world, await declare(world, decision, "lead"), Ruling.WITHDRAW, who="gp")
-        await world.vote(decision, "optometry")
-        await world.vote(decision, "third-sector", Choice.ABSTAIN)
-    closed = await world.close(decision)
-    assert (closed.result, set(closed.waiting_for)) == ("tied", {"casting-vote"})
-    return decision
 
 
 async def test_a_tie_waits_for_the_chair_whose_casting_vote_carries_it_to_signature_and_ratification(either):

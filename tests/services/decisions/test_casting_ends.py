@@ -13,41 +13,32 @@ from bot.evidence.verifier import main as auditor
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.decisions import casting_vote
-from bot.services.decisions.casting_vote import DeclineCastingVote, decline_casting_vote
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.meetings.recorded_casting import RecordCastingVote, record_casting_vote
-from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import words
 from bot.views.decisions.card import card
 from bot.views.decisions.result import result
 from bot.views.meetings.closing import closing
+from bot.views.minutes.drafted import minutes
 from bot.views.votes.explanation import explanation
 from bot.views.votes.steps import casting_given, casting_request
 from storage.facts import PresenceState, Step, StepKind
 from tests.evidence import tampering
 from tests.services.alternates.naming import appoint
-from tests.services.conflicts.test_conflicts import declare, rule
+from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.deciding import with_casting_vote
-from tests.services.decisions.test_casting import OTHERS, THREE, gives
-from tests.services.decisions.test_casting import tied as tied_between_meetings
+from tests.services.decisions.helpers.casting import OTHERS, THREE, gives
+from tests.services.decisions.helpers.casting import tied as tied_between_meetings
+from tests.services.decisions.helpers.casting_ends import closes_meeting, declines
 from tests.services.meeting_world import HELD, LEAD, close, here, look, matters, put
-from tests.services.meetings.test_chairing import PLANNER, presides, tied
-from tests.services.minutes.test_each_decision import minutes, shown
+from tests.services.meetings.helpers.chairing import PLANNER, presides, tied
+from tests.services.minutes.helpers.each_decision import shown
 from tests.services.planning import CHAIR, PCPG, VICE, planning_group
 from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY, TEAM, refused
 
 ENGLISH = words()
 TICK = timedelta(microseconds=1)
-
-
-async def declines(world, decision, by):
-    return await world.do(decline_casting_vote, DeclineCastingVote, by, decision=decision)
-
-
-async def closes_meeting(world, meeting):
-    answer = await world.do(close_meeting, CloseMeeting, SECRETARY, meeting=meeting, confirmed=True)
-    assert hasattr(answer, "meeting"), answer
 
 
 async def asked(world):

@@ -22,29 +22,16 @@ from bot.views.votes.ruling_request import conflict_ruling
 from bot.views.votes.steps import casting_request
 from storage.facts import PresenceState
 from tests.services import planning
-from tests.services.alternates.test_alternate_confirmations import named
-from tests.services.conflicts.test_conflicts import declare, rule
+from tests.services.alternates.helpers.alternate_confirmations import named
+from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.deciding import adopt, casting_terms
-from tests.services.decisions.test_casting import gives, tied
+from tests.services.decisions.helpers.casting import gives, tied
+from tests.services.decisions.helpers.casting_interests import tie_with_unruled_interest
 from tests.services.meeting_world import close, gathered, here, matters, put
-from tests.services.meetings.test_chairing import tied as tied_at_meeting
+from tests.services.meetings.helpers.chairing import tied as tied_at_meeting
 from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY, refused
 
 CHAIR, VICE = PEOPLE["lead"], PEOPLE["gp"]
-
-
-async def tie_with_unruled_interest(world, seat):
-    """Return a tie under a Chair who votes only on a tie, and the interest of a member who did not vote."""
-    terms, fill = casting_terms()
-    terms["tie"]["only_vote"] = True
-    await adopt(world, terms, seats=PEOPLE, fill=fill)
-    decision = await world.opened(decision_class="ordinary", amount="")
-    conflict = await declare(world, decision, seat)
-    assert conflict.conflict
-    await world.votes(decision, ("gp", "pharmacy", "dental", "optometry"))
-    await world.votes(decision, ("nursing", "ahp", "medicines", "third-sector"), Choice.AGAINST)
-    assert (await world.close(decision)).result == "tied"
-    return decision, conflict
 
 
 async def list_tasks(world, person):

@@ -10,10 +10,10 @@ from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.recorded_casting import RecordCastingVote, record_casting_vote
 from bot.services.votes.show_of_hands import HandsQuery, find_show_of_hands
 from storage.facts.around_meetings import Denies
-from tests.services.corrections.test_objection_form import ABSENT, open_form
+from tests.services.corrections.helpers.objection_form import ABSENT, open_form
 from tests.services.inbox import Inbox
 from tests.services.meeting_world import put
-from tests.services.meetings.test_chairing import presides
+from tests.services.meetings.helpers.chairing import presides
 from tests.services.planning import CHAIR, PCPG, planning_group
 from tests.services.secrecy.months import accepted
 from tests.services.world import SECRETARY

@@ -15,7 +15,7 @@ from bot.views.papers.books import describe_result
 from tests.services.corrections.correcting import confirm, save
 from tests.services.cost_world import banded_terms, with_bands
 from tests.services.deciding import partners
-from tests.services.decisions.test_spending import ask_register
+from tests.services.decisions.helpers.spending import ask_register
 from tests.services.meeting_world import HELD, called, gathered, look, put
 from tests.services.world import PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
 from tests.services.write_up_world import answer, audit, enter_motion, finish_meeting, get_result

@@ -11,8 +11,8 @@ from bot.services.decisions.proposal import OpenDecision
 from bot.text import words
 from bot.views.decisions.rule import must
 from tests.services.cost_world import banded_terms, with_bands
-from tests.services.decisions.test_spending import signs
 from tests.services.meeting_world import gathered, put
+from tests.services.meetings.helpers.following import signs
 from tests.services.world import DEADLINE, PEOPLE, SEATS
 from tests.services.write_up_world import answer, audit, enter_motion, get_result
 

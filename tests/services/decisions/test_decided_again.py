@@ -15,11 +15,11 @@ from bot.text import words
 from bot.views.decisions.card import card
 from bot.views.decisions.result import result as result_message
 from storage.facts import ItemKind
-from tests.services.alternates.test_acting_here import acts
-from tests.services.alternates.test_alternate_confirmations import answers
-from tests.services.conflicts.test_conflicts import declare, rule
+from tests.services.alternates.helpers.acting_here import acts
+from tests.services.alternates.helpers.alternate_confirmations import answers
+from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.meeting_world import LEAD, SEVEN, close, gathered, look, put
-from tests.services.meetings.test_following import carried, ratifies, signs
+from tests.services.meetings.helpers.following import carried, ratifies, signs
 from tests.services.planning import CHAIR, PCPG, planning_group
 from tests.services.world import COLLEAGUE, DEADLINE, MEETING, SEATS, refused
 

@@ -12,7 +12,7 @@ from bot.services.decisions.proposal import OpenDecision
 from bot.text import words
 from bot.views.votes import decision_forms
 from bot.views.votes.further_buttons import acts, acts_after
-from tests.services.decisions.test_vote_papers import (
+from tests.services.decisions.helpers.vote_papers import (
     ATTENDEE,
     DENTIST,
     LEAD,

@@ -1,32 +1,13 @@
 from __future__ import annotations
 
-import sqlite3
-from contextlib import closing
-
 import pytest
 
 from bot.rules.facts.record import Choice
 from bot.services.read_models.explanation import ExplainQuery, VerifyQuery, explain, verify
-from tests.neighbour import exclude_neighbour
-from tests.services.conflicts.test_conflicts import declare, rule
-from tests.services.meetings.test_following import carried, ratifies, signs
+from tests.services.conflicts.helpers.conflicts import declare, rule
+from tests.services.decisions.helpers.explaining import problems, tamper
+from tests.services.meetings.helpers.following import carried, ratifies, signs
 from tests.services.world import MEETING, SEATS
-
-
-async def problems(world, body=None):
-    return (await world.ask(verify, VerifyQuery, "", body=body)).problems
-
-
-def tamper(world, *statements):
-    """What somebody with the database in their hands can do: lift the triggers and change what they like."""
-    with closing(sqlite3.connect(world.store._engine.database.url.database)) as database, database:
-        triggers = database.execute("SELECT name FROM sqlite_master WHERE type = 'trigger'").fetchall()
-        for (name,) in triggers:
-            database.execute(f'DROP TRIGGER "{name}"')
-        for statement in statements:
-            before = database.total_changes
-            database.execute(exclude_neighbour(statement, "sqlite"))
-            assert database.total_changes > before
 
 
 async def test_an_untouched_database_has_no_problems(world):

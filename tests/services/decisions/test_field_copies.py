@@ -16,8 +16,8 @@ from bot.services.meetings.tabling import PutDecision
 from bot.services.record.frozen import text_digest
 from bot.views.votes import filling
 from storage.facts import AgendaItem, Decision
-from tests.services.bodies.test_budgets import enters
-from tests.services.running.test_missed_quorums import all_of, due, where_missed
+from tests.services.bodies.helpers.budgets import enters
+from tests.services.running.helpers.missed_quorums import all_of, due, where_missed
 from tests.services.world import DEADLINE, PEOPLE
 from tests.type_graph import field_names
 

@@ -8,25 +8,17 @@ from bot.rules.facts.record import Choice, Ruling
 from bot.services.reminders.digests import DigestQuery, digest
 from bot.services.reminders.notices import ChooseNotices, Way, WayQuery, choose_notices, way_of
 from bot.services.reminders.reminders import owed_now
-from bot.text import words
-from bot.views.messages import render
 from storage.facts import Notices
-from tests.services.conflicts.test_conflicts import declare, rule
-from tests.services.conflicts.test_late_rulings import closed
+from tests.services.conflicts.helpers.conflicts import declare, rule
+from tests.services.conflicts.helpers.late_rulings import closed
 from tests.services.deciding import with_casting_vote
-from tests.services.decisions.test_casting import gives
-from tests.services.duties.test_digests_redrawn import sends
-from tests.services.meetings.test_following import carried, ratifies, signs
+from tests.services.decisions.helpers.casting import gives
+from tests.services.decisions.helpers.following_up import LEAD, show
+from tests.services.duties.helpers.digests_redrawn import sends
+from tests.services.meetings.helpers.following import carried, ratifies, signs
 from tests.services.reminded import A_SECOND, day, entered, goes_to, london
 from tests.services.world import CHANNEL, MEETING, PEOPLE, SECRETARY, SIGNATORY
 from tests.views.reading import buttons
-
-LEAD = PEOPLE["lead"]
-
-
-async def show(world, message):
-    brief = await world.brief(message["decision"], message["to"])
-    return render(message["kind"], brief, message["data"], (words(),))
 
 
 async def test_the_prompt_offers_to_run_the_meeting_and_asks_for_the_answer_the_next_working_morning(world):

@@ -9,16 +9,11 @@ from bot.rules.facts.record import Choice, Ruling
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
 from bot.services.conflicts.recording import RecordInterest, record_interest
 from bot.services.meetings.beginning import Begin, begin
-from bot.services.registers.asked import Asked
-from bot.services.registers.financial_log import financial_log
-from bot.services.registers.registers import registers
-from bot.text import words
 from bot.views.emails import write_text
 from bot.views.messages import render
-from bot.views.papers import financial_log as log_views
-from bot.views.papers import registers as register_views
 from bot.views.papers.minutes import minutes
 from bot.views.votes.explanation import explanation
+from tests.services.decisions.helpers.how_reached import SAY, read_logs
 from tests.services.meeting_world import HELD, LEAD, called, close, gathered, look, matters, put
 from tests.services.meetings.proxy_world import count_hands, instruct, lodge, plan, start
 from tests.services.secrecy.months import accepted
@@ -26,7 +21,6 @@ from tests.services.world import PEOPLE, SEATS, SECRETARY, SIGNATORY
 from tests.services.write_up_world import answer
 from tests.views.reading import read
 
-SAY = words()
 NATURE = "Her practice would run it"
 NO_VOTE = "No vote was taken, because this was entered as already agreed in the plan: “IMTP 4.2”."
 
@@ -44,21 +38,6 @@ async def read_request(world, decision) -> str:
 
 async def read_details(world, decision) -> str:
     return "\n".join(read(explanation(await world.brief(decision), SAY)["blocks"]))
-
-
-async def read_logs(world):
-    """Return the decision log's and the financial log's tables."""
-
-    def build(tx):
-        body = tx.body(world.body)
-        asked = Asked(body=body, terms=tx.terms(body.terms), now=world.now)
-        books = (
-            register_views.registers(registers(tx, asked), SAY),
-            log_views.financial_log(financial_log(tx, asked), SAY),
-        )
-        return [sheet for book in books for sheet in book.sheets if sheet.key in ("decisions", "log")]
-
-    return await world.look(build)
 
 
 async def test_planned_spending_says_that_no_one_voted(world):

@@ -18,7 +18,7 @@ from bot.services.read_models.meeting import meeting_brief
 from bot.services.read_models.register import BriefQuery, RegisterQuery, brief, register
 from bot.services.votes.my_votes import MeantQuery, meant
 from storage.transaction import Transaction
-from tests.services.alternates.test_alternates import answer, nominate
+from tests.services.alternates.helpers.alternates import answer, nominate
 from tests.services.world import (
     ATTENDING,
     CHANNEL,

@@ -11,14 +11,14 @@ from bot.services.decisions.money import MoneySaid
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.read_models.register import RegisterQuery, register
 from storage.facts import PresenceState
-from tests.services.alternates.test_acting_here import acts
-from tests.services.alternates.test_alternate_confirmations import named
-from tests.services.alternates.test_alternates import answer as answer_nomination
-from tests.services.alternates.test_alternates import nominate
-from tests.services.conflicts.test_conflicts import declare, rule
+from tests.services.alternates.helpers.acting_here import acts
+from tests.services.alternates.helpers.alternate_confirmations import named
+from tests.services.alternates.helpers.alternates import answer as answer_nomination
+from tests.services.alternates.helpers.alternates import nominate
+from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.deciding import PARTNERS, partners, seeking_agreement
+from tests.services.decisions.helpers.explaining import tamper
 from tests.services.decisions.money_said import HIDDEN, problems, says
-from tests.services.decisions.test_explaining import tamper
 from tests.services.meeting_world import SEVEN, gathered, here, look, put
 from tests.services.meeting_world import close as close_at_the_meeting
 from tests.services.world import ATTENDING, CHANNEL, COLLEAGUE, PEOPLE, SEATS, SECRETARY, SIGNATORY, STRANGER, refused

@@ -16,7 +16,7 @@ from storage.facts import ItemKind
 from tests.services.deciding import adopt
 from tests.services.decisions.money_said import HIDDEN, SAID, problems, says
 from tests.services.meeting_world import add
-from tests.services.meetings.test_following import prompted
+from tests.services.meetings.helpers.following import prompted
 from tests.services.world import CHANNEL, DEADLINE, FILL, MEETING, PEOPLE, SEATS, SECRETARY, refused, terms_data
 
 

@@ -14,14 +14,13 @@ from bot.views.decisions.entries import render_entry_request
 from bot.views.decisions.same_matter import render_question
 from bot.views.meetings.forms import ask_replaces
 from tests.services import meeting_world as m
-from tests.services.bodies.test_budgets import enters
-from tests.services.decisions.test_spending import get_spent
-from tests.services.past_meeting_world import set_up, start, write_up
+from tests.services.bodies.helpers.budgets import enters
+from tests.services.decisions.helpers.monthly_motions import PAYMENT, carry, reply_to, write_up_month
+from tests.services.decisions.helpers.spending import get_spent
+from tests.services.past_meeting_world import set_up, start
 from tests.services.secrecy.months import accepted
 from tests.services.world import SECRETARY, refused
 from tests.services.write_up_world import answer, enter_motion, finish_meeting, record_hands, start_write_up
-
-PAYMENT = {"title": "", "text": "Pay the coordinator for the month", "decision_class": "financial", "amount": "400"}
 
 
 async def reach_next_month(world, *, is_confirmed):
@@ -55,30 +54,6 @@ async def test_last_months_payment_is_replaced_only_if_the_secretary_says_so(wor
     await finish_meeting(world, meeting)
     accepted(await answer(world, "lead", second.decision))
     assert await get_spent(world) == (400 if reply == "replaces" else 800)
-
-
-async def write_up_month(world, day, *, matter=None):
-    """Start a past meeting, whose item may already be on an earlier matter. Return it and its motion's question."""
-    meeting = await write_up(world, date=f"2026-11-{day}", notice_date="2026-11-01", matters="Wages")
-    (item,) = await m.matters(world, meeting)
-    if matter:
-        await world.do(lambda tx, _: tx.update_item(item.id, matter=matter), ItemQuery, SECRETARY, about=item.id)
-    return meeting, await m.put(world, meeting, SECRETARY, item.id, can_ask=True, **PAYMENT)
-
-
-async def reply_to(world, meeting, asked, reply):
-    (item,) = await m.matters(world, meeting)
-    ((field, question),) = asked.errors.items()
-    if question.code == "replaced-unanswered":
-        reply = question.facts["ids"][-1] if reply == "replaces" else "different"
-    replies = {field.removeprefix("same."): reply}
-    return await m.put(world, meeting, SECRETARY, item.id, can_ask=True, same_matter=replies, **PAYMENT)
-
-
-async def carry(world, meeting, put):
-    await record_hands(world, accepted(put).decision)
-    await finish_meeting(world, meeting)
-    return await world.look(lambda tx: tx.decision(put.decision))
 
 
 @pytest.mark.parametrize("is_linked", [False, True])

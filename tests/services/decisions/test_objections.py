@@ -18,11 +18,11 @@ from bot.services.read_models.register import RegisterQuery, register
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.text import words
 from bot.views.votes.objection import render_objection
-from tests.services.conflicts.test_conflicts import declare, rule
-from tests.services.conflicts.test_disputes import closed, dispute
-from tests.services.conflicts.test_unruled_ratification import SIX
-from tests.services.meetings.test_following import prompted, ratifies, signs, state
-from tests.services.votes.test_recording import objects, takes_down
+from tests.services.conflicts.helpers.conflicts import declare, rule
+from tests.services.conflicts.helpers.disputes import closed, dispute
+from tests.services.conflicts.helpers.unruled_ratification import SIX
+from tests.services.meetings.helpers.following import prompted, ratifies, signs, state
+from tests.services.votes.helpers.recording import objects, takes_down
 from tests.services.world import CHANNEL, MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
 
 BY_PHONE = SEATS[8]

@@ -6,7 +6,7 @@ from bot.rules.facts.record import Channel
 from bot.services.meetings.moving import MeetingMoved, MoveMeeting, move_meeting
 from bot.services.meetings.standing_down import StandDown, stand_down
 from tests.services.inbox import Inbox
-from tests.services.meetings.test_following import carried, ratifies, signs
+from tests.services.meetings.helpers.following import carried, ratifies, signs
 from tests.services.reminded import A_SECOND, goes_to, jumps_to, london
 from tests.services.world import MEETING, PEOPLE
 

@@ -31,9 +31,9 @@ from bot.views.votes.explanation import explanation
 from storage.facts import AgendaItem, Conflict, Decision, ItemConflict
 from storage.facts.around_meetings import ViewShared
 from storage.facts.matters import Marked
-from tests.services.bodies.test_budgets import enters
+from tests.services.bodies.helpers.budgets import enters
 from tests.services.meeting_world import HELD, add, called, look
-from tests.services.running.test_rules_of_a_class import with_class
+from tests.services.running.helpers.rules_of_a_class import with_class
 from tests.services.world import ATTENDING, PEOPLE, SEATS, SIGNATORY, START
 from tests.type_graph import field_names, nested_classes
 

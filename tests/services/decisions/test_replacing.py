@@ -7,59 +7,31 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.record.status_facts import read_status
 from bot.text import words
 from bot.views.decisions.card import card
 from bot.views.decisions.money import commits
-from bot.views.decisions.same_matter import render_question
 from tests.services import meeting_world as m
-from tests.services.bodies.test_budgets import enters
-from tests.services.conflicts.test_matters import EIGHT, declare, rule
-from tests.services.decisions import test_monthly_motions as monthly
-from tests.services.decisions.test_spending import carry, carry_motion, finish, get_spent, start
-from tests.services.meetings import test_recorded_nominations as nominations
-from tests.services.meetings.test_following import signs
+from tests.services.bodies.helpers.budgets import enters
+from tests.services.conflicts.helpers.matters import rule
+from tests.services.decisions.helpers import monthly_motions as monthly
+from tests.services.decisions.helpers.replacing import (
+    BID,
+    STOCK,
+    costing,
+    get_state,
+    leave_waiting,
+    read,
+    render,
+    reply,
+)
+from tests.services.decisions.helpers.spending import carry, carry_motion, finish, get_spent, start
+from tests.services.meetings.helpers import recorded_nominations as nominations
+from tests.services.meetings.helpers.following import signs
 from tests.services.past_meeting_world import set_up
 from tests.services.secrecy.months import accepted
-from tests.services.votes.test_urgent import URGENT
-from tests.services.world import PEOPLE, SEATS, SECRETARY, refused
+from tests.services.votes.helpers.urgent import URGENT
+from tests.services.world import SEATS, SECRETARY, refused
 from tests.services.write_up_world import answer, finish_meeting, record_hands, start_write_up
-
-STOCK = "That the recommendations in the report be approved."
-BID = {"title": "Falls service", "text": "Approve the attached bid for the falls service"}
-
-
-def costing(pounds):
-    return {"decision_class": "financial", "amount": str(pounds)}
-
-
-def reply(asked, choice):
-    """Return the answer to a form's only question."""
-    (field,) = asked.errors
-    return {field.removeprefix("same."): choice}
-
-
-def render(asked, language="en"):
-    ((field, question),) = asked.errors.items()
-    return str(render_question(field, question, words(language)))
-
-
-async def read(world, decision):
-    return await world.look(lambda tx: tx.decision(decision))
-
-
-async def get_state(world, decision):
-    return await world.look(lambda tx: read_status(tx, tx.decision(decision)).state)
-
-
-async def leave_waiting(world, who=PEOPLE["dental"], **changes):
-    """Close a vote on £6,000 whose ninth vote in favour awaits a ruling."""
-    decision = await start(world, **BID, amount="6000", **changes)
-    await world.votes(decision, (*EIGHT, "dental"))
-    conflict = await declare(world, decision, who)
-    await world.close(decision, (await world.brief(decision)).closes_at)
-    assert await get_state(world, decision) == "ruling"
-    return decision, conflict
 
 
 async def retype(world, answers):

@@ -26,9 +26,10 @@ from bot.views.papers import books, codes
 from bot.views.papers.minute_results import list_results
 from bot.views.votes.decided import render_modal
 from bot.views.votes.vote_details import render_details
-from tests.services.bodies.test_budgets import enters
+from tests.services.bodies.helpers.budgets import enters
 from tests.services.cost_world import with_bands
-from tests.services.decisions.test_spending import (
+from tests.services.decisions.helpers.rescinding import RESCIND, move, rescind
+from tests.services.decisions.helpers.spending import (
     ORDINARY,
     answer,
     ask_register,
@@ -42,27 +43,14 @@ from tests.services.decisions.test_spending import (
     start,
 )
 from tests.services.meeting_world import LEAD, add, close, gathered, look, put
-from tests.services.meetings.test_following import ratifies, signs
-from tests.services.votes.test_urgent import URGENT
+from tests.services.meetings.helpers.following import ratifies, signs
+from tests.services.votes.helpers.urgent import URGENT
 from tests.services.world import CHANNEL, PEOPLE, SEATS, SIGNATORY, refused
 from tests.services.write_up_world import audit, enter_motion, get_result, start_write_up
 
-RESCIND = {"title": "Rescind the clinic", "text": "That the £6,000 clinic is rescinded.", "amount": ""}
 TYPED = {**RESCIND, "decision_class": "ordinary", "can_ask": True}
 PLANNED = {"decision_class": "planned", "plan_line": "IMTP 4.2", "amount": "6000"}
 EN = words()
-
-
-async def move(world, original, **changes):
-    return await start(
-        world, **{**RESCIND, "decision_class": "ordinary", "after": original, "rescinds": True, **changes}
-    )
-
-
-async def rescind(world, original, in_favour=12, **changes):
-    motion = await move(world, original, **changes)
-    await world.votes(motion, SEATS[in_favour:], Choice.AGAINST)
-    return await finish(world, motion, seats=SEATS[:in_favour])
 
 
 async def get_status(world, decision):

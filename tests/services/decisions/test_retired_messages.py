@@ -7,10 +7,10 @@ import pytest
 from bot.rules.facts.record import Choice
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.votes.ballots import CastBallot, cast_ballot
-from tests.services.alternates.test_alternates import answer as answer_nomination
-from tests.services.alternates.test_alternates import nominate
-from tests.services.votes.test_proxies import answer as answer_proxy
-from tests.services.votes.test_proxies import give
+from tests.services.alternates.helpers.alternates import answer as answer_nomination
+from tests.services.alternates.helpers.alternates import nominate
+from tests.services.votes.helpers.proxies import answer as answer_proxy
+from tests.services.votes.helpers.proxies import give
 from tests.services.world import COLLEAGUE, OTHER, PEOPLE
 
 

@@ -22,7 +22,7 @@ from tests.model.comparing import allows_spending
 from tests.rules.editing.editing import change
 from tests.services.cost_world import banded_terms, with_bands
 from tests.services.meeting_world import called, gathered, put
-from tests.services.meetings.test_record_outcome import AFTER, record
+from tests.services.meetings.helpers.record_outcome import AFTER, record
 from tests.services.world import FILL, PEOPLE, SEATS, SECRETARY, refused
 from tests.services.write_up_world import answer as confirm_record
 from tests.services.write_up_world import audit, enter_motion, get_result

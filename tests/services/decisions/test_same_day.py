@@ -38,7 +38,7 @@ from bot.views.decisions.card import card
 from bot.views.votes.receipts import render_own_vote
 from bot.views.votes.requests import render_request
 from storage.facts import DecisionState
-from tests.services.conflicts.test_conflicts import declare, rule
+from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.reminded import goes_to
 from tests.services.world import DEADLINE, FILL, PEOPLE, SEATS, START, terms_data
 

@@ -20,14 +20,14 @@ from bot.views.decisions.log_search import render_message, render_modal
 from storage.facts.decision_search import LogOutcome
 from storage.queries import decision_search
 from tests.databases import sqlite_url
-from tests.services.conflicts.test_conflicts import declare, rule
-from tests.services.decisions.test_rescinding import rescind
-from tests.services.decisions.test_spending import carry, start
-from tests.services.decisions.test_withdrawing_actions import LOCUM, correct
-from tests.services.imports.test_earlier import take
+from tests.services.conflicts.helpers.conflicts import declare, rule
+from tests.services.decisions.helpers.rescinding import rescind
+from tests.services.decisions.helpers.spending import carry, start
+from tests.services.decisions.helpers.withdrawing_actions import LOCUM, correct
+from tests.services.imports.helpers.earlier import take
 from tests.services.meeting_world import attended, called, put
-from tests.services.meetings.test_following import carried
-from tests.services.meetings.test_record_outcome import record
+from tests.services.meetings.helpers.following import carried
+from tests.services.meetings.helpers.record_outcome import record
 from tests.services.world import ATTENDING, CHANNEL, MEETING, PEOPLE, SEATS, SECRETARY, STRANGER, Query, World
 from tests.views.reading import buttons, read
 

@@ -15,27 +15,15 @@ from bot.services.meetings.ratification import Ratified
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from storage.facts import DecisionState
-from tests.services.conflicts.test_conflicts import declare, rule
-from tests.services.decisions.test_closing import A_DAY_BEFORE
-from tests.services.meetings.test_following import carried, prompted, ratifies, signs
-from tests.services.world import DEADLINE, MEETING, PEOPLE, SEATS, START, World, refused, terms_data
+from tests.services.conflicts.helpers.conflicts import declare, rule
+from tests.services.decisions.helpers.closing import A_DAY_BEFORE
+from tests.services.decisions.helpers.settings_of_the_vote import governed
+from tests.services.meetings.helpers.following import carried, prompted, ratifies, signs
+from tests.services.world import DEADLINE, MEETING, PEOPLE, SEATS, START, refused, terms_data
 
 CERTAIN = {"when": "outcome-certain", "clause": "3.9"}
 ALL = {"when": "all-answered", "clause": "3.9"}
 STANDS = {"may_change": False, "clause": "3.8"}
-
-
-async def governed(world: World, ballots=None, early=None, **slots) -> World:
-    """The same people under other terms."""
-    terms = copy.deepcopy(terms_data()) | slots
-    terms["ballots"] |= ballots or {}
-    terms["channels"]["remote"]["early_close"] = early
-    terms["readings"] = [reading for reading in terms["readings"] if reading["name"] != "closes-when-all-have-voted"]
-    adopted = await world.adopt(key="other", channel="C2", terms=terms)
-    world.body = adopted.body
-    if not await world.look(lambda tx: tx.meetings(world.body)):
-        await world.meets(MEETING)
-    return world
 
 
 async def state(world, decision):

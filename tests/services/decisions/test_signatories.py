@@ -14,13 +14,12 @@ from bot.services.read_models.drafts import DraftsQuery, bodies_in_charge_of
 from bot.services.setup.activation import SubmitDraft, submit_draft
 from bot.services.setup.people import NameOfficers, name_officers
 from tests.services.bodies.founding import ready
-from tests.services.bodies.test_appointing import day, end, give, settled
+from tests.services.bodies.helpers.appointing import day, end, give, settled
+from tests.services.decisions.helpers.signatories import LEAD, OFFICE, asked, names
 from tests.services.duties.owing import owed
-from tests.services.meetings.test_following import carried, signs
+from tests.services.meetings.helpers.following import carried, signs
 from tests.services.world import CHANNEL, COLLEAGUE, OTHER, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
 
-OFFICE = "office:signatory"
-LEAD = PEOPLE["lead"]
 PLANNER, CLERK = "U71", "U72"
 URGENT = {"channel": Channel.URGENT, "reason": "The fridge has failed", "date": "", "time": ""}
 
@@ -29,14 +28,6 @@ async def planning_group(world, chair=PLANNER, clerk=CLERK):
     """The group whose office the cluster's signatory is, in the same workspace."""
     people = {"seats": {"lead": chair}, "attendees": {}, "officers": {"secretariat": (clerk,)}, "meetings": ()}
     await world.adopt(key="pcpg", name="Planning Group", channel="C0PCPG", **people)
-
-
-async def names(world, by, person=OTHER, **more):
-    return await give(world, person, OFFICE, by, **more)
-
-
-async def asked(world, kind="signature-request"):
-    return {parcel["to"] for parcel in await world.parcels(kind)}
 
 
 async def test_the_signatory_is_named_by_those_in_charge_of_the_body_whose_office_it_is(either):

@@ -11,9 +11,9 @@ from bot.services.record.overspending import OverspendingQuery, read_overspendin
 from bot.text import words
 from bot.views.corrections.overview import render_overview
 from bot.views.emails import write_text
-from tests.services.bodies.test_budgets import enters
+from tests.services.bodies.helpers.budgets import enters
 from tests.services.corrections.correcting import hold_meeting
-from tests.services.decisions.test_spending import carry, start
+from tests.services.decisions.helpers.spending import carry, start
 from tests.services.inbox import Inbox
 from tests.services.meeting_world import LEAD
 from tests.services.world import SECRETARY, SIGNATORY

@@ -19,7 +19,7 @@ from tests.services.corrections.correcting import save
 from tests.services.cost_world import banded_terms
 from tests.services.deciding import adopt
 from tests.services.meeting_world import gathered
-from tests.services.meetings.test_following import ratifies, signs
+from tests.services.meetings.helpers.following import ratifies, signs
 from tests.services.secrecy.months import accepted
 from tests.services.world import DEADLINE, FILL, PEOPLE, SEATS, SECRETARY, Query
 from tests.services.write_up_world import audit, enter_motion, finish_meeting, get_result

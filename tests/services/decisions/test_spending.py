@@ -13,8 +13,8 @@ from bot.jobs import report_changed_balances
 from bot.rules.facts.record import Channel, Choice, Ruling
 from bot.services.agenda.after_votes import BringToMeeting, bring_to_meeting
 from bot.services.decisions.budgets import BudgetsQuery, budgets_shown
-from bot.services.decisions.committed import CommittedRecorded, RecordCommitted, record_committed
-from bot.services.decisions.money import SayMoney, TakeMoneyBack, say_money, take_money_back
+from bot.services.decisions.committed import CommittedRecorded
+from bot.services.decisions.money import TakeMoneyBack, take_money_back
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.signature import Signed
 from bot.services.duties.owed import to_do
@@ -25,7 +25,6 @@ from bot.services.people.meeting_facts import ItemQuery
 from bot.services.read_models.meeting import meeting_of_item
 from bot.services.read_models.register import register_lines
 from bot.services.record.budgets import budgets_of
-from bot.services.registers.asked import Asked
 from bot.services.registers.financial_log import budgets_told, financial_log
 from bot.text import words
 from bot.views.bodies import budgets
@@ -41,43 +40,27 @@ from bot.views.papers.in_short import in_short
 from bot.views.papers.minute_money import build_spending_table
 from bot.views.votes import answers, committed, signing, statement_forms
 from storage.facts import ItemState
-from tests.services.bodies.test_budgets import enters, left
-from tests.services.conflicts.test_matters import EIGHT, declare, rule
+from tests.services.bodies.helpers.budgets import enters, left
+from tests.services.conflicts.helpers.matters import EIGHT, declare, rule
+from tests.services.decisions.helpers.spending import (
+    ORDINARY,
+    answer,
+    ask_register,
+    begin_meeting,
+    carry,
+    carry_motion,
+    finish,
+    get_spent,
+    refuse_ratification,
+    say_spending,
+    start,
+)
 from tests.services.meeting_world import LEAD, add, attended, close, gathered, look, matters, put
-from tests.services.meetings.test_following import ratifies, signs
+from tests.services.meetings.helpers.following import ratifies, signs
 from tests.services.upgraded import mark_upgraded
-from tests.services.votes.test_urgent import URGENT
+from tests.services.votes.helpers.urgent import URGENT
 from tests.services.world import MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
 from tests.views.meetings.consoles import motion_step
-
-ORDINARY = {"decision_class": "ordinary", "amount": "", "money": "none"}
-
-
-async def start(world, **changes):
-    return await world.opened(**{"date": (world.now + timedelta(days=6)).date().isoformat(), **changes})
-
-
-async def finish(world, decision, choice=Choice.FOR, seats=SEATS):
-    await world.votes(decision, seats, choice)
-    await world.close(decision, (await world.brief(decision)).closes_at)
-    return decision
-
-
-async def carry(world, amount, **changes):
-    return await finish(world, await start(world, amount=str(amount), **changes))
-
-
-async def say_spending(world, decision, amount="5000", **changes):
-    facts = {"decision": decision, "reason": "It needs a nurse.", "amount": amount, **changes}
-    assert (await world.do(say_money, SayMoney, PEOPLE["gp"], **facts)).decision_class == "financial"
-
-
-async def ask_register(world, read, **days):
-    def ask(tx):
-        body = tx.body(world.body)
-        return read(tx, Asked(body=body, terms=tx.terms(body.terms), now=tx.now(), **days))
-
-    return await world.look(ask)
 
 
 async def list_log(world, **days):
@@ -86,49 +69,9 @@ async def list_log(world, **days):
     return [(line.pence // 100, line.left // 100) for line in log.lines]
 
 
-async def get_spent(world):
-    """Return the pounds spent of the only budget, after checking that the log and the report agree."""
-    ((_, spent, _),) = await left(world)
-    log = await ask_register(world, financial_log)
-    (reported,) = await ask_register(world, budgets_told)
-    totals = (
-        sum(line.pence for line in log.lines),
-        sum(entry.now.pence for meeting in log.meetings for entry in meeting.lines if entry.now),
-        log.budgets[0].decided,
-        reported.decided,
-    )
-    assert totals == (spent * 100,) * 4
-    return spent
-
-
 async def list_tasks(world):
     tasks = await world.look(lambda tx: to_do(tx, tx.body(world.body), tx.now(), tx.now() + timedelta(days=60)))
     return [(task.name, task.decision, task.owners) for task in tasks if task.decision]
-
-
-async def begin_meeting(world):
-    world.now = max(world.now, MEETING)
-    meeting = (await world.look(lambda tx: tx.meetings(world.body)))[0].id
-    await world.do(begin, Begin, LEAD, meeting=meeting)
-    await attended(world, meeting, SEATS[1:])
-    return meeting
-
-
-async def refuse_ratification(world, decision):
-    meeting = await begin_meeting(world)
-    assert (await ratifies(world, decision, ratified=False, against=SEATS)).ratified is False
-    return meeting
-
-
-async def answer(world, decision, amount, by=LEAD):
-    return await world.do(record_committed, RecordCommitted, by, decision=decision, amount=amount)
-
-
-async def carry_motion(world, meeting, amount, text, **changes):
-    motion = await put(world, meeting, decision_class="financial", amount=str(amount), text=text, **changes)
-    await world.votes(motion.decision, SEATS)
-    assert (await close(world, motion.decision)).result == "carried"
-    return motion.decision
 
 
 async def test_an_amount_that_a_member_names_is_in_the_budget_and_the_log(either):

@@ -10,10 +10,10 @@ from bot.services.duties.home import HomeQuery, home_of
 from bot.services.read_models.explanation import ExplainQuery, VerifyQuery, explain, verify
 from bot.services.read_models.register import RegisterQuery, register
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
-from tests.services.alternates.test_alternates import answer as answers_nomination
-from tests.services.alternates.test_alternates import nominate
-from tests.services.conflicts.test_conflicts import declare, rule
-from tests.services.meetings.test_following import prompted, ratifies, signs, state
+from tests.services.alternates.helpers.alternates import answer as answers_nomination
+from tests.services.alternates.helpers.alternates import nominate
+from tests.services.conflicts.helpers.conflicts import declare, rule
+from tests.services.meetings.helpers.following import prompted, ratifies, signs, state
 from tests.services.world import ATTENDING, CHANNEL, COLLEAGUE, DEADLINE, MEETING, PEOPLE, SIGNATORY, refused
 
 DAY_BEFORE = DEADLINE - timedelta(days=1)

@@ -15,14 +15,14 @@ from bot.services.read_models.report import report, reports
 from bot.services.record.budgets import budgets_of
 from bot.services.registers.interests import interest_lines
 from storage.facts import ItemKind, ItemState
-from tests.services.bodies.test_budgets import enters
-from tests.services.conflicts.test_matters import VAN, lost_after_ruling
-from tests.services.decisions.test_spending import ask_register, begin_meeting, carry
+from tests.services.bodies.helpers.budgets import enters
+from tests.services.conflicts.helpers.matters import VAN, lost_after_ruling
+from tests.services.decisions.helpers.spending import ask_register, begin_meeting, carry
 from tests.services.meeting_world import LEAD
-from tests.services.meetings.test_following import carried, prompted, signs
+from tests.services.meetings.helpers.following import carried, prompted, signs
 from tests.services.reminded import london
 from tests.services.running.own_terms import where
-from tests.services.votes.test_recording import counted, objects, takes_down
+from tests.services.votes.helpers.recording import counted, objects, takes_down
 from tests.services.world import DEADLINE, PEOPLE, SEATS, SECRETARY, Query
 
 HOUR = timedelta(hours=1)

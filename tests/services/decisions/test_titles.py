@@ -8,9 +8,9 @@ from bot.rules.facts.findings import Result
 from bot.services.bodies.erasure import Erase, erase
 from bot.services.conflicts.on_decisions import DeclareConflict, declare_conflict
 from bot.services.decisions.titles import EditTitle, TitleEdited, edit_title
-from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import words
 from bot.views.votes.explanation import explanation
+from tests.services.decisions.helpers.titles import list_problems
 from tests.services.minutes.stored_world import approve, hold_meeting, send
 from tests.services.world import PEOPLE, SECRETARY, refused
 from tests.services.write_up_world import audit
@@ -28,10 +28,6 @@ async def read(world, decision):
 
 async def show_details(world, decision, reader):
     return str(explanation(await world.brief(decision, reader), words("en")))
-
-
-async def list_problems(world):
-    return (await world.ask(verify, VerifyQuery)).problems
 
 
 async def test_the_votes_and_the_frozen_text_stay_and_both_verifiers_agree(either, tmp_path):

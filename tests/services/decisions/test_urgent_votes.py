@@ -18,7 +18,7 @@ from bot.text import words
 from bot.views.duties.naming import format_due
 from bot.views.emails import write_text
 from storage.facts import Notices
-from tests.services.conflicts.test_conflicts import declare
+from tests.services.conflicts.helpers.conflicts import declare
 from tests.services.inbox import Inbox
 from tests.services.participation.routes import name_deputy
 from tests.services.reminded import A_SECOND, acted, goes_to, london

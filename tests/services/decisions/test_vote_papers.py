@@ -15,7 +15,7 @@ from bot.services.alternates.nominations import (
     nominate_alternate,
 )
 from bot.services.bodies.paper_erasure import ErasePaper, erase_paper
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
 from bot.services.decision_corrections import CorrectDecision, correct_decision
 from bot.services.decisions.checking_actions import TakeAction, check_action, take_action
 from bot.services.decisions.closing import CloseEarly, may_close_now
@@ -24,15 +24,24 @@ from bot.services.decisions.paper_changes import RemoveVotePaper, remove_vote_pa
 from bot.services.decisions.proposal import OpenDecision
 from bot.services.decisions.proposals import Propose, propose
 from bot.services.read_models.documents import Document
-from bot.services.read_models.vote_papers import VotePapersQuery, read_vote_papers
 from bot.services.vote_changes import ChangeQuery, ChangeVote, change_vote, read_change_options
-from tests.services.agenda.test_uploads import download, list_titles, read_pages
-from tests.services.decisions.test_titles import audit, list_problems
+from tests.services.agenda.helpers.uploads import download, list_titles, read_pages
+from tests.services.decisions.helpers.titles import list_problems
+from tests.services.decisions.helpers.vote_papers import (
+    ATTENDEE,
+    DENTIST,
+    GP,
+    LEAD,
+    QUOTE,
+    declare,
+    fill_in,
+    list_papers,
+    list_readers,
+)
 from tests.services.inbox import Inbox
-from tests.services.running.test_missed_quorums import all_of, due, where_missed
+from tests.services.running.helpers.missed_quorums import all_of, due, where_missed
 from tests.services.secrecy.months import accepted
 from tests.services.world import (
-    ATTENDING,
     COLLEAGUE,
     DEADLINE,
     GUEST,
@@ -43,45 +52,19 @@ from tests.services.world import (
     SIGNATORY,
     refused,
 )
+from tests.services.write_up_world import audit
 from tests.writers.uploaded import make_pdf
 
-LEAD, GP, DENTIST, ATTENDEE = PEOPLE["lead"], PEOPLE["gp"], PEOPLE["dental"], next(iter(ATTENDING.values()))
-QUOTE = CheckedFile(title="Quote", ending="pdf", data=make_pdf("Twelve thousand"), pages=1)
 PLAN = CheckedFile(title="Plan", ending="pdf", data=make_pdf("Floor plan"), pages=1)
-
-
-async def list_papers(world, subject, person=LEAD):
-    """Return each paper's ID by its title."""
-    vote = await world.ask(read_vote_papers, VotePapersQuery, person, subject=subject)
-    return {paper.upload.title: paper.upload.id for paper in vote.papers} if vote else {}
-
-
-async def list_readers(world, subject, people):
-    """Return those who can download the quote, and check that no one else is shown its title."""
-    paper, readers = (await list_papers(world, subject))["Quote"], set()
-    for person in people:
-        file = await download(world, person, f"{subject} {paper}")
-        assert (file is not None) is ("Quote" in await list_papers(world, subject, person))
-        readers |= {person} if file and file.data == QUOTE.data else set()
-    return readers
 
 
 async def list_told(world):
     return sorted(message["to"] for message in await world.parcels("vote-changed"))
 
 
-async def declare(world, decision, person):
-    return await world.do(declare_conflict, DeclareConflict, person, decision=decision, kind="personal", nature="Kin")
-
-
 async def name_deputy(world, decision):
     named = await world.do(nominate_alternate, NominateAlternate, GP, decision=decision, person=COLLEAGUE)
     await world.do(answer_nomination, AnswerNomination, COLLEAGUE, nomination=named.nomination, accept=True)
-
-
-def fill_in(world, **changes):
-    facts = {"title": "Wound clinic", "text": "That we fund it.", "decision_class": "financial", "amount": "£900"}
-    return {"body": world.body, **facts, **changes}
 
 
 @pytest.mark.parametrize(("reason", "others"), [("", {ATTENDEE, DENTIST}), ("Names staff", set())])

@@ -11,12 +11,12 @@ from bot.services.bodies.holders import SettlePlaces
 from bot.services.bodies.terms_versions import BringIntoForce, bring_into_force, version_due
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from tests.services.alternates.naming import answer, lodge, name
-from tests.services.bodies.test_versions import smaller
-from tests.services.conflicts.test_conflicts import declare, rule
+from tests.services.bodies.helpers.versions import smaller
+from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.meeting_world import HELD, close, gathered, put
-from tests.services.meetings.test_following import carried, prompted, ratifies
-from tests.services.meetings.test_terms_of_the_day import changed, renamed
-from tests.services.votes.test_recording import takes_down
+from tests.services.meetings.helpers.following import carried, prompted, ratifies
+from tests.services.meetings.helpers.terms_of_the_day import changed, renamed
+from tests.services.votes.helpers.recording import takes_down
 from tests.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SEATS, SECRETARY, refused, terms_data
 
 

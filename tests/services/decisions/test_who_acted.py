@@ -15,19 +15,19 @@ from bot.text import words
 from bot.views.corrections.forms import ChangeForm
 from bot.views.corrections.wording import describe_change
 from bot.views.decisions.result import describe_reason, reasons
+from bot.views.minutes.drafted import minutes
 from bot.views.votes.decided import render_modal
 from storage.facts import PresenceState
 from storage.facts.record_corrections import ChairChange
 from tests.services import planning
-from tests.services.alternates.test_alternate_confirmations import named
-from tests.services.conflicts.test_conflicts import declare
+from tests.services.alternates.helpers.alternate_confirmations import named
+from tests.services.conflicts.helpers.conflicts import declare
 from tests.services.corrections.correcting import confirm, correct, draft, list_told, never_there, was_there
-from tests.services.decisions.test_casting import gives
-from tests.services.decisions.test_casting_ends import closes_meeting, declines
-from tests.services.decisions.test_casting_interests import tie_with_unruled_interest
+from tests.services.decisions.helpers.casting import gives
+from tests.services.decisions.helpers.casting_ends import closes_meeting, declines
+from tests.services.decisions.helpers.casting_interests import tie_with_unruled_interest
 from tests.services.meeting_world import SEVEN, close, here, look, matters, put
-from tests.services.meetings.test_chairing import presides, tied
-from tests.services.minutes.test_each_decision import minutes
+from tests.services.meetings.helpers.chairing import presides, tied
 from tests.services.secrecy.months import accepted
 from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY
 from tests.services.write_up_world import finish_meeting, start_write_up

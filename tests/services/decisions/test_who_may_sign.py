@@ -7,15 +7,15 @@ from copy import deepcopy
 from bot.rules.facts.record import Ruling
 from bot.services.bodies.appointments import Appointed
 from bot.services.decisions.signature import Signed
-from tests.services.alternates.test_alternates import answer as answers_nomination
-from tests.services.alternates.test_alternates import nominate
-from tests.services.bodies.test_appointing import give
-from tests.services.conflicts.test_conflicts import declare, rule
+from tests.services.alternates.helpers.alternates import answer as answers_nomination
+from tests.services.alternates.helpers.alternates import nominate
+from tests.services.bodies.helpers.appointing import give
+from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.deciding import adopt
-from tests.services.decisions.test_signatories import LEAD, asked, names
+from tests.services.decisions.helpers.signatories import LEAD, asked, names
 from tests.services.meeting_world import gathered, put
-from tests.services.meetings.test_following import carried, signs
-from tests.services.meetings.test_terms_of_the_day import changed
+from tests.services.meetings.helpers.following import carried, signs
+from tests.services.meetings.helpers.terms_of_the_day import changed
 from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused, terms_data
 
 

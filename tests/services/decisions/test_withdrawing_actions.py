@@ -11,7 +11,7 @@ from bot.evidence.bundle import Export, export
 from bot.evidence.verifier.decisions import Decisions
 from bot.evidence.verifier.main import verify as verify_bundle
 from bot.papers.kept import said_in
-from bot.rules.facts.record import Channel, Choice
+from bot.rules.facts.record import Choice
 from bot.services.agenda.after_votes import BringToMeeting, bring_to_meeting
 from bot.services.console.reading import read_console
 from bot.services.decisions.checking_actions import TakeAction, check_action, take_action
@@ -33,19 +33,19 @@ from bot.views.votes import chairs_actions, outcome_form
 from bot.views.votes.decided import render_modal
 from bot.views.votes.ratification import render_notice
 from storage.facts import ItemKind, ItemState
-from tests.services.bodies.test_appointing import give
-from tests.services.bodies.test_budgets import enters
-from tests.services.decisions.test_spending import get_spent
+from tests.services.bodies.helpers.appointing import give
+from tests.services.bodies.helpers.budgets import enters
+from tests.services.decisions.helpers.spending import get_spent
+from tests.services.decisions.helpers.withdrawing_actions import GP, LOCUM, WHY, correct
 from tests.services.duties.owing import owed
 from tests.services.inbox import Inbox
 from tests.services.meeting_world import LEAD, look
-from tests.services.meetings.test_everybody_heard import sits
-from tests.services.meetings.test_following import carried, ratifies, signs
+from tests.services.meetings.helpers.everybody_heard import sits
+from tests.services.meetings.helpers.following import carried, ratifies, signs
 from tests.services.world import (
     CHANNEL,
     COLLEAGUE,
     MEETING,
-    PEOPLE,
     SEATS,
     SECRETARY,
     SIGNATORY,
@@ -55,17 +55,9 @@ from tests.services.world import (
 )
 from tests.views.reading import buttons, read
 
-GP, WHY = PEOPLE["gp"], "I typed an extra 0."
-LOCUM = {"title": "Locum cover", "text": "That we hire a locum.", "reason": "The GP is ill.", "amount": "24,000"}
-LOCUM |= {"channel": Channel.URGENT, "date": "", "time": "", "decision_class": "financial"}
-
 
 async def withdraw(world, decision, by=LEAD, reason=WHY):
     return await world.do(withdraw_decision, WithdrawDecision, by, decision=decision, reason=reason)
-
-
-async def correct(world, decision, by=LEAD, **changes):
-    return await world.open(by, **{**LOCUM, "amount": "2,400", "withdrawal_reason": WHY, **changes}, withdraws=decision)
 
 
 async def decline(world, decision):

@@ -15,9 +15,9 @@ from bot.services.decisions.vote_reminders import Remind, remind
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.closing_checks import PAUSE, still_to_ask
 from bot.services.people.meeting_facts import ItemQuery
-from tests.services.alternates.test_acting_here import acts
-from tests.services.alternates.test_alternate_confirmations import answers
-from tests.services.conflicts.test_conflicts import declare, rule
+from tests.services.alternates.helpers.acting_here import acts
+from tests.services.alternates.helpers.alternate_confirmations import answers
+from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.decisions.money_said import HIDDEN, WHY, problems, says
 from tests.services.meeting_world import LEAD, SEVEN, gathered, look, put
 from tests.services.meeting_world import close as close_at_the_meeting

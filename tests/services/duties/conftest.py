@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 
 from tests.databases import sqlite_url
+from tests.services.duties.helpers.confirming import FILL as PCPG_FILL
+from tests.services.duties.helpers.confirming import SEATS as PCPG_SEATS
 from tests.services.duties.owing import CCG, COUNCIL, FUNDS
-from tests.services.duties.test_confirming import FILL as PCPG_FILL
-from tests.services.duties.test_confirming import SEATS as PCPG_SEATS
 from tests.services.world import SECRETARY, World, terms_data
 
 PMG_FILL = {"approved_on": "2017-03-30", "authorised_officers": "Two directors", "monitoring": "Schedule 4"}

@@ -17,8 +17,8 @@ from bot.services.duties.settled import DutySaidDone, SayDutyDone, say_duty_done
 from bot.services.interests.confirmation_rounds import AskYearly, ask_yearly
 from bot.services.interests.confirmations import ConfirmYearly, confirm_yearly
 from tests.databases import sqlite_url
+from tests.services.duties.helpers.confirming import SEATS as PCPG_SEATS
 from tests.services.duties.owing import CCG, CHAIR, COUNCIL, FUNDS, LEAD, end, owed
-from tests.services.duties.test_confirming import SEATS as PCPG_SEATS
 from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY, START, World, terms_data
 
 

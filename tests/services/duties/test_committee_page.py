@@ -13,14 +13,14 @@ from bot.text import words
 from bot.views.duties.committees import render_page
 from bot.views.duties.pages import duties
 from tests.services import write_up_world as write_up
+from tests.services.alternates.helpers.alternates import answer as answer_nomination
+from tests.services.alternates.helpers.alternates import nominate
 from tests.services.alternates.naming import answer, name
-from tests.services.alternates.test_alternates import answer as answer_nomination
-from tests.services.alternates.test_alternates import nominate
-from tests.services.bodies import test_budgets as budgets
+from tests.services.bodies.helpers import budgets
 from tests.services.deciding import adopt
-from tests.services.duties.test_years import carried
+from tests.services.duties.helpers.years import carried
 from tests.services.meeting_world import gathered
-from tests.services.meetings.test_following import signs
+from tests.services.meetings.helpers.following import signs
 from tests.services.world import COLLEAGUE, FILL, MEETING, PEOPLE, SECRETARY, STRANGER, terms_data
 from tests.views.reading import buttons, read
 

@@ -10,25 +10,10 @@ from bot.services.interests.confirmation_rounds import AskYearly, ask_yearly, ye
 from bot.services.interests.confirmations import ConfirmYearly, YearlyConfirmed, confirm_yearly
 from bot.services.interests.register import InterestsQuery, interests_of
 from tests.databases import postgres_url, sqlite_url
+from tests.services.duties.helpers.confirming import FILL, SEATS
 from tests.services.world import SECRETARY, STRANGER, World, refused, terms_data
 from tests.tiers import SERVICE_DATABASES
 
-FILL = {
-    "county": "Cwm Taf",
-    "health_board": "The Health Board",
-    "regional_partnership_board": "The Board",
-    "local_authority_departments": "Housing",
-    "clusters": "North; South",
-    "delegated_budgets": "Appendix 4",
-    "executive_sponsor_organisation": "none",
-    "chair": "director-of-public-health",
-    "vice_chair": "county-director",
-    "meeting_day": "Thursday",
-    "secretariat": "Planning",
-    "quorum": 3,
-    "reports_to": "Committee",
-}
-SEATS = {"director-of-public-health": "U01", "county-director": "U02", "cluster-lead": "U03", "team-leader": "U04"}
 CHAIR, MEMBER = "U01", "U03"
 ASKED = datetime(2027, 10, 27, 8, 0, tzinfo=UTC)
 """Nine in the morning by British clocks, 28 days before a year after the adoption."""

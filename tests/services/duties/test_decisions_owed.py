@@ -11,11 +11,11 @@ from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.meetings.standing_down import StandDown, stand_down
-from tests.services.alternates.test_alternates import nominate
-from tests.services.conflicts.test_conflicts import declare
+from tests.services.alternates.helpers.alternates import nominate
+from tests.services.conflicts.helpers.conflicts import declare
 from tests.services.duties.owing import named, owed
 from tests.services.meeting_world import HELD, called
-from tests.services.votes.test_proxies import answer, give
+from tests.services.votes.helpers.proxies import answer, give
 from tests.services.world import COLLEAGUE, DEADLINE, MEETING, PEOPLE, SEATS, SIGNATORY
 
 

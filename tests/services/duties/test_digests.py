@@ -8,7 +8,7 @@ import pytest
 
 from bot.services.reminders.digests import CarryOver, DigestQuery, carry_over, digest, digest_query
 from bot.services.reminders.reminders import LEAD, EnterReminders, enter_reminders
-from tests.services.duties.test_reminding import GP
+from tests.services.duties.helpers.reminding import GP
 from tests.services.reminded import day, digests, entered, give, goes_to, jumps_to, lives_in, london, told
 from tests.services.world import PEOPLE
 

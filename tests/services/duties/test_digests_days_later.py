@@ -9,7 +9,7 @@ import pytest
 
 from bot.delivery.outbox import Delivery
 from bot.jobs import sweep
-from tests.services.duties.test_digests_redrawn import GP, MINUTE, MORNING
+from tests.services.duties.helpers.digests_redrawn import GP, MINUTE, MORNING
 from tests.services.reminded import A_DAY, digests, done, give, goes_to
 from tests.waiting import until
 

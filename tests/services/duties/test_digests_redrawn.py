@@ -11,26 +11,12 @@ from bot.services.reminders.digests import DigestQuery, digest
 from bot.services.reminders.redrawn_digests import KEPT, OWED_KEPT
 from bot.services.reminders.reminders import digest_key
 from storage.queries.meetings import ACTIONS
+from tests.services.duties.helpers.digests_redrawn import GP, MINUTE, MORNING, sends
 from tests.services.reminded import A_DAY, A_SECOND, acted, day, done, entered, give, goes_to, london
 from tests.services.reminded import told as told_in
 from tests.services.world import MEETING, PEOPLE, SEATS, SECRETARY
 
-GP = PEOPLE["gp"]
-MORNING = london(12, 9)
 DUE = day(10)
-MINUTE = timedelta(minutes=1)
-
-
-async def sends(world, person=GP, on=9):
-    """Everything that is owed by now goes out; of somebody's digest of a day, whether it came or was drawn anew."""
-    sent = []
-    while parcels := await world.store.claim(100, world.now, 60):
-        for one in parcels:
-            if one.key == digest_key(person, day(on)):
-                sent.append("drawn anew" if one.sent_ts else "came")
-            await world.store.mark_sent(one, f"D{one.to}", one.sent_ts or "1.1")
-        world.now += timedelta(seconds=1)
-    return sent
 
 
 async def reads(world, person=GP, on=9):

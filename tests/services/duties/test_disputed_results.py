@@ -17,7 +17,7 @@ from bot.views.duties.buttons import duty_buttons
 from storage.facts.around_meetings import Denies
 from tests.model.counting import CLUSTER_SEATS
 from tests.model.product import SECRETARY
-from tests.services.meetings.test_show_of_hands import MATTER, OTHER_LEADS, Motion
+from tests.services.meetings.helpers.show_of_hands import MATTER, OTHER_LEADS, Motion
 
 
 def list_tasks(motion, person=SECRETARY):

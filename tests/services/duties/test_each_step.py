@@ -10,7 +10,7 @@ import bot.jobs
 from bot.jobs import sweep
 from bot.services.reminders.next_check import Look, find_due_work
 from storage.store import Store
-from tests.services.duties.test_looking import planned
+from tests.services.duties.helpers.looking import planned
 
 NOTED = frozenset({"Looked", "LookAt"})
 """That a look was done, or is to be done again."""

@@ -14,8 +14,8 @@ from bot.views.meetings.dates import dates
 from storage.facts import MinutesState
 from tests.databases import sqlite_url
 from tests.services.duties.conftest import PCPG_FILL, PCPG_SEATS
+from tests.services.duties.helpers.owed_others import held
 from tests.services.duties.owing import end, meet, named, owed
-from tests.services.duties.test_owed_others import held
 from tests.services.world import SECRETARY, World, terms_data
 
 

@@ -6,24 +6,18 @@ from datetime import timedelta
 from unittest.mock import patch
 
 from bot.services.duties import closed_decisions, task_cache
-from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.owed import to_do
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.record.matter_questions import list_reviewers
 from bot.services.record.similar_matters import find_occasion
 from storage.database.batch_reads import BatchReadConnection
-from tests.services.alternates.test_alternates import answer, nominate
-from tests.services.conflicts.test_conflicts import declare
-from tests.services.duties.test_years import busy, carried
+from tests.services.alternates.helpers.alternates import answer, nominate
+from tests.services.conflicts.helpers.conflicts import declare
+from tests.services.duties.helpers.home_shortcuts import GP, LEAD, load
+from tests.services.duties.helpers.years import busy, carried
 from tests.services.meeting_world import HELD, add, called
-from tests.services.votes.test_proxies import give
+from tests.services.votes.helpers.proxies import give
 from tests.services.world import COLLEAGUE, DEADLINE, PEOPLE, SEATS, SECRETARY, SIGNATORY, Query
-
-GP, LEAD = PEOPLE["gp"], PEOPLE["lead"]
-
-
-async def load(world, person):
-    return await world.ask(home_of, HomeQuery, person, tab_only=True)
 
 
 async def compare(world, person):

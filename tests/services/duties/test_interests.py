@@ -10,24 +10,15 @@ from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict,
 from bot.services.interests.declarations import (
     ChangeInterest,
     DeclareInterest,
-    EndInterest,
     InterestDeclared,
     InterestEnded,
     change_interest,
     declare_interest,
-    end_interest,
 )
-from bot.services.interests.register import InterestsQuery, interests_of
 from storage.facts import InterestEnd
 from tests.examples import each
+from tests.services.duties.helpers.interests import SHOP, declare, end, register
 from tests.services.world import ATTENDING, CHANNEL, COLLEAGUE, PEOPLE, SECRETARY, SIGNATORY, STRANGER, refused
-
-SHOP = {"kind": "financial", "nature": "I own a third of it", "organisation": "Rhydfelin Pharmacy Ltd"}
-
-
-async def declare(world, who="pharmacy", **facts):
-    given = {"body": world.body, **SHOP, **facts}
-    return await world.do(declare_interest, DeclareInterest, PEOPLE.get(who, who), **given)
 
 
 async def nothing(world, who="gp"):
@@ -37,14 +28,6 @@ async def nothing(world, who="gp"):
 async def change(world, interest, who="pharmacy", **facts):
     given = {**SHOP, "interest": interest, **facts}
     return await world.do(change_interest, ChangeInterest, PEOPLE.get(who, who), **given)
-
-
-async def end(world, interest, who="pharmacy", **facts):
-    return await world.do(end_interest, EndInterest, PEOPLE.get(who, who), interest=interest, **facts)
-
-
-async def register(world, who="lead", **facts):
-    return await world.ask(interests_of, InterestsQuery, PEOPLE.get(who, who), **{"body": world.body, **facts})
 
 
 async def standing(world, who=None):

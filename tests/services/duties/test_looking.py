@@ -9,20 +9,18 @@ from functools import partial
 from types import SimpleNamespace
 
 import pytest
-from sqlalchemy import select
 
 import bot.jobs
 from bot.jobs import sweep
 from bot.services.decisions.vote_reminders import Reminded
 from bot.services.reminders.next_check import LookAt, Looked, find_due_work, record_check
-from storage import tables as t
-from storage.database.connection import Prepared
 from storage.facts import DecisionState
 from storage.queries import everywhere
 from storage.queries import next_check as looking
 from storage.queries.next_check import MAX_PLAN_AHEAD
 from tests.databases import postgres_url
-from tests.services.world import DEADLINE, MEETING, SEATS, TEAM, Query, World
+from tests.services.duties.helpers.looking import planned
+from tests.services.world import DEADLINE, MEETING, SEATS, Query, World
 
 DAY = timedelta(days=1)
 
@@ -39,13 +37,6 @@ def looks(monkeypatch):
     counting.__name__ = "look"
     monkeypatch.setattr(bot.jobs, "find_due_work", counting)
     return counted
-
-
-async def planned(world):
-    """When the body is looked at next."""
-    heads = t.table_of(t.Heads)
-    asked = Prepared(select(heads.c.look_at).where(heads.c.team == TEAM, heads.c.body == world.body))
-    return (await world.store._read(lambda link: link.row(asked)))[0]
 
 
 async def settled(world):

@@ -10,39 +10,19 @@ from bot.services.duties.owed import to_do
 from bot.services.minutes.copies import CopyMinutes, ReleaseMinutes, copy_minutes, release_minutes
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
 from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
-from storage.facts import MinutesState, Sitting, SittingState
-from tests.services.conflicts.test_item_conflicts import declare, item_of, rule
-from tests.services.decisions.test_casting import confirms, gives, tied
+from storage.facts import MinutesState
+from tests.services.conflicts.helpers.item_conflicts import declare, item_of, rule
+from tests.services.decisions.helpers.casting import confirms, gives, tied
 from tests.services.duties.conftest import partners, planning
-from tests.services.duties.owing import meet, named, owed
+from tests.services.duties.helpers.owed_others import held
+from tests.services.duties.owing import named, owed
 from tests.services.meeting_world import HELD, called
 from tests.services.minutes.stored_world import change
-from tests.services.world import COLLEAGUE, DEADLINE, PEOPLE, SECRETARY, TEAM
+from tests.services.world import COLLEAGUE, DEADLINE, PEOPLE, SECRETARY
 
 __all__ = ["partners", "planning"]
 LEAD = PEOPLE["lead"]
 WEEK = timedelta(days=8)
-
-
-async def held(world, at, minutes=MinutesState.DRAFT):
-    """A meeting that was held and closed, with minutes that are so far."""
-    meeting = await meet(world, at)
-    world.now = at + timedelta(hours=3)
-    approved = world.now if minutes is MinutesState.APPROVED else None
-    sitting = Sitting(
-        team=TEAM,
-        meeting=meeting,
-        body=world.body,
-        called_by="",
-        called_at=at,
-        began_at=at,
-        state=SittingState.CLOSED,
-        closed_at=world.now,
-        minutes=minutes,
-        minutes_approved_at=approved,
-    )
-    await world.do(lambda tx, _: tx.add_sitting(sitting), AnswerMandate, "", mandate="", accept=True)
-    return meeting
 
 
 async def test_after_a_tie_the_chair_owes_the_casting_vote_and_the_word_that_it_was_properly_taken(either):

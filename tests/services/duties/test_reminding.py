@@ -20,8 +20,9 @@ from storage import tables as t
 from storage.database.connection import Prepared
 from storage.store import open_store
 from tests.databases import postgres_url, sqlite_url
-from tests.services.conflicts.test_conflicts import declare
+from tests.services.conflicts.helpers.conflicts import declare
 from tests.services.deciding import adopt
+from tests.services.duties.helpers.reminding import GP, LEADING
 from tests.services.duties.owing import owed
 from tests.services.reminded import (
     A_SECOND,
@@ -39,7 +40,6 @@ from tests.services.reminded import (
 )
 from tests.services.world import DEADLINE, FILL, PEOPLE, SECRETARY, TEAM, World, terms_data
 
-GP, LEADING = PEOPLE["gp"], PEOPLE["lead"]
 EVE = (GP, "owner", day(15))
 WITH_OTHER_TASKS = {LEADING, PEOPLE["development-manager"]}
 """Their digests for other tasks also list an open vote."""

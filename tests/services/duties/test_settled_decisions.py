@@ -7,9 +7,9 @@ from datetime import timedelta
 from bot.jobs import sweep
 from bot.rules.facts.findings import Refusal
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
-from tests.services.duties.test_owed import owed
-from tests.services.duties.test_years import carried
-from tests.services.meetings.test_following import ratifies, signs
+from tests.services.duties.helpers.years import carried
+from tests.services.duties.owing import owed
+from tests.services.meetings.helpers.following import ratifies, signs
 from tests.services.world import MEETING, PEOPLE
 
 

@@ -16,6 +16,7 @@ from bot.services.duties.settled import (
 )
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.minutes import SendMinutes, send_minutes
+from tests.services.duties.helpers.settling_duties import say
 from tests.services.duties.owing import CCG, COUNCIL, FUNDS, owed
 from tests.services.duty_acts import PLAN, REVIEW, above
 from tests.services.meeting_world import begun
@@ -24,10 +25,6 @@ from tests.services.world import CHANNEL, COLLEAGUE, PEOPLE, SECRETARY, START, r
 LEAD = PEOPLE["lead"]
 YEAR = START + timedelta(days=130)
 """After the first duties by the calendar have come due."""
-
-
-async def say(world, by, duty, note=""):
-    return await world.do(say_duty_done, SayDutyDone, by, body=world.body, duty=duty, note=note)
 
 
 async def test_a_duty_that_somebody_says_is_done_is_owed_no_more_and_stays_on_record(either):

@@ -13,7 +13,6 @@ from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.lists import DutiesQuery, duties_of
 from bot.services.duties.owed import to_do
 from bot.services.duties.reading_ahead import meetings_that_matter
-from bot.services.meetings.beginning import Begin, begin
 from bot.services.read_models.decision_log import LogQuery, Search, search_log
 from bot.services.read_models.register import RegisterQuery, register
 from bot.services.reminders.digests import DigestQuery, digest
@@ -22,13 +21,11 @@ from bot.services.votes.my_votes import VotesQuery, my_votes
 from storage import tables as t
 from storage.database.connection import DbConnection
 from storage.database.pipelined_reads import PipelinedConnection
-from tests.services.alternates.test_alternates import nominate
-from tests.services.conflicts.test_conflicts import declare
-from tests.services.conflicts.test_item_conflicts import declare as declare_on_item
-from tests.services.duties.test_owed import owed
-from tests.services.meeting_world import HELD, attended, called, matters, put
-from tests.services.votes.test_proxies import give
-from tests.services.world import DEADLINE, PEOPLE, SEATS, SECRETARY, SIGNATORY, START, TEAM
+from tests.services.conflicts.helpers.conflicts import declare
+from tests.services.duties.helpers.years import busy, carried
+from tests.services.duties.owing import owed
+from tests.services.meeting_world import called
+from tests.services.world import DEADLINE, PEOPLE, SECRETARY, SIGNATORY, START, TEAM
 from tests.services.years import double_bodies, double_years
 
 pytestmark = pytest.mark.e2e
@@ -48,31 +45,6 @@ def statements(monkeypatch):
 
     monkeypatch.setattr(DbConnection, "run", running)
     return found
-
-
-async def busy(world):
-    """A body in which a bit of everything is under way: votes, conflicts, offers, a meeting, a ratification."""
-    meeting = await called(world)
-    await carried(world)
-    world.now = HELD - timedelta(days=1)
-    decision = await world.opened(title="Open still", date="2026-12-20")
-    await declare(world, decision)
-    await nominate(world, decision)
-    await give(world, decision)
-    world.now = HELD
-    await world.do(begin, Begin, PEOPLE["lead"], meeting=meeting)
-    await attended(world, meeting)
-    await put(world, meeting)
-    await declare_on_item(world, (await matters(world, meeting))[1].id)
-    world.now = HELD + timedelta(hours=1)
-
-
-async def carried(world):
-    """A financial decision that waits for its signature and for the next meeting."""
-    decision = await world.opened()
-    await world.votes(decision, SEATS[:10])
-    await world.close(decision)
-    return decision
 
 
 async def test_a_signature_is_owed_however_many_decisions_have_closed_since(either):

@@ -4,22 +4,9 @@ from __future__ import annotations
 
 from bot.services.common.fields import FieldErrors
 from bot.services.setup.drafts import DraftSaved
-from bot.services.setup.listed import ListQuery, TakeList, listed, take_list
-from bot.services.setup.people import SeatPeople, seat_people
-from tests.services.bodies.founding import ready
+from bot.services.setup.listed import ListQuery, listed
+from tests.services.imports.helpers.listed import pasted, take
 from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY
-
-
-async def pasted(world, *rows):
-    draft = await ready(world)
-    facts = {"seats": {}, "attendees": {}, "roster": "\n".join(rows)}
-    assert isinstance(await world.do(seat_people, SeatPeople, SECRETARY, draft=draft, **facts), DraftSaved)
-    return draft
-
-
-async def take(world, draft, **said):
-    given = {name.replace("_", "."): answer for name, answer in said.items()}
-    return await world.do(take_list, TakeList, SECRETARY, draft=draft, said=given)
 
 
 async def kept(world, draft):

@@ -1,33 +1,9 @@
 from __future__ import annotations
 
-from copy import deepcopy
-
 import pytest
 
-from bot.rules.terms.reading import read_terms
 from bot.services.imports.reading import read_roster
-from storage.facts import Person, PersonKind
-from tests.services.world import FILL, TEAM, terms_data
-
-TERMS = read_terms(terms_data(), FILL)
-
-
-def person(ident, name, kind=PersonKind.MEMBER):
-    return Person(team=TEAM, id=ident, name=name, kind=kind)
-
-
-FOLK = (
-    person("U0", "Dr Rhodri Pugh"),
-    person("U1", "Carys Llewellyn"),
-    person("U2", "Siân Maddocks"),
-    person("U3", "Huw Bevan"),
-    person("U4", "Huw Bevan"),
-    person("U5", "Gone Away", PersonKind.DEACTIVATED),
-)
-
-
-def read(text):
-    return read_roster(text, TERMS, FOLK)
+from tests.services.imports.helpers.rosters import FOLK, read, society
 
 
 @pytest.mark.parametrize(
@@ -101,13 +77,6 @@ def test_a_person_is_known_with_or_without_title_and_accents(typed, found):
 )
 def test_of_a_name_that_is_not_found_the_near_ones_are_suggested(typed, near):
     assert read(f"dental,{typed}").wrong["roster.1"].facts["near"] == near
-
-
-def society(number):
-    data = deepcopy(terms_data())
-    data["seats"].append({"id": "fellow", "title": "Fellow", "number": number})
-    data["titles"]["cy"]["Fellow"] = "Cymrawd"
-    return read_terms(data, FILL | {"members": 12 + number, "quorum": 6, "majority": 8, "three_quarters": 12})
 
 
 class TestSeatsThatAreAllAlike:

@@ -14,16 +14,15 @@ from bot.services.meetings.agenda_editing import EditItem, edit_item
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from storage.facts import ItemState
-from tests.services.agenda.test_leftovers import extraordinary, matters_of, refused_once
-from tests.services.conflicts.test_item_conflicts import conflicts, declare, item_of, rule
+from tests.services.agenda.helpers.leftovers import extraordinary, matters_of, refused_once
+from tests.services.conflicts.helpers.item_conflicts import conflicts, declare, item_of, rule
+from tests.services.matters.helpers.namesakes import MOTION, TITLE
+from tests.services.matters.helpers.typed_again import list_asked, list_questions, load
 from tests.services.matters.questions import confirm_same
-from tests.services.matters.test_typed_again import list_asked, list_questions, load
 from tests.services.meeting_world import HELD, LEAD, add, attended, called, close, gathered, here, matters, put
-from tests.services.meetings.test_meeting_others import CHIEF, COUNCIL, FINANCE
+from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE
 from tests.services.world import MEETING, PEOPLE, SEATS, SECRETARY
 
-TITLE = "Funding request"
-MOTION = {"title": "Scanner", "text": "That we borrow a scanner.", "can_ask": True}
 PAPER = "https://example.org/bid.pdf"
 NEXT = HELD + timedelta(days=6)
 

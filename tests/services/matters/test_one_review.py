@@ -10,8 +10,8 @@ from bot.services.decisions.matter_answers import AnswerMatterQuestion, answer_m
 from bot.services.people.on_decision import SECRETARIAT
 from tests.services import meeting_world as m
 from tests.services.corrections.correcting import LEAD, draft, get_count
-from tests.services.corrections.test_slip_joins import start
-from tests.services.corrections.test_slips import never_put
+from tests.services.corrections.helpers.slip_joins import start
+from tests.services.corrections.helpers.slips import never_put
 from tests.services.duties.owing import owed
 from tests.services.inbox import Inbox
 from tests.services.meetings.proxy_world import write

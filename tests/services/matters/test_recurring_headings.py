@@ -9,8 +9,8 @@ import pytest
 from bot.rules.facts.record import Ruling
 from bot.services.matters.resemblance import Wording
 from bot.services.meetings.beginning import Begin, begin
-from tests.services.agenda.test_pasted import paste
-from tests.services.conflicts.test_item_conflicts import declare, rule
+from tests.services.agenda.helpers.pasted import paste
+from tests.services.conflicts.helpers.item_conflicts import declare, rule
 from tests.services.meeting_world import HELD, LEAD, attended, close, gathered, matters, put
 from tests.services.world import SEATS, SECRETARY, Query
 from tests.services.write_up_world import finish_meeting

@@ -6,12 +6,12 @@ from bot.services.people.meeting_facts import ItemQuery
 from bot.text import words
 from bot.views.messages import render
 from tests.services import meeting_world as m
-from tests.services.conflicts.test_item_conflicts import declare, rule
-from tests.services.decisions import test_replacing as replacing
-from tests.services.decisions.test_replacing import BID, costing, read, reply
-from tests.services.decisions.test_spending import carry, start
+from tests.services.conflicts.helpers.item_conflicts import declare, rule
+from tests.services.decisions.helpers import replacing
+from tests.services.decisions.helpers.replacing import BID, costing, read, reply
+from tests.services.decisions.helpers.spending import carry, start
+from tests.services.matters.helpers.namesakes import MOTION, TITLE
 from tests.services.matters.questions import confirm_same
-from tests.services.matters.test_namesakes import MOTION, TITLE
 from tests.services.secrecy.months import accepted
 from tests.services.world import SEATS, SECRETARY
 

@@ -14,27 +14,33 @@ from bot.services.alternates.nominations import (
     answer_nomination,
     nominate_alternate,
 )
-from bot.services.common.fields import FieldErrors
 from bot.services.decisions.chairs_action import ActionHeld
-from bot.services.decisions.matter_answers import AnswerMatterQuestion, answer_matter_question
 from bot.services.decisions.opening import Opened
 from bot.services.meetings.beginning import Begin, begin
-from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
+from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import words
 from bot.views.decisions.same_matter import add_questions
 from bot.views.messages import render
 from bot.views.votes.signing import signature_request
 from storage.facts import ItemState
-from tests.services.agenda.test_leftovers import extraordinary, matters_of, refused_once
-from tests.services.bodies.test_appointing import end
-from tests.services.conflicts import test_item_conflicts as on_items
-from tests.services.conflicts.test_conflicts import declare, rule
+from tests.services.agenda.helpers.leftovers import extraordinary, matters_of, refused_once
+from tests.services.bodies.helpers.appointing import end
+from tests.services.conflicts.helpers.conflicts import declare, rule
+from tests.services.matters.helpers.typed_again import (
+    LEASE,
+    REWORDED,
+    answer_as,
+    list_asked,
+    list_questions,
+    load,
+    rule_lead_out_of_item,
+)
 from tests.services.meeting_world import HELD, LEAD, add, attended, called, close, gathered, matters, put
-from tests.services.meetings.test_meeting_others import CHIEF, not_agreed
+from tests.services.meetings.helpers.meeting_others import CHIEF, not_agreed
 from tests.services.residents import residents
-from tests.services.votes.test_seconding import CHAIR, EAST, SOUTH, opened, proposes, seconds
-from tests.services.votes.test_urgent import URGENT, withdraws
+from tests.services.votes.helpers.seconding import CHAIR, EAST, SOUTH, opened, proposes, seconds
+from tests.services.votes.helpers.urgent import URGENT, withdraws
 from tests.services.world import COLLEAGUE, DEADLINE, MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
 
 VAN = {"title": "Dental van", "text": "That we buy a dental van.", "amount": "6000"}
@@ -62,25 +68,8 @@ async def answer_in_form(world, matter, answer, **changes):
     return await world.open(**changes, can_ask=True, same_matter={matter: answer})
 
 
-async def answer_as(world, person, *, same):
-    question = (await world.parcels("matter-question"))[-1]["data"]["question"]
-    return await world.do(answer_matter_question, AnswerMatterQuestion, person, question=question, same=same)
-
-
-async def load(world, occasion):
-    return await world.look(lambda tx: tx.decision(occasion) or tx.item(occasion))
-
-
-async def list_asked(world):
-    return [parcel["to"] for parcel in await world.parcels("matter-question")]
-
-
 async def list_refs(world):
     return [decision.ref for decision in await world.look(lambda tx: tx.decisions(world.body))]
-
-
-def list_questions(result):
-    return [name.removeprefix("same.") for name in result.errors] if isinstance(result, FieldErrors) else []
 
 
 async def test_the_form_asks_and_yes_brings_the_ruling(either):
@@ -274,21 +263,6 @@ async def test_a_replacing_motion_takes_the_place_of_the_carried_decision(world)
     await attended(world, meeting)
     second = await put(world, meeting, **REVISED, decision_class="financial", same_matter={first: "replaces"})
     assert (await load(world, second.decision)).again_of == first
-
-
-LEASE = {"title": "Lease of Bryn surgery", "text": "That we take it for a year.", "amount": "9000", **URGENT}
-REWORDED = {**LEASE, "title": "Bryn surgery: the lease"}
-
-
-async def rule_lead_out_of_item(world, outcome=ItemState.DEFERRED, ruling=Ruling.WITHDRAW):
-    meeting = await gathered(world, matters=LEASE["title"])
-    item = await on_items.item_of(world, meeting)
-    declared = await on_items.declare(world, item, "lead", nature="I own Bryn surgery")
-    if ruling is not None:
-        await on_items.rule(world, declared, ruling, who=SECRETARY)
-    await world.do(settle_item, SettleItem, SECRETARY, item=item, outcome=outcome)
-    assert (await load(world, item)).state is outcome
-    return item
 
 
 async def test_chairs_action_is_refused_on_an_item_from_which_the_chair_was_ruled_out(either):

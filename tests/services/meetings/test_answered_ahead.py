@@ -14,8 +14,8 @@ from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.read_models.explanation import VerifyQuery, verify
 from storage.facts import ItemKind
 from tests.services.meeting_world import HELD, LEAD, called, look
-from tests.services.meetings.test_everybody_heard import sits
-from tests.services.meetings.test_following import carried, ratifies, state
+from tests.services.meetings.helpers.everybody_heard import sits
+from tests.services.meetings.helpers.following import carried, ratifies, state
 from tests.services.world import MEETING, SEATS, refused
 
 

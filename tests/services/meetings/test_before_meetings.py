@@ -8,18 +8,16 @@ import pytest
 
 from bot.rules.facts.record import Ruling
 from bot.services.agenda.declarations import DeclareNothing, declare_nothing
-from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
-from bot.services.alternates.mandates import NameAlternate, name_alternate
-from bot.services.conflicts.on_items import DeclareOnItem, declare_on_item
 from bot.services.meetings.apologies import ShareView, share_view
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.text import words
 from storage.facts import ItemState, PresenceState
-from tests.services.conflicts.test_item_conflicts import rule
+from tests.services.conflicts.helpers.item_conflicts import rule
 from tests.services.inbox import Inbox
 from tests.services.meeting_world import HELD, LEAD, agree, begun, called, gathered, here, look, matters, put
-from tests.services.votes.test_urgent import URGENT
+from tests.services.meetings.helpers.before_meetings import declares, names
+from tests.services.votes.helpers.urgent import URGENT
 from tests.services.world import ATTENDING, COLLEAGUE, DEADLINE, MEETING, OTHER, PEOPLE, SEATS, SECRETARY, refused
 
 DEVELOPMENT = PEOPLE["development-manager"]
@@ -27,20 +25,6 @@ DEVELOPMENT = PEOPLE["development-manager"]
 
 async def nothing(world, meeting, who):
     return await world.do(declare_nothing, DeclareNothing, PEOPLE.get(who, who), meeting=meeting)
-
-
-async def declares(world, meeting, who, at=0):
-    item = (await matters(world, meeting))[at].id
-    facts = {"item": item, "kind": "personal", "nature": "Kin"}
-    return await world.do(declare_on_item, DeclareOnItem, PEOPLE[who], **facts)
-
-
-async def names(world, meeting, who, person, *, accepts=True):
-    facts = {"body": world.body, "person": person, "scope": "meeting", "meeting": meeting, "seat": who}
-    named = await world.do(name_alternate, NameAlternate, PEOPLE[who], **facts)
-    assert hasattr(named, "mandate"), named
-    if accepts:
-        await world.do(answer_mandate, AnswerMandate, person, mandate=named.mandate, accept=True)
 
 
 async def share(world, meeting, who="gp", words="I am for it.", **facts):

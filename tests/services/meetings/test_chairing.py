@@ -15,27 +15,12 @@ from bot.services.people.meeting_facts import MeetingQuery
 from bot.text import words
 from bot.views.console.screen import render_console
 from storage.facts import PresenceState
-from tests.services.alternates.test_alternate_confirmations import named
+from tests.services.alternates.helpers.alternate_confirmations import named
 from tests.services.meeting_world import HELD, LEAD, SEVEN, called, close, gathered, here, look, put
-from tests.services.meetings.test_following import carried, prompted, ratifies
-from tests.services.planning import CHAIR, PCPG, VICE, planning_group
+from tests.services.meetings.helpers.chairing import PLANNER, presides, tied
+from tests.services.meetings.helpers.following import carried, prompted, ratifies
+from tests.services.planning import CHAIR, VICE, planning_group
 from tests.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SECRETARY, refused
-
-PLANNER = PCPG["director-of-planning"]
-
-
-async def presides(world, meeting, seat, by):
-    return await world.do(preside, Preside, by, meeting=meeting, seat=seat)
-
-
-async def tied(world, meeting, by=CHAIR):
-    decision = (await put(world, meeting, by=by)).decision
-    for seat in ("director-of-social-services", "county-director"):
-        await world.vote(decision, PCPG[seat])
-    for seat in ("cluster-lead", "director-of-public-health"):
-        await world.vote(decision, PCPG[seat], Choice.AGAINST)
-    assert (await close(world, decision, by)).result == "tied"
-    return decision
 
 
 async def test_the_casting_vote_is_theirs_who_presided_when_the_vote_was_closed(either):

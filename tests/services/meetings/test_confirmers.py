@@ -30,8 +30,8 @@ from tests.services.corrections.correcting import confirm, list_told, save
 from tests.services.deciding import PARTNERS, partners
 from tests.services.inbox import Inbox
 from tests.services.meeting_world import HELD, LEAD, called, matters, put
-from tests.services.meetings.test_second_person import CARRIED, LIVE, WAITING, vote_between_meetings
-from tests.services.meetings.test_to_be_confirmed import HALF, call_next, casts, list_titles
+from tests.services.meetings.helpers.second_person import CARRIED, LIVE, WAITING, vote_between_meetings
+from tests.services.meetings.helpers.to_be_confirmed import HALF, call_next, casts, list_titles
 from tests.services.secrecy.months import accepted
 from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY, TEAM, refused
 from tests.services.write_up_world import (

@@ -15,10 +15,10 @@ from bot.services.votes.show_of_hands import CONSENSUS_FIELD, ConsensusReply, Re
 from storage.facts.around_meetings import Denies
 from tests.model.life import DECLARED
 from tests.model.product import SECRETARY
-from tests.services.meetings.test_ratification_interests import records
-from tests.services.meetings.test_ratification_roll import audit, carry, convene, exported_terms
-from tests.services.meetings.test_roll import assert_verifies
-from tests.services.meetings.test_show_of_hands import MATTER, Motion, get_code
+from tests.services.meetings.helpers.ratification_interests import records
+from tests.services.meetings.helpers.ratification_roll import audit, carry, convene, exported_terms
+from tests.services.meetings.helpers.roll import assert_verifies
+from tests.services.meetings.helpers.show_of_hands import MATTER, Motion, get_code
 from tests.services.world import SEATS
 
 UNANSWERED, YES, NO = ConsensusReply

@@ -12,9 +12,11 @@ from bot.views.meetings.count_form import render_count_form
 from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.rules.bodies import pmg, record
 from tests.services.deciding import adopt
+from tests.services.duties.helpers.confirming import FILL as GROUP_FILL
 from tests.services.meeting_world import called, put
-from tests.services.meetings.test_everybody_heard import CHAIR, GROUP, GROUP_FILL, sits
-from tests.services.meetings.test_unnamed_counts import ENGLISH, count, find_form, get_errors
+from tests.services.meetings.helpers.everybody_heard import CHAIR, GROUP, sits
+from tests.services.meetings.helpers.to_be_confirmed import ENGLISH
+from tests.services.meetings.helpers.unnamed_counts import count, find_form, get_errors
 from tests.services.secrecy.months import accepted
 from tests.services.world import terms_data
 

@@ -19,14 +19,14 @@ from bot.views.meetings.closing import closing
 from bot.views.votes.earlier_rulings import render_notice
 from storage.facts import ItemState
 from storage.facts.record_corrections import HowDecided, ResultChange
-from tests.services.agenda.test_referrals import AGREE, SPLIT, Partnership
-from tests.services.agenda.test_sub_items import find_next, list_deferred, read_items
-from tests.services.bodies.test_elections import read_minutes
-from tests.services.conflicts.test_heading_interests import PHARMACIST, plan, rule_out
+from tests.services.agenda.helpers.referrals import AGREE, SPLIT, Partnership
+from tests.services.agenda.helpers.sub_items import find_next, list_deferred, read_items
+from tests.services.bodies.helpers.elections import read_minutes
+from tests.services.conflicts.helpers.heading_interests import PHARMACIST, plan, rule_out
 from tests.services.corrections.correcting import confirm, correct
 from tests.services.meeting_world import LEAD, close, put
+from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE
 from tests.services.meetings.proxy_world import add_under, count_hands, start, write
-from tests.services.meetings.test_meeting_others import CHIEF, COUNCIL, FINANCE
 from tests.services.secrecy.months import accepted
 from tests.services.world import SECRETARY
 from tests.services.write_up_world import record_hands

@@ -10,11 +10,11 @@ from bot.services.common import crowds
 from bot.services.conflicts.on_items import RuleOnItem, rule_on_item
 from bot.services.console.commands import SetProgress, Stage, set_progress
 from bot.services.meetings.attendance import NoteOthers, note_others
-from tests.services.alternates.test_acting_here import acts
+from tests.services.alternates.helpers.acting_here import acts
 from tests.services.inbox import Inbox
 from tests.services.meeting_world import LEAD, SEVEN, agree, called, gathered, here, matters, put
+from tests.services.meetings.helpers.before_meetings import declares
 from tests.services.meetings.proxy_world import GP, OTHERS, instruct, plan, start
-from tests.services.meetings.test_before_meetings import declares
 from tests.services.secrecy.months import accepted
 from tests.services.world import CHANNEL, COLLEAGUE, PEOPLE, SEATS
 

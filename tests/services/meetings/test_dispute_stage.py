@@ -12,11 +12,11 @@ from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.calling import CallMeeting, call_meeting
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.meetings.tabling import PutDecision, put_decision
-from tests.services.agenda.test_leftovers import matters_of, refused_once
-from tests.services.agenda.test_unfinished import call_ordinary, finish, start
+from tests.services.agenda.helpers.leftovers import matters_of, refused_once
+from tests.services.agenda.helpers.unfinished import call_ordinary, finish, start
 from tests.services.duties.owing import named, owed
 from tests.services.meeting_world import add, close, here, look
-from tests.services.meetings.test_meeting_others import CHIEF, COUNCIL, FINANCE, not_agreed
+from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, not_agreed
 from tests.services.world import MEETING, refused
 
 FACTS = {"title": "Pool", "text": "That we pay it.", "decision_class": "ordinary"}

@@ -7,42 +7,17 @@ from dataclasses import replace
 import pytest
 
 from bot.rules.facts.record import Choice
-from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
-from bot.services.alternates.mandates import GiveStandingProxy, give_standing_proxy
 from bot.services.common.fields import FieldErrors
 from bot.services.decisions.presence_denied import Deny, deny
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.beginning import Begin, begin
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.record import rules_input
 from storage.facts.around_meetings import Denies
 from tests.services.deciding import adopt
-from tests.services.duties.test_confirming import FILL as GROUP_FILL
-from tests.services.meeting_world import HELD, LEAD, SEVEN, called, close, gathered, here, put
+from tests.services.duties.helpers.confirming import FILL as GROUP_FILL
+from tests.services.meeting_world import LEAD, SEVEN, called, close, gathered, here, put
+from tests.services.meetings.helpers.everybody_heard import CHAIR, GROUP, gives_proxy, sits
 from tests.services.world import PEOPLE, SEATS, refused, terms_data
-
-GROUP = {
-    "director-of-public-health": "U71",
-    "director-of-social-services": "U72",
-    "county-director": "U73",
-    "director-of-planning": "U74",
-    "cluster-lead": "U75",
-}
-CHAIR = GROUP["director-of-public-health"]
-
-
-async def sits(world, meeting, by=LEAD, seats=SEVEN, at=HELD):
-    """A meeting that was called is begun, and these members are there."""
-    world.now = at
-    await world.do(begin, Begin, by, meeting=meeting)
-    await world.do(note_others, NoteOthers, by, meeting=meeting, seats=dict.fromkeys(seats, "present"))
-    return meeting
-
-
-async def gives_proxy(world, meeting, instruction, seat="medicines"):
-    facts = {"body": world.body, "holder_person": PEOPLE["gp"], "scope": "meeting", "meeting": meeting}
-    given = await world.do(give_standing_proxy, GiveStandingProxy, PEOPLE[seat], instruction=instruction, **facts)
-    assert (await world.do(answer_mandate, AnswerMandate, PEOPLE["gp"], mandate=given.mandate, accept=True)).mandate
 
 
 @pytest.mark.parametrize(("instruction", "agreed"), [(Choice.AGAINST, False), (Choice.FOR, True)])

@@ -6,43 +6,16 @@ import pytest
 
 from bot.rules.facts.record import Channel, Choice
 from bot.services.common.fields import FieldErrors
-from bot.services.decisions.signature import Sign, Signed, sign
+from bot.services.decisions.signature import Signed
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.beginning import Begin, begin
-from bot.services.meetings.ratification import PromptRatification, Ratified, Ratify, prompt_ratification, ratify
-from tests.services.conflicts.test_conflicts import declare, rule
+from bot.services.meetings.ratification import Ratified
+from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.meeting_world import HELD, LEAD, SEVEN, called
+from tests.services.meetings.helpers.following import carried, prompted, ratifies, signs, state
 from tests.services.world import ATTENDING, CHANNEL, DEADLINE, MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
 
 CARRIED = ("carried", frozenset({"signature", "ratification"}))
-
-
-async def carried(world, **changes):
-    decision = await world.opened(**changes)
-    await world.votes(decision, SEATS[:10])
-    assert (await world.close(decision)).result == "carried"
-    return decision
-
-
-async def signs(world, decision, by=SIGNATORY, *, signed=True, reason=""):
-    return await world.do(sign, Sign, PEOPLE.get(by, by), decision=decision, signed=signed, reason=reason)
-
-
-async def ratifies(world, decision, by="lead", *, ratified=True, present=SEATS[:9], **said):
-    """`present`: who was there, where no record says so."""
-    facts = {"decision": decision, "ratified": ratified, "present": present, "declared": "Asked at the start."}
-    return await world.do(ratify, Ratify, PEOPLE.get(by, by), **facts, **said)
-
-
-async def prompted(world, at):
-    world.now = at
-    command = PromptRatification(act=world.act("", ""), body=world.body)
-    return (await world.store.run(prompt_ratification, command)).count
-
-
-async def state(world, decision):
-    outcome = (await world.brief(decision)).outcome
-    return outcome.result, outcome.waiting_for
 
 
 async def test_the_signatory_signs_and_then_only_ratification_is_outstanding(world):

@@ -25,7 +25,7 @@ from bot.views.decisions.wording import when_closed
 from bot.views.papers.head import list_time_and_venue
 from tests.services.duties.owing import named, owed
 from tests.services.meeting_world import HELD, LEAD, attended, called, gathered, look, matters, put
-from tests.services.meetings.test_following import carried, ratifies
+from tests.services.meetings.helpers.following import carried, ratifies
 from tests.services.upgraded import mark_upgraded
 from tests.services.world import CHANNEL, MEETING, PEOPLE, SECRETARY
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-from copy import deepcopy
 from dataclasses import replace
 
 import pytest
@@ -26,20 +25,14 @@ from bot.views.meetings.who_is_there import quorum_line
 from bot.views.messages import AT_MEETINGS
 from bot.views.papers.documents import drawn
 from storage.facts import PresenceState
+from tests.rules.proof.helpers.in_person import RULES, SLOTS
 from tests.rules.proof.small import RICH, body, every, record, rich
-from tests.rules.proof.test_in_person import RULES, SLOTS
 from tests.services.deciding import adopt
 from tests.services.meeting_world import HELD, LEAD, SEVEN, called, here, look
-from tests.services.world import FILL, PEOPLE, SECRETARY, terms_data
+from tests.services.meetings.helpers.in_person import needing
+from tests.services.world import FILL, PEOPLE, SECRETARY
 
 CHAIR = {"office": "chair", "in_person": True}
-
-
-def needing(who, number=1):
-    terms = deepcopy(terms_data())
-    terms["quorum"]["to_decide"]["rule"] = {"count": "present", "who": who, "at_least": number}
-    terms["seats"][1]["classes"] = ["general-practice"]
-    return terms
 
 
 @pytest.mark.parametrize(

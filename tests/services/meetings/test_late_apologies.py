@@ -16,9 +16,9 @@ from tests.services.alternates.naming import COLLEAGUE, answer, end, lodge, name
 from tests.services.deciding import adopt
 from tests.services.inbox import Inbox
 from tests.services.meeting_world import HELD, LEAD, called, here
-from tests.services.meetings.test_in_person import needing
-from tests.services.meetings.test_meeting_others import CHIEF, FINANCE, partners
-from tests.services.meetings.test_roll import name_deputy
+from tests.services.meetings.helpers.in_person import needing
+from tests.services.meetings.helpers.meeting_others import CHIEF, FINANCE, partners
+from tests.services.meetings.helpers.roll import name_deputy
 from tests.services.reminded import A_SECOND, jumps_to, lives_in, london
 from tests.services.world import PEOPLE, SEATS, SECRETARY
 

@@ -37,7 +37,7 @@ from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_mi
 from bot.services.minutes.witnessing import WitnessRecord, witness_record
 from bot.services.votes.show_of_hands import HandsEntered, RecordHands
 from storage.facts import ItemState, Person, PresenceState, ReceivedBy
-from tests.services.bodies.test_authority import EVERYBODY, probe
+from tests.services.bodies.helpers.authority import EVERYBODY, probe
 from tests.services.meeting_world import HELD, LEAD, called, gathered, look, matters, put
 from tests.services.world import ATTENDING, COLLEAGUE, MEETING, PEOPLE, SECRETARY, TEAM
 

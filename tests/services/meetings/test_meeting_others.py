@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from bot.rules.facts.record import Choice
 from bot.services.agenda.agenda import AgreeAgenda, agree_agenda
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate
@@ -11,12 +10,10 @@ from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.calling import CallMeeting, call_meeting
 from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
-from bot.services.meetings.tabling import PutDecision, put_decision
 from storage.facts import ItemKind, ItemState, PresenceState
-from tests.services.meeting_world import HELD, LEAD, SEVEN, add, agree, call, called, close, here, look, put
-from tests.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SECRETARY, refused, terms_data
-
-CHIEF, COUNCIL, FINANCE = "U61", "U62", "U63"
+from tests.services.meeting_world import HELD, LEAD, SEVEN, add, agree, call, called, here, look, put
+from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, not_agreed, partners
+from tests.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SECRETARY, refused
 
 
 async def named(world, meeting, person, seat="medicines", scope="meeting"):
@@ -65,32 +62,6 @@ async def test_of_two_alternates_of_a_seat_the_first_to_come_acts_and_while_the_
     assert (states[OTHER], states[COLLEAGUE]) == (PresenceState.ACTING, PresenceState.ATTENDING)
 
 
-async def partners(world):
-    """A Partnership Management Group with three people; later acts are about it."""
-    seats = {"chief-operating-officer": CHIEF, "council-chief-executive": COUNCIL, "ccg-chief-finance-officer": FINANCE}
-    fill = {"approved_on": "2017-04-26", "authorised_officers": "The two directors", "monitoring": "Yearly"}
-    adopted = await world.adopt(
-        key="pmg", name="PMG", channel="C0PMG", terms=terms_data("pmg"), fill=fill, seats=seats, attendees={},
-        officers={"secretariat": (SECRETARY,)},
-        meetings=(("ordinary", HELD.isoformat()), ("ordinary", MEETING.isoformat())),
-    )  # fmt: skip
-    world.body = adopted.body
-    return [one.id for one in await world.look(lambda tx: tx.meetings(adopted.body))]
-
-
-async def not_agreed(world, meeting, item, now):
-    """Both partners are there, and one votes against."""
-    world.now = now
-    await world.do(begin, Begin, CHIEF, meeting=meeting)
-    for person in (COUNCIL, FINANCE):
-        await here(world, meeting, person)
-    facts = {"title": "Pool", "text": "That we pool the budget.", "decision_class": "ordinary"}
-    decision = (await world.do(put_decision, PutDecision, CHIEF, item=item, **facts)).decision
-    await world.vote(decision, COUNCIL, Choice.FOR)
-    await world.vote(decision, FINANCE, Choice.AGAINST)
-    return await close(world, decision, CHIEF)
-
-
 async def test_what_is_not_agreed_goes_on_the_next_agenda_and_the_second_time_to_the_dispute_procedure(world):
     first, second = await partners(world)
     item = (await add(world, first, CHIEF, title="Pooled budget")).item
@@ -113,7 +84,7 @@ async def test_where_the_terms_name_nobody_whoever_calls_meetings_sets_the_agend
 
 async def test_items_that_come_after_the_day_in_the_terms_are_late(world):
     """PCPG 5: two weeks before the meeting."""
-    from tests.services.meetings.test_meetings import CHAIR, VICE_CHAIR, group
+    from tests.services.meetings.helpers.meetings import CHAIR, VICE_CHAIR, group
 
     meeting = await group(world)
     members = await world.look(lambda tx: tx.holders(world.body).values())
@@ -127,7 +98,7 @@ async def test_items_that_come_after_the_day_in_the_terms_are_late(world):
 
 
 async def test_items_from_those_who_compile_the_agenda_are_late_only_once_it_is_agreed(world):
-    from tests.services.meetings.test_meetings import CHAIR, VICE_CHAIR, group
+    from tests.services.meetings.helpers.meetings import CHAIR, VICE_CHAIR, group
 
     meeting = await group(world)
     world.now = MEETING.replace(day=1)

@@ -23,13 +23,14 @@ from storage.facts import OutboxMessage
 from storage.queries import outbox
 from tests.bench.corrections import start_large_meeting
 from tests.model.product import enter_hands
-from tests.services.alternates.test_acting_here import acts
-from tests.services.corrections.test_posted_messages import Inbox
+from tests.services.alternates.helpers.acting_here import acts
+from tests.services.inbox import Inbox
 from tests.services.meeting_world import HELD, LEAD, attended, close, gathered, matters, put
 from tests.services.meetings import proxy_world
-from tests.services.meetings.test_meeting_run import begun_again
-from tests.services.meetings.test_write_up_messages import list_objections
-from tests.services.minutes.test_later_results import VETO, where
+from tests.services.meetings.helpers.meeting_run import begun_again
+from tests.services.meetings.helpers.write_up_messages import list_objections
+from tests.services.minutes.helpers.later_results import VETO
+from tests.services.running.own_terms import where
 from tests.services.secrecy.months import accepted
 from tests.services.world import CHANNEL, COLLEAGUE, MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY, TEAM, Query
 from tests.services.write_up_world import MEMBERS, SPENDING, enter_motion, finish_meeting

@@ -7,9 +7,9 @@ from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.services.minutes.actions import AddAction, add_action
 from bot.services.minutes.minutes import SendMinutes, send_minutes
-from bot.services.read_models.explanation import ExplainQuery, VerifyQuery, explain, verify
 from storage.facts import ItemState
 from tests.services.meeting_world import HELD, LEAD, SEVEN, agree, call, called, close, gathered, look, matters, put
+from tests.services.meetings.helpers.meeting_run import begun_again, replayed
 from tests.services.world import CHANNEL, PEOPLE, SECRETARY, refused
 
 
@@ -24,14 +24,6 @@ async def test_a_decision_is_voted_on_by_those_there_and_closed_by_whoever_presi
     assert (brief.announced.present, brief.announced.quorum) == (7, 6)
     assert brief.channel == "meeting"
     assert await replayed(either, decision)
-
-
-async def replayed(world, decision):
-    """Whether a replay gives what was announced, and the log agrees with what is stored."""
-    found = await world.ask(explain, ExplainQuery, "", ref_or_id=decision)
-    checked = await world.ask(verify, VerifyQuery, "")
-    assert checked.problems == ()
-    return found.announced_equals_replay
 
 
 async def test_what_came_after_the_close_changes_no_outcome(world):
@@ -86,17 +78,10 @@ async def test_one_vote_at_a_time_and_none_left_open_behind(world):
     assert settled.following == second
 
 
-async def begun_again(world, meeting):
-    from bot.services.meetings.beginning import Begin, begin
-
-    await world.do(begin, Begin, LEAD, meeting=meeting)
-    return meeting
-
-
 async def test_a_conflict_takes_the_member_out_of_the_quorum_of_that_decision(world):
     from bot.rules.facts.record import Ruling
     from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
-    from tests.services.conflicts.test_conflicts import declare
+    from tests.services.conflicts.helpers.conflicts import declare
 
     meeting = await gathered(world, SEVEN[:5])
     decision = (await put(world, meeting)).decision
@@ -114,7 +99,7 @@ async def test_a_second_call_is_a_meeting_of_its_own(world):
 
 
 async def test_whoever_presides_rules_on_a_conflict_at_the_meeting(world):
-    from tests.services.conflicts.test_conflicts import declare
+    from tests.services.conflicts.helpers.conflicts import declare
 
     meeting = await gathered(world)
     await world.do(preside, Preside, LEAD, meeting=meeting, seat="gp")

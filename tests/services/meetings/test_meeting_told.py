@@ -8,27 +8,25 @@ from bot.rules.facts.record import Choice
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import GiveStandingProxy, give_standing_proxy
 from bot.services.meetings.beginning import Begin, begin
-from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
+from bot.services.meetings.running import TakeItem, take_item
 from bot.services.minutes.corrections import AmendNotes, amend_notes
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
 from bot.services.people.meeting_facts import ItemQuery
 from bot.services.read_models.meeting import meeting_of_item
 from bot.services.read_models.meetings import MeetingsQuery, last_minutes
-from bot.text import words
 from bot.views.decisions.card import card
 from bot.views.decisions.result import result
 from bot.views.meetings.closing import closing
 from bot.views.meetings.meeting import panel
-from bot.views.minutes.drafted import minutes_blocks
 from bot.views.votes import explanation as pages
 from bot.views.votes.signing import signature_request
 from storage.facts import ItemState, MinutesState, PresenceState
 from tests.services.meeting_world import LEAD, SEVEN, attended, close, gathered, here, look, matters, put
+from tests.services.meetings.helpers.meeting_told import SAY, end, minuted
 from tests.services.world import CHANNEL, MEETING, PEOPLE, SECRETARY, refused
 from tests.views.meetings.consoles import motion_step
 from tests.views.reading import read
 
-SAY = words()
 MONEY = {"decision_class": "financial", "amount": "2400", "text": "Buy a dressings fridge for £2,400."}
 
 
@@ -201,17 +199,8 @@ async def test_the_last_minutes_are_those_of_the_last_meeting_that_is_over(world
     assert (await last()).meeting.id == meeting
 
 
-async def end(world, meeting, **changes):
-    answer = await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True, **changes)
-    assert answer.meeting == meeting
-
-
 async def following(world):
     return (await world.look(lambda tx: tx.meetings(world.body)))[-1].id
-
-
-async def minuted(world, meeting):
-    return read(minutes_blocks(await look(world, meeting), SAY))
 
 
 def under(said, title):

@@ -10,7 +10,7 @@ from bot.services.meetings.calling import CallingQuery, calling
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from tests.services.duties.owing import named, owed
 from tests.services.meeting_world import HELD, look
-from tests.services.meetings.test_meeting_others import CHIEF, partners
+from tests.services.meetings.helpers.meeting_others import CHIEF, partners
 from tests.services.world import MEETING
 
 

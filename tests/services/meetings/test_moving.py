@@ -13,15 +13,11 @@ from bot.services.meetings.moving import MoveMeeting, MovingQuery, move_meeting,
 from bot.services.meetings.standing_down import StandDown, stand_down
 from storage.facts import PresenceState
 from tests.services.meeting_world import HELD, LEAD, agree, begun, called, here, look, matters
-from tests.services.meetings.test_meetings import CHAIR, VICE_CHAIR, group
+from tests.services.meetings.helpers.meetings import CHAIR, VICE_CHAIR, group
+from tests.services.meetings.helpers.moving import move
 from tests.services.world import COLLEAGUE, MEETING, PEOPLE, SECRETARY, refused
 
 LATER = datetime(2026, 12, 7, 15, 30, tzinfo=UTC)
-
-
-async def move(world, meeting, by=LEAD, **changes):
-    facts = {"meeting": meeting, "date": "2026-12-07", "time": "15:30", "reason": "The hall is flooded", **changes}
-    return await world.do(move_meeting, MoveMeeting, by, **facts)
 
 
 async def test_everybody_is_told_and_the_notice_is_counted_from_the_day_of_the_move(either):

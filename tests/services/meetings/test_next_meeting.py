@@ -8,15 +8,10 @@ from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.read_models.meetings import MeetingsQuery, meetings_meant
 from tests.services.meeting_world import HELD, LEAD, SEVEN, called
-from tests.services.meetings.test_following import carried, ratifies
-from tests.services.meetings.test_moving import move
+from tests.services.meetings.helpers.following import carried, ratifies
+from tests.services.meetings.helpers.moving import move
+from tests.services.meetings.helpers.next_meeting import drawn
 from tests.services.world import CHANNEL, MEETING, PEOPLE
-
-
-async def drawn(world, decision):
-    """How often the result was asked for."""
-    (result,) = [one for one in await world.parcels("result") if one["decision"] == decision]
-    return result["version"]
 
 
 async def test_a_result_is_drawn_anew_when_a_meeting_is_called_moved_or_stood_down(either):

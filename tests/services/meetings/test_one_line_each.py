@@ -9,26 +9,22 @@ import pytest
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.bodies.appointments import Appoint, appoint
 from bot.services.console.commands import FinishItem, finish_item
-from bot.services.console.reading import read_console
 from bot.services.console.starting import StartMeeting, read_ticks, start_meeting
 from bot.services.meetings.attendance import NoteOthers, guest_key, note_others
 from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.deputy_cover import NO_ONE
-from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.documents import Document, DocumentQuery, document
+from bot.services.meetings.running import TakeItem, take_item
 from bot.text import words
 from bot.views.console.business import list_preset
 from bot.views.meetings.who_is_there import presence
-from bot.views.papers.documents import drawn
 from storage.facts import PresenceState
 from storage.facts.record_corrections import AttendanceChange
 from tests.services.alternates import naming
 from tests.services.corrections.correcting import confirm, correct
 from tests.services.meeting_world import HELD, LEAD, add, called, here, look, matters
-from tests.services.meetings.test_meeting_others import CHIEF, COUNCIL, partners
+from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, partners
+from tests.services.meetings.helpers.one_line_each import close, open_form, read_minutes
 from tests.services.participation.routes import Business
-from tests.services.registers.written import lines
 from tests.services.secrecy.months import accepted
 from tests.services.world import COLLEAGUE, OTHER, SEATS, SECRETARY
 from tests.services.write_up_world import audit
@@ -36,10 +32,6 @@ from tests.services.write_up_world import audit
 EXECUTIVE, S151 = "council-chief-executive", "council-s151-officer"
 OTHERS = ("chief-operating-officer", "ccg-chief-finance-officer")
 WITHOUT_DENTIST = tuple(seat for seat in SEATS if seat != "dental")
-
-
-async def open_form(world, meeting, by=SECRETARY):
-    return await world.ask(read_console, MeetingQuery, by, meeting=meeting)
 
 
 async def start(world, meeting, *present, **answers):
@@ -61,18 +53,6 @@ async def finish(world, item):
     world.now += timedelta(minutes=5)
     accepted(await world.do(finish_item, FinishItem, SECRETARY, item=item))
     world.now += timedelta(minutes=5)
-
-
-async def read_minutes(world, meeting):
-    brief = await world.ask(
-        document, DocumentQuery, SECRETARY, document=Document.MINUTES, about=meeting, body=world.body
-    )
-    return "\n".join(lines(drawn(brief, words())))
-
-
-async def close(world, meeting):
-    accepted(await world.do(close_meeting, CloseMeeting, SECRETARY, meeting=meeting, confirmed=True))
-    return await read_minutes(world, meeting)
 
 
 async def name_s151(world, *, is_arranged):

@@ -22,10 +22,10 @@ from bot.views.votes.decided import render_modal
 from bot.views.votes.receipts import render_own_vote
 from storage.facts import ItemKind, ItemState
 from storage.facts.record_corrections import HowDecided, ResultChange
-from tests.services.conflicts.test_recorded_interests import record
+from tests.services.conflicts.helpers.recorded_interests import record
 from tests.services.corrections.correcting import confirm, correct, get_count, voted, was_there
 from tests.services.meeting_world import HELD, LEAD, look
-from tests.services.meetings import test_recorded_nominations as nominations
+from tests.services.meetings.helpers import recorded_nominations as nominations
 from tests.services.meetings.proxy_world import (
     DENTIST,
     GP,

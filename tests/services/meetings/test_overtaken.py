@@ -14,9 +14,9 @@ from bot.services.meetings.tabling import PutDecision, put_decision
 from bot.text import words
 from bot.views.console.overtaken import write_overtaken_note
 from tests.services import meeting_world as m
-from tests.services.bodies.test_budgets import enters
-from tests.services.decisions.test_replacing import STOCK, costing, leave_waiting, read
-from tests.services.decisions.test_spending import carry, carry_motion, get_spent
+from tests.services.bodies.helpers.budgets import enters
+from tests.services.decisions.helpers.replacing import STOCK, costing, leave_waiting, read
+from tests.services.decisions.helpers.spending import carry, carry_motion, get_spent
 from tests.services.secrecy.months import accepted
 from tests.services.world import SEATS, SECRETARY, refused
 

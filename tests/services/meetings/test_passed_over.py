@@ -9,8 +9,8 @@ import pytest
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from storage.facts import ItemKind, ItemState
 from tests.services.meeting_world import LEAD, look
-from tests.services.meetings.test_everybody_heard import sits
-from tests.services.meetings.test_following import carried, prompted, ratifies
+from tests.services.meetings.helpers.everybody_heard import sits
+from tests.services.meetings.helpers.following import carried, prompted, ratifies
 from tests.services.world import MEETING, refused
 
 

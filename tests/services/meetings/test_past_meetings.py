@@ -13,7 +13,6 @@ from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.agenda_editing import AddItems, RemoveItem, add_items, remove_item
 from bot.services.meetings.agenda_sending import SendAgenda, send_agenda
 from bot.services.meetings.beginning import Begin, begin
-from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes
 from bot.text import words
@@ -22,6 +21,13 @@ from tests.services.deciding import TALKS
 from tests.services.duties.owing import named, owed
 from tests.services.inbox import Inbox
 from tests.services.meeting_world import HELD, LEAD, agree, called, look, matters
+from tests.services.meetings.helpers.past_meetings import (
+    approve,
+    carry_vote,
+    get_minutes_state,
+    hold_earlier_meeting,
+    record_ratification,
+)
 from tests.services.past_meeting_world import (
     answer,
     enter,
@@ -33,7 +39,7 @@ from tests.services.past_meeting_world import (
     write_up,
 )
 from tests.services.secrecy.months import accepted
-from tests.services.world import CHANNEL, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
+from tests.services.world import CHANNEL, PEOPLE, SECRETARY, SIGNATORY, refused
 from tests.services.write_up_world import (
     LATER,
     MEMBERS,
@@ -48,34 +54,6 @@ from tests.views.reading import buttons, read
 
 WAITING, CARRIED = ("undetermined", "confirmation"), ("carried",)
 SHORT = {"notice_date": "2026-11-26"}
-
-
-async def hold_earlier_meeting(world, *, is_sent=True):
-    """Write up a meeting of 27 November that decided nothing."""
-    meeting = await write_up(world, date="2026-11-27", notice_date="2026-11-01", matters="")
-    await finish_meeting(world, meeting)
-    if is_sent:
-        accepted(await world.do(send_and_store, SendMinutes, SECRETARY, meeting=meeting))
-    return meeting
-
-
-async def carry_vote(world):
-    decision = await world.opened()
-    await world.votes(decision, SEATS)
-    await world.close(decision)
-    return decision
-
-
-async def record_ratification(world, decision, *, ratified=True):
-    return await world.do(ratify, Ratify, SECRETARY, decision=decision, ratified=ratified, declared="Asked aloud.")
-
-
-async def approve(world, meeting, **more):
-    return await world.do(approve_and_store, ApproveMinutes, SECRETARY, meeting=meeting, **more)
-
-
-async def get_minutes_state(world, meeting):
-    return (await look(world, meeting)).sitting.minutes.value
 
 
 async def read_card(world, decision):

@@ -17,6 +17,7 @@ from bot.views.meetings import edit_agenda, pages
 from storage.facts import ItemState
 from tests.services.inbox import Inbox
 from tests.services.meeting_world import LEAD, called, here, look
+from tests.services.meetings.helpers.roll import rule_out
 from tests.services.meetings.proxy_world import (
     DENTIST,
     NURSE,
@@ -36,7 +37,6 @@ from tests.services.meetings.proxy_world import (
     start,
     write,
 )
-from tests.services.meetings.test_roll import rule_out
 from tests.services.secrecy.months import accepted
 from tests.services.world import PEOPLE, SECRETARY
 from tests.services.write_up_world import audit, finish_meeting, get_result

@@ -13,15 +13,13 @@ from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.read_models.away import AwayQuery, read_away_options
 from bot.text import words
-from bot.views.messages import render
 from bot.views.people.away import render_form
 from storage.facts import PresenceState
 from tests.services.alternates.naming import answer, lodge
-from tests.services.meeting_world import HELD, LEAD, called, here, look
+from tests.services.meeting_world import HELD, LEAD, called, here
+from tests.services.meetings.helpers.proxy_holder_apologies import GIVER, HOLDER, read_message
 from tests.services.secrecy.months import accepted
 from tests.services.world import PEOPLE
-
-GIVER, HOLDER = PEOPLE["dental"], PEOPLE["gp"]
 
 
 async def give_proxy(world, instruction=None):
@@ -29,12 +27,6 @@ async def give_proxy(world, instruction=None):
     await answer(world, await lodge(world, instruction=instruction, scope="meeting", meeting=meeting, last=""), "gp")
     await here(world, meeting, GIVER, PresenceState.APOLOGIES)
     return meeting
-
-
-async def read_message(world, meeting, kind, person):
-    (queued,) = (message for message in await world.parcels(kind) if message["to"] == person)
-    message = render(kind, await look(world, meeting, person), queued["data"], (words(),))
-    return json.dumps(message.blocks, ensure_ascii=False)
 
 
 async def read_form(world, meeting, person):

@@ -16,21 +16,10 @@ from bot.services.votes.show_of_hands import HandsQuery, find_show_of_hands
 from bot.text import words
 from bot.views.messages import render
 from storage.facts import PresenceState
-from tests.services.alternates.naming import answer, lodge
 from tests.services.inbox import Inbox
-from tests.services.meeting_world import LEAD, close, gathered, here, put
-from tests.services.world import PEOPLE, SEATS, refused
-
-HOLDER = "senior-manager"
-
-
-async def put_one_vote_short(world, instruction=None):
-    """Put £6,000, which needs 9, to eight members who all vote for it. The holder is not among them."""
-    await answer(world, await lodge(world, HOLDER, "medicines", instruction), HOLDER)
-    meeting = await gathered(world, SEATS[1:8])
-    decision = (await put(world, meeting, decision_class="financial", amount="6000")).decision
-    await world.votes(decision, SEATS[:8])
-    return meeting, decision
+from tests.services.meeting_world import LEAD, close, here
+from tests.services.meetings.helpers.proxy_holders import HOLDER, put_one_vote_short
+from tests.services.world import PEOPLE, refused
 
 
 async def cast(world, decision, choice=Choice.FOR):

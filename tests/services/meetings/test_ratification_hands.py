@@ -14,9 +14,9 @@ from bot.services.votes.show_of_hands import HandsEntered
 from tests.rules.bodies import pcpg
 from tests.services.conflicts.denying import says
 from tests.services.meeting_world import LEAD
-from tests.services.meetings.test_ratification_interests import records
-from tests.services.meetings.test_ratification_roll import audit, carry, convene, exported_terms, give_proxies
-from tests.services.meetings.test_roll import assert_verifies
+from tests.services.meetings.helpers.ratification_interests import records
+from tests.services.meetings.helpers.ratification_roll import audit, carry, convene, exported_terms, give_proxies
+from tests.services.meetings.helpers.roll import assert_verifies
 from tests.services.world import SEATS
 
 VOTE_FIELDS = ("voted", "against", "abstained", "not_voting", "proxy_votes", "unused_proxies")

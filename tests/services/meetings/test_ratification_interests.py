@@ -10,11 +10,12 @@ from bot.services.common.fields import FieldErrors
 from bot.services.conflicts.items_ahead import ItemsQuery, items_to_declare_on
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.beginning import Begin, begin
-from bot.services.meetings.ratification import Ratified, Ratify, ratify
+from bot.services.meetings.ratification import Ratified
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from storage.facts import ItemKind, ItemState
-from tests.services.conflicts.test_item_conflicts import declare, rule
-from tests.services.meeting_world import LEAD, SEVEN, here, look
+from tests.services.conflicts.helpers.item_conflicts import declare, rule
+from tests.services.meeting_world import LEAD, SEVEN, here
+from tests.services.meetings.helpers.ratification_interests import item_of, records
 from tests.services.world import MEETING, PEOPLE, refused
 
 SIX = ("lead", *SEVEN[:5])
@@ -30,15 +31,6 @@ async def asked(world, seats=SEVEN):
     await world.do(begin, Begin, LEAD, meeting=meeting)
     await world.do(note_others, NoteOthers, LEAD, meeting=meeting, seats=dict.fromkeys(seats, "present"))
     return decision, meeting
-
-
-async def item_of(world, meeting, kind=ItemKind.RATIFICATION):
-    return next(one.item for one in (await look(world, meeting)).items if one.item.kind is kind)
-
-
-async def records(world, decision, **said):
-    facts = {"decision": decision, "ratified": True, "declared": "Asked at the start.", **said}
-    return await world.do(ratify, Ratify, LEAD, **facts)
 
 
 async def test_a_conflict_can_be_declared_on_a_ratification_and_its_ruling_counts_there(either):

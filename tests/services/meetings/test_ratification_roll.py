@@ -3,21 +3,17 @@
 from __future__ import annotations
 
 import json
-from dataclasses import asdict, replace
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
 
 from bot.compat.roll import ruled_out_there
-from bot.evidence.verifier.counting import certain
-from bot.evidence.verifier.decisions import at_meeting
-from bot.evidence.verifier.terms import Terms
 from bot.rules.facts.findings import Refusal
-from bot.rules.facts.record import THIRD_EDITION, Alternate, Choice, MeetingVote, Proxy, Record, Ruling
+from bot.rules.facts.record import THIRD_EDITION, Alternate, Choice, MeetingVote, Proxy, Ruling
 from bot.services.bodies.appointments import Appoint, appoint
 from bot.services.common.fields import FieldErrors
 from bot.services.conflicts.changed_rulings import ChangeRuling, change_ruling
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
 from bot.services.console.reading import read_console
 from bot.services.meetings.closing_checks import check_consensus
 from bot.services.meetings.everybody import NobodyDeclares, nobody_declares
@@ -34,48 +30,16 @@ from bot.views.console.screen import render_console
 from bot.views.decisions.tallies import ratified_how
 from bot.views.votes import decision_forms
 from storage.facts import ItemState
-from tests.services.alternates.naming import answer, lodge
 from tests.services.alternates.naming import meeting as next_meeting
 from tests.services.deciding import adopt
 from tests.services.meeting_world import LEAD
-from tests.services.meetings.test_agreed import remove_consensus
-from tests.services.meetings.test_everybody_heard import sits
-from tests.services.meetings.test_ratification_interests import item_of, records
-from tests.services.meetings.test_roll import EN, assert_verifies, hand_over, name_deputy, rule_out, seat_deputy
-from tests.services.meetings.test_secretary_closes import adopt_with
+from tests.services.meetings.helpers.agreed import remove_consensus
+from tests.services.meetings.helpers.everybody_heard import sits
+from tests.services.meetings.helpers.ratification_interests import item_of, records
+from tests.services.meetings.helpers.ratification_roll import audit, carry, convene, exported_terms, give_proxies
+from tests.services.meetings.helpers.roll import EN, assert_verifies, hand_over, name_deputy, rule_out, seat_deputy
+from tests.services.meetings.helpers.secretary_closes import adopt_with
 from tests.services.world import COLLEAGUE, FILL, MEETING, OTHER, PEOPLE, SEATS, SECRETARY, refused, terms_data
-
-
-async def carry(world, ruling=None):
-    """Carry spending between meetings, with `ruling` on Dental's interest. Return the decision and the next meeting."""
-    decision = await world.opened()
-    if ruling is not None:
-        interest = {"decision": decision, "kind": "financial", "nature": "I own the van"}
-        declared = await world.do(declare_conflict, DeclareConflict, PEOPLE["dental"], **interest)
-        await world.do(rule_on_conflict, RuleOnConflict, LEAD, conflict=declared.conflict, ruling=ruling)
-    await world.votes(decision, [seat for seat in SEATS if seat != "dental"])
-    await world.close(decision)
-    return decision, await next_meeting(world)
-
-
-async def give_proxies(world, meeting, *instructions):
-    """The last members give a proxy each to GP, Pharmacy and so on."""
-    for grantor, holder, instruction in zip(reversed(SEATS), SEATS[1:], instructions, strict=False):
-        await answer(world, await lodge(world, holder, grantor, instruction, scope="meeting", meeting=meeting), holder)
-
-
-async def convene(world, meeting, present):
-    await sits(world, meeting, seats=SEATS[1:present], at=MEETING)
-
-
-async def exported_terms(world):
-    return json.loads(await world.look(lambda tx: tx.terms_as_written(tx.body(world.body).terms)))
-
-
-def audit(terms, vote):
-    """Return the result that the auditor's verifier gives for a vote, as the log holds it."""
-    read, record = Terms(terms), asdict(Record(decision_class="financial"))
-    return certain(read, at_meeting(read, record, "financial", json.loads(json.dumps(on_record(vote))))).result
 
 
 @pytest.mark.parametrize(

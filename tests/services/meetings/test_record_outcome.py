@@ -14,9 +14,7 @@ from bot.services.meetings.ratification_outcomes import (
     Answer,
     ItemOutcome,
     PendingQuery,
-    RecordOutcomes,
     find_pending,
-    record_outcomes,
 )
 from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.people.meeting_facts import MeetingQuery
@@ -27,31 +25,17 @@ from bot.views.papers.minutes import minutes
 from bot.views.votes.decided import render_modal
 from bot.views.votes.outcome_form import describe_errors, read_deputies, read_present, render_form
 from tests.services.alternates.naming import answer, lodge
-from tests.services.decisions.test_following_up import A_SECOND, LEAD, goes_to, london, show
+from tests.services.decisions.helpers.following_up import LEAD, show
 from tests.services.duties.owing import named, owed
-from tests.services.meetings.test_following import carried, prompted, state
-from tests.services.meetings.test_ratification_interests import item_of
-from tests.services.meetings.test_ratification_roll import carry, convene, give_proxies
-from tests.services.meetings.test_roll import assert_verifies, name_deputy, rule_out
+from tests.services.meetings.helpers.following import carried, prompted, state
+from tests.services.meetings.helpers.ratification_interests import item_of
+from tests.services.meetings.helpers.ratification_roll import carry, convene, give_proxies
+from tests.services.meetings.helpers.record_outcome import AFTER, record
+from tests.services.meetings.helpers.roll import assert_verifies, name_deputy, rule_out
+from tests.services.reminded import A_SECOND, goes_to, london
 from tests.services.world import CHANNEL, COLLEAGUE, MEETING, PEOPLE, SEATS, SECRETARY
 from tests.services.write_up_world import audit
 from tests.views.reading import buttons, read
-
-AFTER = MEETING + timedelta(days=1)
-
-
-async def record(world, *outcomes, present=SEATS, who=LEAD, declared="", deputies=None):
-    meeting = (await world.look(lambda tx: tx.meetings(world.body)))[0]
-    return await world.do(
-        record_outcomes,
-        RecordOutcomes,
-        who,
-        meeting=meeting.id,
-        present=tuple(present),
-        outcomes=outcomes,
-        declared=declared,
-        deputies=deputies,
-    )
 
 
 async def test_a_refusal_keeps_the_votes_that_were_entered_and_must_agree_with_them(world):

@@ -10,12 +10,8 @@ from datetime import timedelta
 import pytest
 
 from bot.evidence.verifier.write_ups import WriteUps
-from bot.services.corrections.sending_answers import answer_sending_and_release
 from bot.services.decisions.entry_answers import AnswerEntries
-from bot.services.meetings.alternate_confirmations import AnswerSending
-from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.beginning import Begin, Preside, begin, preside
-from bot.services.meetings.recorded_nominations import RecordNomination, record_nomination
+from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
 from bot.services.minutes.write_up_answers import answer_write_up
@@ -23,39 +19,18 @@ from bot.services.record.confirmation_requests import map_other_entries
 from bot.services.record.ratification_meetings import passed_over
 from bot.text import words
 from bot.views.decisions.result import result as result_card
-from bot.views.papers.minutes import minutes
-from tests.services.meeting_world import HELD, LEAD, attended, begun, called, close, gathered, look, put
-from tests.services.meetings.test_following import carried, ratifies
+from tests.services.meeting_world import LEAD, attended, begun, close, gathered, look, put
+from tests.services.meetings.helpers.following import carried, ratifies
+from tests.services.meetings.helpers.recorded_nominations import (
+    SEATS,
+    answer,
+    chaired_by_the_gp,
+    read_minutes,
+    record,
+    without_the_lead,
+)
 from tests.services.world import MEETING, PEOPLE, SECRETARY, refused
 from tests.services.write_up_world import audit
-
-SEATS = ("gp", "pharmacy", "dental", "optometry", "nursing", "ahp", "medicines")
-
-
-async def chaired_by_the_gp(world, meeting, seats=SEATS):
-    await world.do(begin, Begin, SECRETARY, meeting=meeting)
-    await world.do(note_others, NoteOthers, SECRETARY, meeting=meeting, seats=dict.fromkeys(seats, "present"))
-    await world.do(preside, Preside, SECRETARY, meeting=meeting, seat="gp")
-    return meeting
-
-
-async def without_the_lead(world, seats=SEATS):
-    meeting = await called(world)
-    world.now = HELD
-    return await chaired_by_the_gp(world, meeting, seats)
-
-
-async def record(world, meeting, by=SECRETARY, seat="gp"):
-    return await world.do(record_nomination, RecordNomination, by, meeting=meeting, seat=seat)
-
-
-async def answer(world, meeting, *, sent, by=LEAD):
-    asked = (await world.look(lambda tx: tx.sendings(meeting)))[0]
-    return await world.do(answer_sending_and_release, AnswerSending, by, sending=asked.id, sent=sent)
-
-
-async def read_minutes(world, meeting):
-    return repr(minutes(await look(world, meeting), words()))
 
 
 @pytest.mark.parametrize(("sent", "result"), [(True, "carried"), (False, "inquorate")])

@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from tests.services.bodies.test_budgets import carried, enters
+from tests.services.bodies.helpers.budgets import carried, enters
 from tests.services.inbox import Inbox
 from tests.services.meeting_world import LEAD, matters
 from tests.services.write_up_world import enter_motion, finish_meeting, start_write_up

@@ -10,31 +10,30 @@ from bot.compat import roll as old
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.conflicts.changed_rulings import ChangeRuling, change_ruling
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
-from bot.services.meetings.attendance import NoteActing, NoteOthers, note_acting, note_others
-from bot.services.meetings.beginning import Begin, Preside, begin, preside
+from bot.services.meetings.attendance import NoteOthers, note_others
+from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.closing_checks import still_to_ask
 from bot.services.meetings.running import CloseMeeting, SettleItem, TakeItem, close_meeting, settle_item, take_item
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.meeting_facts import ItemQuery
-from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
-from bot.text import plainly, words
+from bot.text import plainly
 from bot.views.decisions.card import card
 from bot.views.decisions.conflicts import declared_line
 from bot.views.meetings import before_vote
 from bot.views.meetings.items import declared_on, item_line
 from storage.facts import ItemState
-from tests.services.alternates.naming import answer, appoint, lodge, name
-from tests.services.conflicts.test_item_conflicts import declare, rule
+from tests.services.alternates.naming import answer, appoint, lodge
 from tests.services.deciding import adopt
 from tests.services.duties.conftest import PMG_FILL
+from tests.services.duties.helpers.confirming import FILL as GROUP_FILL
 from tests.services.meeting_world import HELD, LEAD, SEVEN, add, called, close, here, look, matters, put
-from tests.services.meetings.test_everybody_heard import CHAIR, GROUP, GROUP_FILL, gives_proxy, sits
+from tests.services.meetings.helpers.everybody_heard import CHAIR, GROUP, gives_proxy, sits
+from tests.services.meetings.helpers.roll import EN, assert_verifies, hand_over, name_deputy, rule_out, seat_deputy
 from tests.services.world import COLLEAGUE, FILL, OTHER, PEOPLE, SEATS, SECRETARY, refused, terms_data
 from tests.views.meetings.consoles import read_screen
 from tests.waiting import LoopLimit
 
-EN = words("en")
 VICE = GROUP["county-director"]
 
 
@@ -59,31 +58,8 @@ async def start_planning_group(world, seats=GROUP):
     return meeting, await reach_item(world, meeting, CHAIR)
 
 
-async def rule_out(world, item, who, ruling=Ruling.WITHDRAW):
-    declared = await declare(world, item, who)
-    assert (await rule(world, declared, ruling, declared.asked)).ruling is ruling
-    return declared
-
-
-async def seat_deputy(world, meeting, seat, by=LEAD):
-    noted = await world.do(note_acting, NoteActing, by, meeting=meeting, seat=seat, person=COLLEAGUE)
-    assert hasattr(noted, "there"), noted
-
-
-async def name_deputy(world, meeting, member, **facts):
-    await answer(world, await name(world, by=member, scope="meeting", meeting=meeting, **facts))
-
-
-async def hand_over(world, meeting, seat, by=LEAD):
-    return await world.do(preside, Preside, by, meeting=meeting, seat=seat)
-
-
 async def run_screen(world, meeting, reader=LEAD):
     return json.dumps(await read_screen(world, meeting, reader), ensure_ascii=False)
-
-
-async def assert_verifies(world):
-    assert (await world.ask(verify, VerifyQuery, "")).problems == ()
 
 
 @pytest.mark.parametrize("seat", ["dental", "lead"])

@@ -18,13 +18,11 @@ from bot.services.minutes.corrections import AmendNotes, amend_notes
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.write_up_request import read_write_up_request
 from bot.services.setup.offers import list_unadopted_changes
-from bot.services.votes.recorded_votes import RecordVote, record_vote
 from bot.services.votes.show_of_hands import RecordHands
 from bot.text import words
 from bot.views.console.screen import render_console
 from bot.views.messages import render
 from bot.views.votes.steps import confirmation_request
-from storage.facts import ReceivedBy
 from tests.model.counting import PMG_OFFICERS, PMG_VOTERS
 from tests.model.life import Life
 from tests.model.product import enter_hands, read_confirmers
@@ -33,13 +31,14 @@ from tests.services import past_meeting_world as past
 from tests.services import planning
 from tests.services.corrections.correcting import draft, never_there
 from tests.services.meeting_world import HELD, LEAD, called, close, look, matters, put
-from tests.services.meetings.test_past_meetings import (
+from tests.services.meetings.helpers.past_meetings import (
     approve,
     get_minutes_state,
     hold_earlier_meeting,
     record_ratification,
 )
-from tests.services.meetings.test_to_be_confirmed import show
+from tests.services.meetings.helpers.second_person import CARRIED, LIVE, WAITING, vote_between_meetings
+from tests.services.meetings.helpers.to_be_confirmed import show
 from tests.services.secrecy.months import accepted
 from tests.services.world import PEOPLE, SEATS, SECRETARY, refused, terms_data
 from tests.services.write_up_world import (
@@ -55,8 +54,6 @@ from tests.services.write_up_world import (
 )
 from tests.views.reading import read
 
-WAITING, CARRIED = ("undetermined", "confirmation"), ("carried",)
-LIVE = timedelta(minutes=5)
 ORDINARY_SPENDING = {"decision_class": "ordinary", "amount": "£30,000"}
 
 
@@ -175,17 +172,6 @@ async def test_an_interest_that_the_member_declares_needs_no_confirmation(world)
     accepted(await world.do(rule_on_item, RuleOnItem, LEAD, conflict=own.conflict, ruling=Ruling.WITHDRAW))
     accepted(await close(world, motion))
     assert await get_result(world, motion) == CARRIED
-
-
-async def vote_between_meetings(world, own):
-    await past.set_up(world)
-    vote = await world.opened(**SPENDING)
-    await world.votes(vote, SEATS[:own])
-    for seat in SEATS[own:11]:
-        emailed = {"seat": seat, "choice": Choice.FOR, "received": ReceivedBy.EMAIL, "evidence": "I agree."}
-        accepted(await world.do(record_vote, RecordVote, SECRETARY, decision=vote, **emailed))
-    await world.close(vote)
-    return vote
 
 
 @pytest.mark.parametrize("is_correct", [True, False])

@@ -14,19 +14,12 @@ from bot.services.meetings.show_of_hands import record_show_of_hands
 from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, RecordHands, find_show_of_hands
 from storage.facts import PresenceState
 from tests.services.meeting_world import HELD, LEAD, close, gathered, here, matters, put
+from tests.services.meetings.helpers.secretary_closes import MEMBERS, SPENDING, adopt_with
 from tests.services.minutes.stored_world import change
 from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY, refused, terms_data
+from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY, refused
 
-MEMBERS = [seat for seat in SEATS if seat != "lead"]
-SPENDING = {"decision_class": "financial", "amount": "£6,000"}
 LIVE, LAST_MOMENT, LATER = timedelta(minutes=5), timedelta(hours=18, seconds=-1), timedelta(hours=18, seconds=1)
-
-
-async def adopt_with(world, change_terms):
-    terms = terms_data()
-    change_terms(terms)
-    world.body = accepted(await world.adopt(key="other", channel="C0OTHER", terms=terms)).body
 
 
 async def record_all_for(world, decision):

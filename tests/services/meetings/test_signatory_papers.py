@@ -6,8 +6,8 @@ import pytest
 
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from tests.services.agenda.test_uploads import download, upload
-from tests.services.decisions.test_vote_papers import list_papers
+from tests.services.agenda.helpers.uploads import download, upload
+from tests.services.decisions.helpers.vote_papers import list_papers
 from tests.services.inbox import Inbox
 from tests.services.meeting_world import LEAD, called, close, matters, put
 from tests.services.meetings.proxy_world import OTHERS, start, write

@@ -8,7 +8,7 @@ from bot.views.meetings.meeting import presence
 from bot.views.meetings.pages import agenda
 from storage.facts import PresenceState
 from tests.services.meeting_world import HELD, LEAD, SEVEN, attended, begun, called, close, here, look, put
-from tests.services.meetings.test_following import carried, ratifies
+from tests.services.meetings.helpers.following import carried, ratifies
 from tests.services.world import COLLEAGUE, MEETING, PEOPLE, SECRETARY, refused
 from tests.views import reading
 from tests.views.every import SAY

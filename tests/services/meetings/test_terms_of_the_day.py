@@ -20,15 +20,13 @@ from bot.views.minutes.drafted import minutes_blocks
 from bot.views.votes.decision_forms import ratify
 from storage.facts import OfferState
 from storage.facts.around_meetings import Denies
-from tests.services.bodies.test_versions import change, smaller
+from tests.services.bodies.helpers.versions import smaller
 from tests.services.conflicts.denying import says
 from tests.services.meeting_world import HELD, LEAD, SEVEN, attended, called, close, gathered, look, put
-from tests.services.meetings.test_following import carried, ratifies
-from tests.services.votes.test_recording import takes_down
+from tests.services.meetings.helpers.following import carried, ratifies
+from tests.services.meetings.helpers.terms_of_the_day import KEPT, changed, renamed
+from tests.services.votes.helpers.recording import takes_down
 from tests.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SEATS, SECRETARY, refused, terms_data
-
-VALUES = {"members": "12", "quorum": "4", "majority": "7", "three_quarters": "9"}
-KEPT = ("lead", "gp", "pharmacy", "dental")
 
 
 def two_are_enough():
@@ -40,12 +38,6 @@ def two_are_enough():
     return terms
 
 
-async def changed(world, terms):
-    values = {blank["name"]: VALUES[blank["name"]] for blank in terms["blanks"] if blank["name"] in VALUES}
-    answer = await change(world, world.now.date().isoformat(), terms=terms, values=values)
-    assert hasattr(answer, "activated"), answer
-
-
 def money_renamed():
     """The cluster's terms with another name for the class of decisions about money."""
     terms = deepcopy(terms_data())
@@ -55,18 +47,6 @@ def money_renamed():
         if "setting" in reading:
             reading["setting"] = reading["setting"].replace("classes.financial", "classes.money")
     return terms
-
-
-async def renamed(world, terms=None):
-    """New terms under which eight of twelve seats have other names; the same people sit in them."""
-    terms = terms or deepcopy(terms_data())
-    for seat in terms["seats"]:
-        seat["id"] += "" if seat["id"] in KEPT else "-2"
-    terms["meetings"]["agenda"]["with_seats"] = ["development-manager-2"]
-    await changed(world, terms)
-    for seat in set(PEOPLE) - set(KEPT):
-        place = {"body": world.body, "place": f"seat:{seat}-2", "agreed": "Minute 3"}
-        await world.do(appoint, Appoint, SECRETARY, person=PEOPLE[seat], **place)
 
 
 async def sitting(world, seats):

@@ -6,23 +6,18 @@ from datetime import timedelta
 
 import pytest
 
-from bot.rules.facts.record import Choice, Ruling
+from bot.rules.facts.record import Choice
 from bot.services.agenda.coming import CheckAgendas, check_agendas
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.decisions.objections import ObjectToVote, object_to_vote
 from bot.services.decisions.presence_denied import Deny, deny
 from bot.services.meetings.beginning import Preside, preside
-from bot.services.meetings.recorded_casting import RecordCastingVote, record_casting_vote
 from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
 from bot.services.meetings.show_of_hands import record_show_of_hands
 from bot.services.meetings.tabling import PutDecision, put_decision
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.record.confirmers import list_confirmers
 from bot.services.record.rules_input import load_facts
-from bot.services.record.spending import list_commitments
 from bot.services.votes.show_of_hands import RecordHands
-from bot.text import words
-from bot.views.decisions.result import result
 from bot.views.decisions.status import name_status
 from bot.views.papers.minute_results import list_results
 from bot.views.votes.steps import confirmation_request
@@ -36,6 +31,20 @@ from tests.services.alternates.naming import appoint
 from tests.services.duties.owing import named, owed
 from tests.services.inbox import Inbox
 from tests.services.meeting_world import LEAD, called, close, look, matters, put
+from tests.services.meetings.helpers.to_be_confirmed import (
+    CARRIED,
+    ENGLISH,
+    HALF,
+    LIVE,
+    NO_DECISION,
+    WAITING,
+    call_next,
+    casts,
+    committed,
+    declare,
+    list_titles,
+    show,
+)
 from tests.services.minutes.stored_world import change
 from tests.services.secrecy.months import accepted
 from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY, TEAM, refused
@@ -52,42 +61,9 @@ from tests.services.write_up_world import (
 )
 from tests.views.reading import buttons, read
 
-ENGLISH = words()
-WAITING, CARRIED, NO_DECISION = ("undetermined", "confirmation"), ("carried",), ("undetermined",)
-LIVE = timedelta(minutes=5)
-HALF = MEMBERS[:6]
-
-
-async def committed(world):
-    commitments = await world.look(lambda tx: list_commitments(tx, tx.decisions(body=world.body)))
-    return sum(commitment.pence for commitment in commitments) // 100
-
 
 async def asked(world):
     return [message["to"] for message in await world.parcels("confirmation-request")]
-
-
-async def show(world, decision, reader=None, view=result):
-    brief = await world.brief(decision, reader)
-    return view(brief, ENGLISH) if view is result else view(brief, {}, ENGLISH)
-
-
-async def declare(world, meeting, person, ruler=LEAD):
-    item = (await matters(world, meeting))[0].id
-    declared = await world.do(declare_on_item, DeclareOnItem, person, item=item, kind="personal", nature="Kin")
-    accepted(await world.do(rule_on_item, RuleOnItem, ruler, conflict=declared.conflict, ruling=Ruling.TAKE_PART))
-
-
-async def call_next(world):
-    return await called(world, kind="ordinary", date="2026-12-16", matters="")
-
-
-async def list_titles(world, meeting):
-    return [item.title for item in await matters(world, meeting) if item.state == "accepted"]
-
-
-async def casts(world, decision, choice, by=SECRETARY):
-    return await world.do(record_casting_vote, RecordCastingVote, by, decision=decision, choice=choice)
 
 
 async def test_one_tap_confirms_all_the_unsigned_spending_of_a_write_up(world, tmp_path):

@@ -14,7 +14,6 @@ from bot.rules.facts.record import Choice
 from bot.rules.forecast.ratified import count_votes
 from bot.services.corrections.sending_answers import answer_sending_and_release
 from bot.services.meetings.alternate_confirmations import AnswerSending
-from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
 from bot.services.people.unconfirmed_alternates import doubted
 from bot.services.record import ratification_roll
@@ -24,37 +23,23 @@ from bot.views.decisions.result import result as result_card
 from bot.views.meetings.alternate_confirmations import noted
 from bot.views.minutes.write_up_requests import render_refused
 from storage.facts import ItemKind, ItemState
+from tests.services.alternates.helpers.acting_here import acts
+from tests.services.alternates.helpers.alternate_confirmations import answers, asked
 from tests.services.alternates.naming import meeting as next_meeting
-from tests.services.alternates.test_acting_here import acts
-from tests.services.alternates.test_alternate_confirmations import answers, asked
 from tests.services.corrections.correcting import confirm, correct, never_there, voted
 from tests.services.deciding import adopt, casting_terms
 from tests.services.meeting_world import LEAD, gathered, look
-from tests.services.meetings.test_everybody_heard import sits
-from tests.services.meetings.test_ratification_interests import item_of, records
-from tests.services.meetings.test_ratification_roll import carry, convene, give_proxies
-from tests.services.meetings.test_recorded_nominations import read_minutes
-from tests.services.meetings.test_roll import assert_verifies, name_deputy
+from tests.services.meetings.helpers.everybody_heard import sits
+from tests.services.meetings.helpers.ratification_interests import item_of, records
+from tests.services.meetings.helpers.ratification_roll import convene
+from tests.services.meetings.helpers.recorded_nominations import read_minutes
+from tests.services.meetings.helpers.roll import assert_verifies, name_deputy
+from tests.services.meetings.helpers.unconfirmed_deputies import ALSO_AWAY, AWAY, close, meet
 from tests.services.secrecy.months import accepted
 from tests.services.world import MEETING, OTHER, PEOPLE, SEATS, SECRETARY
 from tests.services.write_up_world import audit, get_result
 
-AWAY, ALSO_AWAY = SEATS[-1], SEATS[-2]
 WAITING, RATIFIED, REFUSED = ("carried", "ratification", "signature"), ("carried", "signature"), ("not-ratified",)
-
-
-async def meet(world, members, *proxies):
-    decision, meeting = await carry(world)
-    await give_proxies(world, meeting, *proxies)
-    await convene(world, meeting, members)
-    accepted(await acts(world, meeting, AWAY))
-    return decision, meeting
-
-
-async def close(world, meeting):
-    world.now += timedelta(minutes=5)
-    accepted(await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True))
-    world.now += timedelta(minutes=5)
 
 
 async def count(world, decision):

@@ -13,7 +13,7 @@ from bot.services.read_models.meetings import MeetingsQuery, meetings_meant
 from bot.services.read_models.proxy_votes import CommitteeQuery, find_meeting_to_lodge_for
 from storage.facts import PresenceState
 from tests.services.meeting_world import called, here
-from tests.services.meetings.test_ratification_roll import convene
+from tests.services.meetings.helpers.ratification_roll import convene
 from tests.services.world import CHANNEL, MEETING, SECRETARY, refused
 
 

@@ -10,19 +10,16 @@ from bot.services.decisions.presence_denied import Deny, deny
 from bot.services.decisions.signature import _has_taken_part
 from bot.services.meetings.ending_votes import close_now
 from bot.services.meetings.mistaken_hands import ClearHands, HandsCleared, clear_hands
-from bot.services.meetings.show_of_hands import record_count
 from bot.services.people.at_meeting import load_meeting
 from bot.services.record.rules_input import load_facts
 from bot.services.record.unnamed_counts import store_count
-from bot.services.votes.counts import RecordCount, find_count_form
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
-from bot.services.votes.show_of_hands import ConsensusReply, HandsQuery, find_show_of_hands
+from bot.services.votes.show_of_hands import ConsensusReply
 from bot.views.meetings.count_form import render_count_form
-from bot.views.papers.minute_results import list_results
 from bot.views.votes.decided import render_sections
 from storage.facts.around_meetings import Denies
-from tests.services.meeting_world import close, here, look, matters, put
-from tests.services.meetings.test_to_be_confirmed import (
+from tests.services.meeting_world import close, here, look, matters
+from tests.services.meetings.helpers.to_be_confirmed import (
     CARRIED,
     ENGLISH,
     LIVE,
@@ -34,6 +31,7 @@ from tests.services.meetings.test_to_be_confirmed import (
     declare,
     list_titles,
 )
+from tests.services.meetings.helpers.unnamed_counts import count, find_form, get_errors, get_minute, put_motion
 from tests.services.secrecy.months import accepted
 from tests.services.world import PEOPLE, SECRETARY, refused
 from tests.services.write_up_world import MEMBERS, SPENDING, answer, audit, finish_meeting, get_result, start_write_up
@@ -42,38 +40,10 @@ from tests.views.reading import read
 LEAD = PEOPLE["lead"]
 
 
-async def put_motion(world, meeting, **motion):
-    item = (await matters(world, meeting))[0]
-    return accepted(await put(world, meeting, SECRETARY, item.id, text="That we hold flu clinics.", **motion)).decision
-
-
-async def find_form(world, decision, by=SECRETARY):
-    listed = await world.ask(find_show_of_hands, HandsQuery, by, decision=decision)
-    return await world.look(lambda tx: find_count_form(tx, listed))
-
-
-async def count(world, decision, *figures, form=None, by=SECRETARY, closes=True, **more):
-    form = form or await find_form(world, decision)
-    entered = {form.name_field(choice): str(figure) for choice, figure in zip(Choice, (*figures, "", ""), strict=False)}
-    return await world.do(
-        record_count, RecordCount, by, decision=decision, entered=entered, closes_for_chair=closes, **more
-    )
-
-
 async def confirm_carried(world, decision):
     """These terms have no signatory, so spending that the secretary records needs a second person."""
     accepted(await answer(world, "lead", decision))
     assert (await get_result(world, decision))[0] == "carried"
-
-
-def get_errors(response):
-    return {field.rpartition(".")[2]: finding.code for field, finding in response.errors.items()}
-
-
-async def get_minute(world, meeting):
-    brief = await look(world, meeting)
-    parts = list_results(next(item for item in brief.items if item.put), brief, ENGLISH)
-    return "\n".join("".join(run.words for run in part.runs) for part in parts)
 
 
 async def list_told(world, kind):

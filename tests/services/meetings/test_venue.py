@@ -7,7 +7,7 @@ from datetime import timedelta
 import pytest
 
 from bot.services.meetings.guests_invited import InviteGuest, invite_guest
-from bot.services.meetings.moving import MoveMeeting, MovingQuery, move_meeting, moving
+from bot.services.meetings.moving import MovingQuery, moving
 from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.reminders.calendar_entries import build_meeting_entry
 from bot.text import words
@@ -15,15 +15,12 @@ from bot.views.meetings import moving as views
 from bot.views.meetings import pages
 from bot.views.messages import AT_MEETINGS
 from tests.services.meeting_world import HELD, LEAD, begun, called, look
-from tests.services.meetings.test_moving import move
+from tests.services.meetings.helpers.moving import move
+from tests.services.meetings.helpers.venue import change_venue
 from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY, refused
 from tests.views.reading import buttons
 
 SAME = {"date": "2026-12-03", "time": "14:00"}
-
-
-async def change_venue(world, meeting, by=SECRETARY, place="Library", **fields):
-    return await world.do(move_meeting, MoveMeeting, by, meeting=meeting, place=place, **fields)
 
 
 async def list_told(world, kind):

@@ -9,12 +9,12 @@ from bot.text import words
 from bot.views.console.business import render_end
 from bot.views.meetings.closing import money_lines
 from bot.views.minutes.write_ups import render_receipt
-from tests.services.alternates.test_acting_here import acts
-from tests.services.alternates.test_alternate_confirmations import answers
+from tests.services.alternates.helpers.acting_here import acts
+from tests.services.alternates.helpers.alternate_confirmations import answers
 from tests.services.meeting_world import LEAD, add, gathered, look
-from tests.services.meetings.test_one_line_each import open_form, read_minutes
-from tests.services.meetings.test_ratification_interests import records
-from tests.services.meetings.test_unconfirmed_deputies import AWAY, close, meet
+from tests.services.meetings.helpers.one_line_each import open_form, read_minutes
+from tests.services.meetings.helpers.ratification_interests import records
+from tests.services.meetings.helpers.unconfirmed_deputies import AWAY, close, meet
 from tests.services.secrecy.months import accepted
 from tests.services.world import COLLEAGUE, PEOPLE, SEATS
 from tests.services.write_up_world import SPENDING, enter_motion

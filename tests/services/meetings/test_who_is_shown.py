@@ -22,7 +22,7 @@ from bot.views.votes.explanation import explanation
 from tests.model.life import Life
 from tests.model.reference import NO_PART
 from tests.services.meeting_world import HELD, LEAD, SEVEN, called, matters
-from tests.services.meetings.test_show_of_hands import COUNCIL, MATTER, Motion
+from tests.services.meetings.helpers.show_of_hands import COUNCIL, MATTER, Motion
 from tests.services.registers.a_year import tree
 from tests.services.registers.written import lines
 from tests.services.secrecy.months import accepted

@@ -8,7 +8,6 @@ from datetime import timedelta
 import pytest
 
 from bot.delivery import mail_rate_limit, outbox
-from bot.delivery.facts import load_message_data
 from bot.portal.reading import Reader
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.decisions.objections import ObjectToVote, object_to_vote
@@ -21,6 +20,16 @@ from storage.facts.around_meetings import Denies
 from tests.outside.post_room import open_post_room, text_of
 from tests.services.deciding import TALKS
 from tests.services.meeting_world import LEAD, matters, put
+from tests.services.meetings.helpers.write_up_messages import (
+    HOLD,
+    PER_MOTION,
+    RECEIPT,
+    SECOND,
+    deliver,
+    find,
+    list_objections,
+    text,
+)
 from tests.services.secrecy.months import accepted
 from tests.services.world import PEOPLE, SECRETARY, TEAM
 from tests.services.write_up_world import (
@@ -32,46 +41,8 @@ from tests.services.write_up_world import (
     record_hands,
     start_write_up,
 )
-from tests.views.reading import read
 
 GP, DENTIST = PEOPLE["gp"], PEOPLE["dental"]
-RECEIPT, HOLD, SECOND = "write-up-receipt", timedelta(hours=2), timedelta(seconds=1)
-PER_MOTION = {"card", "result", "result-notice", "recorded-receipt", "counted"}
-
-
-async def deliver(world):
-    """Send what is due. Return the kind, recipient and content of each new message, and of each edit."""
-    posts, edits = [], []
-    while due := await world.store.claim(200, world.now, 60):
-        for message in due:
-            shown = None
-            if message.kind in PER_MOTION | {
-                RECEIPT,
-                "write-up-summary",
-                "meeting-over",
-                "vote-objected",
-                "count-denied",
-            }:
-                about, _ = await load_message_data(world.store, message)
-                shown = render(message.kind, about, message.data, (words().at(world.now),), again=bool(message.sent_ts))
-            if shown is not None:
-                (edits if message.sent_ts else posts).append((message.kind, message.to, shown))
-            await world.store.mark_sent(message, message.to, "1.0" if shown else message.sent_ts)
-    return posts, edits
-
-
-def find(messages, kind, to):
-    (message,) = [shown for name, reader, shown in messages if (name, reader) == (kind, to)]
-    return message
-
-
-def text(message):
-    return " ".join(read(message.blocks))
-
-
-def list_objections(blocks):
-    controls = [block["accessory"] for block in blocks if "accessory" in block]
-    return [control["value"] for control in controls if control["action_id"] == "vote.object"]
 
 
 def list_sent(posts):

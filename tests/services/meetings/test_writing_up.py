@@ -15,7 +15,7 @@ from bot.services.record.rules_input import load_facts
 from bot.services.votes.show_of_hands import HandsQuery, find_show_of_hands
 from tests.services.alternates.naming import answer, lodge
 from tests.services.meeting_world import HELD, SEVEN, called, gathered, put
-from tests.services.meetings.test_everybody_heard import sits
+from tests.services.meetings.helpers.everybody_heard import sits
 from tests.services.world import PEOPLE, SECRETARY
 
 SECOND = timedelta(seconds=1)

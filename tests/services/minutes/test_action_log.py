@@ -10,8 +10,6 @@ import pytest
 from bot.evidence.bundle import Export, export
 from bot.evidence.verifier.main import verify
 from bot.handlers.core.stored_minutes import (
-    add_action_and_store,
-    change_action_and_store,
     remove_action_and_store,
     reopen_action_and_store,
     tick_actions_and_store,
@@ -22,8 +20,6 @@ from bot.services.common.visibility import Readers
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.action_log import ActionsQuery, is_draft_left_alone, read_action_log
 from bot.services.minutes.actions import (
-    AddAction,
-    ChangeAction,
     FinishAction,
     RemoveAction,
     ReopenAction,
@@ -41,6 +37,7 @@ from bot.views.minutes.actions import action_given
 from bot.views.papers.documents import drawn
 from tests.services.duties.owing import named, owed
 from tests.services.meeting_world import LEAD, gathered, look, matters
+from tests.services.minutes.helpers.action_log import add, change
 from tests.services.minutes.stored_world import (
     DENTIST,
     GP,
@@ -55,14 +52,6 @@ from tests.services.minutes.stored_world import (
 )
 from tests.services.world import SECRETARY, TEAM, refused
 from tests.traces import read_columns
-
-
-async def add(world, meeting, task="Book the hall", by=SECRETARY, **facts):
-    return await world.do(add_action_and_store, AddAction, by, meeting=meeting, words=task, **facts)
-
-
-async def change(world, action, task="Book the hall", by=SECRETARY, **facts):
-    return await world.do(change_action_and_store, ChangeAction, by, action=action, words=task, **facts)
 
 
 async def remove(world, action, by=SECRETARY):

@@ -27,11 +27,11 @@ from bot.views.papers.documents import drawn
 from storage.store import open_store
 from tests.databases import sqlite_url
 from tests.services.meeting_world import HELD, LEAD, SEVEN, attended, called, close, matters, put
+from tests.services.minutes.helpers.copying import copies, copying
+from tests.services.minutes.helpers.letters import carried as deliver_emails
 from tests.services.minutes.random_meeting import succeed
 from tests.services.minutes.smtp_server import open_post_box
 from tests.services.minutes.stored_world import NURSE, approve, send
-from tests.services.minutes.test_copying import copies, copying
-from tests.services.minutes.test_letters import carried as deliver_emails
 from tests.services.world import SEATS, SECRETARY, World, terms_data
 
 APPROVED_BALANCE = "£106,250 left"

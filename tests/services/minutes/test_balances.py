@@ -7,7 +7,7 @@ import pytest
 from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
 from bot.views.papers.documents import drawn
-from tests.services.bodies.test_budgets import enters
+from tests.services.bodies.helpers.budgets import enters
 from tests.services.meeting_world import HELD
 from tests.services.world import SECRETARY
 from tests.services.write_up_world import SPENDING, enter_motion, finish_meeting, start_write_up

@@ -11,7 +11,7 @@ from bot.services.meetings.running import CloseMeeting, SettleItem, close_meetin
 from bot.text import words
 from bot.views.papers.minutes import minutes
 from storage.facts import ItemState
-from tests.services.conflicts.test_recorded_interests import DENTIST, NATURE, OTHERS, record, start
+from tests.services.conflicts.helpers.recorded_interests import DENTIST, NATURE, OTHERS, record, start
 from tests.services.meeting_world import LEAD, attended, look
 from tests.services.world import MEETING, SEATS
 

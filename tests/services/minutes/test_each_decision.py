@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import json
-
 from bot.rules.facts.record import Choice
 from bot.services.decisions.casting_vote import GiveCastingVote, give_casting_vote
 from bot.services.meetings.running import CloseMeeting, close_meeting
@@ -13,15 +11,12 @@ from bot.views.decisions.wording import quorum_so_far
 from bot.views.minutes.drafted import minutes
 from storage.facts import PresenceState
 from tests.services.meeting_world import LEAD, SEVEN, close, gathered, here, look, put
-from tests.services.meetings.test_chairing import CHAIR, planning_group, presides, tied
-from tests.services.planning import VICE
+from tests.services.meetings.helpers.chairing import presides, tied
+from tests.services.minutes.helpers.each_decision import shown
+from tests.services.planning import CHAIR, VICE, planning_group
 from tests.views.meetings.consoles import read_screen
 
 SAY = words()
-
-
-def shown(page):
-    return json.dumps(page, ensure_ascii=False)
 
 
 async def test_a_decision_keeps_its_own_quorum_though_some_have_left_since(world):

@@ -10,9 +10,9 @@ from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import meeting_brief
 from bot.text import words
 from bot.views.messages import AT_MEETINGS
-from tests.services.bodies.test_appointing import end, give
+from tests.services.bodies.helpers.appointing import end, give
 from tests.services.meeting_world import LEAD, gathered
-from tests.services.meetings.test_following import carried
+from tests.services.meetings.helpers.following import carried
 from tests.services.world import OTHER, SECRETARY, SIGNATORY
 from tests.views.reading import buttons
 

@@ -13,9 +13,7 @@ from bot.clock import Clock
 from bot.delivery import mailing
 from bot.delivery.mail_policy import LATE_AFTER
 from bot.delivery.mail_server import MailServer
-from bot.delivery.mailing import Mail
 from bot.delivery.outbox import Delivery
-from bot.delivery.sending import Lease
 from bot.services.bodies.languages import ChannelLanguage, SetChannelLanguage, set_channel_language
 from bot.services.minutes.copies import LETTER, SEND
 from bot.services.people.meeting_facts import MeetingQuery
@@ -24,8 +22,9 @@ from bot.text import words
 from bot.views.messages import render
 from bot.views.minutes import copy_forms
 from tests.services.meeting_world import look
+from tests.services.minutes.helpers.copying import closed, copies, copying
+from tests.services.minutes.helpers.letters import carried, sent
 from tests.services.minutes.smtp_server import HANG_UP, open_post_box
-from tests.services.minutes.test_copying import closed, copies, copying
 from tests.services.world import OTHER, SECRETARY
 
 DIRECTOR = "finance@council.example"
@@ -35,30 +34,6 @@ DIRECTOR = "finance@council.example"
 async def box():
     async with open_post_box() as opened:
         yield opened
-
-
-async def carried(world, url):
-    """Every letter that is owed now is tried once; how many were."""
-    clock = Clock(by=lambda: world.now)
-    mail = Mail(world.store, clock, MailServer(url, "minutes@council.example") if url else None)
-
-    async def renew():
-        return True
-
-    lease = Lease(asyncio.get_running_loop().time() + 60, 15, renew)
-    owed = [one for one in await world.store.claim(50, world.now, 30) if one.kind == LETTER]
-    for one in owed:
-        await mail.deliver(one, lease)
-    return len(owed)
-
-
-async def sent(world, **officers):
-    """The letter to the only one outside is owed."""
-    meeting = await closed(world, **officers)
-    (one,) = [one for one in (await copying(world, meeting)).missing if not one.person]
-    answer = await copies(world, meeting, one.key, way=SEND)
-    assert (answer.copied, answer.sending) == (0, 1)
-    return meeting
 
 
 async def state(world, meeting):

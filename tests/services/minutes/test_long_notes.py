@@ -28,7 +28,7 @@ from bot.web.slack_http import MAX_BYTES
 from bot.writers import plain, written
 from tests.services.meeting_world import LEAD, gathered, look, matters
 from tests.services.minutes.stored_world import hold_meeting, read, send
-from tests.services.proof.test_erasing import SAID, erased, everything
+from tests.services.proof.helpers.erasing import SAID, erased, everything
 from tests.services.secrecy.months import accepted
 from tests.services.world import ATTENDING, SECRETARY
 

@@ -6,7 +6,7 @@ from bot.services.meetings.running import CloseMeeting, SettleItem, close_meetin
 from bot.services.minutes.actions import AddAction, FinishAction, add_action, finish_action
 from storage.facts import ItemState, PresenceState
 from tests.services.meeting_world import LEAD, gathered, here, look, matters
-from tests.services.meetings.test_meeting_run import begun_again
+from tests.services.meetings.helpers.meeting_run import begun_again
 from tests.services.world import MEETING, PEOPLE
 
 

@@ -9,7 +9,7 @@ from bot.services.minutes.corrections import Correct, correct
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
 from storage.facts import ItemKind, ItemState, MinutesState
 from tests.services.meeting_world import LEAD, attended, begun, gathered, look
-from tests.services.meetings.test_meeting_run import begun_again
+from tests.services.meetings.helpers.meeting_run import begun_again
 from tests.services.world import MEETING, PEOPLE, SECRETARY, refused
 
 

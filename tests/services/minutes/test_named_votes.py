@@ -8,8 +8,8 @@ import pytest
 
 from bot.services.common.visibility import Readers
 from bot.services.read_models.documents import Document
-from tests.services.meetings.test_show_of_hands import Motion
-from tests.services.minutes.test_one_status import close, load, read
+from tests.services.meetings.helpers.show_of_hands import Motion
+from tests.services.minutes.helpers.one_status import close, load, read
 
 
 def read_sides(motion, meeting):

@@ -10,9 +10,7 @@ from bot.papers.kept import said_in
 from bot.services.bodies.parent_naming import NameParent, name_parent
 from bot.services.common.visibility import Readers
 from bot.services.decisions.presence_denied import Deny, deny
-from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.read_models.documents import Document, DocumentQuery, document
-from bot.text import words
+from bot.services.read_models.documents import Document
 from bot.views.meetings.agenda import describe_item
 from bot.views.meetings.closing import money_lines
 from bot.views.papers.documents import drawn
@@ -21,27 +19,8 @@ from storage.facts import PresenceState
 from storage.facts.around_meetings import Denies
 from tests.model.counting import CLUSTER_SEATS
 from tests.model.life import Life
-from tests.model.product import SECRETARY
-from tests.services.meetings.test_show_of_hands import MATTER, OTHER_LEADS, Motion
-from tests.views.papers.reading import lines
-
-EN = words("en")
-
-
-def load(life, kind, about="", **facts):
-    tx = life.database.read(SECRETARY)
-    body = tx.decision(next(iter(life.ids.values()))).body
-    return document(tx, DocumentQuery(act=tx.act, document=kind, body=body, about=about, **facts))
-
-
-def read(life, kind, meeting, **facts):
-    return "\n".join(lines(drawn(load(life, kind, meeting, **facts), EN))).replace("\u00a0", " ")
-
-
-def close(life):
-    meeting = life.meeting_id
-    life.run(close_meeting, CloseMeeting, SECRETARY, meeting=meeting, confirmed=True)
-    return meeting
+from tests.services.meetings.helpers.show_of_hands import MATTER, OTHER_LEADS, Motion
+from tests.services.minutes.helpers.one_status import EN, close, load, read
 
 
 def test_a_disputed_decision_is_disputed_everywhere():

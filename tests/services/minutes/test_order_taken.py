@@ -12,7 +12,7 @@ from bot.services.meetings.running import CloseMeeting, SettleItem, TakeItem, cl
 from bot.text import words
 from bot.views.papers.minutes import minutes, note
 from storage.facts import ItemState, PresenceState
-from tests.services.agenda.test_editing import DECLARATIONS, OTHER, WELCOME, agenda
+from tests.services.agenda.helpers.editing import DECLARATIONS, OTHER, WELCOME, agenda
 from tests.services.meeting_world import (
     HELD,
     LEAD,

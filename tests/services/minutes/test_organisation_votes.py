@@ -16,8 +16,8 @@ from bot.text import words
 from bot.views.meetings.show_of_hands import render_show_of_hands
 from bot.views.papers.documents import drawn
 from tests.model.product import find_hands
-from tests.services.meetings.test_show_of_hands import Motion
-from tests.services.minutes.test_one_status import close, load, read
+from tests.services.meetings.helpers.show_of_hands import Motion
+from tests.services.minutes.helpers.one_status import close, load, read
 from tests.views.reading import read as read_blocks
 
 BY_ORGANISATION = "Votes were counted by organisation."

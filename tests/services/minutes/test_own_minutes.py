@@ -15,21 +15,18 @@ from pypdf import PdfReader
 from bot.cli.publish import _write_site
 from bot.cli.site_folder import SiteFolder
 from bot.delivery.facts import load_message_data
-from bot.delivery.files import AlteredFileError, can_make, issue, make_file
+from bot.delivery.files import AlteredFileError, issue, make_file
 from bot.evidence.bundle import Export, export
 from bot.evidence.verifier.main import verify
 from bot.handlers.core.stored_minutes import (
     amend_and_store,
     approve_and_store,
     save_corrections_and_store,
-    use_own_and_store,
 )
 from bot.rules.facts.findings import Refusal
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.agenda.uploads import CheckedFile
 from bot.services.bodies.erasure import Erase, preview_erasure
 from bot.services.bodies.paper_erasure import ErasePaper, erase_paper, list_erasable
-from bot.services.common.files import ORIGINAL
 from bot.services.common.visibility import Readers
 from bot.services.corrections.drafts import SaveCorrections
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
@@ -42,15 +39,11 @@ from bot.services.minutes.copies import SEND, ReleaseMinutes, release_minutes
 from bot.services.minutes.corrections import AmendNotes, Correct, correct
 from bot.services.minutes.minutes import ApproveMinutes
 from bot.services.own_minutes import (
-    AddPublicCopy,
     KeepOwnMinutes,
     RemovePublicCopy,
-    UseOwnMinutes,
-    add_public_copy,
     keep_own_minutes,
     remove_public_copy,
 )
-from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models import left_out, minutes_file
 from bot.services.read_models.asking import AskFile, ask_file
 from bot.services.read_models.documents import Document, DocumentQuery, document
@@ -62,6 +55,19 @@ from storage.facts import PresenceState
 from storage.facts.record_corrections import AttendanceChange
 from tests.services.corrections import correcting
 from tests.services.meeting_world import LEAD, attended, called, look, matters
+from tests.services.minutes.helpers.action_log import change as change_action
+from tests.services.minutes.helpers.copying import closed, copies, copying
+from tests.services.minutes.helpers.letters import carried
+from tests.services.minutes.helpers.own_minutes import (
+    PDF,
+    PUBLIC,
+    WORD,
+    add_copy,
+    download,
+    read_contents,
+    tick,
+    upload,
+)
 from tests.services.minutes.smtp_server import open_post_box
 from tests.services.minutes.stored_world import (
     DENTIST,
@@ -78,50 +84,13 @@ from tests.services.minutes.stored_world import (
     send,
     text,
 )
-from tests.services.minutes.test_action_log import change as change_action
-from tests.services.minutes.test_copying import closed, copies, copying
-from tests.services.minutes.test_letters import carried
 from tests.services.secrecy.months import accepted
 from tests.services.world import GUEST, SECRETARY, refused
 from tests.services.write_up_world import enter_motion
 from tests.views.papers.reading import lines
 from tests.views.reading import read
-from tests.writers.uploaded import make_pdf, make_word
 
-WORD = CheckedFile(title="November minutes", ending="docx", data=make_word("As the clerk wrote them"))
-PDF = CheckedFile(title="Second try", ending="pdf", data=make_pdf("Corrected by the clerk"), pages=1)
-PUBLIC = CheckedFile(title="For the site", ending="pdf", data=make_pdf("Fit for anyone"), pages=1)
 QUESTION = "minutes-file-question"
-
-
-async def read_contents(world, held):
-    return await world.ask(left_out.read_contents, MeetingQuery, SECRETARY, meeting=held.meeting, reader=SECRETARY)
-
-
-async def tick(world, held, *, is_public=False):
-    return (await read_contents(world, held))[1].name_confirmation(is_public=is_public)
-
-
-async def upload(world, held, file=WORD, by=SECRETARY, **facts):
-    facts = {"confirmed": await tick(world, held), "summary": "Tidied", **facts}
-    return await world.do(use_own_and_store, UseOwnMinutes, by, meeting=held.meeting, file=file, **facts)
-
-
-async def add_copy(world, held, file=PUBLIC, **facts):
-    facts = {"confirmed": await tick(world, held, is_public=True), **facts}
-    return await world.do(add_public_copy, AddPublicCopy, SECRETARY, meeting=held.meeting, file=file, **facts)
-
-
-async def download(world, held, person=NURSE, via="site", **query):
-    """Return the bytes of the uploaded file that this reader gets, or None."""
-    facts = {"document": Document.MINUTES, "about": held.meeting, "owed": not person}
-    brief = await world.ask(document, DocumentQuery, person, **facts, **query)
-    if isinstance(brief, Refusal) or not can_make(brief, ORIGINAL):
-        return None
-    act = replace(world.act(person), via=via)
-    file = await make_file(world.store, act, brief, "en", ORIGINAL)
-    await issue(world.store, act, brief, file, person)
-    return file.data
 
 
 async def ask(world, held, person=NURSE, **facts):

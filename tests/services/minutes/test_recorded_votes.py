@@ -19,9 +19,9 @@ from storage.facts.record_corrections import HowDecided, RecordedChange, ResultC
 from tests.services.corrections import correcting
 from tests.services.corrections.correcting import LEAD, correct, draft, hold_meeting, voted
 from tests.services.meeting_world import close, gathered, matters, put
-from tests.services.meetings.test_show_of_hands import Motion
+from tests.services.meetings.helpers.show_of_hands import Motion
 from tests.services.minutes import stored_world as stored
-from tests.services.minutes import test_one_status as life
+from tests.services.minutes.helpers import one_status as life
 from tests.services.secrecy.months import accepted
 from tests.services.world import PEOPLE, SEATS, SECRETARY, terms_data
 from tests.services.write_up_world import audit, finish_meeting

@@ -29,7 +29,7 @@ from bot.views.minutes.drafted import minutes_blocks
 from bot.views.papers import minutes as layout
 from bot.views.papers.stored_minutes import current_minutes
 from storage.queries.log import _COMMIT_TEXT
-from tests.services.bodies.test_budgets import YEAR
+from tests.services.bodies.helpers.budgets import YEAR
 from tests.services.conflicts.denying import by_the_secretary, says
 from tests.services.meeting_world import LEAD, gathered, look, matters, put
 from tests.services.minutes.stored_world import (
@@ -51,7 +51,7 @@ from tests.services.minutes.stored_world import (
     send,
     text,
 )
-from tests.services.registers.test_publication import start as start_publishing
+from tests.services.registers.helpers.publication import start as start_publishing
 from tests.services.world import CHANNEL, SEATS, SECRETARY, refused
 
 ERASED = "[Erased: by request]"

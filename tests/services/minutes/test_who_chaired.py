@@ -10,10 +10,10 @@ from bot.services.meetings.running import CloseMeeting, SettleItem, close_meetin
 from bot.text import words
 from bot.views.minutes.drafted import minutes
 from storage.facts import ItemState, PresenceState
-from tests.services.alternates.test_alternate_confirmations import named
-from tests.services.conflicts.test_conflicts import declare, rule
+from tests.services.alternates.helpers.alternate_confirmations import named
+from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.meeting_world import LEAD, SEVEN, close, gathered, here, look, matters, put
-from tests.services.meetings.test_chairing import presides
+from tests.services.meetings.helpers.chairing import presides
 from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY
 from tests.views.reading import read
 

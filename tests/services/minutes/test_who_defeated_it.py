@@ -11,7 +11,7 @@ from bot.text import words
 from bot.views.papers.minutes import minutes
 from bot.views.votes.explanation import explanation
 from tests.services.meeting_world import HELD, add, close, here, look, put
-from tests.services.meetings.test_meeting_others import CHIEF, COUNCIL, FINANCE, partners
+from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, partners
 from tests.views.reading import read
 
 

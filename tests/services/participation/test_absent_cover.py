@@ -7,25 +7,18 @@ import pytest
 from bot.rules.facts.record import Choice
 from bot.services.meetings.absences import ReportAbsence, report_absence
 from bot.services.read_models.away import AwayQuery, read_away_options
-from bot.services.votes.proxies import AnswerProxy, answer_proxy
 from bot.text import words
 from bot.views.people.away import render_form
 from storage.facts import PresenceState
+from tests.services.alternates.helpers.what_deputies_get import read_home
 from tests.services.alternates.naming import answer, lodge
-from tests.services.alternates.test_what_deputies_get import read_home
 from tests.services.meeting_world import called, here
-from tests.services.meetings.test_proxy_holder_apologies import GIVER, HOLDER, read_message
+from tests.services.meetings.helpers.proxy_holder_apologies import GIVER, HOLDER, read_message
+from tests.services.participation.helpers.absent_cover import give_proxy
+from tests.services.participation.helpers.deputies import go_away, record, register, told
 from tests.services.participation.inbox import Inbox
-from tests.services.participation.test_deputies import go_away, record, register, told
-from tests.services.votes.test_proxy_votes import choose
+from tests.services.votes.helpers.proxy_votes import choose
 from tests.services.world import COLLEAGUE, PEOPLE
-
-
-async def give_proxy(world, instruction=None):
-    decision = await world.opened()
-    proxy = await go_away(world, f"vote:{decision}", cover="proxy", person=HOLDER, instruction=instruction)
-    await world.do(answer_proxy, AnswerProxy, HOLDER, proxy=proxy, accept=True)
-    return decision, proxy
 
 
 async def report(world, target="period", **facts):

@@ -4,22 +4,20 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.alternates.applied_mandates import BeginMandates, begun_since
+from bot.services.alternates.applied_mandates import BeginMandates
 from bot.services.bodies.appointments import EndAppointment, end_appointment
 from bot.services.deadlines.cover_periods import update_cover
 from bot.services.decisions.proposals import DeclineProposal, decline
 from bot.services.people.presiding import list_vote_chairs
-from bot.text import words
-from bot.views.messages import render
 from tests.services.alternates.naming import answer, name
 from tests.services.meeting_world import LEAD
+from tests.services.participation.helpers.away_chair import GP, list_warnings, sweep
+from tests.services.participation.helpers.deputies import record
 from tests.services.participation.inbox import Inbox, find_task_owners
 from tests.services.participation.routes import Business, close_awaiting_ruling, name_deputy
-from tests.services.participation.test_deputies import record
-from tests.services.votes.test_proposals import owed, proposes
-from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY, refused, terms_data
+from tests.services.votes.helpers.proposals import owed, proposes
+from tests.services.world import COLLEAGUE, SECRETARY, refused, terms_data
 
-GP = PEOPLE["gp"]
 NOW, LATER = {"last": "2026-12-31"}, {"first": "2026-11-26", "last": "2026-12-31"}
 
 
@@ -29,17 +27,6 @@ async def go_away(world, **span):
     since = world.now
     await answer(world, given)
     await sweep(world, since)
-
-
-async def sweep(world, since):
-    if await world.look(lambda tx: begun_since(tx, world.body, since, tx.now())):
-        await world.do(update_cover, BeginMandates, "", request="", body=world.body)
-
-
-async def list_warnings(world):
-    """Return whether each of the proposer's messages says that the Chair is away."""
-    messages = [message for message in await world.parcels("proposal-sent") if message["to"] == GP]
-    return [f"<@{LEAD}> is away" in render("proposal-sent", None, m["data"], (words(),)).text for m in messages]
 
 
 @pytest.mark.parametrize("is_urgent", [True, False])

@@ -17,10 +17,10 @@ from bot.text import words
 from bot.views.votes.receipts import render_own_vote
 from bot.views.votes.requests import render_request
 from tests.services import meeting_world as m
-from tests.services.conflicts.test_conflicts import declare, rule
+from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.deciding import adopt, casting_terms
-from tests.services.decisions.test_casting import gives
-from tests.services.meetings.test_ratification_roll import carry, convene
+from tests.services.decisions.helpers.casting import gives
+from tests.services.meetings.helpers.ratification_roll import carry, convene
 from tests.services.secrecy.months import accepted
 from tests.services.world import PEOPLE, SEATS, terms_data
 from tests.views.reading import read

@@ -9,16 +9,9 @@ from bot.services.bodies.handovers import AnswerHandover, answer_handover, chang
 from bot.services.decisions.proposals import DeclineProposal, Propose, decline, propose
 from tests.services.duties.owing import named, owed
 from tests.services.meeting_world import LEAD
-from tests.services.participation.inbox import Inbox
-from tests.services.participation.test_leaving import resign, seat_person
-from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY
-
-GP = PEOPLE["gp"]
-
-
-async def find_offered(world, kind, label):
-    people = {message["to"] for message in await world.parcels(kind)}
-    return {person for person in people if await Inbox(world, person, (kind,)).count(label)}
+from tests.services.participation.helpers.changed_roles import GP, find_offered
+from tests.services.participation.helpers.leaving import resign, seat_person
+from tests.services.world import COLLEAGUE, OTHER, SECRETARY
 
 
 async def ask_to_appoint(world, place):

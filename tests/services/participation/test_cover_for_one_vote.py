@@ -10,9 +10,9 @@ from bot.rules.facts.record import Choice, Ruling
 from bot.services.meetings.coming_back import ComeBack, come_back
 from bot.views.decisions.readers import can_change_vote
 from tests.services.alternates.naming import answer, appoint, end, name
-from tests.services.conflicts.test_conflicts import declare, rule
-from tests.services.participation.test_declared_in_error import assert_verifies
-from tests.services.participation.test_deputies import MEMBER, go_away, register, remove
+from tests.services.conflicts.helpers.conflicts import declare, rule
+from tests.services.participation.helpers.declared_in_error import assert_verifies
+from tests.services.participation.helpers.deputies import MEMBER, go_away, register, remove
 from tests.services.world import COLLEAGUE, OTHER, refused, terms_data
 
 

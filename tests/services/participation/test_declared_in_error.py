@@ -3,26 +3,22 @@
 from __future__ import annotations
 
 import copy
-import io
 from datetime import timedelta
 
 import pytest
 
-from bot.evidence.bundle import Export, export
-from bot.evidence.verifier import main as auditor
 from bot.rules.facts.record import Ruling
 from bot.services.agenda.declarations import DeclareNothing, declare_nothing
 from bot.services.conflicts.withdrawing import AnswerWithdrawal, WithdrawInterest, answer_withdrawal, withdraw_interest
 from bot.services.interests.register import InterestsQuery, interests_of
 from bot.services.matters.interests import list_ruled_out
 from bot.services.meetings.running import SettleItem, settle_item
-from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import words
 from bot.views.decisions.conflicts import on_matters
 from bot.views.minutes.drafted import minutes_blocks
 from storage.facts import InError, ItemState
-from tests.evidence import tampering
 from tests.services.meeting_world import LEAD, look, put
+from tests.services.participation.helpers.declared_in_error import assert_verifies
 from tests.services.participation.inbox import ANSWERS, Inbox, find_task_owners
 from tests.services.participation.routes import ROUTES, Business, close_awaiting_ruling, end_role, set_up
 from tests.services.world import DEADLINE, PEOPLE, SEATS, SECRETARY, refused, terms_data
@@ -43,12 +39,6 @@ async def read_register(world):
     register = await world.ask(interests_of, InterestsQuery, LEAD, body=world.body)
     terms = await world.look(lambda tx: tx.terms(tx.body(world.body).terms))
     return on_matters([line for person in register.people for line in person.on_matters], terms, words())
-
-
-async def assert_verifies(world, folder):
-    assert (await world.ask(verify, VerifyQuery)).problems == ()
-    log, files = tampering.read(await world.ask(export, Export, body=world.body, folder=folder))
-    assert auditor.verify(tampering.packed(*tampering.covered(log, files)), (), None, (), io.StringIO()) == 0
 
 
 @pytest.mark.parametrize("route", ROUTES)

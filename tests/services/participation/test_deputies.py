@@ -10,10 +10,8 @@ from bot.jobs import ask_about_standing_deputies, sweep
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.alternates.nominations import AnswerNomination, answer_nomination
 from bot.services.alternates.standing_deputies import AnswerStanding, answer_standing
-from bot.services.console.starting import StartMeeting, list_expected, start_meeting
-from bot.services.meetings.absences import ReportAbsence, report_absence
+from bot.services.console.starting import list_expected
 from bot.services.meetings.coming_back import ComeBack, come_back
-from bot.services.meetings.officer_cover import EndCoverAsOfficer, RecordAbsence, end_cover_as_officer, record_absence
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.away import find_away
 from bot.services.read_models.typed_cover import TypedCover, TypedCoverQuery, read_typed_cover
@@ -22,50 +20,26 @@ from bot.text import words
 from bot.views.votes.receipts import deputy_voted
 from storage.facts import Mandate, MandateKind, OfferState
 from tests.services.alternates.naming import answer, end, lodge, name
-from tests.services.conflicts.test_conflicts import declare, rule
+from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.meeting_world import HELD, LEAD, SEVEN, called, here, put
-from tests.services.votes.test_proxy_votes import choose
+from tests.services.participation.helpers.deputies import (
+    MEMBER,
+    WITH_DEPUTY,
+    go_away,
+    record,
+    register,
+    remove,
+    start,
+    told,
+)
+from tests.services.votes.helpers.proxy_votes import choose
 from tests.services.world import COLLEAGUE, DEADLINE, OTHER, PEOPLE, SECRETARY, START, TEAM, Query, refused, terms_data
-
-MEMBER = PEOPLE["dental"]
-WITH_DEPUTY = (*(seat for seat in SEVEN if seat != "dental"), f"dental:{COLLEAGUE}")
-
-
-async def register(world, person=COLLEAGUE):
-    named = await name(world, person, scope="named")
-    await answer(world, named, person)
-    return named
-
-
-async def go_away(world, target="period", **facts):
-    """Fill in I'm away, and return the ID of the cover."""
-    facts = {"body": world.body, "cover": "deputy", "person": COLLEAGUE, "until_back": True, **facts}
-    return (await world.do(report_absence, ReportAbsence, MEMBER, target=target, **facts)).request.partition(":")[2]
-
-
-async def record(world, by=SECRETARY, **facts):
-    return await world.do(
-        record_absence, RecordAbsence, by, body=world.body, **{"member": MEMBER, "reason": "Unwell", **facts}
-    )
-
-
-async def remove(world, cover, by=SECRETARY, reason="Has left the practice"):
-    return await world.do(end_cover_as_officer, EndCoverAsOfficer, by, cover=cover, reason=reason)
-
-
-async def told(world, kind):
-    return sorted(message["to"] for message in await world.parcels(kind))
 
 
 async def adopt_with(world, **ballots):
     terms = terms_data()
     terms["ballots"] = {"clause": "3.2.4", **terms.get("ballots", {}), **ballots}
     world.body = (await world.adopt(key="other", channel="C0OTHER", terms=terms)).body
-
-
-async def start(world, meeting, present, at=HELD):
-    world.now = at
-    await world.do(start_meeting, StartMeeting, LEAD, meeting=meeting, present=("lead", *present))
 
 
 async def test_a_named_deputy_is_not_asked_cannot_vote_and_reads_nothing_confidential(world):

@@ -19,7 +19,6 @@ from bot.services.alternates.nominations import (
 from bot.services.meetings.attendance import NoteOthers, NoteSelf, note_others, note_self
 from bot.services.meetings.ratification import AskedToRatify, find_ratifying_meeting
 from bot.services.meetings.ratification_hands import list_hands
-from bot.services.read_models.register import BriefQuery, brief
 from bot.services.record.rules_input import build_record, load_facts
 from bot.services.votes.recorded_votes import RecordVote, record_vote
 from bot.text import words
@@ -34,8 +33,9 @@ from bot.views.votes.requests import reminder
 from storage.facts import PresenceState, ReceivedBy
 from tests.services.alternates.naming import answer, name
 from tests.services.meeting_world import SEVEN, called, here, put
-from tests.services.meetings.test_ratification_roll import carry
-from tests.services.participation.test_deputies import start
+from tests.services.meetings.helpers.ratification_roll import carry
+from tests.services.participation.helpers.deputies import start
+from tests.services.participation.helpers.deputy_limit import read
 from tests.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SEATS, SECRETARY, refused, terms_data
 
 FIRST, SECOND = "pharmacy", "gp"
@@ -56,11 +56,6 @@ async def name_both(world, scope="open"):
     await answer(world, await name(world, COLLEAGUE, FIRST, scope=scope), COLLEAGUE)
     world.now += timedelta(minutes=1)
     await answer(world, await name(world, OTHER, SECOND, scope="open"), OTHER)
-
-
-async def read(world, decision, reader):
-    query = BriefQuery(act=world.act(reader, ""), decision=decision, reader=reader, names=True)
-    return await world.store.run(brief, query)
 
 
 async def list_voted(world, decision):

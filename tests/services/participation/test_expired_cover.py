@@ -15,9 +15,9 @@ from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.views.emails import describe_news
 from tests.services.alternates.naming import answer, end, name
 from tests.services.meeting_world import HELD, LEAD, SEVEN, called
+from tests.services.participation.helpers.deputies import MEMBER, go_away, register, remove, start
+from tests.services.participation.helpers.leaving import resign
 from tests.services.participation.inbox import Inbox
-from tests.services.participation.test_deputies import MEMBER, go_away, register, remove, start
-from tests.services.participation.test_leaving import resign
 from tests.services.world import COLLEAGUE, OTHER, refused
 
 LAST_DAY, MIDNIGHT, SECOND = "2026-11-26", datetime(2026, 11, 27, tzinfo=UTC), timedelta(seconds=1)

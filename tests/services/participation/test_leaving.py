@@ -10,7 +10,7 @@ import pytest
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
 from bot.services.agenda.agenda import AgreeAgenda, LeaveOut, agree_agenda, leave_out
-from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment, settle
+from bot.services.bodies.appointments import settle
 from bot.services.bodies.erasure import Erase, erase
 from bot.services.bodies.holders import SettlePlaces
 from bot.services.bodies.known_people import RememberPerson, remember_person
@@ -33,23 +33,13 @@ from storage.facts import PersonKind, ReceivedBy
 from tests.services.alternates.naming import answer, lodge, name
 from tests.services.meeting_world import HELD, LEAD, attended, called, look, matters, put
 from tests.services.minutes.stored_world import change, hold_meeting
+from tests.services.participation.helpers.leaving import resign, seat_person
 from tests.services.secrecy.months import accepted
 from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SEATS, SECRETARY, refused
 
 DENTIST, GP = PEOPLE["dental"], PEOPLE["gp"]
 EIGHT = [seat for seat in SEATS if seat not in ("dental", "gp")][:8]
 """The cluster needs 9 of its 12 members, so the dentist's vote decides."""
-
-
-async def seat_person(world, seat, person=OTHER):
-    accepted(
-        await world.do(appoint, Appoint, SECRETARY, body=world.body, place=f"seat:{seat}", person=person, agreed="All")
-    )
-
-
-async def resign(world, seat, since=""):
-    facts = {"body": world.body, "place": f"seat:{seat}", "agreed": "All", "since": since}
-    accepted(await world.do(end_appointment, EndAppointment, SECRETARY, **facts))
 
 
 async def reach_last_day(world, seat):

@@ -8,10 +8,10 @@ from bot.rules.facts.record import Choice, Ruling
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
 from bot.text import words
 from bot.views.votes.vote_details import render_details
-from tests.services.participation.test_declared_in_error import assert_verifies
-from tests.services.participation.test_leaving import seat_person
-from tests.services.votes.test_one_vote import acts
-from tests.services.votes.test_proxy_votes import give
+from tests.services.participation.helpers.declared_in_error import assert_verifies
+from tests.services.participation.helpers.leaving import seat_person
+from tests.services.votes.helpers.one_vote import acts
+from tests.services.votes.helpers.proxy_votes import give
 from tests.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY, refused
 from tests.views.reading import read
 

@@ -2,27 +2,12 @@
 
 from __future__ import annotations
 
-from bot.services.alternates.overview import ActingQuery, read_cover_list
-from bot.services.duties.home import HomeQuery, home_of
 from bot.services.meetings.coming_back import EndUncoveredAbsence, end_uncovered_absence
 from bot.text import words
-from bot.views.duties.home import home
 from bot.views.messages import render
-from bot.views.people.overview import acting
 from tests.services.meeting_world import LEAD
-from tests.services.participation.test_deputies import MEMBER, record, register
-from tests.views.reading import buttons
-
-
-def find_back_buttons(blocks, label="I’m back"):
-    return [row["value"] for row in buttons(blocks) if (row["action_id"], row["text"]["text"]) == ("away.back", label)]
-
-
-async def list_offers(world, person=MEMBER, label="I’m back"):
-    """Return the values of I'm back on Home, and in the list of deputies."""
-    tab = home(await world.ask(home_of, HomeQuery, person, tab_only=True), words())
-    listed = acting(await world.ask(read_cover_list, ActingQuery, person, body=world.body), words())
-    return find_back_buttons(tab["blocks"], label), find_back_buttons(listed.blocks, label)
+from tests.services.participation.helpers.deputies import MEMBER, record, register
+from tests.services.participation.helpers.uncovered_absence import find_back_buttons, list_offers
 
 
 async def test_home_and_the_list_have_the_button_of_the_message_until_it_is_used(world):

@@ -12,8 +12,8 @@ from bot.views.decisions.presence import so_far
 from bot.views.decisions.readers import can_vote, what_you_can_do
 from tests.services.alternates.naming import answer, name
 from tests.services.meeting_world import SEVEN, called, put
-from tests.services.participation.test_deputies import WITH_DEPUTY, start
-from tests.services.participation.test_deputy_limit import read
+from tests.services.participation.helpers.deputies import WITH_DEPUTY, start
+from tests.services.participation.helpers.deputy_limit import read
 from tests.services.world import COLLEAGUE, PEOPLE, refused, terms_data
 
 MEMBER = PEOPLE["dental"]

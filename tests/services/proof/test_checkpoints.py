@@ -3,19 +3,12 @@ from __future__ import annotations
 from datetime import timedelta
 
 from bot.jobs import sweep
-from bot.services.record.checkpoints import latest_checkpoint, words_at_close
+from bot.services.record.checkpoints import words_at_close
 from storage.database.connection import DbConnection
 from storage.proof.phrases import WORDS
 from storage.queries.audit import root
+from tests.services.proof.helpers.checkpoints import latest, log
 from tests.services.world import SEATS
-
-
-async def latest(world):
-    return await world.look(lambda tx: latest_checkpoint(tx, world.body))
-
-
-async def log(world):
-    return await world.look(lambda tx: tuple(tx.audit(world.body)))
 
 
 async def test_a_checkpoint_is_taken_when_a_vote_opens_and_when_it_closes_and_stands_for_the_whole_log(world):

@@ -4,49 +4,20 @@ import io
 import json
 
 import pytest
-from sqlalchemy import Text, select, type_coerce
 
 from bot.evidence.bundle import Export, export
 from bot.evidence.verifier.main import verify as verified
 from bot.papers.kept import packed
 from bot.rules.facts.findings import Refusal
 from bot.services.bodies.appointments import EndAppointment
-from bot.services.bodies.erasure import Erase, erase
 from bot.services.bodies.handovers import change_places
 from bot.services.common.fields import FieldErrors
 from bot.services.interests.declarations import DeclareInterest, declare_interest
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.read_models.issuing import IssueFile, issue_file
-from storage.database.connection import Prepared
-from storage.tables import METADATA
+from tests.services.proof.helpers.erasing import GONE, SAID, erased, everything, told
 from tests.services.registers.a_year import tree
-from tests.services.world import DEADLINE, PEOPLE, SEATS, SECRETARY
-
-SAID = "Mrs Jones of 12 Hill Street"
-GONE = "[Erased: it named a patient]"
-
-
-async def erased(world, by=SECRETARY, **changes):
-    facts = {"body": world.body, "words": SAID, "person": "", "reason": "It named a patient", "instead": GONE}
-    return await world.do(erase, Erase, by, **{**facts, **changes})
-
-
-async def everything(world):
-    """All that any table holds, as text."""
-    found = {}
-    for table in METADATA.sorted_tables:
-        asked = Prepared(select(*(type_coerce(one, Text()) for one in table.columns)))
-        rows = await world.store._read(lambda link, asked=asked: link.rows(asked))
-        found[table.name] = repr(rows)
-    return found
-
-
-async def told(world):
-    """A decision that names a patient, in its title too, voted on and closed."""
-    decision = await world.opened(title=f"Care of {SAID}", text=f"That we see {SAID} at home.\nSoon.")
-    await world.votes(decision, SEATS[:9])
-    await world.close(decision)
-    return decision
+from tests.services.world import DEADLINE, PEOPLE, SECRETARY
 
 
 async def test_words_are_gone_from_everything_that_is_kept_and_the_log_still_holds(either, tmp_path):

@@ -25,7 +25,7 @@ from storage.database import journal, sqlite_file
 from storage.proof.erasing import OF_TEAM, TYPED
 from tests.services.logged import find_free_text
 from tests.services.meeting_world import LEAD, called
-from tests.services.proof.test_erasing import GONE, SAID, erased, told
+from tests.services.proof.helpers.erasing import GONE, SAID, erased, told
 from tests.services.world import DEADLINE, PEOPLE, SEATS, SECRETARY, TEAM
 from tests.traces import find_traces
 

@@ -12,7 +12,7 @@ from bot.services.read_models.explanation import VerifyQuery, verify
 from storage.queries.coverage import CHECKED_SEPARATELY, WORKING_COLUMNS, WORKING_TABLES
 from storage.queries.fingerprints import Layout
 from storage.tables import METADATA
-from tests.services.decisions.test_explaining import problems, tamper
+from tests.services.decisions.helpers.explaining import problems, tamper
 from tests.services.world import PEOPLE, SECRETARY, TEAM, World
 from tests.storage.raw import count, execute
 from tests.storage.released import kept

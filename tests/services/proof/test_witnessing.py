@@ -12,7 +12,7 @@ from bot.views.messages import AT_MEETINGS
 from bot.views.minutes.drafted import render_verification_code
 from bot.views.votes.explanation import explanation
 from tests.services.meeting_world import LEAD, gathered
-from tests.services.proof.test_checkpoints import latest, log
+from tests.services.proof.helpers.checkpoints import latest, log
 from tests.services.world import PEOPLE, SEATS, SECRETARY, refused
 from tests.views.reading import buttons, read
 

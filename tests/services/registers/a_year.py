@@ -14,7 +14,7 @@ from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.read_models.documents import Document, DocumentBrief, DocumentQuery, document
 from bot.text import words
 from bot.views.papers.documents import drawn
-from tests.services.bodies.test_budgets import enters
+from tests.services.bodies.helpers.budgets import enters
 from tests.services.meeting_world import HELD, LEAD, SEVEN, attended, called, put
 from tests.services.world import PEOPLE, SEATS, SIGNATORY
 

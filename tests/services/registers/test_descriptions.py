@@ -9,10 +9,9 @@ from bot.services.registers.financial_log import FinancialLog, MeetingLog
 from bot.text import words
 from bot.views.papers.financial_log import financial_log
 from storage.facts.record_corrections import HowDecided, ResultChange
-from tests.services.corrections.correcting import confirm, correct
-from tests.services.corrections.test_recounting import hold_meeting
-from tests.services.decisions.test_how_reached import read_logs
-from tests.services.meetings.test_meeting_others import partners
+from tests.services.corrections.correcting import confirm, correct, hold_meeting
+from tests.services.decisions.helpers.how_reached import read_logs
+from tests.services.meetings.helpers.meeting_others import partners
 from tests.services.secrecy.months import accepted
 from tests.services.world import World
 

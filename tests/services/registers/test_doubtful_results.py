@@ -15,8 +15,8 @@ from storage.facts import Step, StepKind
 from tests.model.counting import PCPG
 from tests.model.replay import replay
 from tests.services.meeting_world import LEAD
-from tests.services.meetings.test_ratification_roll import carry, convene
-from tests.services.meetings.test_roll import assert_verifies
+from tests.services.meetings.helpers.ratification_roll import carry, convene
+from tests.services.meetings.helpers.roll import assert_verifies
 from tests.services.world import FILL, SEATS, Query, terms_data
 
 VAN = "Dental van"

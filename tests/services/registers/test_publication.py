@@ -33,7 +33,8 @@ from bot.services.registers.published import preview_site
 from bot.text import words
 from bot.views.papers.documents import drawn
 from tests.services.meeting_world import LEAD, gathered, matters
-from tests.services.meetings.test_following import carried
+from tests.services.meetings.helpers.following import carried
+from tests.services.registers.helpers.publication import deliver, start
 from tests.services.world import PEOPLE, SECRETARY, Query, refused
 
 GP, NATURE, WEEK = PEOPLE["gp"], "My daughter is a service user", timedelta(days=7)
@@ -43,17 +44,6 @@ WITHHELD, PENDING = "Declared, details withheld", "Declared, not yet published"
 async def declare(world, **changes):
     facts = {"body": world.body, "kind": "personal", "nature": NATURE, "organisation": "Mind", **changes}
     return (await world.do(declare_interest, DeclareInterest, GP, **facts)).interest
-
-
-async def deliver(world):
-    while messages := await world.store.claim(100, world.now, 60):
-        for message in messages:
-            await world.store.mark_sent(message, "D1", "1.1")
-
-
-async def start(world):
-    await world.do(set_public, SetPublic, SECRETARY, body=world.body, public=True)
-    await deliver(world)
 
 
 async def published(world):

@@ -18,7 +18,7 @@ from storage.database.connection import DbConnection
 from tests.services.meeting_world import LEAD, SEVEN
 from tests.services.registers.a_year import rows, tree
 from tests.services.registers.written import played
-from tests.services.votes.test_urgent import withdraws
+from tests.services.votes.helpers.urgent import withdraws
 from tests.services.world import DEADLINE, MEETING, PEOPLE, SEATS, SIGNATORY
 from tests.services.years import double_years
 

@@ -2,40 +2,30 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
-
 import pytest
 
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Channel, Ruling
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
 from bot.services.decision_corrections import CorrectDecision, correct_decision
-from bot.services.decisions.money import SayMoney, say_money
 from bot.services.decisions.proposal import OpenDecision
 from bot.services.decisions.signature import Sign, sign
 from bot.services.votes.ballots import BallotCast
 from tests.services.deciding import TALKS
+from tests.services.running.helpers.around_votes import DAY, LEAD, PLAIN, TICK, VETO, carried, says_money
 from tests.services.running.own_terms import at, read, stored, verified, where
-from tests.services.votes.test_recording import takes_down
+from tests.services.votes.helpers.recording import takes_down
 from tests.services.world import DEADLINE, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
 from tests.tiers import SERVICE_DATABASES
 
 world = pytest.fixture(verified, params=SERVICE_DATABASES, name="world")
-DAY, TICK = timedelta(days=1), timedelta(microseconds=1)
-LEAD = PEOPLE["lead"]
-PLAIN = {"decision_class": "ordinary", "amount": "", "text": "That the clinic opens on Saturdays."}
 DISCUSSED = {"discussion": {"clause": "8", "for_days": 2}, "open_for": {"at_least_days": 3}}
-VETO = {"veto": True, "within_days": 10}
 
 
 async def recuse(world, decision, seat):
     facts = {"decision": decision, "kind": "financial", "nature": "My practice would run it."}
     declared = await world.do(declare_conflict, DeclareConflict, PEOPLE[seat], **facts)
     await world.do(rule_on_conflict, RuleOnConflict, LEAD, conflict=declared.conflict, ruling=Ruling.WITHDRAW)
-
-
-async def says_money(world, decision):
-    await world.do(say_money, SayMoney, PEOPLE["gp"], decision=decision, reason="Staff must be paid.")
 
 
 @pytest.mark.parametrize(("off", "counts"), [(-TICK, False), (0 * TICK, True), (TICK, True)])
@@ -119,13 +109,6 @@ async def test_more_time_for_what_commits_money_is_no_fault_of_the_record(world)
     await says_money(world, decision)
     await at(world, DEADLINE)
     assert (await stored(world, decision)).closes_at == DEADLINE + 7 * DAY
-
-
-async def carried(world):
-    decision = await world.opened()
-    await world.votes(decision, SEATS[:10])
-    await at(world, DEADLINE)
-    return decision
 
 
 @pytest.mark.parametrize(("off", "vetoed"), [(-TICK, True), (0 * TICK, False), (TICK, False)])

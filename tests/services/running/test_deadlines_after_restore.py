@@ -18,8 +18,8 @@ from bot.services.restore.acceptance import accept_loss
 from bot.services.votes.calling import CallVote, VoteCalled, call_vote
 from storage.facts import DecisionState
 from tests.services.deciding import TALKS
+from tests.services.running.helpers.around_votes import DAY, LEAD, PLAIN, TICK, VETO, carried, says_money
 from tests.services.running.own_terms import at, read, stored, verified, where
-from tests.services.running.test_around_votes import DAY, LEAD, PLAIN, TICK, VETO, carried, says_money
 from tests.services.world import DEADLINE, PEOPLE, SEATS, SIGNATORY
 from tests.tiers import SERVICE_DATABASES
 

@@ -15,8 +15,8 @@ from bot.services.record.restored import AcceptLoss, Freeze, freeze
 from bot.services.restore.acceptance import accept_loss
 from bot.web.file_downloads import FileRoutes
 from storage.database.failures import FrozenError
+from tests.services.minutes.helpers.letters import carried, sent
 from tests.services.minutes.smtp_server import open_post_box
-from tests.services.minutes.test_letters import carried, sent
 from tests.services.world import SECRETARY, TEAM, Query
 
 SECRET = "s" * 30

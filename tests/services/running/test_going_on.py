@@ -16,10 +16,9 @@ from tests.databases import new_database
 from tests.services.corrections.correcting import confirm, correct, never_there
 from tests.services.deciding import adopt
 from tests.services.meeting_world import LEAD, SEVEN, add, attended, close, gathered, matters, put
+from tests.services.running.helpers.going_on import THREE, leave
 from tests.services.world import FILL, MEETING, PEOPLE, SEATS, World, terms_data
 from tests.services.write_up_world import audit
-
-THREE = {"clause": "6", "words": "Three.", "rule": {"count": "present", "at_least": 3}}
 
 
 @pytest.fixture
@@ -35,10 +34,6 @@ async def with_quorum(world, **more):
     terms["quorum"] |= more
     meetings = (("ordinary", MEETING.isoformat()),)
     return await adopt(world, terms, seats=PEOPLE, fill=FILL, meetings=meetings)
-
-
-async def leave(world, meeting, seats):
-    await world.do(note_others, NoteOthers, LEAD, meeting=meeting, seats=dict.fromkeys(seats, "left"))
 
 
 @pytest.mark.parametrize(("stay", "decides"), [(1, False), (2, True), (3, True)])

@@ -2,21 +2,19 @@
 
 from __future__ import annotations
 
-from copy import deepcopy
 from datetime import timedelta
 
 import pytest
 
 from bot.rules.facts.findings import Result
-from bot.services.deadlines.due_votes import close_due
-from bot.services.decisions.closing import Closed, CloseDecision, NotDue
+from bot.services.decisions.closing import Closed, NotDue
 from bot.text import words
 from bot.views.decisions.card import card
 from bot.views.messages import RENDER
 from storage.facts import DecisionState
 from tests.databases import new_database
-from tests.services.deciding import adopt
-from tests.services.world import DEADLINE, FILL, PEOPLE, World, terms_data
+from tests.services.running.helpers.missed_quorums import all_of, due, where_missed
+from tests.services.world import DEADLINE, PEOPLE, World
 
 WEEK = timedelta(days=7)
 QUORUM = 6
@@ -28,23 +26,6 @@ async def world(tmp_path):
     await world.people()
     yield world
     await world.store.stop()
-
-
-async def where_missed(world, then, **more):
-    """A cluster whose terms say this of a vote without a quorum."""
-    terms = deepcopy(terms_data())
-    terms["quorum"]["missed"] = {"then": then, "clause": "6", "words": "Without a quorum.", **more}
-    return await adopt(world, terms, seats=PEOPLE, fill=FILL)
-
-
-async def due(world, decision, at=DEADLINE):
-    world.now = at
-    return await world.store.run(close_due, CloseDecision(act=world.act("", ""), decision=decision))
-
-
-async def all_of(world):
-    found = await world.look(lambda tx: tx.decisions(body=world.body))
-    return sorted(found, key=lambda one: one.opened_at)
 
 
 @pytest.mark.parametrize(("voted", "stays"), [(QUORUM - 1, True), (QUORUM, False), (QUORUM + 1, False)])

@@ -20,25 +20,18 @@ from bot.services.petitions.meeting_requests import AskForMeeting, ask_for_meeti
 from bot.text import words
 from bot.views.papers.minutes import minutes
 from storage.facts import ItemState
-from tests.docs.test_phrases import committee
+from tests.docs.helpers.phrases import committee
 from tests.services import meeting_world as m
-from tests.services.duties.test_owed import owed
+from tests.services.duties.owing import owed
+from tests.services.running.helpers.around_votes import DAY, PLAIN, VETO, carried
+from tests.services.running.helpers.motions import wrong
 from tests.services.running.own_terms import at, read, stored, verified, where
-from tests.services.running.test_around_votes import DAY, PLAIN, VETO, carried
 from tests.services.world import DEADLINE, PEOPLE, SEATS, terms_data
 from tests.tiers import SERVICE_DATABASES
 from tests.views.meetings.consoles import motion_step
 
 world = pytest.fixture(verified, params=SERVICE_DATABASES, name="world")
 TWO = {"seconded": {"clause": "7", "rule": {"count": "for", "at_least": 2}}}
-
-
-def wrong(answer):
-    """By field; each can be said in both languages."""
-    errors = getattr(answer, "errors", {})
-    assert errors or hasattr(answer, "ref"), answer
-    assert all(words().finding(one, None) != words("cy").finding(one, None) for one in errors.values())
-    return {field: one.code for field, one in errors.items()}
 
 
 @pytest.mark.parametrize("place", ["meeting", "ordinary"])

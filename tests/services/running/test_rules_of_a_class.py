@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from copy import deepcopy
-
 import pytest
 
 from bot.rules.facts.findings import Refusal
@@ -12,8 +10,8 @@ from bot.services.common.fields import FieldErrors
 from bot.services.votes.recorded_votes import RecordVote, VoteRecorded, record_vote
 from storage.facts import ReceivedBy
 from tests.databases import new_database
-from tests.services.deciding import adopt
-from tests.services.world import FILL, PEOPLE, SECRETARY, World, terms_data
+from tests.services.running.helpers.rules_of_a_class import with_class
+from tests.services.world import PEOPLE, SECRETARY, World
 
 SOME = ("lead", "gp", "dental")
 
@@ -24,15 +22,6 @@ async def world(tmp_path):
     await world.people()
     yield world
     await world.store.stop()
-
-
-async def with_class(world, own, **slots):
-    """A cluster with these rules for its ordinary decisions."""
-    terms = deepcopy(terms_data())
-    terms["classes"] = [one | own if one["id"] == "ordinary" else one for one in terms["classes"]]
-    for name, more in slots.items():
-        terms[name] |= more
-    return await adopt(world, terms, seats=PEOPLE, fill=FILL)
 
 
 async def asked(world, decision):

@@ -33,13 +33,13 @@ from bot.services.minutes.minutes import ApproveMinutes, SendMinutes
 from bot.services.people.addresses import give_address
 from bot.views.duties.sending import known
 from storage.facts import ItemState, PersonKind
-from tests.services.bodies.test_budgets import enters
-from tests.services.duties.test_confirming import FILL
+from tests.services.bodies.helpers.budgets import enters
+from tests.services.duties.helpers.confirming import FILL
 from tests.services.meeting_world import DEVELOPMENT_MANAGER, HELD, LEAD, called, close, look, matters, put
 from tests.services.planning import CHAIR, PCPG
 from tests.services.reminded import jumps_to
 from tests.services.secrecy.outsiders import ENGLISH, Outsiders
-from tests.services.votes.test_urgent import URGENT
+from tests.services.votes.helpers.urgent import URGENT
 from tests.services.world import (
     ATTENDING,
     CHANNEL,

@@ -36,8 +36,8 @@ from bot.views.papers import site as site_lists
 from bot.views.papers.documents import DOCUMENTS, drawn, file_name
 from bot.web.demo_mailbox import Mailbox
 from storage.facts.feeds import Feed
+from tests.handlers.helpers.private_answers import RECORDS
 from tests.handlers.look_ups import find_look_ups
-from tests.handlers.test_private_answers import RECORDS
 from tests.services.world import TEAM, World
 
 ENGLISH = words("en")

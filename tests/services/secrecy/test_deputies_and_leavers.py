@@ -8,24 +8,20 @@ import pytest
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Channel, Ruling
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.agenda.uploads import UploadPaper, upload_paper
 from bot.services.bodies.appointments import EndAppointment, end_appointment
 from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.meetings.attendance import NoteActing, NoteSelf, note_acting, note_self
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.people.confidence import decision_told, is_item_hidden
+from bot.services.people.confidence import is_item_hidden
 from bot.services.people.covered_business import list_covered_meetings
 from bot.services.people.in_body import has_part
 from bot.services.read_models import minutes_editions
-from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.services.read_models.meetings import MeetingsQuery, minutes_meant
 from bot.services.votes.my_votes import VotesQuery, my_votes
 from bot.views.decisions.readers import is_vote_changeable
 from storage.facts import PresenceState
-from tests.services.alternates.naming import answer, name
-from tests.services.conflicts.test_conflicts import declare, rule
-from tests.services.meeting_world import HELD, LEAD, add, called, gathered, look, matters, put
+from tests.services.conflicts.helpers.conflicts import declare, rule
+from tests.services.meeting_world import HELD, LEAD, add, called, gathered, matters, put
 from tests.services.minutes.stored_world import (
     DISPUTE_NOTE,
     OPEN_NOTE,
@@ -37,43 +33,21 @@ from tests.services.minutes.stored_world import (
     send,
     text,
 )
+from tests.services.secrecy.helpers.deputies_and_leavers import (
+    DENTIST,
+    SECRET,
+    cover,
+    make_confidential,
+    reads_item,
+    reads_vote,
+)
 from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, DEADLINE, OTHER, PEOPLE, SEATS, SECRETARY
+from tests.services.world import COLLEAGUE, DEADLINE, OTHER, PEOPLE, SEATS
 
-DENTIST, SECRET = PEOPLE["dental"], {"title": "Okapi", "confidential": "A tender"}
 AUGUST = {"scope": "period", "first": "2027-08-02", "last": "2027-08-06"}
 each_ruling = pytest.mark.parametrize(
     ("ruling", "reads"), [(Ruling.WITHDRAW, False), (Ruling.SEND_ALTERNATE, True), (Ruling.SPEAK, True)]
 )
-
-
-async def cover(world, person=COLLEAGUE, **scope):
-    world.now += timedelta(minutes=1)
-    accepted(await answer(world, await name(world, person, **scope), person))
-    world.now += timedelta(minutes=1)
-
-
-async def reads_vote(world, decision, person=COLLEAGUE):
-    return await world.look(lambda tx: decision_told(tx, stored := tx.decision(decision), person) is stored)
-
-
-async def make_confidential(world, meeting):
-    """Move a meeting's first item to Part II with a paper, and return its ID."""
-    item = (await matters(world, meeting))[0].id
-    accepted(await world.do(keep_confidential, KeepConfidential, LEAD, item=item, reason="A tender"))
-    paper = {"title": "Bids", "ending": "pdf", "data": b"%PDF-1.7", "pages": 1}
-    accepted(await world.do(upload_paper, UploadPaper, SECRETARY, item=item, **paper))
-    return item
-
-
-async def reads_item(world, item_id, person=COLLEAGUE):
-    """Return whether a person reads an item. The agenda and the download of its paper must agree."""
-    item = await world.look(lambda tx: tx.item(item_id))
-    about = f"{item.meeting} {item.id} {item.uploads}"
-    paper = await world.ask(document, DocumentQuery, person, document=Document.PAPER, about=about)
-    is_shown = item.title in repr(await look(world, item.meeting, person))
-    assert is_shown is not isinstance(paper, Refusal)
-    return is_shown
 
 
 async def test_a_deputy_for_next_year_reads_nothing_today(world):

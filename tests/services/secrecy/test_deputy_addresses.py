@@ -15,7 +15,7 @@ from bot.services.alternates.nominations import (
 from bot.services.bodies.appointments import EndAppointment, end_appointment
 from bot.services.duties.owed import owed_by
 from bot.services.meetings.attendance import NoteActing, note_acting
-from bot.services.people.addresses import add_outside_person, give_address
+from bot.services.people.addresses import give_address
 from bot.services.record.ratification_roll import asked_at
 from bot.services.record.rules_input import load_facts
 from bot.services.web.address_changes import (
@@ -25,19 +25,16 @@ from bot.services.web.address_changes import (
     ask_to_change_address,
 )
 from bot.services.web.deputy_addresses import (
-    AnswerAddressCheck,
     ReviewAddresses,
-    answer_address_check,
     review_addresses,
 )
 from bot.text import words
 from bot.views.messages import render
 from tests.services.meeting_world import LEAD, gathered, put
 from tests.services.minutes.stored_world import change
+from tests.services.participation.helpers.leaving import seat_person
 from tests.services.participation.routes import Business, carry, name_deputy, start
-from tests.services.participation.test_leaving import seat_person
-from tests.services.secrecy.months import accepted
-from tests.services.secrecy.test_deputies_and_leavers import (
+from tests.services.secrecy.helpers.deputies_and_leavers import (
     DENTIST,
     SECRET,
     cover,
@@ -45,17 +42,9 @@ from tests.services.secrecy.test_deputies_and_leavers import (
     reads_item,
     reads_vote,
 )
+from tests.services.secrecy.helpers.deputy_addresses import check, enter
+from tests.services.secrecy.months import accepted
 from tests.services.world import OTHER, SEATS, SECRETARY, Query
-
-
-async def enter(world, by=DENTIST):
-    return await world.do(
-        lambda tx, _: add_outside_person(tx, name="Nia Puw", email="nia@example.org").id, Query, by, request=""
-    )
-
-
-async def check(world, deputy, by=SECRETARY, *, confirm=True):
-    return await world.do(answer_address_check, AnswerAddressCheck, by, body=world.body, person=deputy, confirm=confirm)
 
 
 async def list_task_owners(world):

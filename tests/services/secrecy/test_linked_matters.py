@@ -7,7 +7,7 @@ import pytest
 from bot.rules.facts.record import Ruling
 from bot.services.conflicts.items_ahead import ItemsQuery, items_to_declare_on
 from bot.services.decisions.matter_interests import join_matters
-from tests.services.conflicts.test_conflicts import declare, rule
+from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.meeting_world import add, called, matters
 from tests.services.minutes.stored_world import DISPUTE_NOTE, STAFFING_NOTE, change, hold_meeting, send, text
 from tests.services.secrecy.months import accepted

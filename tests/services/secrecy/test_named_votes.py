@@ -8,7 +8,7 @@ from bot.rules.facts.record import Choice
 from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
 from bot.views.papers.documents import drawn
-from tests.services.participation.test_leaving import resign
+from tests.services.participation.helpers.leaving import resign
 from tests.services.secrecy.outsiders import as_text
 from tests.services.world import ATTENDING, PEOPLE, SEATS
 

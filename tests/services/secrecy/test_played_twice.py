@@ -9,11 +9,11 @@ import pytest
 
 from bot.services.record import totals
 from storage.queries import scope
+from tests.services.secrecy.helpers.played_twice import ZEBRA
 from tests.services.secrecy.months import WHY, Secrets, play_cluster, play_planning_group
 from tests.services.secrecy.outsiders import ID_PREFIX, Outsiders
 from tests.services.settled import settled
 
-ZEBRA = Secrets(word="Zebra", pounds=17_350, optional_cost="17,351", actions=3)
 OKAPI = Secrets(word="Okapis", pounds=904, optional_cost="", actions=0)
 
 

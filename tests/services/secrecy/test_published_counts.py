@@ -7,8 +7,8 @@ from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
 from bot.views.papers.documents import drawn
 from tests.services.meeting_world import put
+from tests.services.meetings.helpers.unnamed_counts import count
 from tests.services.meetings.proxy_world import instruct, plan, start
-from tests.services.meetings.test_unnamed_counts import count
 from tests.services.secrecy.months import accepted
 from tests.services.secrecy.outsiders import as_text
 from tests.services.world import SECRETARY

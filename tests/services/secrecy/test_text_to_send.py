@@ -9,7 +9,7 @@ from bot.handlers.core.stored_minutes import send_and_store
 from bot.services.minutes.corrections import AmendNotes, amend_notes
 from bot.services.minutes.minutes import SendMinutes
 from tests.services.meeting_world import look
-from tests.services.minutes.test_copying import closed
+from tests.services.minutes.helpers.copying import closed
 from tests.services.secrecy.months import do
 from tests.services.secrecy.outsiders import RecordingSlack, as_text
 from tests.services.world import SECRETARY

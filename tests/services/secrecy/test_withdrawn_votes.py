@@ -6,7 +6,7 @@ import pytest
 
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from tests.services.alternates.naming import answer, name
-from tests.services.participation.test_leaving import resign
+from tests.services.participation.helpers.leaving import resign
 from tests.services.secrecy.months import accepted
 from tests.services.world import COLLEAGUE, PEOPLE
 

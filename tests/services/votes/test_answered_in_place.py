@@ -8,7 +8,7 @@ import pytest
 
 from storage import tables as t
 from tests.faults.slack_requests import rows
-from tests.services.votes.test_redrawing import delivered
+from tests.services.votes.helpers.redrawing import delivered
 from tests.services.world import PEOPLE, Query
 
 GP, DENTAL = PEOPLE["gp"], PEOPLE["dental"]

@@ -17,10 +17,10 @@ from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, giv
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from bot.services.votes.recorded_votes import RecordVote, record_vote
 from storage.facts import ReceivedBy
-from tests.services.conflicts.test_conflicts import declare, rule
+from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.meeting_world import close, gathered, put
-from tests.services.meetings.test_following import ratifies
-from tests.services.votes.test_urgent import withdraws
+from tests.services.meetings.helpers.following import ratifies
+from tests.services.votes.helpers.urgent import withdraws
 from tests.services.world import CHANNEL, DEADLINE, MEETING, PEOPLE, SEATS, SECRETARY, START, Query, refused
 
 LATER = START + timedelta(days=3)

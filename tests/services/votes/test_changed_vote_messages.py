@@ -7,7 +7,7 @@ from datetime import timedelta
 from bot.delivery import outbox
 from bot.rules.facts.record import Choice
 from tests.outside.post_room import open_post_room
-from tests.services.votes.test_redrawing import delivered, redrawn
+from tests.services.votes.helpers.redrawing import delivered, redrawn
 from tests.services.world import PEOPLE
 
 

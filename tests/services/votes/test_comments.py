@@ -8,9 +8,9 @@ from bot.services.votes.comments import AddComment, Commented, add_comment
 from bot.text import words
 from bot.views.decisions.comments import offer_comment, render_form
 from bot.views.emails import write_text
-from tests.services.conflicts.test_conflicts import declare, rule
+from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.inbox import Inbox
-from tests.services.proof.test_erasing import erased, everything
+from tests.services.proof.helpers.erasing import erased, everything
 from tests.services.world import ATTENDING, PEOPLE, SECRETARY, refused
 
 WORDS = "Mrs Probert can’t get there by bus."

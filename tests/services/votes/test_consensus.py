@@ -19,7 +19,7 @@ from bot.services.votes.consensus import (
 )
 from bot.services.votes.my_votes import MeantQuery
 from storage.facts import Said
-from tests.services.conflicts.test_conflicts import declare, rule
+from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.deciding import TALKS, seeking_agreement
 from tests.services.world import ATTENDING, DEADLINE, PEOPLE, SECRETARY, refused
 

@@ -24,7 +24,7 @@ from storage.facts import (
     StepKind,
 )
 from storage.facts.around_meetings import Sending
-from tests.services.meetings.test_following import carried
+from tests.services.meetings.helpers.following import carried
 from tests.services.world import DEADLINE, OTHER, PEOPLE, SECRETARY, TEAM
 
 WHO = OTHER

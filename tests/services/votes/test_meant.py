@@ -6,7 +6,7 @@ import pytest
 
 from bot.rules.facts.findings import Waiting
 from bot.services.votes.my_votes import MeantQuery, meant, meant_here
-from tests.services.votes.test_urgent import withdraws
+from tests.services.votes.helpers.urgent import withdraws
 from tests.services.world import CHANNEL, DEADLINE, PEOPLE, refused
 
 GP = PEOPLE["gp"]

@@ -20,7 +20,7 @@ from bot.text import words
 from bot.views.decisions.result import choices
 from bot.views.papers.documents import drawn
 from bot.views.votes.decided import render_modal
-from tests.services.decisions.test_settings_of_the_vote import governed
+from tests.services.decisions.helpers.settings_of_the_vote import governed
 from tests.services.world import PEOPLE, SEATS, SECRETARY, terms_data
 
 ENGLISH = words("en")

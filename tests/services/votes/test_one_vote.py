@@ -9,36 +9,13 @@ import pytest
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
-from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.services.votes.proxies import GiveProxy, give_proxy
-from tests.services.alternates.test_alternates import answer, nominate
-from tests.services.votes.test_proxy_votes import choose, give
-from tests.services.votes.test_recording import objects, takes_down
+from tests.services.votes.helpers.one_vote import acts, moves, seated
+from tests.services.votes.helpers.proxy_votes import choose, give
+from tests.services.votes.helpers.recording import objects, takes_down
 from tests.services.world import COLLEAGUE, PEOPLE, refused
-
-
-async def seated(world, seat, person):
-    facts = {"body": world.body, "place": f"seat:{seat}", "person": PEOPLE.get(person, person), "agreed": "the group"}
-    return await world.do(appoint, Appoint, PEOPLE["lead"], **facts)
-
-
-async def unseated(world, seat):
-    facts = {"body": world.body, "place": f"seat:{seat}", "agreed": "the group"}
-    return await world.do(end_appointment, EndAppointment, PEOPLE["lead"], **facts)
-
-
-async def moves(world, seat, to):
-    """The holder of a seat takes another, and leaves the first."""
-    await seated(world, to, seat)
-    await unseated(world, seat)
-
-
-async def acts(world, decision, seat, person=COLLEAGUE):
-    """Somebody is sent to act in a seat, and accepts."""
-    nominated = await nominate(world, decision, person, seat)
-    return await answer(world, nominated, person)
 
 
 async def voters(world, decision):

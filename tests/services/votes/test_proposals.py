@@ -3,35 +3,19 @@
 from __future__ import annotations
 
 import asyncio
-from datetime import timedelta
 
 from bot.services.common.fields import FieldErrors
 from bot.services.decisions.proposals import (
     DeclineProposal,
     ProposalQuery,
-    Propose,
     decline,
     proposal_to_open,
-    propose,
     withdraw_proposal,
 )
-from bot.services.duties.owed import to_do
 from bot.services.proposal_starting import start_proposal
 from tests.services.planning import PCPG, planning_group
-from tests.services.world import ATTENDING, PEOPLE, SECRETARY, refused
-
-GP, LEAD = PEOPLE["gp"], PEOPLE["lead"]
-
-
-async def proposes(world, by=GP, **facts):
-    asked = {"body": world.body, "title": "A fridge", "text": "That we buy a fridge.", "amount": "900"}
-    return await world.do(propose, Propose, by, **{**asked, **facts})
-
-
-async def owed(world):
-    body = await world.look(lambda tx: tx.body(world.body))
-    found = await world.look(lambda tx: to_do(tx, body, world.now, world.now + timedelta(days=30)))
-    return [one.owners for one in found if one.name == "proposal"]
+from tests.services.votes.helpers.proposals import GP, LEAD, owed, proposes
+from tests.services.world import ATTENDING, SECRETARY, refused
 
 
 async def test_whoever_may_open_it_takes_it_up_and_the_member_hears_of_it(either):

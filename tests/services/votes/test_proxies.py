@@ -4,28 +4,16 @@ import pytest
 
 from bot.rules.facts.record import Choice
 from bot.services.votes.proxies import (
-    AnswerProxy,
-    GiveProxy,
     ProxyGiven,
     ProxyRevoked,
     RevokeProxy,
-    answer_proxy,
-    give_proxy,
     revoke_proxy,
 )
 from storage.facts import OfferState
+from tests.services.votes.helpers.proxies import answer, give
 from tests.services.world import ATTENDING, COLLEAGUE, DEADLINE, PEOPLE, SECRETARY, SIGNATORY, refused
 
 SIX = ("lead", "gp", "pharmacy", "optometry", "nursing", "ahp")
-
-
-async def give(world, decision, by="dental", to="gp", instruction=Choice.FOR):
-    facts = {"decision": decision, "holder_person": PEOPLE.get(to, to), "instruction": instruction}
-    return await world.do(give_proxy, GiveProxy, PEOPLE.get(by, by), **facts)
-
-
-async def answer(world, given, by="gp", *, accept=True):
-    return await world.do(answer_proxy, AnswerProxy, PEOPLE.get(by, by), proxy=given.proxy, accept=accept)
 
 
 async def test_an_accepted_proxy_counts_at_the_close_as_a_vote_and_not_as_presence(world):

@@ -7,29 +7,18 @@ from bot.rules.terms.reading import read_terms
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.duties.home import HomeQuery, home_of
-from bot.services.votes.proxies import AnswerProxy, GiveProxy, RevokeProxy, answer_proxy, give_proxy, revoke_proxy
-from bot.services.votes.proxy_votes import CastForProxy, ProxyVoteCast, cast_for_proxy
+from bot.services.votes.proxies import GiveProxy, RevokeProxy, give_proxy, revoke_proxy
+from bot.services.votes.proxy_votes import ProxyVoteCast
 from bot.text import words
 from bot.views.votes.vote_details import render_details
 from tests.services import meeting_world as meetings
 from tests.services.alternates.naming import answer as answer_mandate
 from tests.services.alternates.naming import lodge
-from tests.services.bodies.test_appointing import end as end_place
+from tests.services.bodies.helpers.appointing import end as end_place
+from tests.services.votes.helpers.proxy_votes import choose, give
 from tests.services.world import DEADLINE, FILL, PEOPLE, refused, terms_data
 
 SIX = ("lead", "gp", "pharmacy", "optometry", "nursing", "ahp")
-
-
-async def give(world, decision, by="dental", to="gp", instruction=None):
-    facts = {"decision": decision, "holder_person": PEOPLE[to], "instruction": instruction}
-    given = await world.do(give_proxy, GiveProxy, PEOPLE[by], **facts)
-    await world.do(answer_proxy, AnswerProxy, PEOPLE[to], proxy=given.proxy, accept=True)
-    return given.proxy
-
-
-async def choose(world, proxy, choice=Choice.FOR, by="gp", action_ts=""):
-    act = world.act(PEOPLE[by], action_ts=action_ts)
-    return await world.store.run(cast_for_proxy, CastForProxy(act=act, proxy=proxy, choice=choice))
 
 
 async def test_the_holder_of_a_free_proxy_is_asked_and_the_choice_counts_at_the_close(either):

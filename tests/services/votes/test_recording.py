@@ -4,30 +4,15 @@ import pytest
 
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.common.fields import FieldErrors
-from bot.services.decisions.objections import Objected, ObjectToVote, object_to_vote
+from bot.services.decisions.objections import Objected
 from bot.services.read_models.explanation import VerifyQuery, verify
-from bot.services.votes.recorded_votes import RecordVote, VoteRecorded, record_vote
-from storage.facts import ReceivedBy
-from tests.services.alternates.test_alternates import answer as answers_nomination
-from tests.services.alternates.test_alternates import nominate
-from tests.services.conflicts.test_conflicts import declare, rule
+from bot.services.votes.recorded_votes import VoteRecorded
+from tests.services.alternates.helpers.alternates import answer as answers_nomination
+from tests.services.alternates.helpers.alternates import nominate
+from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.deciding import seeking_agreement
+from tests.services.votes.helpers.recording import EVIDENCE, counted, objects, takes_down
 from tests.services.world import CHANNEL, COLLEAGUE, PEOPLE, SECRETARY, refused
-
-EVIDENCE = "Phoned the secretary on 25 November at 10:15."
-
-
-async def takes_down(world, decision, seat="dental", choice=Choice.FOR, *, by=SECRETARY, evidence=EVIDENCE):
-    facts = {"decision": decision, "seat": seat, "choice": choice, "received": ReceivedBy.PHONE, "evidence": evidence}
-    return await world.do(record_vote, RecordVote, PEOPLE.get(by, by), **facts)
-
-
-async def objects(world, decision, by="dental", words=""):
-    return await world.do(object_to_vote, ObjectToVote, PEOPLE.get(by, by), decision=decision, words=words)
-
-
-async def counted(world, decision):
-    return {b.seat: b.choice for b in await world.look(lambda tx: tx.ballots(decision))}
 
 
 async def test_a_vote_taken_down_counts_is_posted_at_once_and_brings_its_member_a_receipt(either):

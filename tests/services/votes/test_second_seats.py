@@ -13,15 +13,15 @@ from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.everybody import NoteEverybody, note_everybody
 from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.read_models.explanation import VerifyQuery, verify
+from tests.services.alternates.helpers.acting_here import acts
+from tests.services.alternates.helpers.alternate_confirmations import answers
 from tests.services.alternates.naming import answer, lodge, name
-from tests.services.alternates.test_acting_here import acts
-from tests.services.alternates.test_alternate_confirmations import answers
-from tests.services.conflicts.test_heading_interests import declare
-from tests.services.corrections.test_waiting_ties import cast as give_casting
+from tests.services.conflicts.helpers.heading_interests import declare
+from tests.services.corrections.helpers.waiting_ties import cast as give_casting
 from tests.services.deciding import adopt, casting_terms
 from tests.services.meeting_world import LEAD, SEVEN, attended, called, close, gathered, here, look, matters, put
 from tests.services.meetings.proxy_world import start
-from tests.services.running.test_going_on import THREE, leave
+from tests.services.running.helpers.going_on import THREE, leave
 from tests.services.secrecy.months import accepted
 from tests.services.world import COLLEAGUE, FILL, OTHER, PEOPLE, SECRETARY, Query, refused, terms_data
 from tests.services.write_up_world import audit, enter_motion, get_result

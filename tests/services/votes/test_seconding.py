@@ -7,31 +7,16 @@ from zoneinfo import ZoneInfo
 
 from bot.services.bodies.erasure import Erase, WordsErased, erase
 from bot.services.decision_corrections import CorrectDecision, correct_decision
-from bot.services.decisions.opening import Opened, open_decision
+from bot.services.decisions.opening import Opened
 from bot.services.decisions.proposal import OpenDecision
-from bot.services.petitions.joining import Join, Joined, join
+from bot.services.petitions.joining import Joined
 from bot.services.votes.seconding import ToBeSeconded
 from tests.services.alternates.naming import appoint
 from tests.services.residents import CHANNEL, RESIDENTS, residents
+from tests.services.votes.helpers.seconding import ADVISER, CHAIR, EAST, NORTH, SOUTH, opened, proposes, seconds
 from tests.services.world import SECRETARY, refused
 
-CHAIR, NORTH, SOUTH, EAST, ADVISER = (RESIDENTS[seat] for seat in ("chair", "north", "south", "east", "adviser"))
 LONDON = ZoneInfo("Europe/London")
-
-
-async def proposes(world, by=NORTH, days=7, **changes):
-    day = (world.now + timedelta(days=days)).date().isoformat()
-    about = {"title": "Mend the roof", "text": "The roof of North Court is mended.", "decision_class": "ordinary"}
-    form = {**about, "date": day, "time": "17:00", "zone": "Europe/London", **changes}
-    return await world.do(open_decision, OpenDecision, by, body=world.body, **form)
-
-
-async def seconds(world, made, *people):
-    return [await world.do(join, Join, person, petition=made.petition) for person in people]
-
-
-async def opened(world):
-    return await world.look(lambda tx: tx.decisions(body=world.body, limit=9))
 
 
 async def test_it_waits_for_a_second_member_and_then_opens_for_its_proposer(either):

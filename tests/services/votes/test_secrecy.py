@@ -7,10 +7,10 @@ from bot.services.duties.home import HomeQuery, home_of
 from bot.services.read_models.explanation import ExplainQuery, explain
 from bot.services.read_models.register import RegisterQuery, register
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
-from tests.services.alternates.test_alternates import answer as answers_nomination
-from tests.services.alternates.test_alternates import nominate
-from tests.services.conflicts.test_conflicts import declare, rule
-from tests.services.decisions.test_settings_of_the_vote import governed
+from tests.services.alternates.helpers.alternates import answer as answers_nomination
+from tests.services.alternates.helpers.alternates import nominate
+from tests.services.conflicts.helpers.conflicts import declare, rule
+from tests.services.decisions.helpers.settings_of_the_vote import governed
 from tests.services.settled import settled
 from tests.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY, SIGNATORY, World
 

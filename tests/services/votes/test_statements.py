@@ -11,7 +11,7 @@ from bot.services.votes.statements import (
     state_position,
 )
 from storage.facts import Said
-from tests.services.conflicts.test_conflicts import declare, rule
+from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.deciding import PARTNERS, partners
 from tests.services.world import ATTENDING, COLLEAGUE, PEOPLE, refused
 

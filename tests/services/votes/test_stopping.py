@@ -13,28 +13,10 @@ from bot.text import words
 from bot.views.votes.further_buttons import acts
 from storage.facts import DecisionState
 from tests.services.participation.routes import name_deputy
-from tests.services.residents import CHANNEL, RESIDENTS, residents
-from tests.services.votes.test_seconding import opened, proposes, seconds
+from tests.services.residents import CHANNEL, residents
+from tests.services.votes.helpers.seconding import opened, proposes, seconds
+from tests.services.votes.helpers.stopping import ADVISER, CHAIR, EAST, NORTH, SOUTH, WEST, a_vote, asks, state
 from tests.services.world import COLLEAGUE, PEOPLE, refused, terms_data
-
-CHAIR, NORTH, SOUTH, EAST, WEST, ADVISER = (
-    RESIDENTS[seat] for seat in ("chair", "north", "south", "east", "west", "adviser")
-)
-
-
-async def a_vote(world):
-    await residents(world)
-    await seconds(world, await proposes(world), SOUTH)
-    (decision,) = await opened(world)
-    return decision
-
-
-async def asks(world, decision, by):
-    return await world.do(ask_to_stop, AskToStop, by, decision=decision.id)
-
-
-async def state(world, decision):
-    return await world.look(lambda tx: tx.decision(decision.id).state)
 
 
 async def test_two_and_an_adviser_are_too_few_and_the_third_member_stops_it(either):

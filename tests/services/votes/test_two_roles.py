@@ -23,13 +23,13 @@ from storage.facts import PresenceState
 from storage.facts.record_corrections import AttendanceChange
 from tests.services import planning
 from tests.services.alternates.naming import answer, lodge
-from tests.services.conflicts.test_conflicts import declare, rule
+from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.corrections.correcting import confirm, correct, never_there
 from tests.services.deciding import adopt
-from tests.services.decisions.test_casting import gives
+from tests.services.decisions.helpers.casting import gives
 from tests.services.meeting_world import HELD, LEAD, SEVEN, called, close, look, put
 from tests.services.planning import PCPG
-from tests.services.votes.test_urgent import URGENT
+from tests.services.votes.helpers.urgent import URGENT
 from tests.services.world import FILL, PEOPLE, SECRETARY, Query, terms_data
 from tests.services.write_up_world import audit, enter_motion, finish_meeting
 

@@ -4,19 +4,14 @@ import json
 
 from bot.rules.facts.record import Channel, Choice
 from bot.services.common.fields import FieldErrors
-from bot.services.decisions.opening import WithdrawDecision, Withdrawn, withdraw_decision
+from bot.services.decisions.opening import Withdrawn
 from bot.services.read_models.register import BodiesQuery, bodies_to_open_in
 from bot.services.votes.my_votes import MeantQuery, VotesQuery, meant, my_votes
 from bot.services.votes.statements import ShareViews, share_views
-from tests.services.meetings.test_following import signs
-from tests.services.votes.test_recording import takes_down
+from tests.services.meetings.helpers.following import signs
+from tests.services.votes.helpers.recording import takes_down
+from tests.services.votes.helpers.urgent import URGENT, withdraws
 from tests.services.world import CHANNEL, DEADLINE, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
-
-URGENT = {"channel": Channel.URGENT, "reason": "The vaccine freezer has failed.", "date": "", "time": ""}
-
-
-async def withdraws(world, decision, reason="Overtaken by events"):
-    return await world.do(withdraw_decision, WithdrawDecision, PEOPLE["lead"], decision=decision, reason=reason)
 
 
 async def test_an_urgent_decision_about_money_is_told_to_all_members_and_put_to_the_signatory_at_once(either):

@@ -16,8 +16,8 @@ from storage.database.failures import NotStoredError
 from storage.store import open_store
 from tests.databases import postgres_url
 from tests.storage.acting import BallotIn, Cast, Do, act, cast, found_body, open_decision
+from tests.storage.database.helpers.postgres import KILL_OTHERS
 from tests.storage.database.proxy import DatabaseProxy
-from tests.storage.database.test_postgres import KILL_OTHERS
 from tests.storage.raw import count, execute
 
 pytestmark = pytest.mark.postgres

@@ -9,7 +9,7 @@ import pytest
 
 from storage.database.failures import NotStoredError
 from tests.storage.acting import DECISION, BallotIn, Cast, Do, act, cast
-from tests.storage.database.test_postgres import KILL_OTHERS, url, voting
+from tests.storage.database.helpers.postgres import KILL_OTHERS, url, voting
 from tests.storage.raw import count, execute
 
 pytestmark = pytest.mark.postgres

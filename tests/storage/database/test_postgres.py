@@ -5,7 +5,6 @@ from contextlib import suppress
 
 import psycopg
 import pytest
-import pytest_asyncio
 from psycopg import errors
 from sqlalchemy import literal, select
 
@@ -13,32 +12,14 @@ from storage.database import postgres
 from storage.database.connection import Prepared
 from storage.database.failures import ForgetfulError, NotStoredError
 from storage.store import open_store
-from tests.databases import postgres_url
 from tests.storage.acting import DECISION, BallotIn, Cast, Do, act, cast, found_body, open_decision
+from tests.storage.database.helpers.postgres import KILL_OTHERS, url, voting
 from tests.storage.raw import count, execute
 from tests.waiting import TIMEOUT_SECONDS
 
+__all__ = ["url", "voting"]
+
 pytestmark = pytest.mark.postgres
-
-KILL_OTHERS = (
-    "SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity"
-    " WHERE datname = current_database() AND pid <> pg_backend_pid()"
-)
-
-
-@pytest.fixture
-def url():
-    return postgres_url()
-
-
-@pytest_asyncio.fixture
-async def voting(url):
-    store = open_store(url)
-    await store.start()
-    await store.run(found_body, Do(act=act()))
-    await store.run(open_decision, Do(act=act()))
-    yield store
-    await store.stop()
 
 
 async def test_the_program_runs_as_a_role_that_can_only_add_to_the_log(url):

@@ -8,8 +8,8 @@ from bot.services.meetings.running import CloseMeeting, SettleItem, close_meetin
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from storage.facts import ItemState
 from tests.services.meeting_world import LEAD, agree, called, close, put
+from tests.services.meetings.helpers.roll import seat_deputy
 from tests.services.meetings.proxy_world import SPENDING
-from tests.services.meetings.test_roll import seat_deputy
 from tests.services.past_meeting_world import start
 from tests.services.world import PEOPLE, SEATS, SECRETARY, World
 from tests.storage.released.moor import map_items, rule_out

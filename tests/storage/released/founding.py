@@ -38,7 +38,7 @@ from bot.services.setup.blanks import FillBlanks, fill_blanks
 from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
 from bot.services.setup.people import NameOfficers, SeatPeople, name_officers, seat_people
 from storage.facts import Person
-from tests.services.duties.test_confirming import FILL as GROUP_FILL
+from tests.services.duties.helpers.confirming import FILL as GROUP_FILL
 from tests.services.planning import CHAIR, PCPG
 from tests.services.residents import RESIDENTS, residents
 from tests.services.world import COLLEAGUE, FILL, OTHER, PEOPLE, SECRETARY, START, TEAM, terms_data

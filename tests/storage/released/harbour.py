@@ -15,9 +15,9 @@ from tests.services.budget_years import enter_years, move
 from tests.services.corrections.correcting import correct, get_count
 from tests.services.cost_world import banded_terms
 from tests.services.meeting_world import LEAD, called, matters
+from tests.services.meetings.helpers.past_meetings import record_ratification
+from tests.services.meetings.helpers.unnamed_counts import count, put_motion
 from tests.services.meetings.proxy_world import instruct
-from tests.services.meetings.test_past_meetings import record_ratification
-from tests.services.meetings.test_unnamed_counts import count, put_motion
 from tests.services.past_meeting_world import answer, list_entry_ids, start
 from tests.services.world import PEOPLE, SEATS, SECRETARY
 from tests.services.write_up_world import finish_meeting, get_result

@@ -23,8 +23,8 @@ from bot.services.minutes.witnessing import WitnessRecord, witness_record
 from storage.facts import ItemState, PresenceState
 from storage.facts.around_meetings import Denies
 from tests.services.meeting_world import LEAD, agree, attended, called, close, here, look, matters, put
-from tests.services.meetings.test_following import ratifies
-from tests.services.minutes.test_copying import copying
+from tests.services.meetings.helpers.following import ratifies
+from tests.services.minutes.helpers.copying import copying
 from tests.services.planning import CHAIR, PCPG
 from tests.services.world import OTHER, PEOPLE, SECRETARY, terms_data
 

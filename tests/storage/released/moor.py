@@ -9,9 +9,9 @@ from bot.services.meetings.running import CloseMeeting, SettleItem, close_meetin
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from storage.facts import ItemState
 from tests.services.meeting_world import LEAD, agree, called, close, matters, put
-from tests.services.meetings import test_recorded_nominations as nominations
+from tests.services.meetings.helpers import recorded_nominations as nominations
 from tests.services.meetings.proxy_world import SPENDING, lodge
-from tests.services.votes.test_recording import objects, takes_down
+from tests.services.votes.helpers.recording import objects, takes_down
 from tests.services.world import PEOPLE, SEATS, SECRETARY, World
 
 TO_RATIFY, OBJECTED_TO = "A defibrillator for the hub", "A quarterly newsletter"

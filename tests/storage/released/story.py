@@ -13,7 +13,7 @@ from bot.rules.facts.findings import Refusal
 from bot.services.bodies.practice import BeginPractice, begin_practice
 from bot.services.common.fields import FieldErrors
 from bot.services.decisions.signature import Sign, sign
-from tests.services.agenda.test_guests import Slack
+from tests.services.agenda.helpers.guests import Slack
 from tests.services.meeting_world import HELD
 from tests.services.reminded import goes_to
 from tests.services.world import CHANNEL, DEADLINE, PEOPLE, SIGNATORY, World

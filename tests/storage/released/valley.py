@@ -61,10 +61,10 @@ from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.services.votes.proxies import RevokeProxy, revoke_proxy
 from bot.services.votes.typed_votes import TypedWords, nudge
 from storage.facts.decisions import Notices
-from tests.services.conflicts.test_conflicts import declare, rule
+from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.deciding import casting_terms
 from tests.services.meeting_world import LEAD, add, agree, attended, close, matters, put
-from tests.services.votes.test_recording import takes_down
+from tests.services.votes.helpers.recording import takes_down
 from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, STRANGER, World
 from tests.storage.released.voting import LATER, ORDINARY, proxy
 

@@ -14,9 +14,9 @@ from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, giv
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from bot.services.votes.statements import ShareViews, share_views
 from storage.facts import Said
-from tests.services.conflicts.test_conflicts import declare
+from tests.services.conflicts.helpers.conflicts import declare
 from tests.services.deciding import seeking_agreement
-from tests.services.votes.test_recording import takes_down
+from tests.services.votes.helpers.recording import takes_down
 from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SIGNATORY
 
 ORDINARY = {"decision_class": "ordinary", "amount": ""}

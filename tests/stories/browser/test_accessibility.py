@@ -10,6 +10,7 @@ import pytest
 from playwright.async_api import expect
 
 from tests.browsers import NARROW
+from tests.stories.browser.helpers.accessibility import RUN_AXE
 from tests.stories.workspace import CHANNEL
 from tests.stories.years import YEAR
 
@@ -21,10 +22,6 @@ if TYPE_CHECKING:
 pytestmark = pytest.mark.browser
 REF = f"cluster-{YEAR}-1"
 MAX_TABS = 60
-RUN_AXE = """async () => {
-  const { violations } = await axe.run(document, { runOnly: ["wcag2a", "wcag2aa", "wcag21aa", "wcag22aa"] });
-  return violations.flatMap((rule) => rule.nodes.map((node) => `${rule.id}: ${node.html}`));
-}"""
 
 
 async def tab_to(window: Window, control: Locator) -> None:

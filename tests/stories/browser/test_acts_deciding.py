@@ -10,8 +10,8 @@ from bot.services.bodies.adoption import AdoptBody, Adopted, adopt_body
 from storage.facts import Act
 from tests.services.deciding import casting_terms
 from tests.stories.acts import HOME, MESSAGES, OPEN, Step, play
+from tests.stories.deciding.helpers.rescinding import carry_the_clinic
 from tests.stories.deciding.talks import GENERAL, SEATS, TEAM
-from tests.stories.deciding.test_rescinding import carry_the_clinic
 from tests.stories.meetings.recorded_tie import record_casting_vote, start_meeting
 from tests.stories.years import YEAR
 

@@ -7,12 +7,13 @@ from datetime import datetime, timedelta
 import pytest
 
 from tests.stories.acts import HOME, MESSAGES, OPEN, Step, play
+from tests.stories.browser.helpers.acts_meeting import DEPUTY, GP, LEAD, SECRETARY
 from tests.stories.console import Console
-from tests.stories.meetings.test_late_show_of_hands import called, day, record_without_closing, start_late
+from tests.stories.meetings.helpers.late_show_of_hands import record_without_closing, start_late
+from tests.stories.meetings.running import called, day
 from tests.stories.workspace import CHANNEL
 
 pytestmark = pytest.mark.browser
-LEAD, DEPUTY, GP, SECRETARY = "Carys Llewellyn", "Bethan Rowlands", "Dr Rhodri Pugh", "Mair Hopkin"
 OPTICIAN, STAND_IN = "Siân Maddocks", "Dr Ffion Morris"
 MATTERS = "Winter pressures\nFlu clinics"
 PAPER = {"item": "Flu clinics", "title": "Rota", "link": "https://files.example/rota"}

@@ -12,7 +12,7 @@ from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from storage.facts import Act
 from tests.outside.pages import run
 from tests.stories.meetings.running import LEAD, SECRETARY, console
-from tests.stories.papers.test_own_minutes import hold_meeting, start_next_meeting
+from tests.stories.papers.helpers.own_minutes import hold_meeting, start_next_meeting
 from tests.stories.window import PICTURES
 from tests.writers.uploaded import make_pdf
 

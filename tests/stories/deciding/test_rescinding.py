@@ -2,17 +2,12 @@
 
 from __future__ import annotations
 
+from tests.stories.deciding.helpers.rescinding import carry_the_clinic
 from tests.stories.meetings.running import GP, LEAD, THERE, console
 from tests.stories.workspace import CHANNEL, shown
 from tests.stories.years import YEAR
 
 REF = f"cluster-{YEAR}-1"
-
-
-async def carry_the_clinic(demo):
-    for voter in ("U0PHARMACY", "U0DENTAL", "U0AHP", "U0THIRDSECTOR", "U0OPTOMETRY", "U0DEVELOPMENTMANAGER"):
-        await demo.tap(voter, "vote.for")
-    await demo.move(seconds=6 * 86_400, settle=True)
 
 
 def get_value(screen, name):

@@ -5,11 +5,11 @@ from __future__ import annotations
 import pytest
 
 from tests.clauses.room import Room
+from tests.stories.deciding.helpers.same_matter import QUESTION, answer
 from tests.stories.meetings.running import THERE, begun, called, day, workspace
 from tests.stories.workspace import CHANNEL
 
 __all__ = ["workspace"]
-QUESTION = "Is this the same matter?"
 VAN = {"title": "Dental van", "text": "That we borrow a dental van."}
 REVISED = {**VAN, "title": "The dental van (revised)", "text": "That one be borrowed from Bevan Motors."}
 
@@ -27,11 +27,6 @@ async def rule_out(room, who, by):
     await room.sends(who, kind="financial", nature="I own the van")
     await room.leaves(who)
     await room.taps(by, "conflict.rule.withdraw", on="I own the van")
-
-
-async def answer(room, who, label):
-    (field,) = [block["block_id"] for block in room.slack.view(f"U0{who}")["blocks"] if QUESTION in str(block)]
-    return await room.sends(who, **{field: room.choice(who, label)})
 
 
 async def test_a_proposal_that_is_taken_up_is_asked_about_and_the_question_survives_a_change_of_date(room):

@@ -4,34 +4,20 @@ from __future__ import annotations
 
 import pytest
 
-from tests.outside.test_rendering import show
+from tests.outside.helpers.rendering import show
 from tests.stories.agenda_check import is_agenda_check
 from tests.stories.console import Console
+from tests.stories.meetings.helpers.agenda_check import find_row, paste
+from tests.stories.meetings.helpers.long_agenda import open_screen
 from tests.stories.meetings.running import CHANNEL, LEAD, SECRETARY, THERE, called, day, workspace
-from tests.stories.meetings.test_long_agenda import open_screen
 
 __all__ = ["workspace"]
 
 AGENDA = "1. Members’ stakes\n2. Roof"
 
 
-def find_row(screen, label):
-    rows = (block for block in screen.view["blocks"] if label in block.get("label", {}).get("text", ""))
-    return next(rows)["block_id"].partition("~")[0]
-
-
 def get_preset(screen, label):
     return screen.field(find_row(screen, label))["element"]["initial_option"]["text"]["text"]
-
-
-async def paste(workspace, *boxes):
-    screen = await open_screen(workspace, SECRETARY, "/quorate agenda")
-    screen.accepts_agenda_check = False
-    await screen.press("agenda.add-items")
-    for number, text in enumerate(boxes, 1):
-        await screen.choose(f"titles+{number}" if number > 1 else "titles", text)
-    await screen.submit()
-    return screen
 
 
 @pytest.mark.parametrize(

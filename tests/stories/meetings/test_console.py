@@ -14,48 +14,14 @@ from bot.terms.reading import read_terms_data
 from bot.views.components.blocks import button
 from tests.databases import sqlite_url
 from tests.stories.forms import read_store, wait_for_confirmation
-from tests.stories.meetings.running import GP, LEAD, SECRETARY, THERE, called, console, day, workspace
+from tests.stories.meetings.helpers.console import MOTION, at_start, chair, list_motions, read_item, secretary
+from tests.stories.meetings.running import GP, LEAD, SECRETARY, console, day, workspace
 from tests.stories.workspace import CHANNEL, open_workspace
 from tests.waiting import LoopLimit
 
-__all__ = ["workspace"]
+__all__ = ["chair", "secretary", "workspace"]
 
 CHAIR, VICE, PCPG = "U0DIRECTOROFPUBLICHEALTH", "U0COUNTYDIRECTOR", "C0PCPG"
-MOTION = "That each practice holds one flu clinic."
-
-
-async def read_item(workspace, title):
-    meeting = workspace.meeting
-    return next(item for item in await read_store(workspace, lambda tx: tx.items(meeting)) if item.title == title)
-
-
-async def list_motions(workspace):
-    meeting = workspace.meeting
-    return await read_store(workspace, lambda tx: [tx.decision(put.decision) for put in tx.tabled_at(meeting)])
-
-
-async def at_start(workspace):
-    await called(workspace)
-    await workspace.move(to=f"{day(workspace, 10)}T14:00:00+00:00")
-
-
-@pytest.fixture
-async def chair(workspace):
-    """The Lead's screen at Winter pressures, with ten members present and declarations taken."""
-    await at_start(workspace)
-    screen = console(workspace)
-    await screen.start("lead", *THERE, "medicines", "third-sector", "mental-health")
-    workspace.meeting = screen.view["private_metadata"]
-    await screen.open_business()
-    await screen.go_to("Winter pressures")
-    return screen
-
-
-@pytest.fixture
-async def secretary(workspace, chair):
-    screen = console(workspace, SECRETARY)
-    await screen.open()
-    return screen
 
 
 @pytest.mark.parametrize(("has_names", "taps"), [(False, 7), (True, 9)], ids=["numbers", "names"])

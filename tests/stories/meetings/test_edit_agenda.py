@@ -5,33 +5,11 @@ from __future__ import annotations
 import json
 
 from tests.stories.agenda_check import submit_and_accept
+from tests.stories.meetings.helpers.edit_agenda import choose, find_row, list_choices, list_rows, open_editor
 from tests.stories.meetings.running import CHANNEL, GP, LEAD, MANAGER, SECRETARY, called, words, workspace
 from tests.views.reading import controls
 
 __all__ = ["workspace"]
-
-
-def list_rows(workspace):
-    return [block for block in workspace.slack.view(SECRETARY)["blocks"] if "options" in block.get("accessory", {})]
-
-
-def find_row(workspace, title):
-    return next(row for row in list_rows(workspace) if title in row["text"]["text"])
-
-
-def list_choices(workspace, title):
-    return {option["text"]["text"]: option["value"] for option in find_row(workspace, title)["accessory"]["options"]}
-
-
-async def choose(workspace, title, label, values=None):
-    value = list_choices(workspace, title)[label]
-    await workspace.slack.press_view(SECRETARY, "menu", value, block_id=find_row(workspace, title)["block_id"])
-    if values is not None:
-        assert (await workspace.slack.submit(SECRETARY, values)).errors == {}
-
-
-async def open_editor(workspace):
-    await workspace.slack.command(SECRETARY, CHANNEL, "/quorate agenda")
 
 
 async def send_and_agree(workspace):

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from tests.outside.phone import HUW
-from tests.stories.meetings.test_correcting import confirm, write_up
+from tests.stories.meetings.helpers.correcting import confirm, write_up
 from tests.stories.workspace import open_prepared_workspace, text_of
 
 

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from bot.services.common.fields import ITEM_TITLE_LIMIT
-from tests.outside.test_rendering import show
+from tests.outside.helpers.rendering import show
 from tests.stories.console import Console
+from tests.stories.meetings.helpers.long_agenda import open_screen
 from tests.stories.meetings.running import CHANNEL, GP, LEAD, MANAGER, SECRETARY, THERE, day, workspace
 from tests.stories.workspace import shown
 
@@ -16,14 +17,6 @@ LINES = [
     for number in range(1, 101)
 ]
 LAST = "100/2627 Plot 100"
-
-
-async def open_screen(workspace, user, command):
-    screen = Console(workspace.slack, user, CHANNEL)
-    while screen.view:
-        await workspace.slack.close(user)
-    await workspace.slack.command(user, CHANNEL, command)
-    return screen
 
 
 async def paste(screen, name, lines):

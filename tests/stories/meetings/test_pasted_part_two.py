@@ -7,9 +7,9 @@ import pytest
 from bot.rules.parsing.agendas import AgendaLine, may_start_part_two
 from bot.services.common.roles import Role
 from bot.services.meetings.agenda_check import AgendaCheck
+from tests.stories.meetings.helpers.agenda_check import find_row, paste
+from tests.stories.meetings.helpers.long_agenda import open_screen
 from tests.stories.meetings.running import CHANNEL, GP, LEAD, SECRETARY, called, day, workspace
-from tests.stories.meetings.test_agenda_check import find_row, paste
-from tests.stories.meetings.test_long_agenda import open_screen
 
 __all__ = ["workspace"]
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from tests.stories.forms import read_store
+from tests.stories.meetings.helpers.console import at_start
 from tests.stories.meetings.running import GP, console, workspace
-from tests.stories.meetings.test_console import at_start
 
 __all__ = ["workspace"]
 

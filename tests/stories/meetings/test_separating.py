@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+from tests.stories.meetings.helpers.agenda_check import paste
 from tests.stories.meetings.running import called, workspace
-from tests.stories.meetings.test_agenda_check import paste
 
 __all__ = ["workspace"]
 

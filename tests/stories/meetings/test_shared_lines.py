@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
+from tests.stories.meetings.helpers.agenda_check import find_row, paste
+from tests.stories.meetings.helpers.long_agenda import open_screen
 from tests.stories.meetings.running import LEAD, workspace
-from tests.stories.meetings.test_agenda_check import find_row, paste
-from tests.stories.meetings.test_long_agenda import open_screen
 
 __all__ = ["workspace"]
 ACTIONS = {"Fridge": "Replace the vaccine fridge.", "Locum": "Pay for a locum."}

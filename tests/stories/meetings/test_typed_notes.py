@@ -8,8 +8,8 @@ import pytest
 
 from tests.holding import hold_deliveries
 from tests.stories.forms import read_store
+from tests.stories.meetings.helpers.console import MOTION, at_start, chair, list_motions, read_item, secretary
 from tests.stories.meetings.running import GP, LEAD, SECRETARY, console, workspace
-from tests.stories.meetings.test_console import MOTION, at_start, chair, list_motions, read_item, secretary
 from tests.stories.workspace import CHANNEL
 
 __all__ = ["chair", "secretary", "workspace"]

@@ -7,8 +7,8 @@ from pathlib import Path
 
 import aiohttp
 import pytest
-from icalendar import Calendar
 
+from tests.stories.over_time.helpers.calendar import link, summaries
 from tests.stories.workspace import CHANNEL, open_prepared_workspace
 from tests.stories.years import YEAR
 
@@ -29,15 +29,6 @@ def told(workspace, user, channel=CHANNEL):
     return workspace.slack.messages(channel, user)[-1]
 
 
-def link(workspace, user):
-    """The address that stands in the window."""
-    view = workspace.slack.view(user)
-    found = [
-        e["text"] for block in view["blocks"] for part in block.get("elements", ()) for e in part.get("elements", ())
-    ]
-    return next(text for text in found if text.startswith("http"))
-
-
 def kept(workspace, secret):
     """The files of the database in which a secret stands."""
     path = Path(workspace.demo.database.removeprefix("sqlite:///"))
@@ -47,10 +38,6 @@ def kept(workspace, secret):
 async def read(address):
     async with aiohttp.ClientSession() as session, session.get(address) as answer:
         return answer.status, await answer.read()
-
-
-def summaries(raw):
-    return [str(event["summary"]) for event in Calendar.from_ical(raw).walk("VEVENT")]
 
 
 async def test_a_member_looks_ahead_and_subscribes_and_the_address_can_be_made_anew_and_stopped(workspace):

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 import logging
 import re
 from collections import Counter, defaultdict
@@ -10,14 +9,13 @@ from datetime import date, datetime, time, timedelta
 from itertools import pairwise
 from zoneinfo import ZoneInfo
 
-import aiohttp
 import pytest
 import structlog
 
+from tests.stories.over_time.helpers.year import played
 from tests.stories.workspace import open_prepared_workspace
 from tests.stories.years import START
 
-TIMEOUT_SECONDS = 1800.0
 MORNING, EVENING = time(8), time(20)
 BY_THE_CLOCK = {"somebody-owes-it", "its-time-came"}
 MAX_BEFORE = 8
@@ -49,24 +47,6 @@ def complaints(caplog):
                 + [record.getMessage() for record in caplog.records if record.levelno >= logging.ERROR]
             )
         )
-
-
-async def played(workspace, days):
-    """The run, begun and followed by the desk's own door; then every line of what went out."""
-    async with aiohttp.ClientSession(base_url=workspace.slack.url) as desk:
-
-        async def ask(path, order=None):
-            called = desk.get(path) if order is None else desk.post(path, json=order)
-            async with called as answer:
-                return await answer.json()
-
-        assert (await ask("/desk/play", {"do": "play", "days": days, "step": "day"}))["ok"]
-        async with asyncio.timeout(TIMEOUT_SECONDS):
-            while (run := (await ask("/desk/play"))["play"])["state"] == "playing":  # noqa: ASYNC110  asked as the page may
-                await asyncio.sleep(0.2)
-        assert (run["state"], run["trouble"]) == ("done", "")
-        assert run["now"] >= run["until"]
-        return [line for line in (await ask("/desk/timeline"))["lines"] if line["what"] == "message"]
 
 
 def told(workspace, line):

@@ -14,8 +14,8 @@ from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
 from bot.views.papers.documents import drawn
 from storage.facts import Act
+from tests.stories.meetings.helpers.edit_agenda import choose, open_editor
 from tests.stories.meetings.running import GUEST, SECRETARY, called, console, workspace
-from tests.stories.meetings.test_edit_agenda import choose, open_editor
 from tests.stories.workspace import CHANNEL
 from tests.views.papers.reading import lines
 

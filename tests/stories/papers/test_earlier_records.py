@@ -7,13 +7,13 @@ import asyncio
 from bot.handlers.bodies import earlier as handlers
 from tests.imports.workbooks import save
 from tests.stories.body_set_up import workspace
+from tests.stories.papers.helpers.earlier_records import HEAD
 from tests.stories.workspace import CHANNEL
 from tests.views.reading import read
 
 __all__ = ["workspace"]
 
 USER = "U0SECRETARY"
-HEAD = ["Decision", "Date", "Amount (£000)", "Proposer"]
 
 
 def show(slack):

@@ -2,27 +2,14 @@
 
 from __future__ import annotations
 
-import io
 from types import SimpleNamespace
-
-from openpyxl import Workbook
 
 from bot.text import words
 from bot.views.bodies.setup import people
 from tests.stories.body_set_up import GENERAL, send_for_activation, set_up, shown, workspace
+from tests.stories.papers.helpers.list_in_a_file import workbook
 
 __all__ = ["workspace"]
-
-PEOPLE = [["Members of the cluster", None, None], ["Role", "Name", "Since"], ["lead", "Carys Llewellyn", "1 April 2026"],
-          ["dental", "Huw Bevan", None], ["secretariat", "U0SECRETARY", None]]  # fmt: skip
-
-
-def workbook():
-    book, written = Workbook(), io.BytesIO()
-    for row in PEOPLE:
-        book.active.append(row)
-    book.save(written)
-    return written.getvalue()
 
 
 async def test_somebody_sets_up_a_body_from_a_workbook(workspace):

@@ -4,36 +4,12 @@ from __future__ import annotations
 
 from bot.handlers.meetings import own_minutes
 from bot.writers.uploads import MAX_BYTES
-from tests.stories.meetings.running import LEAD, SECRETARY, begun, console, workspace
-from tests.writers.uploaded import make_pdf, make_word
+from tests.stories.meetings.running import SECRETARY, workspace
+from tests.stories.papers.helpers.own_minutes import WORD, hold_meeting, start_next_meeting, submit
+from tests.writers.uploaded import make_pdf
 
 __all__ = ["workspace"]
 MEMBER = "U0PHARMACY"
-WORD = make_word("As the clerk wrote them")
-
-
-async def hold_meeting(workspace):
-    await begun(workspace)
-    chair = console(workspace)
-    await chair.open()
-    await chair.open_business()
-    await chair.go_to("Winter pressures")
-    await chair.put("That we open more beds.", "agreed")
-    await chair.close_meeting(confirmed="yes")
-    await workspace.slack.close(LEAD)
-
-
-async def submit(workspace, name, data):
-    return await workspace.slack.submit(SECRETARY, {"file": [workspace.slack.hand_in(name, data)]})
-
-
-async def start_next_meeting(workspace, user=SECRETARY):
-    ahead = (await workspace.move(seconds=1))["moments"]
-    await workspace.move(moment=next(step["id"] for step in ahead if step["label"] == "To the next meeting (cluster)"))
-    screen = console(workspace, user)
-    await screen.start()
-    await screen.open_business()
-    return screen
 
 
 async def test_a_bad_file_is_explained_and_a_good_one_reaches_members_with_the_note(workspace, monkeypatch):

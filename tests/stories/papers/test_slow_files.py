@@ -9,8 +9,10 @@ import pytest
 from bot.handlers.bodies import earlier, founding, letterheads
 from bot.handlers.core import uploaded_files
 from bot.handlers.decisions import vote_papers
-from tests.stories.papers.test_earlier_records import HEAD, save
-from tests.stories.papers.test_list_in_a_file import set_up, workbook
+from tests.imports.workbooks import save
+from tests.stories.body_set_up import set_up
+from tests.stories.papers.helpers.earlier_records import HEAD
+from tests.stories.papers.helpers.list_in_a_file import workbook
 from tests.stories.workspace import CHANNEL, open_prepared_workspace
 from tests.writers.letterheads import letterhead
 from tests.writers.uploaded import make_word

@@ -8,10 +8,10 @@ import aiohttp
 import pytest
 
 from bot.handlers.meetings import papers
+from tests.stories.papers.helpers.uploaded_papers import MEMBER, SECRETARY, open_form, submit, wait_for
 from tests.stories.workspace import CHANNEL, open_prepared_workspace
 from tests.writers.uploaded import make_filled_form, make_pdf, make_picture, make_word
 
-SECRETARY, MEMBER = "U0SECRETARY", "U0PHARMACY"
 WORD = make_word()
 
 
@@ -21,24 +21,6 @@ async def workspace(tmp_path):
     async with open_prepared_workspace(tmp_path) as opened:
         await open_form(opened.slack)
         yield opened
-
-
-async def open_form(slack):
-    await slack.command(SECRETARY, CHANNEL, "/quorate agenda")
-    await slack.press_view(SECRETARY, "agenda.add")
-    await slack.submit(SECRETARY, {"title": "Staffing"})
-    await slack.command(SECRETARY, CHANNEL, "/quorate agenda")
-    await slack.press_view(SECRETARY, "agenda.paper")
-
-
-async def submit(slack, name="", data=b"", link=""):
-    item = next(block for block in slack.view(SECRETARY)["blocks"] if block["block_id"] == "item")
-    values = {"item": item["element"]["options"][-1]["value"], "title": "Winter rota", "link": link}
-    return await slack.submit(SECRETARY, {**values, "file": [slack.hand_in(name, data)] if name else []})
-
-
-async def wait_for(workspace, text):
-    await workspace.until(lambda: text in str(workspace.slack.view(SECRETARY)), text)
 
 
 @pytest.mark.parametrize(("ending", "data"), [("docx", WORD), ("jpg", make_picture("JPEG"))], ids=["word", "photo"])

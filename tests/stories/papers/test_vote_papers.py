@@ -9,8 +9,8 @@ import pytest
 from bot.handlers.decisions import vote_papers
 from bot.rules.facts.record import Choice
 from bot.services.votes.ballots import CastBallot, cast_ballot
+from tests.outside.helpers.reach import act
 from tests.outside.phone import Phone
-from tests.outside.test_reach import act
 from tests.stories.forms import read_store
 from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
 from tests.stories.years import YEAR

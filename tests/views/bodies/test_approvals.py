@@ -6,7 +6,7 @@ import pytest
 
 from bot.slack_simulator.blocks.surfaces import check_message, check_view
 from tests.views.bodies.approvals import messages, views
-from tests.views.test_safe import HOSTILE, _no_harm
+from tests.views.helpers.safe import HOSTILE, _no_harm
 
 
 @pytest.mark.e2e

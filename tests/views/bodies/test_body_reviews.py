@@ -10,7 +10,7 @@ from bot.compat.setup import submitted
 from bot.services.read_models.drafts import remarks_on
 from bot.views.bodies.review import is_looking, review
 from bot.views.messages import RENDER
-from tests.views.bodies.test_bodies import told
+from tests.views.bodies.helpers.bodies import told
 from tests.views.body_briefs import SAY, brief
 from tests.views.reading import buttons, read
 

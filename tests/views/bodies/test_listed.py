@@ -8,26 +8,10 @@ from bot.rules.terms.reading import read_terms
 from bot.services.imports.reading import read_roster
 from bot.text import words
 from bot.views.bodies.listed import listed
-from storage.facts import Person
-from tests.services.world import FILL, TEAM, terms_data
+from tests.services.world import FILL, terms_data
+from tests.views.bodies.helpers.listed import FOLK, LIST
 
 TERMS = read_terms(terms_data(), FILL)
-FOLK = tuple(
-    Person(team=TEAM, id=f"U{at}", name=name)
-    for at, name in enumerate(("Carys Llewellyn", "Huw Bevan", "Huw Bevan", "Siân Maddocks", "Tomos Vaughan"), start=1)
-)
-LIST = """Members 2026
-Role\tName\tSince\tDeputy
-Cluster Lead\tCarys Llewellyn\t1 April 2026\tAnn Lee
-Dental Collaborative Lead\tHuw Bevan
-GP\tSian Madocks
-AHP\tTomos Vaughan / Siân Maddocks
-Medicines\tVacant
-Signatory\tAnn Lee <ann@example.org>
-Optometry\tTomos Vaughan\tlast spring
-Dentl\tCarys Llewellyn
-In attendance
-"""
 
 
 def drawn(language="en", **said):

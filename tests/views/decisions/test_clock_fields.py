@@ -10,7 +10,7 @@ from bot.text import words
 from bot.views.components.clock_fields import WHICH, which_of
 from bot.views.decisions import opening_form
 from bot.views.meetings import forms as meeting_forms
-from tests.views.decisions.test_forms import _opening
+from tests.views.decisions.helpers.forms import _opening
 from tests.views.meetings.meeting_briefs import calling
 from tests.views.reading import read
 

@@ -12,7 +12,7 @@ from bot.views.votes import explanation as pages
 from bot.views.votes.decided import render_readings
 from tests.services.world import FILL, terms_data
 from tests.views import briefs as b
-from tests.views.decisions.test_result import SAY, carried
+from tests.views.decisions.helpers.result import SAY, carried
 from tests.views.reading import read
 
 

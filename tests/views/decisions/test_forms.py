@@ -11,17 +11,14 @@ from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel
 from bot.rules.schema.period_slots import OpenFor
 from bot.services.decisions.decision_types import infer_type
-from bot.services.decisions.proposal import OpeningBrief
 from bot.text import words
 from bot.views.components.form import MORE
 from bot.views.decisions import opening_form
 from bot.views.votes import decision_forms
 from tests.views import briefs as b
 from tests.views import every
+from tests.views.decisions.helpers.forms import SAY, _opening
 from tests.views.reading import read
-
-SAY = words().at(b.OPENED)
-IN_ORDER = Finding(code="in-order", met=True)
 
 
 def _field(view, name):
@@ -30,11 +27,6 @@ def _field(view, name):
 
 def _names(view):
     return [block["block_id"] for block in view["blocks"] if block["type"] == "input"]
-
-
-def _opening(**changes):
-    made = OpeningBrief(body=b.body(), terms=b.terms(), may_open=IN_ORDER, earliest=b.CLOSES, zone="Europe/London")
-    return dataclasses.replace(made, **changes)
 
 
 def test_a_decision_is_opened_by_answering_plain_questions():

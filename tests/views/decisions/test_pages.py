@@ -7,7 +7,7 @@ from bot.views.decisions.register import register
 from storage.facts import DecisionState
 from tests.views import briefs as b
 from tests.views import every
-from tests.views.decisions.test_forms import SAY
+from tests.views.decisions.helpers.forms import SAY
 from tests.views.reading import buttons, read
 
 

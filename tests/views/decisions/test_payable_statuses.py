@@ -18,7 +18,7 @@ from bot.text import words
 from bot.views.papers.financial_log import _describe_status
 from storage.facts import DecisionState
 from tests.views import briefs
-from tests.views.decisions.test_status import OBJECTED, outcome
+from tests.views.decisions.helpers.status import OBJECTED, outcome
 
 HOLDS = tuple(field.name for field in fields(Conditions) if field.name != "is_spending")
 DISPUTES = (None, OBJECTED, replace(OBJECTED, overtaken=True), Dispute(seats=(), stands=True, fallen="M1"))

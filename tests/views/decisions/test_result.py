@@ -10,32 +10,17 @@ import pytest
 
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Finding, Result, Waiting
-from bot.rules.facts.record import Ballot, Channel, Choice, Proxy, Record
+from bot.rules.facts.record import Ballot, Channel, Choice, Record
 from bot.services.common.redaction import redact
 from bot.services.read_models.decision import Via
-from bot.text import words
 from bot.views.decisions.card import card
 from bot.views.decisions.result import choices, result, told_once
 from bot.views.decisions.wording import following
 from bot.views.messages import RENDER
 from bot.views.votes import explanation as pages
 from tests.views import briefs as b
+from tests.views.decisions.helpers.result import SAY, carried
 from tests.views.reading import buttons, read
-
-SAY = words()
-
-
-def carried(**facts):
-    votes = {seat: choice for seat, choice in b.VOTED.items() if seat != "ahp"}
-    record = Record(
-        decision_class="financial",
-        channel=Channel.REMOTE,
-        recused=frozenset({"dental"}),
-        ballots=tuple(Ballot(seat=seat, choice=choice) for seat, choice in votes.items()),
-        proxies=(Proxy(grantor="ahp", holder="development-manager", instruction=Choice.FOR),),
-        **facts,
-    )
-    return decide(b.terms(), record)
 
 
 def explained(brief):

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from bot.rules.facts.findings import Finding, Outcome, Result, Waiting
+from bot.rules.facts.findings import Finding, Result, Waiting
 from bot.services.common.redaction import redact
 from bot.services.read_models.decision_log import list_outcomes
 from bot.services.record.decision_status import Conditions, State, derive_status
@@ -14,16 +14,12 @@ from bot.services.record.disputes import Dispute
 from bot.text import words
 from bot.views.decisions.status import describe_status, name_status
 from storage.facts import DecisionState
+from tests.views.decisions.helpers.status import OBJECTED, outcome
 from tests.views.every import line
 
 SIGN, RATIFY = Waiting.SIGNATURE, Waiting.RATIFICATION
-OBJECTED = Dispute(seats=("gp",), stands=False)
 VETO = (Finding(code="veto"),)
 NOT_FINAL = "Carried, not yet final."
-
-
-def outcome(*waits, result=Result.CARRIED, **more):
-    return Outcome(result=result, waiting_for=frozenset(waits), **more)
 
 
 def status(ended, dispute=None, **conditions):

@@ -10,7 +10,6 @@ from bot.services.common.redaction import redact
 from bot.services.console.steps import Stage
 from bot.services.read_models.meetings import NamedMeeting
 from bot.slack_simulator.blocks.surfaces import check_message, check_view
-from bot.text import words
 from bot.views.meetings import invitations as inviting
 from bot.views.meetings import moving
 from bot.views.meetings import pages as meeting_pages
@@ -18,23 +17,14 @@ from bot.views.meetings.items import item_line
 from bot.views.messages import AT_MEETINGS
 from bot.views.minutes import copy_forms as copying
 from bot.views.minutes import drafted as minutes
-from storage.facts import ItemState, MinutesState, PresenceState
-from storage.facts.around_meetings import Sending
-from tests.views.meetings import own_minutes_briefs
-from tests.views.meetings.around_briefs import around, copies, items_with_recusal, move, with_around
+from storage.facts import ItemState, PresenceState
+from tests.views.helpers.safe import HOSTILE, _no_harm
+from tests.views.meetings.around_briefs import copies, items_with_recusal, move, with_around
 from tests.views.meetings.consoles import motion_step, screen
-from tests.views.meetings.meeting_briefs import HELD, brief, called, closed, correction, presences, reader
-from tests.views.meetings.test_meetings import NO
+from tests.views.meetings.helpers.around_meetings import CYMRAEG, DATA, SAY, messages, views
+from tests.views.meetings.helpers.meetings import NO
+from tests.views.meetings.meeting_briefs import brief, called, closed, presences, reader
 from tests.views.reading import buttons, read
-from tests.views.test_safe import HOSTILE, _no_harm
-
-SAY, CYMRAEG = words(), words("cy")
-DATA = {"meeting": "M0", "moving": "V1", "view": "W1", "item": "I2", "by": "U0LEAD", "seat": "lead", "guest": "U0AHP"}
-DATA |= {"doing": "in", "why": "restricted_action", "sending": "S1", "settled": [], "correction": "C1"}
-DATA |= {"refused": [["C9", "no-address", "5.1.1 No such mailbox"], ["U0AHP", "full", ""]]}
-SENDING = Sending(
-    team="T0", id="S1", meeting="M0", seat="medicines", member="U0DENTAL", person="U0AHP", said_by="U0LEAD", sent=True, at=HELD
-)  # fmt: skip
 
 
 def apologies_of(who):
@@ -42,40 +32,6 @@ def apologies_of(who):
 
 
 NEW = ("meeting-moved", "venue-changed", "papers-changed", "paper-not-in-pack", "no-longer-invited", "invitation-ended", "invitation-recorded", "guest-by-hand", "declare-asked", "absent-asked", "chair-absent", "view-given", "minutes-released", "copies-refused")  # fmt: skip
-
-
-def views(own):
-    for state, made in (("called", called(own)), ("sitting", brief(own)), ("closed", closed(own))):
-        full = dataclasses.replace(made, around=around(own), items=(*made.items[:1], *items_with_recusal(own)))
-        if state == "sitting":
-            yield "discussion with interests and views", screen(full, Stage.DISCUSSION)
-        for page in (meeting_pages.agenda, minutes.minutes):
-            yield f"{page.__name__} {state}", page(full, SAY)
-        yield f"invite {state}", inviting.inviting(full, SAY, "Recorded.")
-        about = NamedMeeting(brief=full, names={"U0DENTAL": own, "U0AHP": own})
-        yield f"copying {state}", copying.copying(about, SAY)
-        yield f"copying by mail {state}", copying.copying(about, SAY, mails=True)
-    yield from own_minutes_briefs.views(own, SAY)
-    yield "move", moving.moving(move(own), SAY, {"reason": own, "place": own, "date": "2026-12-03", "time": "14:00"})
-    yield "move, earliest", moving.moving(move(own, notice=None), SAY)
-    yield "move, no notice", moving.moving(move(own, notice=None, earliest=None), SAY)
-    yield "move, venue only", moving.moving(move(own, is_venue_only=True), SAY)
-    yield "move, refused", moving.moving(move(own, refusal=NO), SAY)
-
-
-def messages(own, said=SAY):
-    yield from own_minutes_briefs.messages(own, said)
-    states = {"called": called(own), "sitting": brief(own), "closed": closed(own)}
-    states["approved"] = closed(own, MinutesState.APPROVED)
-    for state, made in states.items():
-        answered = dataclasses.replace(correction(own), id="C2", answers="C1", taken=True)
-        full = dataclasses.replace(
-            made, around=around(own, sendings=(SENDING,)), items=items_with_recusal(own), corrections=(correction(own), answered)
-        )  # fmt: skip
-        for kind, draw in AT_MEETINGS.items():
-            drawn = draw(full, DATA, said)
-            if drawn is not None:
-                yield f"{kind} ({state})", drawn
 
 
 @pytest.mark.e2e

@@ -14,8 +14,8 @@ from bot.services.people.seated import Seated
 from bot.text import words
 from bot.views.votes import refused
 from tests.views import briefs as b
+from tests.views.decisions.helpers.messages import VOTING
 from tests.views.decisions.private import as_read
-from tests.views.decisions.test_messages import VOTING
 from tests.views.reading import buttons, read
 
 NAMES = {b.person("gp").id: "Ffion Morris", b.person("dental").id: "Anita Desai"}

@@ -9,7 +9,7 @@ import pytest
 from bot.services.bodies.known_people import RememberPerson, remember_person
 from bot.services.reminders.calendars import MakeFeed, StopFeed, make_feed, opens, stop_feed
 from storage.facts import Person, PersonKind
-from tests.services.duties.by_calendar.test_calendars import DIGEST, GP, OTHER_DIGEST, calendar, made, under
+from tests.services.duties.by_calendar.helpers.calendars import DIGEST, GP, OTHER_DIGEST, calendar, made, under
 from tests.services.meeting_world import LEAD
 from tests.services.world import CHANNEL, STRANGER, TEAM, refused
 

@@ -6,7 +6,6 @@ from datetime import date, datetime, timedelta
 
 import pytest
 
-from bot.handlers.personal.feed_addresses import digest_of
 from bot.rules.facts.findings import Refusal
 from bot.services.alternates.nominations import AnswerNomination, answer_nomination
 from bot.services.bodies.terms_versions import NewVersion, add_version
@@ -15,36 +14,12 @@ from bot.services.meetings.moving import MoveMeeting, move_meeting
 from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.reminders.calendar_entries import EntryKind
 from bot.services.reminders.calendars import (
-    CalendarQuery,
-    FeedMade,
-    FeedQuery,
     MakeFeed,
-    calendar_of,
-    feed_of,
-    make_feed,
 )
-from storage.facts import Act
-from tests.services.alternates.test_alternates import nominate
+from tests.services.alternates.helpers.alternates import nominate
+from tests.services.duties.by_calendar.helpers.calendars import GP, calendar, made, under
 from tests.services.meeting_world import HELD, LEAD, called
 from tests.services.world import ATTENDING, CHANNEL, COLLEAGUE, FILL, MEETING, PEOPLE, SECRETARY, SIGNATORY, terms_data
-
-GP = PEOPLE["gp"]
-DIGEST, OTHER_DIGEST = digest_of("a secret of the first address"), digest_of("a secret of another address")
-
-
-async def calendar(world, person=GP, channel=""):
-    return await world.ask(calendar_of, CalendarQuery, person, channel=channel)
-
-
-async def made(world, person=GP, digest=DIGEST, body=""):
-    answer = await world.do(make_feed, MakeFeed, person, digest=digest, body=body)
-    assert isinstance(answer, FeedMade), answer
-    return await world.store.feed(answer.feed)
-
-
-async def under(world, feed):
-    """What stands under an address, as its owner's programme is given it."""
-    return await world.store.read(feed_of, FeedQuery(act=Act(team=feed.team, person=feed.person), feed=feed))
 
 
 def told(entries, *kinds):

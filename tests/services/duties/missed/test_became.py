@@ -22,7 +22,7 @@ from tests.services.duties.owing import owed
 from tests.services.duty_acts import PLAN
 from tests.services.meeting_world import HELD, attended, begun, called
 from tests.services.participation.routes import Business
-from tests.services.votes.test_urgent import URGENT, withdraws
+from tests.services.votes.helpers.urgent import URGENT, withdraws
 from tests.services.world import DEADLINE, MEETING, PEOPLE, SECRETARY, SIGNATORY, START
 
 LEAD, GP, DENTAL = PEOPLE["lead"], PEOPLE["gp"], PEOPLE["dental"]

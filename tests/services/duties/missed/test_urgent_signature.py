@@ -12,7 +12,7 @@ from bot.services.decisions.signature import Sign, sign
 from bot.services.decisions.urgent_signature import asked_again_at, decider_told_at
 from tests.services.duties.owing import owed
 from tests.services.reminded import goes_to, lives_in
-from tests.services.votes.test_urgent import URGENT
+from tests.services.votes.helpers.urgent import URGENT
 from tests.services.world import PEOPLE, SIGNATORY, START
 
 LONDON, TOKYO = ZoneInfo("Europe/London"), ZoneInfo("Asia/Tokyo")

@@ -1,0 +1,18 @@
+TEXTS = {
+    "quorum_number": ("", "2", "3"),
+    "quorum_share": ("a third", "more than half", "40%"),
+    "vote_share": ("majority", "two thirds", "all"),
+    "money_share": ("75%", "all"),
+    "money_from": ("", "£500", "Contracts"),
+    "special_share": ("two thirds",),
+    "special_title": ("Changing the rules",),
+    "written_days": ("1", "7"),
+    "urgent_consult": ("", "two members"),
+    "notice": ("none", "3 clear days", "48 hours", "5 working days"),
+    "extra_notice": ("", "none", "2 clear working days"),
+    "request": ("2", "a third"),
+    "request_days": ("", "10 days", "5 working days"),
+    "rhythm": ("", "every 6 weeks", "4 a year", "March, June", "every 2 months", "every year"),
+    **dict.fromkeys(("items", "papers", "minutes"), ("", "12 hours", "7 days", "3 clear days", "5 clear working days")),
+    "review": ("", "every year", "every 6 months"),
+}

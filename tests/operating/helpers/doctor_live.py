@@ -1,0 +1,64 @@
+from __future__ import annotations
+
+import asyncio
+import io
+from dataclasses import dataclass, replace
+from unittest.mock import AsyncMock
+
+import pytest
+
+from bot.doctor.live import checks, cleanup, client, screens
+from bot.doctor.live.run import run_self_test
+from bot.slack_simulator.api.methods import METHODS
+from bot.slack_simulator.workspace.state import Channel
+
+ADMIN, CHANNEL = "U0SECRETARY", "C0SELFTEST"
+
+
+@dataclass
+class Report:
+    status: int
+    out: str
+    err: str
+
+    def results(self, grade):
+        lines = [line[6:].split(": ", 1) for line in self.out.splitlines() if line.startswith(f"{grade:<5} ")]
+        return dict(lines)
+
+
+SAMPLES = [
+    screens.Screen("Home", "view", {"type": "home", "blocks": [{"type": "divider"}]}),
+    screens.Screen("Message (card)", "message", {"blocks": [{"type": "divider"}]}),
+]
+
+
+@pytest.fixture(autouse=True)
+def short_waits(monkeypatch):
+    """Also replace the private demo, which `test_doctor_screens` runs, with two samples."""
+    monkeypatch.setattr(screens, "collect_screens", AsyncMock(return_value=SAMPLES))
+    monkeypatch.setattr(screens, "VALIDATE_SECONDS", 0)
+    monkeypatch.setattr(client, "POST_SECONDS", 0)
+    monkeypatch.setattr(checks, "POLL_SECONDS", 0.01)
+    monkeypatch.setattr(cleanup, "RETRY_SECONDS", 0)
+
+
+def add_test_channel(slack):
+    members = dict.fromkeys((ADMIN, slack.world.app.bot_user))
+    slack.world.channels[CHANNEL] = Channel(id=CHANNEL, name="try-quorate", private=True, members=members)
+
+
+def list_contents(slack):
+    messages = {(channel.id, ts) for channel in slack.world.channels.values() for ts in channel.messages}
+    return messages | set(slack.stage.files)
+
+
+async def run(channel=CHANNEL, **options):
+    out, err = io.StringIO(), io.StringIO()
+    status = await asyncio.to_thread(run_self_test, channel, out=out, err=err, **options)
+    return Report(status, out.getvalue(), err.getvalue())
+
+
+def change_method(monkeypatch, name, behaviour):
+    """Make Slack behave differently: `behaviour` gets the call and the usual implementation."""
+    usual = METHODS[name]
+    monkeypatch.setitem(METHODS, name, replace(usual, run=lambda call: behaviour(call, usual.run)))

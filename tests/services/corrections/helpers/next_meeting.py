@@ -1,0 +1,35 @@
+from __future__ import annotations
+
+from datetime import timedelta
+
+from bot.handlers.core.stored_minutes import approve_and_store
+from bot.services.corrections.settling import SettleDoubt, settle_doubt
+from bot.services.meetings.beginning import Begin, begin
+from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, send_minutes
+from tests.services.corrections.correcting import (
+    LEAD,
+    TEN,
+    read,
+)
+from tests.services.meeting_world import HELD, attended, called
+from tests.services.secrecy.months import accepted
+from tests.services.world import SECRETARY
+
+
+async def start_next(world, earlier, seats=TEN, send=send_minutes):
+    accepted(await world.do(send, SendMinutes, SECRETARY, meeting=earlier))
+    meeting = await called(world, date="2027-01-14", kind="ordinary")
+    world.now = HELD + timedelta(days=42)
+    accepted(await world.do(begin, Begin, LEAD, meeting=meeting))
+    await attended(world, meeting, seats)
+    return meeting
+
+
+async def settle(world, meeting, by=SECRETARY, *, accepts, votes):
+    key = (await read(world, meeting)).options.doubts[0].key
+    answer = {"key": key, "accepts": accepts, "votes": votes, "note": "The record was settled."}
+    return await world.do(settle_doubt, SettleDoubt, by, meeting=meeting, **answer)
+
+
+async def approve(world, meeting):
+    return await world.do(approve_and_store, ApproveMinutes, LEAD, meeting=meeting)

@@ -1,0 +1,13 @@
+from __future__ import annotations
+
+from bot.services.corrections.wording import DraftWording, draft_wording
+from tests.services.secrecy.months import accepted
+from tests.services.world import SECRETARY
+
+MINIBUS = {"title": "Lease of the Aberaeron minibus", "text": "That we renew the lease of the Aberaeron minibus."}
+
+
+async def reword(world, motion, **form):
+    return accepted(
+        await world.do(draft_wording, DraftWording, SECRETARY, decision=motion, decision_class="ordinary", **form)
+    )

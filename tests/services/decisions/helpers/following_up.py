@@ -1,0 +1,12 @@
+from __future__ import annotations
+
+from bot.text import words
+from bot.views.messages import render
+from tests.services.world import PEOPLE
+
+LEAD = PEOPLE["lead"]
+
+
+async def show(world, message):
+    brief = await world.brief(message["decision"], message["to"])
+    return render(message["kind"], brief, message["data"], (words(),))

@@ -1,0 +1,15 @@
+from __future__ import annotations
+
+from tests.services.bodies.helpers.appointing import give
+from tests.services.world import OTHER, PEOPLE
+
+OFFICE = "office:signatory"
+LEAD = PEOPLE["lead"]
+
+
+async def names(world, by, person=OTHER, **more):
+    return await give(world, person, OFFICE, by, **more)
+
+
+async def asked(world, kind="signature-request"):
+    return {parcel["to"] for parcel in await world.parcels(kind)}

@@ -1,0 +1,7 @@
+from __future__ import annotations
+
+from bot.services.read_models.explanation import VerifyQuery, verify
+
+
+async def list_problems(world):
+    return (await world.ask(verify, VerifyQuery)).problems

@@ -1,0 +1,10 @@
+from __future__ import annotations
+
+from bot.services.duties.home import HomeQuery, home_of
+from tests.services.world import PEOPLE
+
+GP, LEAD = PEOPLE["gp"], PEOPLE["lead"]
+
+
+async def load(world, person):
+    return await world.ask(home_of, HomeQuery, person, tab_only=True)

@@ -1,0 +1,10 @@
+from __future__ import annotations
+
+from bot.services.duties.settled import (
+    SayDutyDone,
+    say_duty_done,
+)
+
+
+async def say(world, by, duty, note=""):
+    return await world.do(say_duty_done, SayDutyDone, by, body=world.body, duty=duty, note=note)

@@ -1,0 +1,4 @@
+from __future__ import annotations
+
+TITLE = "Funding request"
+MOTION = {"title": "Scanner", "text": "That we borrow a scanner.", "can_ask": True}

@@ -1,0 +1,18 @@
+from __future__ import annotations
+
+from bot.services.meetings.running import CloseMeeting, close_meeting
+from bot.text import words
+from bot.views.minutes.drafted import minutes_blocks
+from tests.services.meeting_world import LEAD, look
+from tests.views.reading import read
+
+SAY = words()
+
+
+async def end(world, meeting, **changes):
+    answer = await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True, **changes)
+    assert answer.meeting == meeting
+
+
+async def minuted(world, meeting):
+    return read(minutes_blocks(await look(world, meeting), SAY))

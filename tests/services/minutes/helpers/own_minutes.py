@@ -1,0 +1,58 @@
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.delivery.files import can_make, issue, make_file
+from bot.handlers.core.stored_minutes import (
+    use_own_and_store,
+)
+from bot.rules.facts.findings import Refusal
+from bot.services.agenda.uploads import CheckedFile
+from bot.services.common.files import ORIGINAL
+from bot.services.own_minutes import (
+    AddPublicCopy,
+    UseOwnMinutes,
+    add_public_copy,
+)
+from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.read_models import left_out
+from bot.services.read_models.documents import Document, DocumentQuery, document
+from tests.services.minutes.stored_world import (
+    NURSE,
+)
+from tests.services.world import SECRETARY
+from tests.writers.uploaded import make_pdf, make_word
+
+WORD = CheckedFile(title="November minutes", ending="docx", data=make_word("As the clerk wrote them"))
+PDF = CheckedFile(title="Second try", ending="pdf", data=make_pdf("Corrected by the clerk"), pages=1)
+PUBLIC = CheckedFile(title="For the site", ending="pdf", data=make_pdf("Fit for anyone"), pages=1)
+
+
+async def read_contents(world, held):
+    return await world.ask(left_out.read_contents, MeetingQuery, SECRETARY, meeting=held.meeting, reader=SECRETARY)
+
+
+async def tick(world, held, *, is_public=False):
+    return (await read_contents(world, held))[1].name_confirmation(is_public=is_public)
+
+
+async def upload(world, held, file=WORD, by=SECRETARY, **facts):
+    facts = {"confirmed": await tick(world, held), "summary": "Tidied", **facts}
+    return await world.do(use_own_and_store, UseOwnMinutes, by, meeting=held.meeting, file=file, **facts)
+
+
+async def add_copy(world, held, file=PUBLIC, **facts):
+    facts = {"confirmed": await tick(world, held, is_public=True), **facts}
+    return await world.do(add_public_copy, AddPublicCopy, SECRETARY, meeting=held.meeting, file=file, **facts)
+
+
+async def download(world, held, person=NURSE, via="site", **query):
+    """Return the bytes of the uploaded file that this reader gets, or None."""
+    facts = {"document": Document.MINUTES, "about": held.meeting, "owed": not person}
+    brief = await world.ask(document, DocumentQuery, person, **facts, **query)
+    if isinstance(brief, Refusal) or not can_make(brief, ORIGINAL):
+        return None
+    act = replace(world.act(person), via=via)
+    file = await make_file(world.store, act, brief, "en", ORIGINAL)
+    await issue(world.store, act, brief, file, person)
+    return file.data

@@ -1,0 +1,3 @@
+from __future__ import annotations
+
+LEAD, DEPUTY, GP, SECRETARY = "Carys Llewellyn", "Bethan Rowlands", "Dr Rhodri Pugh", "Mair Hopkin"

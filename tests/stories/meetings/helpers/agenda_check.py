@@ -1,0 +1,19 @@
+from __future__ import annotations
+
+from tests.stories.meetings.helpers.long_agenda import open_screen
+from tests.stories.meetings.running import SECRETARY
+
+
+def find_row(screen, label):
+    rows = (block for block in screen.view["blocks"] if label in block.get("label", {}).get("text", ""))
+    return next(rows)["block_id"].partition("~")[0]
+
+
+async def paste(workspace, *boxes):
+    screen = await open_screen(workspace, SECRETARY, "/quorate agenda")
+    screen.accepts_agenda_check = False
+    await screen.press("agenda.add-items")
+    for number, text in enumerate(boxes, 1):
+        await screen.choose(f"titles+{number}" if number > 1 else "titles", text)
+    await screen.submit()
+    return screen

@@ -1,0 +1,22 @@
+from __future__ import annotations
+
+from tests.views import (
+    acting_briefs,
+    action_briefs,
+    away_briefs,
+    body_briefs,
+    decision_briefs,
+    duty_briefs,
+    every,
+    form_briefs,
+    interest_briefs,
+    result_briefs,
+)
+from tests.views.bodies.helpers import bodies as bodies_helpers
+from tests.views.meetings import consoles
+from tests.views.meetings.helpers import meetings as meetings_helpers
+
+SPEAKING = (
+    *(every, bodies_helpers, meetings_helpers, acting_briefs, action_briefs, away_briefs, body_briefs),
+    *(decision_briefs, duty_briefs, form_briefs, interest_briefs, result_briefs, consoles),
+)
