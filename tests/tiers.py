@@ -32,7 +32,7 @@ QUICK_PATHS = (
     "tests/services/votes",
     "tests/services/duties/test_reminding.py",
     *(path.relative_to(ROOT).as_posix() for path in ROOT.glob("tests/services/meetings/test_ratif*.py")),
-    "tests/test_architecture.py",
+    "tests/architecture/test_architecture.py",
 )
 QUICK_TESTS = {
     "conflicts": "tests/stories/deciding/test_deciding.py"
@@ -97,7 +97,7 @@ SLOWEST = (
     "tests/simulation",
     "tests/gallery",
     "tests/stories/browser",
-    "tests/test_installed.py",
+    "tests/operating/test_installed.py",
 )
 """These hold the tests that take a minute or more. They start first, so that no run ends by waiting for one.
 

@@ -43,7 +43,7 @@ I7, I21. A decision closes once, however many replicas run and even if one is ki
     * `bot/services/decisions/closing.py::close_decision` checks the state after taking the lock.
 
 I8. Deadlines that pass during an outage are handled afterwards, in order.
-    Tests: `tests/faults/test_deadlines.py`, `tests/faults/test_absence.py`, `tests/test_cli_running.py`
+    Tests: `tests/faults/test_deadlines.py`, `tests/faults/test_absence.py`, `tests/cli/test_cli_running.py`
     * `storage/store.py::due` returns the earliest deadline first.
     - `bot/scheduler.py::Scheduler` runs the periodic jobs.
     * `bot/jobs.py` carries on after a step fails.
@@ -83,7 +83,7 @@ I13. A reminder is retried until it arrives, but only for someone who still has 
     - `bot/services/decisions/vote_reminders.py::list_vote_reminders` chooses the recipients.
 
 I18. No secret appears in a log, in the database or on the terminal.
-    Tests: `tests/faults/test_secrets.py`, `tests/test_cli.py`
+    Tests: `tests/faults/test_secrets.py`, `tests/cli/test_cli.py`
     * `bot/settings.py::read_settings` reports errors without their values.
 
 I22. A wrong host clock neither duplicates nor delays a message.

@@ -11,7 +11,7 @@ import pytest
 
 from tests.syntax import parse, walk
 
-ROOT = Path(__file__).parent.parent
+ROOT = Path(__file__).parents[2]
 READERS = {
     *("has_message", "posted_at", "parcel", "waiting_parcel", "standing", "is_owed", "delivered_at", "is_new_post"),
     *("amend_message", "replace_message_data", "release_messages", "discard_held_messages", "relocate_message"),

@@ -16,7 +16,7 @@ from bot import handlers
 from tests.helpers.architecture import CALLED
 from tests.syntax import parse, walk
 
-ROOT = Path(__file__).parent.parent
+ROOT = Path(__file__).parents[2]
 SOURCES = sorted([*ROOT.glob("bot/**/*.py"), *ROOT.glob("storage/**/*.py")])
 RULES_OUTSIDE = {"os", "random", "time", "uuid", "asyncio", "logging"}
 
