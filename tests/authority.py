@@ -10,7 +10,7 @@ from bot.services.common.roles import Role
 from bot.services.common.visibility import VISIBILITY
 from bot.services.reminders.notification_policy import AT_ONCE, Weight
 from bot.services.reminders.notification_policy import TABLE as TOLD
-from tests.permission_words import ACTS, ROLES, STAGES
+from tests.support.permission_words import ACTS, ROLES, STAGES
 
 DOCS = Path(__file__).parents[1] / "docs"
 PAGE, MESSAGES = DOCS / "reference/permissions.md", DOCS / "reference/messages.md"

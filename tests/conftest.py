@@ -8,10 +8,10 @@ import structlog
 from hypothesis import settings
 
 pytest_plugins = [
-    "tests.tiers",
-    "tests.timings",
-    "tests.threads",
-    "tests.log_guard",
+    "tests.support.tiers",
+    "tests.support.timings",
+    "tests.support.threads",
+    "tests.support.log_guard",
     "tests.ways_back.witness",
 ]
 

@@ -13,8 +13,8 @@ import yaml
 from slack_sdk.web.async_client import AsyncWebClient
 
 from bot import handlers
-from tests.helpers.architecture import CALLED
-from tests.syntax import parse, walk
+from tests.support.architecture_helpers import CALLED
+from tests.support.syntax import parse, walk
 
 ROOT = Path(__file__).parents[2]
 SOURCES = sorted([*ROOT.glob("bot/**/*.py"), *ROOT.glob("storage/**/*.py")])

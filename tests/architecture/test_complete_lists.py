@@ -14,7 +14,7 @@ from bot.services.setup.drafts import KEPT_FIELDS, ChooseTerms
 from storage.facts import OutboxMessage
 from storage.queries import claiming
 from storage.tables import METADATA
-from tests.type_graph import field_names, nested_classes
+from tests.support.type_graph import field_names, nested_classes
 
 
 def test_every_part_of_a_document_can_be_read_back_from_storage():

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.syntax import parse, walk
+from tests.support.syntax import parse, walk
 
 ROOT = Path(__file__).parents[2]
 READERS = {

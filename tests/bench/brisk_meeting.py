@@ -7,8 +7,8 @@ import tempfile
 import time
 from pathlib import Path
 
-from tests.stories.meetings.brisk import open_brisk_meeting
-from tests.waiting import LONG_TIMEOUT_SECONDS, until
+from tests.support.stories.meetings.brisk import open_brisk_meeting
+from tests.support.waiting import LONG_TIMEOUT_SECONDS, until
 
 
 async def measure(folder: Path) -> None:

@@ -14,11 +14,11 @@ from bot.services.decisions.budgets import BudgetsQuery, budgets_shown
 from bot.text import words
 from bot.views.bodies.budgets import MAX_USED, budgets
 from storage import tables as t
-from tests.services.bodies.helpers.budgets import enters
-from tests.services.decisions.helpers.spending import answer, begin_meeting, finish, start
-from tests.services.meetings.helpers.following import ratifies, signs
-from tests.services.world import SEATS, SECRETARY, World
-from tests.services.years import _lifted, double_years, update_statistics
+from tests.support.services.bodies.budgets import enters
+from tests.support.services.decisions.spending import answer, begin_meeting, finish, start
+from tests.support.services.meetings.following import ratifies, signs
+from tests.support.services.world import SEATS, SECRETARY, World
+from tests.support.services.years import _lifted, double_years, update_statistics
 
 DOUBLINGS = 6
 """Eight decisions become 512."""

@@ -24,7 +24,7 @@ from storage.facts.record_corrections import AttendanceChange
 from tests.model.database import Database
 from tests.model.product import FILLS, SIGNATORY, START, add_person, enter_hands
 from tests.model.reference import SECRETARY
-from tests.services.world import terms_data
+from tests.support.services.world import terms_data
 
 MEMBERS, SIZES, REPEATS = 30, (10, 20, 40), 5
 IN_NOTICE = 20

@@ -19,7 +19,7 @@ from bot.terms.strict_yaml import read_yaml
 from storage.facts import Act
 from storage.store import Store
 from tests.bench import TEAM
-from tests.databases import postgres_url
+from tests.support.databases import postgres_url
 
 MEMBERS, SECONDS = 500, 10
 CHANNEL = "C0CLUSTER"

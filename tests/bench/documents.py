@@ -7,7 +7,7 @@ import resource
 from textwrap import wrap
 
 from bot.interview.documents.read import read_in_background
-from tests.interview.documents.files import draw, paragraph, pdf, word
+from tests.support.interview.documents.files import draw, paragraph, pdf, word
 
 PAGES, CLAUSES_A_PAGE = 50, 12
 RULE = (

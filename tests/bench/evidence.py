@@ -11,9 +11,9 @@ from pathlib import Path
 
 from bot.evidence.bundle import Export, export
 from bot.evidence.one_file import verifier
-from tests.evidence import tampering
-from tests.evidence.story import played
-from tests.services.settled import settled
+from tests.support.evidence import tampering
+from tests.support.evidence.story import played
+from tests.support.services.settled import settled
 
 SIZES = (25_000, 50_000, 100_000)
 _MEASURE_SCRIPT = """

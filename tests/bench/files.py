@@ -9,7 +9,7 @@ from pathlib import Path
 from statistics import median
 
 from bot.writers import written
-from tests.writers.examples import BOOK, LOG, long_minutes
+from tests.support.writers.examples import BOOK, LOG, long_minutes
 
 
 def draw_on(pauses: Path) -> None:

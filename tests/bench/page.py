@@ -12,9 +12,9 @@ import aiohttp
 
 from bot.logs import set_up_logs
 from tests.bench.servers import stand_in
-from tests.databases import sqlite_url
-from tests.outside.phone import Phone
-from tests.stories.workspace import open_workspace
+from tests.support.databases import sqlite_url
+from tests.support.outside.phone import Phone
+from tests.support.stories.workspace import open_workspace
 
 ROUNDS = 200
 

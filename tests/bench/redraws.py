@@ -20,7 +20,7 @@ from storage.store import Store, open_store
 from storage.transaction import Transaction
 from tests.bench import TEAM
 from tests.bench.crowd import MEMBERS, crowd, seat
-from tests.databases import postgres_url, sqlite_url
+from tests.support.databases import postgres_url, sqlite_url
 
 WARM_UP_SECONDS, WATCHED_SECONDS = 3, 10
 

@@ -22,7 +22,7 @@ from bot.app import Quorate
 from bot.logs import set_up_logs
 from bot.settings import Settings
 from tests.bench import SECRET, TEAM, crowd, files
-from tests.cluster import open_cluster
+from tests.support.cluster import open_cluster
 
 
 async def stand_in(delay: float) -> str:

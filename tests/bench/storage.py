@@ -15,8 +15,8 @@ import psycopg
 
 from storage.facts import Elector
 from storage.store import Store, open_store
-from tests.databases import postgres_url, sqlite_url
-from tests.storage.acting import DECISION, SEATS, Cast, Do, act, cast, found_body, open_decision
+from tests.support.databases import postgres_url, sqlite_url
+from tests.support.storage.acting import DECISION, SEATS, Cast, Do, act, cast, found_body, open_decision
 
 ACTS = 1600
 ROUNDS = 5

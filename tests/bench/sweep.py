@@ -14,9 +14,9 @@ from sqlalchemy import Connection, text
 
 from bot.jobs import sweep
 from storage.database.server_connection import ServerConnection
-from tests.databases import postgres_url, sqlite_url
-from tests.services.reminded import give
-from tests.services.world import PEOPLE, World
+from tests.support.databases import postgres_url, sqlite_url
+from tests.support.services.reminded import give
+from tests.support.services.world import PEOPLE, World
 
 SIZES = (1_000, 10_000)
 ACTIONS = 10

@@ -15,10 +15,10 @@ from bot.jobs import sweep
 from bot.services.duties.home import HomeQuery, home_of
 from storage.tables import METADATA
 from tests.bench.sweep import _moment, _resident, _round
-from tests.databases import postgres_url, sqlite_url
-from tests.services.duties.helpers.years import busy, carried
-from tests.services.world import PEOPLE, SEATS, START, TEAM, World
-from tests.services.years import _lifted, double_bodies
+from tests.support.databases import postgres_url, sqlite_url
+from tests.support.services.duties.years import busy, carried
+from tests.support.services.world import PEOPLE, SEATS, START, TEAM, World
+from tests.support.services.years import _lifted, double_bodies
 
 WORKSPACES, ROUNDS, VOTES = 1_000, 9, 200
 DOUBLED = 3

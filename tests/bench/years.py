@@ -31,11 +31,11 @@ from storage import tables as t
 from storage.facts.decision_search import LogOutcome
 from tests.bench.budgets import time_budgets_page
 from tests.bench.slow_line import slow_line
-from tests.databases import postgres_url, sqlite_url
-from tests.services.duties.helpers.years import busy
-from tests.services.meeting_world import HELD, attended, called, close, put
-from tests.services.world import PEOPLE, SEATS, SECRETARY, START, World
-from tests.services.years import double_bodies, double_years, update_statistics
+from tests.support.databases import postgres_url, sqlite_url
+from tests.support.services.duties.years import busy
+from tests.support.services.meeting_world import HELD, attended, called, close, put
+from tests.support.services.world import PEOPLE, SEATS, SECRETARY, START, World
+from tests.support.services.years import double_bodies, double_years, update_statistics
 
 YEARS = {"a year": 4, "ten years": 7}
 """How many times a body's history is doubled, giving 16 meetings and 64 decisions, or 128 and 512."""

@@ -10,11 +10,11 @@ import aiohttp
 
 from bot.services.common.write_ups import find_held_batch
 from bot.slack_simulator.errors import DeskError
-from tests.stories.agenda_check import submit_and_accept
-from tests.stories.console import Console
-from tests.stories.forms import read_store, submit_pages
-from tests.stories.workspace import Workspace, shown
-from tests.views.reading import read
+from tests.support.stories.agenda_check import submit_and_accept
+from tests.support.stories.console import Console
+from tests.support.stories.forms import read_store, submit_pages
+from tests.support.stories.workspace import Workspace, shown
+from tests.support.views.reading import read
 
 LONDON = ZoneInfo("Europe/London")
 COLLECTED, MORNING = time(7, 45), time(9)

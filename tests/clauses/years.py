@@ -15,8 +15,8 @@ from bot.delivery import outbox as delivery
 from bot.delivery import rate_limit
 from tests.clauses.room import Room
 from tests.clauses.rows import Row, rows_of
-from tests.databases import sqlite_url
-from tests.stories.workspace import open_workspace
+from tests.support.databases import sqlite_url
+from tests.support.stories.workspace import open_workspace
 
 CHAPTERS = {
     "cluster": ("called", "held", "between", "over_the_year", "money", "proposed", "seats", "yearly"),

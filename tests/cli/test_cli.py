@@ -9,8 +9,8 @@ import sys
 import psycopg
 import pytest
 
-from tests.commands import PASSWORD, ROOT, SECRET, run, slack
-from tests.databases import postgres_url
+from tests.support.commands import PASSWORD, ROOT, SECRET, run, slack
+from tests.support.databases import postgres_url
 
 pytestmark = pytest.mark.e2e
 

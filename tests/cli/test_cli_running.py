@@ -15,10 +15,10 @@ import pytest
 from bot.app import Quorate
 from bot.settings import Settings
 from bot.web.demo_clock import PATH as CLOCK
-from tests.commands import SECRET, START_SECONDS, run, slack, start, until_status
-from tests.databases import postgres_url
-from tests.faults.bot_process import free_port
-from tests.waiting import TIMEOUT_SECONDS, until
+from tests.support.commands import SECRET, START_SECONDS, run, slack, start, until_status
+from tests.support.databases import postgres_url
+from tests.support.faults.bot_process import free_port
+from tests.support.waiting import TIMEOUT_SECONDS, until
 
 pytestmark = pytest.mark.e2e
 
@@ -72,7 +72,7 @@ async def test_while_the_database_is_away_it_is_alive_and_not_ready_and_comes_ba
             master.execute(f'ALTER DATABASE "{name}" ALLOW_CONNECTIONS true')
             await until_status(bot.url + "/readyz", 200)
             from tests.bench import TEAM
-            from tests.cluster import open_cluster
+            from tests.support.cluster import open_cluster
 
             await open_cluster(bot.store, TEAM)
 

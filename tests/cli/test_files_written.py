@@ -21,10 +21,10 @@ from bot.services.minutes.corrections import AnswerCorrection, Correct, answer_c
 from bot.services.minutes.minutes import SendMinutes, send_minutes
 from bot.services.read_models.documents import OF_A_MEETING, OF_REGISTERS, Document, DocumentQuery, document
 from bot.views.papers.documents import DOCUMENTS
-from tests.databases import sqlite_url
-from tests.helpers.files_written import _world, closed
-from tests.services.meeting_world import LEAD, gathered, look
-from tests.services.world import DEADLINE, PEOPLE, SECRETARY, World
+from tests.cli.helpers.files_written import _world, closed
+from tests.support.databases import sqlite_url
+from tests.support.services.meeting_world import LEAD, gathered, look
+from tests.support.services.world import DEADLINE, PEOPLE, SECRETARY, World
 
 __all__ = ["closed"]
 

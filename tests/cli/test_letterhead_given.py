@@ -12,8 +12,8 @@ from bot.cli.command import main
 from bot.text import words
 from bot.views.bodies.letterheads import refused
 from bot.writers.letterhead import MAX_BYTES, Problem
-from tests.helpers.files_written import closed  # noqa: F401  a fixture
-from tests.writers.letterheads import letterhead as made
+from tests.cli.helpers.files_written import closed  # noqa: F401  a fixture
+from tests.support.writers.letterheads import letterhead as made
 
 
 def run(capsys, *typed):

@@ -26,12 +26,12 @@ from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_mi
 from bot.services.read_models.letterheads import KeepLetterhead, keep_letterhead
 from bot.services.record.restored import AcceptLoss, Freeze, freeze
 from bot.services.restore.acceptance import accept_loss
-from tests.browsers import browser
-from tests.databases import sqlite_url
-from tests.services.meeting_world import LEAD, SEVEN, attended, close, gathered, matters, put
-from tests.services.meetings.helpers.meeting_run import begun_again
-from tests.services.world import MEETING, PEOPLE, SECRETARY, World, refused
-from tests.writers.helpers.letterhead_content import count_pictures, picture, with_pictures
+from tests.support.browsers import browser
+from tests.support.databases import sqlite_url
+from tests.support.services.meeting_world import LEAD, SEVEN, attended, close, gathered, matters, put
+from tests.support.services.meetings.meeting_run import begun_again
+from tests.support.services.world import MEETING, PEOPLE, SECRETARY, World, refused
+from tests.support.writers.letterhead_content import count_pictures, picture, with_pictures
 
 __all__ = ["browser"]
 LONG_AGO = 1_000_000_000

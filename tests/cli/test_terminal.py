@@ -6,9 +6,9 @@ import re
 
 import pytest
 
-from tests.commands import PASSWORD, ROOT, run
-from tests.databases import postgres_url, sqlite_url
-from tests.helpers.terminal import own_file
+from tests.support.commands import PASSWORD, ROOT, run
+from tests.support.databases import postgres_url, sqlite_url
+from tests.support.terminal import own_file
 
 pytestmark = pytest.mark.e2e
 

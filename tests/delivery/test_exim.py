@@ -10,8 +10,8 @@ from bot.doctor.mail import check_mail
 from bot.doctor.remark import Grade
 from bot.settings import build_settings
 from tests.delivery.exim import PASSWORD, start_exim
-from tests.outside.post_room import NIA, SENDER, open_post_room
-from tests.services.deciding import PEOPLE
+from tests.support.outside.post_room import NIA, SENDER, open_post_room
+from tests.support.services.deciding import PEOPLE
 
 pytestmark = pytest.mark.e2e
 GP, AHP = PEOPLE["gp"], PEOPLE["ahp"]

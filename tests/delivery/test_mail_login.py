@@ -17,7 +17,7 @@ from aiohttp.test_utils import TestServer
 from bot.delivery.mail_server import MailServer, RefusedError, describe_failure
 from bot.doctor.mail import check_mail
 from bot.settings import build_settings
-from tests.services.minutes.smtp_server import open_post_box
+from tests.support.services.minutes.smtp_server import open_post_box
 
 SENDER = "minutes@council.example"
 SECRET = "Q~client+secret&=£"

@@ -10,9 +10,9 @@ import pytest
 from bot.rules.facts.record import Choice
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.terms.strict_yaml import read_yaml
-from tests.databases import sqlite_url
-from tests.docs.pages import ROOT
-from tests.services.world import World
+from tests.support.databases import sqlite_url
+from tests.support.docs.pages import ROOT
+from tests.support.services.world import World
 
 HERE = ROOT / "tests/rules/example"
 TITLES = ("A new gate", "A seed swap", "New water butts")

@@ -11,7 +11,7 @@ import pytest
 
 from bot.cli.command import main
 from tests.docs.example import decided
-from tests.docs.pages import PAGES, ROOT, blocks, lines_of, no
+from tests.support.docs.pages import PAGES, ROOT, blocks, lines_of, no
 
 __all__ = ["decided"]
 WITH = [page for page in PAGES if blocks(page, "console")]

@@ -3,7 +3,7 @@
 import re
 
 from tests.docs.example import HERE
-from tests.docs.pages import PAGES, ROOT, blocks, no, text_of
+from tests.support.docs.pages import PAGES, ROOT, blocks, no, text_of
 
 TUTORIAL = ROOT / "docs/terms/writing.md"
 

@@ -6,7 +6,7 @@ import ast
 import re
 
 from tests import faults
-from tests.docs.pages import ROOT
+from tests.support.docs.pages import ROOT
 
 REFERENCE = re.compile(r"([\w/]+\.py|\w+/[\w/]*/)(?:::(\w+))?")
 

@@ -10,7 +10,7 @@ from bot.cli.command import _build_parser
 from bot.delivery import uploading
 from bot.settings import Settings
 from tests.bench.__main__ import SECTIONS
-from tests.docs.pages import PAGES, ROOT, Place, cells, found, lines_of, no, prose, quoted, text_of
+from tests.support.docs.pages import PAGES, ROOT, Place, cells, found, lines_of, no, prose, quoted, text_of
 
 DOCS = ROOT / "docs"
 COMMANDS = next(one for one in _build_parser()._actions if isinstance(one, argparse._SubParsersAction)).choices

@@ -26,7 +26,7 @@ from bot.rules.terms.supporting import MEETING, STOP, VOTE
 from bot.terms.strict_yaml import read_yaml
 from bot.text import words
 from bot.views.decisions.tallies import with_needed
-from tests.docs.helpers.phrases import SEATS, committee, rows
+from tests.support.docs.phrases import SEATS, committee, rows
 
 ANYBODY = {"none": {"clause": "1"}}
 CHOICES = ("for", "against", "abstain")

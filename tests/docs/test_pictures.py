@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from tests.docs.pages import PAGES, ROOT, found, no, text_of
+from tests.support.docs.pages import PAGES, ROOT, found, no, text_of
 
 IMAGES = ROOT / "docs/images"
 MAX_TOTAL_BYTES = 3_000_000

@@ -11,7 +11,7 @@ import pytest
 from bot import api, manifests
 from bot.settings import Settings
 from bot.slack_simulator import SlackSimulator
-from tests.docs.pages import ROOT, blocks, cells
+from tests.support.docs.pages import ROOT, blocks, cells
 
 PAGE = ROOT / "docs/contributing/python-api.md"
 DECIDE, RUN_CASES, START = (block.said for block in blocks(PAGE, "python"))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.docs.pages import PAGES, ROOT, blocks, found, no
+from tests.support.docs.pages import PAGES, ROOT, blocks, found, no
 
 EXAMPLES = [block for page in PAGES for block in blocks(page, "python")]
 

@@ -6,8 +6,8 @@ from bot.rules.decision.franchise import build_roll, build_sets
 from bot.rules.facts.record import Ballot, Channel, Choice, Record
 from bot.rules.facts.sets import HEADS, VOTES
 from bot.rules.terms.reading import read_terms
-from tests.docs.helpers.phrases import SEATS, committee, rows
-from tests.docs.pages import ROOT
+from tests.support.docs.pages import ROOT
+from tests.support.docs.phrases import SEATS, committee, rows
 
 CHOICES = (Choice.FOR, Choice.FOR, Choice.AGAINST, Choice.ABSTAIN)
 

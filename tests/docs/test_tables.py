@@ -23,7 +23,7 @@ from bot.views.components.help import IN_WELSH
 from bot.views.papers.codes import IN_DOUBT, Status
 from bot.web.metrics import Metrics
 from tests.bench.__main__ import SECTIONS
-from tests.docs.pages import PAGES, ROOT, cells, found, no, prose, quoted, text_of
+from tests.support.docs.pages import PAGES, ROOT, cells, found, no, prose, quoted, text_of
 
 DOCS = ROOT / "docs"
 SLACKS_OWN_LABELS = (

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from tests.databases import sqlite_url
-from tests.docs.pages import ROOT, text_of
-from tests.stories.workspace import open_workspace
+from tests.support.databases import sqlite_url
+from tests.support.docs.pages import ROOT, text_of
+from tests.support.stories.workspace import open_workspace
 
 STEPS = text_of(ROOT / "docs/guides/demo.md").split("## A worked vote")[1].split("\n## ")[0]
 

@@ -28,14 +28,14 @@ from bot.rules.facts.record import (
 )
 from bot.rules.terms.reading import canonical, read_terms
 from bot.terms.reading import load_terms
-from tests.evidence.helpers.counting import (
+from tests.proofs import tries
+from tests.support.evidence.counting import (
     BODIES,
     compare,
 )
-from tests.evidence.random_records import in_doubt, record, written
-from tests.proofs import tries
-from tests.rules.proof.small import body
-from tests.services.world import FILL, terms_data
+from tests.support.evidence.random_records import in_doubt, record, written
+from tests.support.rules.proof.small import body
+from tests.support.services.world import FILL, terms_data
 
 
 @pytest.mark.e2e

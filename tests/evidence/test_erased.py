@@ -11,8 +11,8 @@ import pytest
 
 from bot.cli.command import main
 from bot.papers.kept import said_in, unpacked
-from tests.databases import new_database
-from tests.services.world import PEOPLE, World
+from tests.support.databases import new_database
+from tests.support.services.world import PEOPLE, World
 
 SAID = "Mrs Jones of 12 Hill Street"
 

@@ -37,11 +37,11 @@ from storage.proof import comparing
 from storage.queries.coverage import FINGERPRINTED
 from storage.tables import METADATA
 from storage.transaction import Transaction
-from tests.databases import sqlite_url
-from tests.evidence import tampering
-from tests.services.world import PEOPLE, TEAM
 from tests.storage.released.hall import PAPER, add_paper
 from tests.storage.released.story import Told, play
+from tests.support.databases import sqlite_url
+from tests.support.evidence import tampering
+from tests.support.services.world import PEOPLE, TEAM
 
 pytestmark = pytest.mark.e2e
 

@@ -12,8 +12,8 @@ import pytest
 from bot.evidence.verifier.limits import MAX_LINE_BYTES, Zipped
 from bot.evidence.verifier.main import verify
 from storage.canonical import canonical
-from tests.evidence import tampering
 from tests.storage.released.kept import get_bundle
+from tests.support.evidence import tampering
 
 CLUSTER = get_bundle("0062", "cluster")
 

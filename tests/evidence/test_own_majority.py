@@ -11,7 +11,7 @@ from bot.evidence.verifier.terms import Terms
 from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Ballot, Choice, Record
 from bot.rules.terms.reading import read_terms
-from tests.services.world import FILL, SEATS, terms_data
+from tests.support.services.world import FILL, SEATS, terms_data
 
 
 @pytest.mark.parametrize(

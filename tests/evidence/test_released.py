@@ -10,8 +10,8 @@ import pytest
 
 from bot.cli.command import main
 from storage.store import open_store
-from tests.databases import sqlite_url
 from tests.storage.released.kept import EACH, opened, upgraded
+from tests.support.databases import sqlite_url
 
 
 @pytest.fixture(params=EACH, ids="-".join)

@@ -8,8 +8,8 @@ import pytest
 
 from bot.cli.command import main
 from bot.evidence.verifier.main import verify
-from tests.evidence import tampering
 from tests.storage.released.kept import get_bundle, upgraded
+from tests.support.evidence import tampering
 
 
 @pytest.mark.parametrize(

@@ -10,11 +10,11 @@ import pytest_asyncio
 
 from bot.evidence.bundle import Export, export
 from bot.evidence.verifier.main import verify
-from tests.evidence import tampering
-from tests.evidence.story import played
 from tests.proofs import parts, prove
-from tests.services.settled import settled
-from tests.services.world import SECRETARY
+from tests.support.evidence import tampering
+from tests.support.evidence.story import played
+from tests.support.services.settled import settled
+from tests.support.services.world import SECRETARY
 
 
 @pytest_asyncio.fixture(scope="module")

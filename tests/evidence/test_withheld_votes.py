@@ -12,11 +12,12 @@ from bot.evidence.verifier.main import verify
 from bot.rules.facts.record import Choice
 from bot.services.bodies.erasure import Erase, erase
 from bot.services.votes.statements import StatePosition, state_position
-from tests.evidence import tampering
-from tests.services.corrections.correcting import correct, voted
-from tests.services.deciding import PARTNERS, adopt, partners
-from tests.services.meeting_world import LEAD, close, put
-from tests.services.meetings.proxy_world import (
+from tests.storage.released.kept import get_bundle
+from tests.support.evidence import tampering
+from tests.support.services.corrections.correcting import correct, voted
+from tests.support.services.deciding import PARTNERS, adopt, partners
+from tests.support.services.meeting_world import LEAD, close, put
+from tests.support.services.meetings.proxy_world import (
     NURSE,
     OTHERS,
     ask_to_ratify,
@@ -26,11 +27,10 @@ from tests.services.meetings.proxy_world import (
     plan_ratification,
     start,
 )
-from tests.services.secrecy.months import accepted
-from tests.services.settled import settled
-from tests.services.world import SECRETARY, Query, terms_data
-from tests.services.write_up_world import audit, finish_meeting
-from tests.storage.released.kept import get_bundle
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.settled import settled
+from tests.support.services.world import SECRETARY, Query, terms_data
+from tests.support.services.write_up_world import audit, finish_meeting
 
 CHAIR = next(iter(PARTNERS.values()))
 EITHER_RULE = pytest.mark.parametrize("shown", ["after-the-close", "never"])

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.databases import new_database
+from tests.support.databases import new_database
 
 
 @pytest.fixture(params=["sqlite", "postgresql"])

@@ -16,10 +16,10 @@ from storage import tables as t
 from storage.facts import Act
 from storage.store import open_store
 from tests.bench import SECRET
-from tests.cluster import open_cluster
-from tests.faults.bot_process import BotProcess
-from tests.faults.slack_requests import pending, rows
-from tests.waiting import until
+from tests.support.cluster import open_cluster
+from tests.support.faults.bot_process import BotProcess
+from tests.support.faults.slack_requests import pending, rows
+from tests.support.waiting import until
 
 
 def posts(slack, since=0.0):

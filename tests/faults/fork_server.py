@@ -11,7 +11,7 @@ from storage.store import open_store
 from tests.bench import PEOPLE, SECRET, TEAM
 from tests.bench.load import click, lines
 from tests.bench.servers import stand_in
-from tests.cluster import open_cluster
+from tests.support.cluster import open_cluster
 
 
 async def _run_bot_once() -> None:

@@ -22,9 +22,9 @@ from storage.database.connection import Prepared
 from storage.facts import Act
 from storage.store import Store, open_store
 from tests.bench import SECRET
-from tests.cluster import open_cluster
-from tests.faults.slack_requests import pending, rows
-from tests.services.world import Query
+from tests.support.cluster import open_cluster
+from tests.support.faults.slack_requests import pending, rows
+from tests.support.services.world import Query
 
 CHANNEL = "C0CLUSTER"
 PEOPLE = [

@@ -16,8 +16,8 @@ from storage.facts import Act
 from storage.store import open_store
 from tests.bench import PEOPLE, SECRET, TEAM
 from tests.bench.load import Line, click
-from tests.cluster import open_cluster
-from tests.faults.slack_requests import rows
+from tests.support.cluster import open_cluster
+from tests.support.faults.slack_requests import rows
 
 HANDS = 8
 

@@ -12,10 +12,10 @@ from bot.jobs import sweep
 from bot.services.read_models.explanation import VerifyQuery, verify
 from storage import tables as t
 from storage.facts import DecisionState
-from tests.databases import postgres_url, sqlite_url
-from tests.faults.slack_requests import rows
-from tests.services.reminded import give
-from tests.services.world import PEOPLE, SEATS, SECRETARY, World
+from tests.support.databases import postgres_url, sqlite_url
+from tests.support.faults.slack_requests import rows
+from tests.support.services.reminded import give
+from tests.support.services.world import PEOPLE, SEATS, SECRETARY, World
 
 LEFT = datetime(2026, 12, 1, 9, 0, tzinfo=UTC)
 DEADLINES = {

@@ -22,9 +22,9 @@ from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, giv
 from storage import tables as t
 from storage.database import postgres
 from storage.database.failures import NotStoredError
-from tests.faults.slack_requests import rows
-from tests.services.settled import settled
-from tests.services.world import COLLEAGUE, PEOPLE
+from tests.support.faults.slack_requests import rows
+from tests.support.services.settled import settled
+from tests.support.services.world import COLLEAGUE, PEOPLE
 
 LEDGER = {t.Ballots: "id", t.Events: "leaf", t.Outbox: "key", t.Inbox: "request", t.Texts: "commitment"}
 

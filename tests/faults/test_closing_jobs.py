@@ -17,10 +17,10 @@ from bot.doctor.workspace import look_at_slack
 from bot.settings import Settings
 from bot.slack_simulator import SlackSimulator
 from storage.facts import Act
-from tests.cluster import open_cluster
-from tests.databases import new_database
-from tests.services.world import Query
-from tests.waiting import TIMEOUT_SECONDS, until
+from tests.support.cluster import open_cluster
+from tests.support.databases import new_database
+from tests.support.services.world import Query
+from tests.support.waiting import TIMEOUT_SECONDS, until
 
 CLOSING, SWEEP = "close-due-votes", "reminders-and-ratification-prompts"
 

@@ -14,9 +14,9 @@ from tests.bench import SECRET
 from tests.bench.crowd import crowd, gaps, seat
 from tests.bench.load import click, lines
 from tests.bench.servers import stand_in
-from tests.databases import postgres_url, sqlite_url
-from tests.faults.slack_requests import pending, rows
-from tests.waiting import until
+from tests.support.databases import postgres_url, sqlite_url
+from tests.support.faults.slack_requests import pending, rows
+from tests.support.waiting import until
 
 A_SECOND = 0.98
 """Slack's own clock and ours are two."""

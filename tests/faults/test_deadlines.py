@@ -13,12 +13,12 @@ from bot.services.read_models.explanation import VerifyQuery, verify
 from storage.facts import DecisionState
 from tests.bench import TEAM
 from tests.bench.servers import stand_in
-from tests.databases import postgres_url, sqlite_url
-from tests.faults.bot_process import BotProcess
 from tests.faults.storm import set_up
-from tests.services.settled import settled
-from tests.services.world import SEATS, Query, World
-from tests.waiting import until
+from tests.support.databases import postgres_url, sqlite_url
+from tests.support.faults.bot_process import BotProcess
+from tests.support.services.settled import settled
+from tests.support.services.world import SEATS, Query, World
+from tests.support.waiting import until
 
 LAST = "2026-12-01", "2026-12-02", "2026-12-03"
 

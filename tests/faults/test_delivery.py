@@ -12,9 +12,9 @@ from bot.delivery import rate_limit, sending
 from bot.rules.facts.record import Choice
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from storage.facts import Act
-from tests.databases import postgres_url, sqlite_url
 from tests.faults.helpers.delivery import hurried, storm
 from tests.faults.outbox_harness import CHANNEL, PEOPLE, post_office
+from tests.support.databases import postgres_url, sqlite_url
 
 __all__ = ["hurried"]
 

@@ -19,11 +19,11 @@ from storage.store import open_store
 from tests.bench import PEOPLE, SECRET, TEAM
 from tests.bench.load import Line, click
 from tests.bench.servers import stand_in
-from tests.databases import postgres_url, sqlite_url
-from tests.faults.bot_process import BotProcess
-from tests.faults.slack_requests import rows
 from tests.faults.storm import set_up
-from tests.waiting import TIMEOUT_SECONDS
+from tests.support.databases import postgres_url, sqlite_url
+from tests.support.faults.bot_process import BotProcess
+from tests.support.faults.slack_requests import rows
+from tests.support.waiting import TIMEOUT_SECONDS
 
 ROOT = Path(__file__).parent.parent.parent
 

@@ -10,10 +10,10 @@ from pathlib import Path
 import pytest
 
 from tests.bench.votes import server
-from tests.databases import postgres_url, sqlite_url
-from tests.faults.bot_process import BotProcess
 from tests.faults.storm import Storm, check, set_up
 from tests.proofs import parts, prove
+from tests.support.databases import postgres_url, sqlite_url
+from tests.support.faults.bot_process import BotProcess
 
 
 @pytest.fixture(scope="module")

@@ -14,14 +14,14 @@ import pytest
 from bot.services.votes.ballots import BallotCast
 from storage.database.postgres import PostgresEngine
 from storage.database.server_connection import THREADS
-from tests.services.participation.helpers.deputies import MEMBER
-from tests.services.participation.helpers.deputies import record as record_absence
-from tests.services.secrecy.months import accepted
-from tests.services.settled import settled
-from tests.services.votes.helpers.redrawing import delivered
-from tests.services.world import PEOPLE
-from tests.tiers import in_long_tier
-from tests.waiting import patient, until
+from tests.support.services.participation.deputies import MEMBER
+from tests.support.services.participation.deputies import record as record_absence
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.settled import settled
+from tests.support.services.votes.redrawing import delivered
+from tests.support.services.world import PEOPLE
+from tests.support.tiers import in_long_tier
+from tests.support.waiting import patient, until
 
 __all__ = ["patient"]
 pytestmark = [pytest.mark.postgres, pytest.mark.usefixtures("patient")]

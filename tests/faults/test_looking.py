@@ -11,8 +11,8 @@ from slack_sdk.errors import SlackApiError
 from bot.delivery import sending
 from bot.delivery.sending import Lease, Sender, TooLateError
 from bot.views.components.blocks import Message
-from tests.databases import postgres_url, sqlite_url
 from tests.faults.outbox_harness import PEOPLE, post_office
+from tests.support.databases import postgres_url, sqlite_url
 
 SAID = Message(text="You have been moved.", blocks=())
 LOST = {"kind": "answer_lost", "count": 1}

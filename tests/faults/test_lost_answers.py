@@ -12,9 +12,9 @@ from bot import app
 from bot.delivery import retries
 from storage import tables as t
 from tests.faults.crashing import Crashing, posts
-from tests.faults.slack_requests import rows
-from tests.stories.workspace import CHANNEL, delete_messages, open_workspace
-from tests.waiting import until
+from tests.support.faults.slack_requests import rows
+from tests.support.stories.workspace import CHANNEL, delete_messages, open_workspace
+from tests.support.waiting import until
 
 SPOILT = [
     {"kind": "answer_lost"},

@@ -14,8 +14,8 @@ from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.votes.ballots import BallotCast, CastBallot, cast_ballot
 from storage.facts import Act
 from tests.faults.helpers.race import Track, track
-from tests.services.world import DEADLINE, PEOPLE, SEATS, TEAM
-from tests.waiting import patient
+from tests.support.services.world import DEADLINE, PEOPLE, SEATS, TEAM
+from tests.support.waiting import patient
 
 __all__ = ["patient", "track"]
 ROUNDS = 30

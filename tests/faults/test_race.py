@@ -17,10 +17,10 @@ from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.votes.ballots import BallotCast, CastBallot, cast_ballot
 from storage.facts import Act
 from storage.store import Store
-from tests.databases import postgres_url
 from tests.faults.helpers.race import Track, track
-from tests.services.world import DEADLINE, PEOPLE, TEAM, World
-from tests.waiting import patient
+from tests.support.databases import postgres_url
+from tests.support.services.world import DEADLINE, PEOPLE, TEAM, World
+from tests.support.waiting import patient
 
 __all__ = ["patient", "track"]
 VOTES = [(person, choice) for choice in (Choice.AGAINST, Choice.FOR) for person in PEOPLE.values()][:20]

@@ -16,9 +16,9 @@ from bot.settings import Settings
 from storage import tables as t
 from tests.bench import SECRET, TEAM
 from tests.bench.servers import stand_in
-from tests.cluster import open_cluster
-from tests.databases import postgres_url, sqlite_url
-from tests.faults.slack_requests import form, open_another, rows, signed, tap
+from tests.support.cluster import open_cluster
+from tests.support.databases import postgres_url, sqlite_url
+from tests.support.faults.slack_requests import form, open_another, rows, signed, tap
 
 Make = Callable[["Stage"], Any]
 """An act's payload; what it answers to (an offer, a declaration) is looked up when it is first sent."""

@@ -16,13 +16,13 @@ from storage import tables as t
 from storage.facts import Act, DecisionState
 from storage.store import open_store
 from tests.bench import SECRET
-from tests.cluster import open_cluster
-from tests.databases import postgres_url
-from tests.faults.bot_process import BotProcess
-from tests.faults.slack_requests import open_another, pending, rows
 from tests.proofs import tries
-from tests.services.world import DEADLINE, PEOPLE, SEATS, World
-from tests.waiting import patient
+from tests.support.cluster import open_cluster
+from tests.support.databases import postgres_url
+from tests.support.faults.bot_process import BotProcess
+from tests.support.faults.slack_requests import open_another, pending, rows
+from tests.support.services.world import DEADLINE, PEOPLE, SEATS, World
+from tests.support.waiting import patient
 
 __all__ = ["patient"]
 # On a busy machine, one bot can hold a lock for longer than another waits for it. The next sweep repeats the step.

@@ -16,12 +16,12 @@ from aiohttp import web
 
 from storage.store import open_store
 from tests.bench import TEAM
-from tests.cluster import open_cluster
-from tests.commands import START_SECONDS, environment_of, until_status
-from tests.databases import postgres_url, sqlite_url
-from tests.faults.bot_process import free_port
-from tests.faults.slack_requests import form, signed, tap
-from tests.waiting import TIMEOUT_SECONDS
+from tests.support.cluster import open_cluster
+from tests.support.commands import START_SECONDS, environment_of, until_status
+from tests.support.databases import postgres_url, sqlite_url
+from tests.support.faults.bot_process import free_port
+from tests.support.faults.slack_requests import form, signed, tap
+from tests.support.waiting import TIMEOUT_SECONDS
 
 ROOT = Path(__file__).parent.parent.parent
 CANARY = "c4nary"

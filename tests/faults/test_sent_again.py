@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 
 from storage import tables as t
-from tests.faults.slack_requests import rows
-from tests.stories.sent_forms import each_sent_twice
-from tests.stories.workspace import CHANNEL, open_workspace
-from tests.stories.years import YEAR
+from tests.support.faults.slack_requests import rows
+from tests.support.stories.sent_forms import each_sent_twice
+from tests.support.stories.workspace import CHANNEL, open_workspace
+from tests.support.stories.years import YEAR
 
 
 @pytest.fixture

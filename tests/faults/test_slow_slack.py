@@ -9,7 +9,7 @@ import pytest
 
 from bot.handlers.core import context
 from bot.handlers.core.context import ANSWER_SECONDS
-from tests.stories.workspace import CHANNEL, open_workspace
+from tests.support.stories.workspace import CHANNEL, open_workspace
 
 LIMIT = 3.9
 """Two and a half, and what a busy machine takes."""

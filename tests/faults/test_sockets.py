@@ -16,7 +16,7 @@ from bot.slack_simulator import sockets as simulated_sockets
 from bot.slack_simulator.sockets import Sockets
 from bot.web import slack_socket
 from bot.web.slack_socket import SocketConnection
-from tests.waiting import until
+from tests.support.waiting import until
 
 EVENT = {"type": "event_callback", "team_id": "T1", "event_id": "Ev1", "event": {"type": "user_change", "user": {}}}
 

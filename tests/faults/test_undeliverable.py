@@ -11,7 +11,7 @@ from bot.delivery import outbox as delivery
 from bot.delivery import retries
 from storage import tables as t
 from tests.faults.outbox_harness import CHANNEL, PEOPLE, post_office
-from tests.faults.slack_requests import rows
+from tests.support.faults.slack_requests import rows
 
 
 @pytest.mark.provokes("undeliverable")

@@ -7,7 +7,7 @@ from html import escape
 from itertools import groupby
 
 from tests.gallery.screens import Screen
-from tests.views.reading import read, read_span
+from tests.support.views.reading import read, read_span
 
 HEADINGS = {"home": "Home", "message": "Messages", "modal": "Forms and pages", "answer": "Answers to commands"}
 STYLE = """

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from tests.views import every
-from tests.views.bodies import approvals, earlier_previews, rule_pages
-from tests.views.bodies.helpers import bodies as bodies_helpers
-from tests.views.meetings.helpers import around_meetings as around_meetings_helpers
-from tests.views.meetings.helpers import meetings as meetings_helpers
+from tests.support.views import every
+from tests.support.views.bodies import approvals, earlier_previews, rule_pages
+from tests.support.views.bodies import bodies as bodies_helpers
+from tests.support.views.meetings import around_meetings as around_meetings_helpers
+from tests.support.views.meetings import meetings as meetings_helpers
 
 TITLE = "Clinic"
 """Stands for everything that people wrote in the samples."""

@@ -13,9 +13,9 @@ from bot.views.messages import AT_MEETINGS, RENDER, RENDER_DAILY
 from tests.gallery.page import render_page
 from tests.gallery.screens import TITLE, Screen, list_samples
 from tests.gallery.tour import take_tour
-from tests.stories.coverage_map import RETIRED
-from tests.text.glossary import find_banned
-from tests.views.reading import controls, read
+from tests.support.stories.coverage_map import RETIRED
+from tests.support.text.glossary import find_banned
+from tests.support.views.reading import controls, read
 
 pytestmark = pytest.mark.e2e
 

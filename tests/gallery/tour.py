@@ -11,9 +11,9 @@ from bot.delivery import outbox
 from bot.slack_simulator.errors import DeskError
 from bot.views.components.help import GROUPS, UNLISTED
 from tests.gallery.screens import Screen, from_view
-from tests.stories.console import Console
-from tests.stories.workspace import CHANNEL, Workspace, open_prepared_workspace
-from tests.views.reading import buttons
+from tests.support.stories.console import Console
+from tests.support.stories.workspace import CHANNEL, Workspace, open_prepared_workspace
+from tests.support.views.reading import buttons
 
 MEMBER, CHAIR, SECRETARY, DEPUTY, OUTSIDER = "U0DENTAL", "U0LEAD", "U0SECRETARY", "U0ALTERNATE1", "U0ALTERNATE2"
 ROLES = {MEMBER: "member", CHAIR: "Chair", SECRETARY: "secretary", DEPUTY: "deputy", OUTSIDER: "no committee"}

@@ -13,8 +13,8 @@ from bot.handlers.personal import calendars
 from bot.handlers.personal.feed_addresses import digest_of
 from bot.services.reminders.calendars import opens
 from bot.slack_simulator.blocks.surfaces import check_view
-from tests.services.settled import settled
-from tests.services.world import CHANNEL, PEOPLE, STRANGER
+from tests.support.services.settled import settled
+from tests.support.services.world import CHANNEL, PEOPLE, STRANGER
 
 GP, SITE = PEOPLE["gp"], "https://quorate.example.org/board"
 

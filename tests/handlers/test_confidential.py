@@ -10,10 +10,10 @@ import pytest
 from bot.handlers import VERBS
 from tests.clauses.cluster.held import NINE, seats
 from tests.clauses.room import Room
-from tests.databases import sqlite_url
-from tests.handlers.helpers.private_answers import RECORDS
-from tests.handlers.look_ups import find_look_ups, press_in_message, press_on_home
-from tests.stories.workspace import open_workspace
+from tests.support.databases import sqlite_url
+from tests.support.handlers.look_ups import find_look_ups, press_in_message, press_on_home
+from tests.support.handlers.private_answers import RECORDS
+from tests.support.stories.workspace import open_workspace
 
 pytestmark = pytest.mark.e2e
 

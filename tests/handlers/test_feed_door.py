@@ -16,11 +16,11 @@ from bot.services.bodies.languages import ChooseLanguage, Language, choose_langu
 from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.reminders.calendars import MakeFeed, StopFeed, make_feed, stop_feed
 from bot.web.calendar_feeds import FeedRoutes
-from tests.services.deciding import adopt
-from tests.services.meeting_world import HELD, LEAD, called
-from tests.services.meetings.helpers.meetings import group
-from tests.services.settled import settled
-from tests.services.world import PEOPLE, terms_data
+from tests.support.services.deciding import adopt
+from tests.support.services.meeting_world import HELD, LEAD, called
+from tests.support.services.meetings.meetings import group
+from tests.support.services.settled import settled
+from tests.support.services.world import PEOPLE, terms_data
 
 GP = PEOPLE["gp"]
 

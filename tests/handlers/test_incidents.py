@@ -19,8 +19,8 @@ from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.slack_simulator.errors import DeskError
 from bot.web.server import listen, log_incidents
 from storage.facts import Act
-from tests.databases import sqlite_url
-from tests.stories.workspace import CHANNEL, open_workspace
+from tests.support.databases import sqlite_url
+from tests.support.stories.workspace import CHANNEL, open_workspace
 
 pytestmark = pytest.mark.provokes("incident")
 

@@ -26,9 +26,9 @@ from bot.web.server import listen
 from bot.web.slack_http import SlackRoutes
 from storage.linked_accounts import LinkedAccounts
 from tests import bench
-from tests.commands import ROOT
-from tests.faults.slack_requests import form, signed, tap
-from tests.waiting import until
+from tests.support.commands import ROOT
+from tests.support.faults.slack_requests import form, signed, tap
+from tests.support.waiting import until
 
 COMMAND = {"command": "/quorate", "text": "probe", "user_id": "U0GP", "team_id": bench.TEAM, "trigger_id": "1"}
 EVENT = {"type": "event_callback", "team_id": bench.TEAM, "event_id": "Ev1", "event": {"type": "probe"}}

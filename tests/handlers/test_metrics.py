@@ -21,8 +21,8 @@ from storage.facts import Act
 from tests.bench import PEOPLE, SECRET, TEAM
 from tests.bench.load import click, lines
 from tests.bench.servers import stand_in
-from tests.cluster import open_cluster
-from tests.databases import sqlite_url
+from tests.support.cluster import open_cluster
+from tests.support.databases import sqlite_url
 
 CANARY = 'Merger"} 1\nquorate_canary{who="U0LEAD", 3.2.4 (a)'
 

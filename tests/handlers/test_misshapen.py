@@ -9,8 +9,8 @@ from bot.app import Quorate
 from bot.settings import Settings
 from tests.bench import SECRET, TEAM
 from tests.bench.servers import stand_in
-from tests.databases import sqlite_url
-from tests.faults.slack_requests import form, signed, tap
+from tests.support.databases import sqlite_url
+from tests.support.faults.slack_requests import form, signed, tap
 
 CANARY = "canary-7Q3F"
 EVENT = {"type": "event_callback", "team_id": TEAM, "event_id": "Ev1", "event": {"type": "user_change"}}

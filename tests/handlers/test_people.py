@@ -16,8 +16,8 @@ from bot.handlers.core.slack_people import fetch_all_people, fetch_person_if_unk
 from bot.services.bodies.known_people import PersonQuery, is_known
 from storage.facts import Act, PersonKind
 from storage.store import open_store
-from tests.databases import sqlite_url
-from tests.waiting import TIMEOUT_SECONDS
+from tests.support.databases import sqlite_url
+from tests.support.waiting import TIMEOUT_SECONDS
 
 TEAM = "T1"
 TAP = SimpleNamespace(act=Act(team=TEAM, person="U1"))

@@ -6,13 +6,13 @@ import pytest
 
 from bot.handlers import VERBS
 from bot.views.components.help import IN_WELSH
-from tests.databases import sqlite_url
-from tests.handlers.helpers.private_answers import RECORDS
-from tests.handlers.look_ups import LOOKS, find_look_ups, press_in_message, press_in_modal, press_on_home
-from tests.stories.console import Console
-from tests.stories.helpers.acting import card_of, opens_another
-from tests.stories.old_home import OLD_MENU
-from tests.stories.workspace import CHANNEL, open_workspace
+from tests.support.databases import sqlite_url
+from tests.support.handlers.look_ups import LOOKS, find_look_ups, press_in_message, press_in_modal, press_on_home
+from tests.support.handlers.private_answers import RECORDS
+from tests.support.stories.acting import card_of, opens_another
+from tests.support.stories.console import Console
+from tests.support.stories.old_home import OLD_MENU
+from tests.support.stories.workspace import CHANNEL, open_workspace
 
 DENTAL, GP, LEAD = "U0DENTAL", "U0GP", "U0LEAD"
 BESIDES = ("help all", "meeting new", "declare item", "vote for", "agree with it", "nonsense", *IN_WELSH)

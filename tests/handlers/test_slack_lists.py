@@ -9,7 +9,7 @@ import pytest
 
 from bot.delivery.slack_answers import _CODES_BY_MEANING, MEANINGS, Meaning
 from bot.services.bodies import channels
-from tests.helpers.architecture import CALLED
+from tests.support.architecture_helpers import CALLED
 
 OF_ANY = """
     access_denied accesslimited account_inactive deprecated_endpoint ekm_access_denied enterprise_is_restricted

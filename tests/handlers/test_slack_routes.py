@@ -21,7 +21,7 @@ from slack_bolt.response import BoltResponse
 from bot.web import slack_http as front_door
 from bot.web.server import listen, log_incidents
 from bot.web.slack_http import MAX_BYTES, SlackRoutes
-from tests.waiting import TIMEOUT_SECONDS
+from tests.support.waiting import TIMEOUT_SECONDS
 
 SECRET = "a-signing-secret-for-tests"
 CANARY = "canary-7Q3F"

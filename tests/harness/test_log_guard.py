@@ -14,7 +14,7 @@ import logging, multiprocessing, subprocess, sys
 import pytest, structlog
 from structlog.testing import capture_logs
 from bot.logs import set_up_logs
-from tests.log_guard import check_output, watch_logs
+from tests.support.log_guard import check_output, watch_logs
 
 log = structlog.get_logger()
 
@@ -101,7 +101,7 @@ def test_fails_declared_another_cause():
 def test_the_guard_fails_the_tests_that_log_an_undeclared_fault(tmp_path):
     (tmp_path / "test_suite.py").write_text(SUITE)
     environment = os.environ | {"PYTHONPATH": str(ROOT), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
-    command = [sys.executable, "-m", "pytest", "-p", "tests.log_guard", "-rA"]
+    command = [sys.executable, "-m", "pytest", "-p", "tests.support.log_guard", "-rA"]
     output = subprocess.run(command, cwd=tmp_path, env=environment, capture_output=True, text=True, check=False).stdout
     passed, errors = (set(re.findall(rf"^{word} \S+::(\S+)", output, re.MULTILINE)) for word in ("PASSED", "ERROR"))
     assert len(passed) == 19, output

@@ -9,10 +9,10 @@ from types import SimpleNamespace
 
 import pytest
 
-from tests import tiers
-from tests.databases import postgres_url
-from tests.small_suites import ROOT, read_make_command, write_suite
-from tests.tiers import (
+from tests.harness.small_suites import ROOT, read_make_command, write_suite
+from tests.support import tiers
+from tests.support.databases import postgres_url
+from tests.support.tiers import (
     COLLECTED,
     QUICK,
     QUICK_PATHS,
@@ -53,7 +53,7 @@ def test_kill(database_url, step): pass
 }
 LONG_TESTS = """
 import pytest
-from tests.tiers import COLLECTED, list_never_in_ci
+from tests.support.tiers import COLLECTED, list_never_in_ci
 def test_report(request): print("never:", *list_never_in_ci(request.config.stash[COLLECTED]))
 @pytest.mark.long
 def test_alone(): pass
@@ -69,7 +69,7 @@ def test_of_an_id_in_another_file(): pass
 
 
 def run_pytest(folder, *arguments):
-    command = [sys.executable, "-m", "pytest", "-p", "tests.tiers", "--verbosity=-1", *arguments]
+    command = [sys.executable, "-m", "pytest", "-p", "tests.support.tiers", "--verbosity=-1", *arguments]
     environment = os.environ | {"PYTHONPATH": str(ROOT), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
     result = subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True, check=False)
     assert result.returncode == 0, result.stdout + result.stderr

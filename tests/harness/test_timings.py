@@ -7,8 +7,8 @@ import sys
 
 import pytest
 
-from tests.small_suites import ROOT, read_make_command, write_suite
-from tests.waiting import MAX_TURNS, LoopLimit
+from tests.harness.small_suites import ROOT, read_make_command, write_suite
+from tests.support.waiting import MAX_TURNS, LoopLimit
 
 BUSY = """
 import time, pytest
@@ -31,7 +31,19 @@ def test_next(): pass
 
 def run_in_a_worker(folder, files, *arguments):
     write_suite(folder, {"pytest.ini": "[pytest]", **files})
-    command = [sys.executable, "-m", "pytest", "-q", "-p", "xdist", "-p", "tests.timings", *arguments, "-n", "1"]
+    command = [
+        sys.executable,
+        "-m",
+        "pytest",
+        "-q",
+        "-p",
+        "xdist",
+        "-p",
+        "tests.support.timings",
+        *arguments,
+        "-n",
+        "1",
+    ]
     environment = os.environ | {"PYTHONPATH": str(ROOT), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
     return subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True, check=False)
 
@@ -52,7 +64,9 @@ def test_a_folders_time_includes_its_fixtures_and_subfolders(tmp_path):
 
 def test_a_stuck_test_is_named_and_the_rest_still_run_even_if_it_catches_every_exception(tmp_path):
     arguments = read_make_command("test-e2e", "TIME_LIMIT=8").split()
-    result = run_in_a_worker(tmp_path, {"test_some.py": STUCK}, "-p", "tests.tiers", "--folder-times", *arguments)
+    result = run_in_a_worker(
+        tmp_path, {"test_some.py": STUCK}, "-p", "tests.support.tiers", "--folder-times", *arguments
+    )
     assert "test_some.py::test_stuck ran out of time" in result.stdout
     assert "1 failed, 1 passed" in result.stdout
     assert "in test_stuck" in result.stderr

@@ -10,7 +10,7 @@ from bot.imports.earlier import lines_in
 from bot.services.imports.preview import Preview
 from bot.text import plainly, words
 from bot.views.bodies.earlier_preview import describe_option, describe_question, list_sections
-from tests.imports.workbooks import read
+from tests.support.imports.workbooks import read
 
 HEAD, DAY = ["Decision", "Date"], "12 May 2026"
 

@@ -11,10 +11,10 @@ import pytest
 from openpyxl import load_workbook
 
 from bot.cli.adopt import adopt_file
-from tests.commands import run
-from tests.helpers.terminal import own_file
 from tests.imports.helpers.earlier_given import known
-from tests.imports.workbooks import save
+from tests.support.commands import run
+from tests.support.imports.workbooks import save
+from tests.support.terminal import own_file
 
 __all__ = ["known"]
 

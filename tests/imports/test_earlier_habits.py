@@ -7,7 +7,7 @@ from datetime import date
 import pytest
 from openpyxl.comments import Comment
 
-from tests.imports.workbooks import read
+from tests.support.imports.workbooks import read
 
 MAY = "12 May 2026"
 DECISIONS = ["Decision", "Date", "Result", "Amount"]

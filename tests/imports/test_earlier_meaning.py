@@ -9,7 +9,7 @@ from openpyxl.styles import Font
 
 from bot.services.imports.earlier import EarlierReader
 from bot.services.imports.known import KnownPeople
-from tests.imports.workbooks import read
+from tests.support.imports.workbooks import read
 
 MAY = date(2026, 5, 12)
 HEAD = ["Decision", "Date", "Amount"]

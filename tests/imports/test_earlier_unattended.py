@@ -10,9 +10,9 @@ import pytest
 
 from bot.cli.adopt import adopt_file
 from bot.imports.earlier import lines_in
-from tests.databases import sqlite_url
-from tests.helpers.terminal import own_file
-from tests.imports.workbooks import save
+from tests.support.databases import sqlite_url
+from tests.support.imports.workbooks import save
+from tests.support.terminal import own_file
 
 HEAD, MARCH, JUNE = ["Decision", "Date"], "12 March 2020", "11 June 2020"
 ACCOUNTS, WASTE = "Approve the quarterly accounts", "Adopt the confidential waste contract"

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from tests.commands import run
-from tests.helpers.terminal import own_file
 from tests.imports.helpers.earlier_given import known
+from tests.support.commands import run
+from tests.support.terminal import own_file
 
 __all__ = ["known"]
 

@@ -10,7 +10,7 @@ from bot.cli.command import main
 from bot.cli.new_terms import new_terms
 from bot.terms.reading import load_terms
 from bot.terms.strict_yaml import read_yaml
-from tests.interview.secretary import DOCUMENT, begin
+from tests.support.interview.secretary import DOCUMENT, begin
 
 
 @pytest.fixture(autouse=True)

@@ -11,7 +11,7 @@ import pytest
 from bot.interview.examples import list_examples, run_facts
 from bot.interview.state import Interview
 from bot.interview.steps import list_steps
-from tests.interview.secretary import PLAIN, judge, terms_of
+from tests.support.interview.secretary import PLAIN, judge, terms_of
 
 
 def draft(answers):

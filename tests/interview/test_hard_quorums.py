@@ -7,7 +7,7 @@ from bot.interview.documents.read import read_text
 from bot.interview.examples import list_examples, run_facts
 from bot.interview.steps import find_open_step, render_step, revise
 from bot.interview.summary import list_left_to_people, list_pairs, mark_document
-from tests.interview.secretary import (
+from tests.support.interview.secretary import (
     DOCUMENT,
     EN,
     PLAIN,
@@ -19,7 +19,7 @@ from tests.interview.secretary import (
     terms_for,
     terms_of,
 )
-from tests.waiting import LoopLimit
+from tests.support.waiting import LoopLimit
 
 MARKET = {"members": "Chair, Grower x5, Buyer x3", "vice_chair_role": "no-vice-chair", "quorum_number": "4"}
 MARKET |= {"quorum_groups": "grower-1,buyer-1"}

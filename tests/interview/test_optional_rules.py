@@ -6,7 +6,7 @@ from bot.interview.documents.read import read_text
 from bot.interview.state import Interview
 from bot.interview.steps import find_open_step, list_steps, revise
 from bot.interview.summary import list_pairs
-from tests.interview.secretary import DOCUMENT, EN, PLAIN, begin, fields, finish, submit, terms_of
+from tests.support.interview.secretary import DOCUMENT, EN, PLAIN, begin, fields, finish, submit, terms_of
 
 DEPUTIES = "2.6 Substitutes have full voting rights and count towards the quorum.\n"
 

@@ -10,7 +10,17 @@ from bot.interview.sources import quote
 from bot.interview.steps import add_document, find_open_step, list_steps, render_step, revise
 from bot.interview.summary import list_left_to_people, list_pairs, mark_document
 from bot.interview.terms import build_terms
-from tests.interview.secretary import DOCUMENT, EN, PLAIN, answer_topics, begin, finish, submit, terms_for, terms_of
+from tests.support.interview.secretary import (
+    DOCUMENT,
+    EN,
+    PLAIN,
+    answer_topics,
+    begin,
+    finish,
+    submit,
+    terms_for,
+    terms_of,
+)
 
 LIMITED = "3. Urgent business\n3.1 The Chair may take urgent decisions between meetings costing up to £5,000.\n"
 URGENT = PLAIN | {"urgent": "chair", "ratify": "no"}

@@ -18,7 +18,7 @@ from bot.interview.topics import TOPICS
 from bot.rules.lint.run import lint
 from bot.text import words
 from tests.interview.helpers.steps import TEXTS
-from tests.interview.secretary import (
+from tests.support.interview.secretary import (
     DOCUMENT,
     EN,
     PLAIN,
@@ -31,8 +31,8 @@ from tests.interview.secretary import (
     terms_of,
     tick_rules_in_use,
 )
-from tests.tiers import in_long_tier
-from tests.waiting import LoopLimit
+from tests.support.tiers import in_long_tier
+from tests.support.waiting import LoopLimit
 
 HALL = PLAIN | {"papers": "5 working days"}
 LATE = "2.5 No vote may be taken after ten o'clock at night."

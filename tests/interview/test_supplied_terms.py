@@ -8,7 +8,7 @@ from bot.interview.examples import run_facts
 from bot.interview.steps import render_step
 from bot.rules.terms.reading import read_terms
 from bot.terms.reading import read_terms_data
-from tests.interview.secretary import EN, PLAIN, begin, finish, terms_of
+from tests.support.interview.secretary import EN, PLAIN, begin, finish, terms_of
 
 SUPPLIED = {
     "cluster": (

@@ -8,8 +8,8 @@ from bot.interview.steps import find_open_step
 from bot.interview.unfinished import build_unfinished_terms
 from bot.rules.editing.edit import Written, edit_rule, list_questions, list_unset
 from bot.rules.terms.reading import read_terms
-from tests.interview.secretary import DOCUMENT, EN, PLAIN, answer_topics, begin, submit, tick_rules_in_use
-from tests.waiting import LoopLimit
+from tests.support.interview.secretary import DOCUMENT, EN, PLAIN, answer_topics, begin, submit, tick_rules_in_use
+from tests.support.waiting import LoopLimit
 
 RICH = PLAIN | {
     "quorum_groups": "treasurer",

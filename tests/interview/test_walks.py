@@ -12,8 +12,8 @@ from bot.interview.steps import SUMMARY, find_open_step, list_steps, render_step
 from bot.interview.summary import list_pairs
 from bot.text import words
 from tests.interview.helpers.steps import TEXTS
-from tests.interview.secretary import begin, terms_of
-from tests.tiers import in_long_tier
+from tests.support.interview.secretary import begin, terms_of
+from tests.support.tiers import in_long_tier
 
 SENTENCES = (
     "The Committee consists of the Chair, the Vice-Chair, five growers and three buyers.",

@@ -7,7 +7,7 @@ from collections import Counter
 from storage.facts import ItemKind
 from tests.model import product
 from tests.model.reference import DEPUTY_INSTEAD, NO_PART, PLANNED, SECRETARY, Decision
-from tests.money_checks import allows_spending, check_books, check_spending
+from tests.support.money_checks import allows_spending, check_books, check_spending
 
 
 class DisagreementError(AssertionError):

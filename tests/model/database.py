@@ -16,7 +16,7 @@ from storage.database.group_commit import GroupCommitConnection, QueryCache
 from storage.facts import Act
 from storage.store import open_store
 from storage.transaction import Transaction
-from tests.databases import copy_of, empty_template
+from tests.support.databases import copy_of, empty_template
 
 TEAM = "T1"
 

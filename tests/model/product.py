@@ -25,9 +25,9 @@ from tests.model.counting import CLUSTER, COMMITTEES, PCPG_QUORUM
 from tests.model.database import TEAM, Database
 from tests.model.money import Budget
 from tests.model.reference import SECRETARY
-from tests.services.deciding import PARTNERS_FILL
-from tests.services.duties.helpers.confirming import FILL as PCPG_FILL
-from tests.services.world import FILL, terms_data
+from tests.support.services.deciding import PARTNERS_FILL
+from tests.support.services.duties.confirming import FILL as PCPG_FILL
+from tests.support.services.world import FILL, terms_data
 
 START = datetime(2027, 2, 8, 9, 0, tzinfo=UTC)
 MEETING_TIMES = tuple(datetime(2027, 3, 11, 14, 0, tzinfo=UTC) + timedelta(weeks=5 * number) for number in range(8))

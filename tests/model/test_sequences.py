@@ -9,7 +9,7 @@ from bot.views.decisions.next_steps import NextSteps
 from tests.model.comparing import DisagreementError
 from tests.model.machine import run_sequences
 from tests.model.replay import Failure, parse, replay, shrink
-from tests.money_checks import CAN_START
+from tests.support.money_checks import CAN_START
 
 SEQUENCES = 26
 

@@ -3,9 +3,9 @@ from __future__ import annotations
 import pytest
 
 from bot.app import Quorate
-from tests.databases import new_database
 from tests.oauth.installing import settings
-from tests.oauth.slacks import Slacks
+from tests.support.databases import new_database
+from tests.support.oauth.slacks import Slacks
 
 
 @pytest.fixture

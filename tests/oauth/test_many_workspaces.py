@@ -15,9 +15,9 @@ from bot.oauth.accounts import AbsentError
 from bot.oauth.vault import Tokens, Vault, WrongKeyError
 from storage import tables as t
 from storage.database.connection import Prepared
-from tests.cluster import open_cluster
 from tests.oauth.installing import cards, install, team
-from tests.waiting import until
+from tests.support.cluster import open_cluster
+from tests.support.waiting import until
 
 _EVERYTHING = Prepared(select(*t.table_of(t.Installations).c))
 

@@ -15,10 +15,10 @@ from bot.handlers.core.uploaded_files import NotHandedOverError, read_file
 from bot.oauth.accounts import AbsentError
 from bot.slack_simulator.errors import DeskError
 from bot.tenant import TEAM
-from tests.cluster import open_cluster
 from tests.oauth.installing import cards, install, list_installed, store_installation, team
-from tests.storage.raw import count
-from tests.waiting import until
+from tests.support.cluster import open_cluster
+from tests.support.storage.raw import count
+from tests.support.waiting import until
 
 ADDRESS = "http://127.0.0.1:1/slack/install"
 GONE = [f"TGONE{number}" for number in range(slack_connection.MAX_CONCURRENT_SYNCS)]

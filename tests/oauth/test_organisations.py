@@ -8,10 +8,10 @@ import pytest
 from bot.oauth.accounts import AbsentError
 from bot.slack_simulator.payloads import Payloads
 from bot.slack_simulator.workspace.state import Person
-from tests.cluster import open_cluster
 from tests.oauth.installing import GRID, WHOLE_ORGANISATION, cards, install, list_installed, store_installation, team
-from tests.storage.raw import execute
-from tests.waiting import until
+from tests.support.cluster import open_cluster
+from tests.support.storage.raw import execute
+from tests.support.waiting import until
 
 UNINSTALLED = {"type": "event_callback", "enterprise_id": "E1", "event": {"type": "app_uninstalled"}, "event_id": "Ev1"}
 """An organisation's event has no `team_id`."""

@@ -7,11 +7,11 @@ import subprocess
 import sys
 from pathlib import Path
 
-from tests.commands import START_SECONDS, until_status
-from tests.faults.bot_process import free_port
-from tests.installing import share_dependencies
-from tests.log_guard import check_output
-from tests.waiting import TIMEOUT_SECONDS
+from tests.operating.installing import share_dependencies
+from tests.support.commands import START_SECONDS, until_status
+from tests.support.faults.bot_process import free_port
+from tests.support.log_guard import check_output
+from tests.support.waiting import TIMEOUT_SECONDS
 
 COMMAND_SECONDS = 600
 

@@ -16,9 +16,9 @@ from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 
-from tests.commands import ROOT
-from tests.faults.bot_process import free_port
-from tests.waiting import TIMEOUT_SECONDS, until
+from tests.support.commands import ROOT
+from tests.support.faults.bot_process import free_port
+from tests.support.waiting import TIMEOUT_SECONDS, until
 
 SHIPPED = ROOT / "deploy/nginx.conf"
 MAIN = """

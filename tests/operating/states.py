@@ -24,11 +24,11 @@ from bot.services.bodies.publishing import SetPublic, set_public
 from bot.shutdown import ShutdownSignal
 from storage.facts import Person, PersonKind
 from storage.store import open_store
-from tests.databases import copy_of, new_database, run_folder
-from tests.faults.bot_process import CONTEXT
-from tests.log_guard import watch_logs
-from tests.services.world import ATTENDING, PEOPLE, SEATS, SECRETARY, SIGNATORY, World
-from tests.waiting import TIMEOUT_SECONDS
+from tests.support.databases import copy_of, new_database, run_folder
+from tests.support.faults.bot_process import CONTEXT
+from tests.support.log_guard import watch_logs
+from tests.support.services.world import ATTENDING, PEOPLE, SEATS, SECRETARY, SIGNATORY, World
+from tests.support.waiting import TIMEOUT_SECONDS
 
 PLACES = {"T1": "Aberdare", "T2": "Bargoed"}
 """The workspaces have the same IDs, keys and references. Only this word, in their names and titles, differs."""

@@ -15,11 +15,11 @@ from bot.cli import records
 from bot.delivery.trouble import in_plain_words
 from bot.evidence import bundle
 from storage.database.failures import NotStoredError
-from tests.commands import ROOT
-from tests.databases import postgres_url, sqlite_url
 from tests.operating.states import filled_database, read_files, read_rows, run_command
-from tests.storage.raw import execute
-from tests.writers.letterheads import letterhead
+from tests.support.commands import ROOT
+from tests.support.databases import postgres_url, sqlite_url
+from tests.support.storage.raw import execute
+from tests.support.writers.letterheads import letterhead
 
 
 @pytest.fixture

@@ -12,12 +12,12 @@ from pathlib import Path
 import pytest
 
 from bot.cli.command import _build_parser
-from tests.commands import GOOD, ROOT, slack
-from tests.databases import postgres_url
 from tests.operating.states import PLACES, filled_database, read_files, read_rows, run_command, run_server
-from tests.storage.raw import execute
-from tests.tiers import in_long_tier
-from tests.writers.letterheads import letterhead
+from tests.support.commands import GOOD, ROOT, slack
+from tests.support.databases import postgres_url
+from tests.support.storage.raw import execute
+from tests.support.tiers import in_long_tier
+from tests.support.writers.letterheads import letterhead
 
 __all__ = ["slack"]
 

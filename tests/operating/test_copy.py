@@ -15,15 +15,15 @@ from storage import copying
 from storage.copying import DatabaseCopy
 from storage.store import open_store
 from storage.tables import METADATA
-from tests.databases import postgres_url, sqlite_url
 from tests.operating.states import filled_database, read_rows, run_command
-from tests.services.agenda.helpers.uploads import upload
-from tests.services.meeting_world import add, called
-from tests.services.world import World
-from tests.storage.raw import REFUSED, count, execute
 from tests.storage.released.kept import RELEASES, opened, upgraded
-from tests.stories.workspace import _prepare_demo, open_workspace
-from tests.tiers import in_long_tier
+from tests.support.databases import postgres_url, sqlite_url
+from tests.support.services.agenda.uploads import upload
+from tests.support.services.meeting_world import add, called
+from tests.support.services.world import World
+from tests.support.storage.raw import REFUSED, count, execute
+from tests.support.stories.workspace import _prepare_demo, open_workspace
+from tests.support.tiers import in_long_tier
 
 pytestmark = pytest.mark.postgres
 

@@ -16,10 +16,10 @@ from bot.doctor.site import look_at_site
 from bot.settings import Settings
 from storage.database.care import network_drive
 from storage.store import open_store
-from tests.cluster import open_cluster
-from tests.databases import new_database
-from tests.faults.bot_process import free_port
 from tests.operating.helpers.doctor import said, slack
+from tests.support.cluster import open_cluster
+from tests.support.databases import new_database
+from tests.support.faults.bot_process import free_port
 
 __all__ = ["slack"]
 

@@ -35,7 +35,7 @@ from tests.operating.helpers.doctor_live import (
     run,
     short_waits,
 )
-from tests.waiting import until
+from tests.support.waiting import until
 
 __all__ = ["short_waits", "slack"]
 CHANNEL_METADATA, DIRECT_METADATA = "Finding a message in a channel", "Finding a direct message"

@@ -17,7 +17,7 @@ from bot.doctor.live.screens import Screen, check_screens
 from bot.doctor.remark import Grade
 from bot.slack_simulator import SlackSimulator
 from tests.operating.helpers.doctor_live import change_method
-from tests.waiting import until
+from tests.support.waiting import until
 
 
 def make_form(title):

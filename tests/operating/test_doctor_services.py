@@ -19,12 +19,12 @@ from bot.settings import Settings
 from storage.facts.installed import Installed
 from storage.store import open_store
 from tests.bench import SECRET
-from tests.databases import new_database, postgres_url, sqlite_url
-from tests.oauth.slacks import Slacks
 from tests.operating.helpers.doctor import said, slack
 from tests.operating.helpers.doctor_live import add_test_channel, list_contents, run, short_waits
-from tests.services.minutes.smtp_server import open_post_box
-from tests.storage.raw import execute
+from tests.support.databases import new_database, postgres_url, sqlite_url
+from tests.support.oauth.slacks import Slacks
+from tests.support.services.minutes.smtp_server import open_post_box
+from tests.support.storage.raw import execute
 
 __all__ = ["short_waits", "slack"]
 

@@ -7,8 +7,8 @@ import sys
 
 import pytest
 
-from tests.commands import ROOT
 from tests.operating.machine import Machine, read_commands
+from tests.support.commands import ROOT
 
 GUIDE = (ROOT / "docs/guides/administrator.md").read_text("utf-8")
 

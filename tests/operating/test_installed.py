@@ -12,10 +12,10 @@ from urllib.request import urlopen
 
 import pytest
 
-from tests.commands import ROOT, WatchedProcess
-from tests.guided_vote import follow_guide
-from tests.installing import add_leftovers, copy_source, find_packages, hash_files, share_dependencies
-from tests.waiting import TIMEOUT_SECONDS
+from tests.operating.installing import add_leftovers, copy_source, find_packages, hash_files, share_dependencies
+from tests.support.commands import ROOT, WatchedProcess
+from tests.support.guided_vote import follow_guide
+from tests.support.waiting import TIMEOUT_SECONDS
 
 pytestmark = pytest.mark.e2e
 

@@ -7,8 +7,8 @@ import pytest
 
 from bot.cli import command
 from bot.installed_files import ROOT, find_damage
-from tests.databases import sqlite_url
-from tests.installing import write_files
+from tests.operating.installing import write_files
+from tests.support.databases import sqlite_url
 
 FILES = {"bot/app.py": "new", "storage/store.py": "", "bot/text/en/a.ftl": "yes = Yes", "bot/text/cy/b.ftl": "yes = Ie"}
 REPEATED = FILES | {"bot/text/en/old.ftl": "no = No\nyes = Aye"}

@@ -9,7 +9,7 @@ import yaml
 
 from bot import manifests
 from bot.cli.command import main
-from tests.commands import ROOT
+from tests.support.commands import ROOT
 
 URL = ["--url", "https://quorate.example.org"]
 FORMS = pytest.mark.parametrize("flags", [[], ["--quiet"], URL, [*URL, "--quiet"]], ids=" ".join)

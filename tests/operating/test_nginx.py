@@ -11,13 +11,13 @@ from playwright.async_api import expect
 from bot.cli import demo as demo_command
 from bot.doctor.remark import Grade
 from bot.doctor.site import look_at_site
-from tests.browsers import NARROW, TIMEOUT_SECONDS, browser
 from tests.operating.nginx import SHIPPED, Nginx
-from tests.outside.phone import HUW, list_codes
-from tests.stories.over_time.helpers.calendar import link, summaries
-from tests.stories.papers.helpers.uploaded_papers import SECRETARY, open_form, submit, wait_for
-from tests.stories.workspace import CHANNEL, open_prepared_workspace, text_of
-from tests.writers.uploaded import make_pdf
+from tests.support.browsers import NARROW, TIMEOUT_SECONDS, browser
+from tests.support.outside.phone import HUW, list_codes
+from tests.support.stories.over_time.calendar import link, summaries
+from tests.support.stories.papers.uploaded_papers import SECRETARY, open_form, submit, wait_for
+from tests.support.stories.workspace import CHANNEL, open_prepared_workspace, text_of
+from tests.support.writers.uploaded import make_pdf
 
 __all__ = ["browser"]
 

@@ -23,9 +23,9 @@ from storage.database.connection import Prepared
 from storage.database.failures import FrozenError
 from storage.facts import Act
 from storage.store import open_store
-from tests.cluster import open_cluster
-from tests.commands import ROOT
-from tests.databases import new_database, sqlite_url
+from tests.support.cluster import open_cluster
+from tests.support.commands import ROOT
+from tests.support.databases import new_database, sqlite_url
 
 _OWED = Prepared(select(t.table_of(t.Outbox).c.kind))
 

@@ -8,18 +8,18 @@ from bot.rules.facts.record import Channel, Ruling
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.signature import Sign, sign
 from storage.facts.record_corrections import HowDecided, ResultChange
-from tests.databases import new_database
 from tests.operating.helpers.restore_changes import open_world, read_notices
-from tests.operating.restoring import Database
-from tests.services.conflicts.helpers.conflicts import declare, rule
-from tests.services.corrections.correcting import LEAD, confirm, correct, draft, hold_meeting
-from tests.services.corrections.helpers.slips import enter_spending, never_put
-from tests.services.meetings.proxy_world import DENTIST, GP, NURSE, instruct, lodge, plan
-from tests.services.personal_text import BUSINESS, SENTENCES, erase_tomos, record_about_tomos
-from tests.services.secrecy.months import accepted
-from tests.services.world import CHANNEL, PEOPLE, SECRETARY, SIGNATORY, TEAM
-from tests.services.write_up_world import enter_motion
-from tests.traces import find_traces
+from tests.support.databases import new_database
+from tests.support.operating.restoring import Database
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.corrections.correcting import LEAD, confirm, correct, draft, hold_meeting
+from tests.support.services.corrections.slips import enter_spending, never_put
+from tests.support.services.meetings.proxy_world import DENTIST, GP, NURSE, instruct, lodge, plan
+from tests.support.services.personal_text import BUSINESS, SENTENCES, erase_tomos, record_about_tomos
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import CHANNEL, PEOPLE, SECRETARY, SIGNATORY, TEAM
+from tests.support.services.write_up_world import enter_motion
+from tests.support.traces import find_traces
 
 pytestmark = pytest.mark.e2e
 

@@ -15,10 +15,10 @@ from types import SimpleNamespace
 import pytest
 
 from bot.cli.command import main
-from tests.cluster import open_cluster
-from tests.commands import ROOT
-from tests.databases import sqlite_url
-from tests.operating.restoring import Database, quorate, vote
+from tests.support.cluster import open_cluster
+from tests.support.commands import ROOT
+from tests.support.databases import sqlite_url
+from tests.support.operating.restoring import Database, quorate, vote
 
 pytestmark = pytest.mark.e2e
 CRASH = """

@@ -9,14 +9,14 @@ import pytest
 from bot.services.alternates.vote_stand_ins import NameVoteStandIn, name_vote_stand_in
 from bot.services.record.restored import AcceptLoss
 from bot.services.restore.acceptance import accept_loss
-from tests.databases import new_database
 from tests.operating.helpers.restore_changes import open_world, read_notices
-from tests.operating.restoring import Database
-from tests.services.conflicts.lifting import defer_and_close, erase, list_barred, rule_out, sit
-from tests.services.corrections.correcting import LEAD, confirm, correct, get_count
-from tests.services.inbox import Inbox
-from tests.services.meetings.proxy_world import GP, NURSE, OTHERS
-from tests.services.secrecy.months import accepted
+from tests.support.databases import new_database
+from tests.support.operating.restoring import Database
+from tests.support.services.conflicts.lifting import defer_and_close, erase, list_barred, rule_out, sit
+from tests.support.services.corrections.correcting import LEAD, confirm, correct, get_count
+from tests.support.services.inbox import Inbox
+from tests.support.services.meetings.proxy_world import GP, NURSE, OTHERS
+from tests.support.services.secrecy.months import accepted
 
 pytestmark = pytest.mark.e2e
 

@@ -10,16 +10,16 @@ from bot.services.bodies.paper_erasure import ErasePaper, erase_paper
 from bot.services.record.changed_papers import list_changed_papers
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
-from tests.databases import new_database
 from tests.operating.helpers.restore_changes import open_world, read_notices
-from tests.operating.restoring import Database
-from tests.outside.helpers.repeated_requests import list_with, queue_reminder
-from tests.outside.post_room import PostRoom
-from tests.services.conflicts.helpers.received_interests import NATURE, record
-from tests.services.decisions.helpers.vote_papers import DENTIST, GP, LEAD, QUOTE, list_papers
-from tests.services.minutes.smtp_server import open_post_box
-from tests.services.secrecy.months import accepted
-from tests.services.world import SECRETARY, World
+from tests.support.databases import new_database
+from tests.support.operating.restoring import Database
+from tests.support.outside.post_room import PostRoom
+from tests.support.outside.repeated_requests import list_with, queue_reminder
+from tests.support.services.conflicts.received_interests import NATURE, record
+from tests.support.services.decisions.vote_papers import DENTIST, GP, LEAD, QUOTE, list_papers
+from tests.support.services.minutes.smtp_server import open_post_box
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SECRETARY, World
 
 pytestmark = pytest.mark.e2e
 

@@ -32,11 +32,11 @@ from storage.facts import Person, PersonKind
 from storage.facts.installed import Installed
 from storage.snapshot import open_snapshot
 from storage.tables import METADATA
-from tests.cluster import open_cluster
-from tests.databases import new_database, postgres_url
-from tests.operating.restoring import Database, accept, act, erase_text, find_cluster, quorate, start_vote, vote
 from tests.storage.released import kept
-from tests.tiers import in_long_tier
+from tests.support.cluster import open_cluster
+from tests.support.databases import new_database, postgres_url
+from tests.support.operating.restoring import Database, accept, act, erase_text, find_cluster, quorate, start_vote, vote
+from tests.support.tiers import in_long_tier
 
 pytestmark = pytest.mark.e2e
 

@@ -17,9 +17,9 @@ from bot.scheduler import Job, Scheduler, list_jobs
 from bot.settings import Settings
 from tests.bench import SECRET
 from tests.bench.servers import stand_in
-from tests.databases import sqlite_url
-from tests.services.world import DEADLINE, World
-from tests.waiting import TIMEOUT_SECONDS, until
+from tests.support.databases import sqlite_url
+from tests.support.services.world import DEADLINE, World
+from tests.support.waiting import TIMEOUT_SECONDS, until
 
 TICK = timedelta(seconds=0.02)
 NEVER = timedelta(days=1)

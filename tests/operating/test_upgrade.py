@@ -13,15 +13,15 @@ from bot.slack_simulator import SlackSimulator
 from bot.slack_simulator.workspace import passes
 from storage import tables
 from storage.store import open_store
-from tests.commands import ROOT
-from tests.faults.slack_requests import rows
-from tests.installing import add_leftovers, copy_source, find_packages, hash_files
+from tests.operating.installing import add_leftovers, copy_source, find_packages, hash_files
 from tests.operating.machine import Machine, read_commands
 from tests.simulation.agreement import AgreementCheck
-from tests.stories.one_status import download_log_row
-from tests.stories.workspace import CHANNEL, Workspace, shown
-from tests.tiers import in_long_tier
-from tests.waiting import TIMEOUT_SECONDS, until
+from tests.support.commands import ROOT
+from tests.support.faults.slack_requests import rows
+from tests.support.stories.one_status import download_log_row
+from tests.support.stories.workspace import CHANNEL, Workspace, shown
+from tests.support.tiers import in_long_tier
+from tests.support.waiting import TIMEOUT_SECONDS, until
 
 GUIDE = "docs/guides/administrator.md"
 FIRST_RELEASE = "066c955"

@@ -10,8 +10,8 @@ from dataclasses import asdict, dataclass, field
 from bot.portal.page import Page, list_controls
 from bot.portal.presses import CONFIRM, CONTINUE, SUBMIT
 from bot.portal.screen import WebContext
-from tests.outside.phone import Item, Phone, Shown
-from tests.waiting import LoopLimit
+from tests.support.outside.phone import Item, Phone, Shown
+from tests.support.waiting import LoopLimit
 
 SIGNPOSTS = {
     *((False, name) for name in ("decision.needed", "agenda.show", "home.go settings", "committee.open")),

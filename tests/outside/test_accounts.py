@@ -33,9 +33,9 @@ from storage.facts import Person, PersonKind
 from storage.facts.addresses import CodePurpose
 from storage.snapshot import open_snapshot
 from storage.tables import METADATA
-from tests.databases import new_database
-from tests.operating.restoring import Database, quorate
-from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, TEAM, Query, World, refused
+from tests.support.databases import new_database
+from tests.support.operating.restoring import Database, quorate
+from tests.support.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, TEAM, Query, World, refused
 
 OLD, NEW, CHAIR, GP = "nia@old.example", "nia@new.example", PEOPLE["lead"], PEOPLE["gp"]
 ACCOUNT = Person(team=TEAM, id="U77", name="Nia Rees")

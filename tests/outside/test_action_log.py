@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from tests.outside.pages import demo, sign_in_as
-from tests.stories.meetings.earlier_actions import count_closed, reach_matters_arising, start_with_actions
-from tests.stories.meetings.running import LEAD
+from tests.support.outside.pages import demo, sign_in_as
+from tests.support.stories.meetings.earlier_actions import count_closed, reach_matters_arising, start_with_actions
+from tests.support.stories.meetings.running import LEAD
 
 __all__ = ["demo"]
 

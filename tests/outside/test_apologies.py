@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from bot.services.people.at_meeting import load_meeting, store_presence
 from storage.facts import PresenceState
-from tests.outside.pages import find_huw, run
-from tests.outside.phone import Phone
-from tests.stories.workspace import open_prepared_workspace
+from tests.support.outside.pages import find_huw, run
+from tests.support.outside.phone import Phone
+from tests.support.stories.workspace import open_prepared_workspace
 
 
 async def test_the_page_says_once_that_the_apologies_leave_no_quorum(tmp_path):

@@ -13,13 +13,13 @@ from bot.services.agenda.agenda import LeaveOut, leave_out
 from bot.services.agenda.invitations import Invite, TakeBack, invite, take_back
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
 from bot.services.meetings.standing_down import StandDown, stand_down
-from tests.outside.post_room import NIA, open_post_room, text_of
-from tests.services.alternates import naming
-from tests.services.meeting_world import DEVELOPMENT_MANAGER, LEAD, agree, called, matters
-from tests.services.meetings.helpers.moving import move
-from tests.services.meetings.helpers.venue import change_venue
-from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, SECRETARY, Query
+from tests.support.outside.post_room import NIA, open_post_room, text_of
+from tests.support.services.alternates import naming
+from tests.support.services.meeting_world import DEVELOPMENT_MANAGER, LEAD, agree, called, matters
+from tests.support.services.meetings.moving import move
+from tests.support.services.meetings.venue import change_venue
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import COLLEAGUE, SECRETARY, Query
 
 
 @pytest.fixture

@@ -8,10 +8,10 @@ from bot.text import BOTH, tongues, words
 from bot.views.email_subjects import shorten
 from bot.views.email_urgency import describe_urgency
 from bot.views.emails import write_text
-from tests.outside.post_room import open_post_room
-from tests.services.meetings.helpers.following import ratifies
-from tests.services.reminded import london
-from tests.services.world import MEETING, SEATS, SIGNATORY
+from tests.support.outside.post_room import open_post_room
+from tests.support.services.meetings.following import ratifies
+from tests.support.services.reminded import london
+from tests.support.services.world import MEETING, SEATS, SIGNATORY
 
 URGENT = "Needs your urgent attention: cluster-2026-1"
 

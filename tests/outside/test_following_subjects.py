@@ -18,12 +18,12 @@ from bot.services.meetings.moving import MoveMeeting, move_meeting
 from bot.services.people.addresses import end_address
 from bot.views.messages import AT_MEETINGS, RENDER
 from storage.queries.redraws import HISTORY
-from tests.outside.post_room import NIA, open_post_room
-from tests.services.alternates import naming
-from tests.services.meeting_world import LEAD, add, agree, called
-from tests.services.secrecy.months import accepted
-from tests.services.world import CHANNEL, COLLEAGUE, DEADLINE, PEOPLE, SEATS, SECRETARY, SIGNATORY, Query
-from tests.tiers import SERVICE_DATABASES
+from tests.support.outside.post_room import NIA, open_post_room
+from tests.support.services.alternates import naming
+from tests.support.services.meeting_world import LEAD, add, agree, called
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import CHANNEL, COLLEAGUE, DEADLINE, PEOPLE, SEATS, SECRETARY, SIGNATORY, Query
+from tests.support.tiers import SERVICE_DATABASES
 
 GP = PEOPLE["gp"]
 

@@ -6,10 +6,10 @@ import pytest
 
 from bot.delivery import mail_rate_limit, outbox
 from bot.services.common.write_ups import MAX_HOLD
-from tests.outside.post_room import NIA, open_post_room
-from tests.services.corrections.correcting import draft
-from tests.services.corrections.helpers.slips import never_put
-from tests.services.write_up_world import enter_motion, finish_meeting, start_write_up
+from tests.support.outside.post_room import NIA, open_post_room
+from tests.support.services.corrections.correcting import draft
+from tests.support.services.corrections.slips import never_put
+from tests.support.services.write_up_world import enter_motion, finish_meeting, start_write_up
 
 
 @pytest.mark.parametrize(("ending", "emails"), [("removed", 0), ("closed", 1), ("abandoned", 1)])

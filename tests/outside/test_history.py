@@ -22,13 +22,23 @@ from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, e
 from bot.views.components.blocks import button
 from bot.web.slack_http import MAX_BYTES
 from storage.database.failures import NotStoredError
-from tests.browsers import TIMEOUT_SECONDS, browser
-from tests.outside.pages import act_of, count_rows, demo, find_decision, find_huw, frozen, phone, run, sign_in_as
-from tests.outside.phone import HUW, Phone, list_codes
-from tests.storage.raw import execute
-from tests.stories.meetings.helpers.console import at_start
-from tests.stories.meetings.running import LEAD
-from tests.stories.workspace import CHANNEL
+from tests.support.browsers import TIMEOUT_SECONDS, browser
+from tests.support.outside.pages import (
+    act_of,
+    count_rows,
+    demo,
+    find_decision,
+    find_huw,
+    frozen,
+    phone,
+    run,
+    sign_in_as,
+)
+from tests.support.outside.phone import HUW, Phone, list_codes
+from tests.support.storage.raw import execute
+from tests.support.stories.meetings.console import at_start
+from tests.support.stories.meetings.running import LEAD
+from tests.support.stories.workspace import CHANNEL
 
 __all__ = ["browser", "demo", "frozen", "phone"]
 ASKED = "Dewiswch iaith / Choose a language"

@@ -23,11 +23,11 @@ from bot.services.reminders.reminders import digest_key, not_gone
 from bot.services.reminders.tomorrow import TellOfMeetings, tell_of_meetings
 from storage.database.connection import Prepared
 from storage.queries.outbox import TABLE
-from tests.outside.post_room import NIA, open_post_room
-from tests.services.meeting_world import HELD, LEAD, called
-from tests.services.running.own_terms import where
-from tests.services.world import DEADLINE, PEOPLE, SEATS, SECRETARY, SIGNATORY, START, Query
-from tests.tiers import in_long_tier
+from tests.support.outside.post_room import NIA, open_post_room
+from tests.support.services.meeting_world import HELD, LEAD, called
+from tests.support.services.running.own_terms import where
+from tests.support.services.world import DEADLINE, PEOPLE, SEATS, SECRETARY, SIGNATORY, START, Query
+from tests.support.tiers import in_long_tier
 
 GP = PEOPLE["gp"]
 URGENT = {"date": "2026-11-25", "time": "12:00"}

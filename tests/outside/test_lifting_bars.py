@@ -12,15 +12,15 @@ from bot.services.corrections.waiting import fingerprint, get_preview
 from bot.services.matters.interests import list_ruled_out
 from bot.services.meetings.beginning import Begin, begin
 from storage.facts import PersonKind
-from tests.outside.pages import act_of, demo, run, sign_in_as
-from tests.outside.post_room import open_post_room, text_of
-from tests.services.conflicts.lifting import INTEREST, defer_and_close, erase, rule_out, sit
-from tests.services.corrections.correcting import LEAD, correct
-from tests.services.meetings.proxy_world import GP
-from tests.services.secrecy.months import accepted
-from tests.stories.console import Console
-from tests.stories.forms import read_store
-from tests.stories.workspace import CHANNEL
+from tests.support.outside.pages import act_of, demo, run, sign_in_as
+from tests.support.outside.post_room import open_post_room, text_of
+from tests.support.services.conflicts.lifting import INTEREST, defer_and_close, erase, rule_out, sit
+from tests.support.services.corrections.correcting import LEAD, correct
+from tests.support.services.meetings.proxy_world import GP
+from tests.support.services.secrecy.months import accepted
+from tests.support.stories.console import Console
+from tests.support.stories.forms import read_store
+from tests.support.stories.workspace import CHANNEL
 
 __all__ = ["demo"]
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from tests.outside.pages import demo, sign_in_as
-from tests.stories.meetings.running import LEAD, begun, console
+from tests.support.outside.pages import demo, sign_in_as
+from tests.support.stories.meetings.running import LEAD, begun, console
 
 __all__ = ["demo"]
 

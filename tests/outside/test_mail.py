@@ -46,16 +46,16 @@ from bot.views.messages import AT_MEETINGS, RENDER, RENDER_DAILY
 from storage.facts import Notices, PersonKind
 from storage.proof.erasing import AFTER_ERASURE
 from tests.outside.helpers.mail import bare, do, no_waiting
-from tests.outside.post_room import NIA, SENDER, SITE, open_post_room, text_of
-from tests.services.alternates import naming
-from tests.services.meeting_world import DEVELOPMENT_MANAGER, LEAD, agree, called
-from tests.services.meetings.helpers.moving import move
-from tests.services.meetings.helpers.venue import change_venue
-from tests.services.minutes.smtp_server import HANG_UP
-from tests.services.secrecy import months
-from tests.services.secrecy.helpers.played_twice import ZEBRA
-from tests.services.world import COLLEAGUE, GUEST, PEOPLE, SEATS, SECRETARY, SIGNATORY, Query
-from tests.views import every
+from tests.support.outside.post_room import NIA, SENDER, SITE, open_post_room, text_of
+from tests.support.services.alternates import naming
+from tests.support.services.meeting_world import DEVELOPMENT_MANAGER, LEAD, agree, called
+from tests.support.services.meetings.moving import move
+from tests.support.services.meetings.venue import change_venue
+from tests.support.services.minutes.smtp_server import HANG_UP
+from tests.support.services.secrecy import months
+from tests.support.services.secrecy.played_twice import ZEBRA
+from tests.support.services.world import COLLEAGUE, GUEST, PEOPLE, SEATS, SECRETARY, SIGNATORY, Query
+from tests.support.views import every
 
 __all__ = ["bare", "no_waiting"]
 

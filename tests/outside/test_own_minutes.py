@@ -6,10 +6,10 @@ import re
 from datetime import datetime
 
 from bot.handlers.meetings import own_minutes
-from tests.outside.phone import HUW, Phone
-from tests.stories.meetings.running import SECRETARY
-from tests.stories.papers.helpers.own_minutes import WORD, hold_meeting, submit
-from tests.stories.workspace import open_prepared_workspace, text_of
+from tests.support.outside.phone import HUW, Phone
+from tests.support.stories.meetings.running import SECRETARY
+from tests.support.stories.papers.own_minutes import WORD, hold_meeting, submit
+from tests.support.stories.workspace import open_prepared_workspace, text_of
 
 
 async def test_the_file_and_its_note_are_downloads_on_the_page_and_are_not_emailed(tmp_path, monkeypatch):

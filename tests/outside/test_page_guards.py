@@ -8,9 +8,9 @@ from bot.cli import demo as demo_command
 from bot.handlers import ACTIONS
 from bot.page_links import can_serve_pages
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
-from tests.outside.pages import act_of, count_rows, demo, find_decision, find_huw, phone, run, sign_in_as
-from tests.outside.phone import Phone
-from tests.stories.workspace import open_prepared_workspace
+from tests.support.outside.pages import act_of, count_rows, demo, find_decision, find_huw, phone, run, sign_in_as
+from tests.support.outside.phone import Phone
+from tests.support.stories.workspace import open_prepared_workspace
 
 __all__ = ["demo", "phone"]
 OUT_OF_DATE = "Nothing was recorded, because that page was out of date."

@@ -7,11 +7,11 @@ import io
 import pytest
 from pypdf import PdfReader
 
-from tests.outside.pages import run
-from tests.outside.phone import Phone
-from tests.stories.papers.helpers.uploaded_papers import open_form, submit, wait_for
-from tests.stories.workspace import open_prepared_workspace
-from tests.writers.uploaded import make_pdf
+from tests.support.outside.pages import run
+from tests.support.outside.phone import Phone
+from tests.support.stories.papers.uploaded_papers import open_form, submit, wait_for
+from tests.support.stories.workspace import open_prepared_workspace
+from tests.support.writers.uploaded import make_pdf
 
 
 @pytest.fixture

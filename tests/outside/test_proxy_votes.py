@@ -6,10 +6,10 @@ from bot.services.agenda.items import set_title
 from bot.services.people.at_meeting import load_meeting, tell_at
 from bot.services.votes.proxies import GiveProxy, give_proxy
 from bot.text import words
-from tests.outside.pages import act_of, find_decision, find_huw, run
-from tests.outside.phone import HUW, Phone
-from tests.stories.console import Console
-from tests.stories.workspace import CHANNEL, open_prepared_workspace, text_of
+from tests.support.outside.pages import act_of, find_decision, find_huw, run
+from tests.support.outside.phone import HUW, Phone
+from tests.support.stories.console import Console
+from tests.support.stories.workspace import CHANNEL, open_prepared_workspace, text_of
 
 
 async def test_a_proxy_vote_is_lodged_and_changed_on_the_page(tmp_path):

@@ -18,9 +18,10 @@ from bot.services.conflicts.on_decisions import DeclareConflict, declare_conflic
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.services.votes.proxies import GiveProxy, give_proxy
 from bot.services.votes.recorded_votes import ReceivedBy, RecordVote, record_vote
-from tests.databases import sqlite_url
 from tests.outside.crawl import Crawl, Watch, fill_in
-from tests.outside.helpers.reach import (
+from tests.support.databases import sqlite_url
+from tests.support.outside.phone import HUW, Phone
+from tests.support.outside.reach import (
     ATTENDEE,
     DEPUTY,
     LEAD,
@@ -31,9 +32,8 @@ from tests.outside.helpers.reach import (
     find_subjects,
     sign_in_without_slack,
 )
-from tests.outside.phone import HUW, Phone
-from tests.stories.forms import read_store
-from tests.stories.workspace import open_workspace, text_of
+from tests.support.stories.forms import read_store
+from tests.support.stories.workspace import open_workspace, text_of
 
 OFFICERS = {Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT, Role.PRESIDING, Role.AGENDA_SETTER, Role.CHAIRS_ALTERNATE}
 BETWEEN_MEETINGS = {

@@ -29,7 +29,8 @@ from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, giv
 from bot.services.votes.recorded_votes import ReceivedBy, RecordVote, record_vote
 from storage.facts import PresenceState
 from tests.outside.crawl import Watch, fill_in
-from tests.outside.helpers.reach import (
+from tests.support.outside.phone import Item, Phone, Shown
+from tests.support.outside.reach import (
     DEPUTY,
     LEAD,
     PREPARED,
@@ -40,10 +41,9 @@ from tests.outside.helpers.reach import (
     move_to_email,
     sign_in_without_slack,
 )
-from tests.outside.phone import Item, Phone, Shown
-from tests.services.world import FILL, terms_data
-from tests.stories.forms import read_store
-from tests.stories.workspace import Workspace, open_prepared_workspace, text_of
+from tests.support.services.world import FILL, terms_data
+from tests.support.stories.forms import read_store
+from tests.support.stories.workspace import Workspace, open_prepared_workspace, text_of
 
 MEMBER, GP, GUEST, ZONE = "U0ALTERNATE2", "U0GP", "U0GUEST", "Europe/London"
 SIGNPOSTS = re.compile(

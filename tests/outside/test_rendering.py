@@ -7,8 +7,8 @@ import re
 import pytest
 
 from tests.gallery.screens import SOURCES, TITLE
-from tests.outside.helpers.rendering import show
-from tests.views.helpers.safe import HOSTILE
+from tests.support.outside.rendering import show
+from tests.support.views.safe import HOSTILE
 
 OUR_TAGS = {
     *("h2", "p", "div", "hr", "ul", "ol", "li", "blockquote", "pre", "strong", "em", "code", "a", "span", "small"),

@@ -29,22 +29,22 @@ from storage.facts import PresenceState
 from storage.facts.acts import REPEATED
 from storage.facts.record_corrections import HowDecided, ResultChange
 from storage.queries import repeated_requests
-from tests.outside.helpers.repeated_requests import list_with, queue_reminder
-from tests.outside.post_room import open_post_room
-from tests.services.agenda.helpers.editing import send
-from tests.services.agenda.helpers.papers import adds
-from tests.services.agenda.helpers.uploads import upload
-from tests.services.corrections.correcting import confirm, correct, hold_meeting
-from tests.services.decisions.helpers.vote_papers import declare
-from tests.services.decisions.money_said import HIDDEN, says
-from tests.services.meeting_world import DEVELOPMENT_MANAGER, LEAD, agree, called, here, matters
-from tests.services.meetings.helpers.following import carried, prompted
-from tests.services.meetings.helpers.moving import move
-from tests.services.meetings.proxy_world import GP, write
-from tests.services.reminded import day, give, goes_to, london
-from tests.services.secrecy.months import accepted
-from tests.services.world import CHANNEL, COLLEAGUE, MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY
-from tests.services.write_up_world import SPENDING, answer, enter_motion, start_write_up
+from tests.support.outside.post_room import open_post_room
+from tests.support.outside.repeated_requests import list_with, queue_reminder
+from tests.support.services.agenda.editing import send
+from tests.support.services.agenda.papers import adds
+from tests.support.services.agenda.uploads import upload
+from tests.support.services.corrections.correcting import confirm, correct, hold_meeting
+from tests.support.services.decisions.money_said import HIDDEN, says
+from tests.support.services.decisions.vote_papers import declare
+from tests.support.services.meeting_world import DEVELOPMENT_MANAGER, LEAD, agree, called, here, matters
+from tests.support.services.meetings.following import carried, prompted
+from tests.support.services.meetings.moving import move
+from tests.support.services.meetings.proxy_world import GP, write
+from tests.support.services.reminded import day, give, goes_to, london
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import CHANNEL, COLLEAGUE, MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY
+from tests.support.services.write_up_world import SPENDING, answer, enter_motion, start_write_up
 
 REPLACED = "This request has been replaced by a later message."
 

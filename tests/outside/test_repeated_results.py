@@ -9,17 +9,17 @@ from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.common.messages import refresh_result
 from bot.services.corrections.notices import tell_result
 from storage.facts.record_corrections import Hold
-from tests.outside.post_room import NIA, open_post_room, text_of
-from tests.services.alternates.helpers.acting_here import acts
-from tests.services.alternates.helpers.alternate_confirmations import answers, voted
-from tests.services.corrections.correcting import TEN, confirm, correct, hold_meeting, never_there
-from tests.services.meeting_world import LEAD, SEVEN, gathered, matters
-from tests.services.meetings.proxy_world import write
-from tests.services.secrecy.months import accepted
-from tests.services.world import CHANNEL, COLLEAGUE, SECRETARY
-from tests.services.write_up_world import SPENDING, enter_motion, finish_meeting
 from tests.simulation.status_words import Standing
 from tests.simulation.surfaces import read_correction_email
+from tests.support.outside.post_room import NIA, open_post_room, text_of
+from tests.support.services.alternates.acting_here import acts
+from tests.support.services.alternates.alternate_confirmations import answers, voted
+from tests.support.services.corrections.correcting import TEN, confirm, correct, hold_meeting, never_there
+from tests.support.services.meeting_world import LEAD, SEVEN, gathered, matters
+from tests.support.services.meetings.proxy_world import write
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import CHANNEL, COLLEAGUE, SECRETARY
+from tests.support.services.write_up_world import SPENDING, enter_motion, finish_meeting
 
 
 @pytest.fixture

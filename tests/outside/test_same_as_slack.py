@@ -10,11 +10,11 @@ from bot.rules.facts.record import Channel
 from bot.services.console.commands import AskToDeclare, ask_to_declare
 from bot.services.decisions.opening import open_decision
 from bot.services.decisions.proposal import OpenDecision
-from tests.outside.pages import act_of, count_rows, demo, find_huw, phone, run
-from tests.outside.phone import HUW, Phone, list_codes
-from tests.stories.meetings.helpers.console import at_start
-from tests.stories.meetings.running import THERE, console, day
-from tests.stories.workspace import text_of
+from tests.support.outside.pages import act_of, count_rows, demo, find_huw, phone, run
+from tests.support.outside.phone import HUW, Phone, list_codes
+from tests.support.stories.meetings.console import at_start
+from tests.support.stories.meetings.running import THERE, console, day
+from tests.support.stories.workspace import text_of
 
 __all__ = ["demo", "phone"]
 ANITA, INTEREST = "U0PHARMACY", "I own the room."

@@ -20,14 +20,14 @@ from bot.text import person
 from bot.views.components import form
 from bot.views.components.blocks import paragraph, rich, section
 from storage.facts import Act, PersonKind
-from tests.databases import sqlite_url
-from tests.outside.helpers.seating import MEMBER, NIA, NIA_EMAIL, SECRETARY, X, appoint, name_deputy, open_form, write
-from tests.outside.phone import HUW, Phone
-from tests.stories.forms import find_option, list_fields, read_store, submit
-from tests.stories.meetings.helpers.console import at_start
-from tests.stories.meetings.running import console, workspace
-from tests.stories.sent_forms import each_sent_twice
-from tests.stories.workspace import CHANNEL, open_workspace, shown
+from tests.support.databases import sqlite_url
+from tests.support.outside.phone import HUW, Phone
+from tests.support.outside.seating import MEMBER, NIA, NIA_EMAIL, SECRETARY, X, appoint, name_deputy, open_form, write
+from tests.support.stories.forms import find_option, list_fields, read_store, submit
+from tests.support.stories.meetings.console import at_start
+from tests.support.stories.meetings.running import console, workspace
+from tests.support.stories.sent_forms import each_sent_twice
+from tests.support.stories.workspace import CHANNEL, open_workspace, shown
 
 __all__ = ["workspace"]
 REQUIRED_LIST = "person+outside+only"

@@ -17,10 +17,10 @@ from bot.portal.screen import StaleSignInError, WebContext
 from bot.services.decisions.casting_vote import decline_casting_vote, give_casting_vote
 from bot.services.web.sign_in import AskForCode, ask_for_code
 from storage.facts import Act
-from tests.outside.pages import act_of, count_rows, demo, find_huw, frozen, phone, run, sign_in_as, vote
-from tests.outside.phone import HUW, Phone, list_codes
-from tests.storage.raw import execute
-from tests.stories.workspace import open_prepared_workspace, text_of
+from tests.support.outside.pages import act_of, count_rows, demo, find_huw, frozen, phone, run, sign_in_as, vote
+from tests.support.outside.phone import HUW, Phone, list_codes
+from tests.support.storage.raw import execute
+from tests.support.stories.workspace import open_prepared_workspace, text_of
 
 __all__ = ["demo", "frozen", "phone"]
 WRONG = "That code didn’t work."

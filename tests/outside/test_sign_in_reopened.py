@@ -7,9 +7,9 @@ from datetime import timedelta
 import pytest
 from playwright.async_api import expect
 
-from tests.browsers import TIMEOUT_SECONDS, browser
-from tests.outside.pages import count_rows, demo, frozen, phone, sign_in_as, vote
-from tests.outside.phone import HUW, Phone, list_codes
+from tests.support.browsers import TIMEOUT_SECONDS, browser
+from tests.support.outside.pages import count_rows, demo, frozen, phone, sign_in_as, vote
+from tests.support.outside.phone import HUW, Phone, list_codes
 
 __all__ = ["browser", "demo", "frozen", "phone"]
 WAITING, WRONG, SIGNED_IN = "Check your email", "That code didn’t work.", "Signed in as Huw Bevan"

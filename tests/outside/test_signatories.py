@@ -13,9 +13,9 @@ from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
 from bot.services.setup.people import NameOfficers, SeatPeople, name_officers, seat_people
 from tests.outside.helpers.mail import bare, do, no_waiting  # noqa: F401  fixtures
-from tests.outside.post_room import text_of
-from tests.services.bodies.founding import ready
-from tests.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY, SIGNATORY, terms_data
+from tests.support.outside.post_room import text_of
+from tests.support.services.bodies.founding import ready
+from tests.support.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY, SIGNATORY, terms_data
 
 ANN = "Ann Lee <ann@example.org>"
 

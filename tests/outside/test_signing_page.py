@@ -6,8 +6,8 @@ from datetime import timedelta
 
 from bot.services.decisions.budget_moves import MoveSpending, move_spending
 from bot.services.decisions.budgets import EnterBudget, enter_budget
-from tests.outside.pages import act_of, demo, sign_in_as, vote
-from tests.stories.forms import read_store
+from tests.support.outside.pages import act_of, demo, sign_in_as, vote
+from tests.support.stories.forms import read_store
 
 __all__ = ["demo"]
 SECRETARY = "U0SECRETARY"

@@ -24,18 +24,18 @@ from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from bot.text import words
 from bot.views.votes.receipts import render_own_vote
 from storage.facts import PresenceState
-from tests.outside.helpers.repeated_requests import list_with, queue_reminder
-from tests.outside.post_room import open_post_room
-from tests.services.agenda.helpers.editing import send
-from tests.services.deciding import adopt
-from tests.services.meeting_world import DEVELOPMENT_MANAGER, LEAD, add, agree, called, gathered, here
-from tests.services.meetings.helpers.proxy_holders import HOLDER, put_one_vote_short
-from tests.services.meetings.proxy_world import GP
-from tests.services.minutes.helpers.action_log import add as add_action
-from tests.services.minutes.helpers.action_log import change as change_action
-from tests.services.reminded import goes_to, london
-from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, FILL, PEOPLE, SECRETARY, terms_data
+from tests.support.outside.post_room import open_post_room
+from tests.support.outside.repeated_requests import list_with, queue_reminder
+from tests.support.services.agenda.editing import send
+from tests.support.services.deciding import adopt
+from tests.support.services.meeting_world import DEVELOPMENT_MANAGER, LEAD, add, agree, called, gathered, here
+from tests.support.services.meetings.proxy_holders import HOLDER, put_one_vote_short
+from tests.support.services.meetings.proxy_world import GP
+from tests.support.services.minutes.action_log import add as add_action
+from tests.support.services.minutes.action_log import change as change_action
+from tests.support.services.reminded import goes_to, london
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import COLLEAGUE, FILL, PEOPLE, SECRETARY, terms_data
 
 
 @pytest.fixture

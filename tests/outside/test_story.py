@@ -22,12 +22,12 @@ from bot.cli import demo as demo_command
 from bot.delivery import outbox
 from bot.text import Words, words
 from bot.web.server import listen
-from tests.browsers import TIMEOUT_SECONDS, browser
-from tests.databases import new_database
-from tests.outside.helpers.seating import NIA_EMAIL, appoint
-from tests.outside.phone import list_codes
-from tests.stories.browser.helpers.accessibility import RUN_AXE
-from tests.stories.workspace import open_workspace, text_of
+from tests.support.browsers import TIMEOUT_SECONDS, browser
+from tests.support.databases import new_database
+from tests.support.outside.phone import list_codes
+from tests.support.outside.seating import NIA_EMAIL, appoint
+from tests.support.stories.browser.accessibility import RUN_AXE
+from tests.support.stories.workspace import open_workspace, text_of
 
 __all__ = ["browser"]
 pytestmark = pytest.mark.browser

@@ -7,9 +7,9 @@ import pytest
 from bot.delivery import mail_rate_limit, outbox
 from bot.services.bodies.newcomers import welcome_members
 from bot.services.decisions.signature import Sign, sign
-from tests.outside.post_room import NIA, open_post_room, text_of
-from tests.services.meetings.proxy_world import write
-from tests.services.world import PEOPLE, SEATS, SIGNATORY
+from tests.support.outside.post_room import NIA, open_post_room, text_of
+from tests.support.services.meetings.proxy_world import write
+from tests.support.services.world import PEOPLE, SEATS, SIGNATORY
 
 
 @pytest.fixture

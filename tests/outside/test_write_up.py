@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from datetime import datetime, timedelta
 
-from tests.outside.pages import demo, sign_in_as
-from tests.stories.meetings import running
+from tests.support.outside.pages import demo, sign_in_as
+from tests.support.stories.meetings import running
 
 __all__ = ["demo"]
 

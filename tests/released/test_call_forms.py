@@ -18,7 +18,7 @@ from bot.terms.reading import load_terms
 from tests.released.helpers.released_names import FIRST, RELEASES
 from tests.released.old import old
 from tests.released.snapshot import format_signature
-from tests.views.duty_briefs import VOTE
+from tests.support.views.duty_briefs import VOTE
 
 
 def subtract(left, right):

@@ -2,7 +2,7 @@
 
 from bot.text import words
 from tests.released.old import old
-from tests.views.meetings.meeting_briefs import called
+from tests.support.views.meetings.meeting_briefs import called
 
 
 def test_the_old_editor_is_the_agenda_page():

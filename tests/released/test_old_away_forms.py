@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from bot.text import words
 from tests.released.old import old
-from tests.views import acting_briefs, briefs
-from tests.views.meetings import meeting_briefs
+from tests.support.views import acting_briefs, briefs
+from tests.support.views.meetings import meeting_briefs
 
 
 def test_each_old_form_presets_its_own_option():

@@ -3,8 +3,8 @@
 from bot.services.record.disputes import Dispute
 from bot.text import words
 from tests.released.old import old
-from tests.views import briefs
-from tests.views.reading import read
+from tests.support.views import briefs
+from tests.support.views.reading import read
 
 WORDS = words()
 

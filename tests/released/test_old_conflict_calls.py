@@ -5,10 +5,10 @@ from dataclasses import replace
 from bot.rules.facts.record import Ruling
 from bot.services.people.at_meeting import load_meeting
 from tests.released.old import old
-from tests.services.meeting_world import LEAD, put
-from tests.services.participation.routes import set_up
-from tests.services.settled import settled
-from tests.services.world import PEOPLE, Query
+from tests.support.services.meeting_world import LEAD, put
+from tests.support.services.participation.routes import set_up
+from tests.support.services.settled import settled
+from tests.support.services.world import PEOPLE, Query
 
 
 async def test_an_interest_in_an_item_is_copied_to_its_motion_and_ruled_on(tmp_path):

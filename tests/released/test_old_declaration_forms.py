@@ -5,8 +5,8 @@ from __future__ import annotations
 from bot.compat import declarations
 from bot.services.conflicts.items_ahead import ItemToDeclareOn
 from bot.text import words
-from tests.views import briefs as b
-from tests.views import interest_briefs as i
+from tests.support.views import briefs as b
+from tests.support.views import interest_briefs as i
 
 
 def read_presets(view):

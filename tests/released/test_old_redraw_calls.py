@@ -5,9 +5,9 @@ import pytest
 from bot.services.people.at_meeting import load_meeting
 from bot.services.record.rules_input import load_facts
 from tests.released.old import old
-from tests.services.meeting_world import called
-from tests.services.settled import settled
-from tests.services.world import PEOPLE, Query
+from tests.support.services.meeting_world import called
+from tests.support.services.settled import settled
+from tests.support.services.world import PEOPLE, Query
 
 GP = PEOPLE["gp"]
 CALLS = {

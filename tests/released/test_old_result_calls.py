@@ -6,8 +6,8 @@ from bot.services.record.periods import Periods
 from bot.text import plainly, words
 from bot.views.components.blocks import context
 from tests.released.old import old
-from tests.views import briefs
-from tests.views.reading import read
+from tests.support.views import briefs
+from tests.support.views.reading import read
 
 WORDS = words().at(briefs.OPENED)
 

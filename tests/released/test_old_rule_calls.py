@@ -8,7 +8,7 @@ import pytest
 from pydantic import BaseModel, ConfigDict, Field, ValidationError
 
 from tests.released.old import old
-from tests.services.world import FILL, SEATS, terms_data
+from tests.support.services.world import FILL, SEATS, terms_data
 
 
 @pytest.fixture(scope="module")

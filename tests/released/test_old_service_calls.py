@@ -9,12 +9,12 @@ import pytest
 from slack_sdk.errors import SlackApiError
 
 from tests.released.old import old
-from tests.services.alternates.helpers.acting_here import acts
-from tests.services.bodies.founding import ready
-from tests.services.duties.helpers.confirming import FILL as PCPG_FILL
-from tests.services.meeting_world import HELD, LEAD, begun, called, gathered, here, matters, put
-from tests.services.settled import settled
-from tests.services.world import (
+from tests.support.services.alternates.acting_here import acts
+from tests.support.services.bodies.founding import ready
+from tests.support.services.duties.confirming import FILL as PCPG_FILL
+from tests.support.services.meeting_world import HELD, LEAD, begun, called, gathered, here, matters, put
+from tests.support.services.settled import settled
+from tests.support.services.world import (
     ATTENDING,
     COLLEAGUE,
     DEADLINE,

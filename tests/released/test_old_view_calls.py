@@ -5,9 +5,9 @@ from dataclasses import replace
 import pytest
 
 from tests.released.old import old
-from tests.views import briefs, duty_briefs
-from tests.views.meetings import meeting_briefs
-from tests.views.reading import buttons, read
+from tests.support.views import briefs, duty_briefs
+from tests.support.views.meetings import meeting_briefs
+from tests.support.views.reading import buttons, read
 
 WORDS = old("text:words")()
 

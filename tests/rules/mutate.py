@@ -135,9 +135,9 @@ def _run_quick_checks(kinds: tuple[str, ...]) -> int:
     """Run the written cases and the brute-force check of small bodies, which detect most mutations."""
     from bot.cases.run import check
     from tests.rules.proof.helpers.exhaustive import CASTINGS, LEAST, all_agree
-    from tests.rules.proof.primitives import FRANCHISES
-    from tests.rules.proof.small import RICH, body, every, plain, rich
-    from tests.rules.proof.ties import PLAIN, TIES
+    from tests.support.rules.proof.primitives import FRANCHISES
+    from tests.support.rules.proof.small import RICH, body, every, plain, rich
+    from tests.support.rules.proof.ties import PLAIN, TIES
 
     for path in sorted((ROOT / "tests/rules/cases").glob("*.yaml")):
         assert all(verdict.agrees for verdict in check(path))

@@ -16,8 +16,8 @@ from bot.rules.forecast.ratified import ratified_there
 from bot.rules.parsing.cost_lines import read_cost_line
 from bot.rules.terms.bands import find_class_for_cost
 from bot.rules.terms.reading import TermsError, read_terms
-from tests.services.cost_world import banded_terms
-from tests.services.world import FILL, SEATS, terms_data
+from tests.support.services.cost_world import banded_terms
+from tests.support.services.world import FILL, SEATS, terms_data
 
 TERMS = read_terms(banded_terms(), FILL)
 AUDITED = AuditedTerms({"terms": banded_terms(), "fill": FILL})

@@ -11,7 +11,7 @@ from bot.evidence.verifier.doubts import decided
 from bot.evidence.verifier.terms import Terms as AuditedTerms
 from bot.rules.engine.decide import decide
 from bot.rules.terms.reading import read_terms
-from tests.services.world import FILL, SEATS, terms_data
+from tests.support.services.world import FILL, SEATS, terms_data
 
 TERMS = read_terms(terms_data(), FILL)
 AUDITED = AuditedTerms({"terms": terms_data(), "fill": FILL})

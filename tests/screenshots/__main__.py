@@ -12,11 +12,11 @@ from unittest.mock import patch
 from playwright.async_api import async_playwright
 
 from bot.delivery import outbox
-from tests.browsers import FLAGS, chromium
-from tests.databases import sqlite_url
 from tests.screenshots.camera import PAGE_SETTINGS, Camera
 from tests.screenshots.story import Story, photograph_a_write_up, photograph_the_page
-from tests.stories.workspace import open_workspace
+from tests.support.browsers import FLAGS, chromium
+from tests.support.databases import sqlite_url
+from tests.support.stories.workspace import open_workspace
 
 
 async def take_pictures(browser_path: str, folder: Path) -> None:

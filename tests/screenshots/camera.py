@@ -6,15 +6,15 @@ from typing import TYPE_CHECKING
 
 from playwright.async_api import expect
 
-from tests.stories.window import Window
-from tests.stories.workspace import CHANNEL
+from tests.support.stories.window import Window
+from tests.support.stories.workspace import CHANNEL
 
 if TYPE_CHECKING:
     from pathlib import Path
 
     from playwright.async_api import Locator, Page
 
-    from tests.stories.workspace import Workspace
+    from tests.support.stories.workspace import Workspace
 
 PAGE_SETTINGS = {
     "viewport": {"width": 940, "height": 1400},

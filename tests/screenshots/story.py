@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from tests.databases import sqlite_url
-from tests.outside.phone import Phone
 from tests.screenshots.camera import Camera
-from tests.stories.console import Console
-from tests.stories.workspace import CHANNEL, open_workspace
-from tests.views.reading import read
+from tests.support.databases import sqlite_url
+from tests.support.outside.phone import Phone
+from tests.support.stories.console import Console
+from tests.support.stories.workspace import CHANNEL, open_workspace
+from tests.support.views.reading import read
 from tests.write_ups.models import open_write_up, start
 
 if TYPE_CHECKING:
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
     from playwright.async_api import Browser, Page
 
-    from tests.stories.workspace import Workspace
+    from tests.support.stories.workspace import Workspace
 
 CARYS, MAIR, ANITA, HUW, SIAN = "U0LEAD", "U0SECRETARY", "U0PHARMACY", "U0DENTAL", "U0OPTOMETRY"
 FFION, BETHAN, ALUN = "U0ALTERNATE1", "U0DEVELOPMENTMANAGER", "U0SIGNATORY"

@@ -22,7 +22,7 @@ from bot.services.read_models.letterheads import KeepLetterhead, keep_letterhead
 from bot.services.reminders.calendars import MakeFeed, make_feed
 from bot.services.setup.drafts import StartDraft, start_draft
 from bot.services.web.browsers import AboutPerson, end_browsers_of
-from tests.services.world import ATTENDING, GUEST, OTHER, PEOPLE, SECRETARY, SIGNATORY, terms_data
+from tests.support.services.world import ATTENDING, GUEST, OTHER, PEOPLE, SECRETARY, SIGNATORY, terms_data
 
 CONTACT = {"office": "signatory", "name": "Ann Lee", "email": "ann@example.org", "agreed": "Minute 3"}
 BUDGET = {"name": "Money", "source": "The PCPG", "amount": "9", "begins": "2026-04-01", "ends": "2027-03-31"}

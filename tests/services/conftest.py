@@ -6,12 +6,12 @@ from bot.evidence.verifier import log as verifier_log
 from bot.services.duties import owed
 from bot.services.duties.names import SETTLED_BY
 from storage.proof import phrases
-from tests.beside_neighbour import beside_neighbour
-from tests.databases import skip_disk_flushes
-from tests.services.logged import hold_to_the_log
-from tests.services.settled import settled
-from tests.tiers import SERVICE_DATABASES
-from tests.waiting import patient
+from tests.support.beside_neighbour import beside_neighbour
+from tests.support.databases import skip_disk_flushes
+from tests.support.services.logged import hold_to_the_log
+from tests.support.services.settled import settled
+from tests.support.tiers import SERVICE_DATABASES
+from tests.support.waiting import patient
 
 __all__ = ["beside_neighbour", "patient", "skip_disk_flushes"]
 

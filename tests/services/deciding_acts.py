@@ -27,8 +27,8 @@ from bot.services.votes.statements import (
     state_position,
 )
 from storage.facts import ReceivedBy, Said
-from tests.services.deciding import adopt, casting_terms, seeking_agreement
-from tests.services.world import PEOPLE, SECRETARY
+from tests.support.services.deciding import adopt, casting_terms, seeking_agreement
+from tests.support.services.world import PEOPLE, SECRETARY
 
 LATE = datetime(2026, 12, 20, 17, 0, tzinfo=UTC)
 MEMBERS = frozenset(PEOPLE.values())

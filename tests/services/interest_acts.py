@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.rules.terms.interests import Confirms
 from bot.services.interests.confirmations import ConfirmYearly, confirm_yearly
 from bot.services.interests.declarations import ChangeInterest, DeclareInterest, change_interest, declare_interest
-from tests.services.world import ATTENDING, PEOPLE, SECRETARY, SIGNATORY
+from tests.support.services.world import ATTENDING, PEOPLE, SECRETARY, SIGNATORY
 
 INVOLVED = {*PEOPLE.values(), *ATTENDING.values(), SIGNATORY, SECRETARY}
 ALLOWED = {

@@ -10,7 +10,7 @@ from bot.services.meetings.alternate_confirmations import AnswerSending
 from bot.services.meetings.attendance import NoteActing, note_acting
 from bot.services.meetings.officer_cover import EndCoverAsOfficer, RecordAbsence, end_cover_as_officer, record_absence
 from storage.facts import Presence, PresenceState, Sitting, SittingState
-from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, SIGNATORY, TEAM, Query
+from tests.support.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, SIGNATORY, TEAM, Query
 
 MEMBERS = set(PEOPLE.values())
 ALLOWED = {

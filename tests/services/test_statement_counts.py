@@ -20,11 +20,11 @@ from bot.services.votes.ballots import BallotCast
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from storage.database.connection import DbConnection, Prepared
-from tests.databases import sqlite_url
-from tests.services.alternates.naming import answer, name
-from tests.services.participation.helpers.deputies import record as record_absence
-from tests.services.participation.routes import close_awaiting_ruling
-from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY, World
+from tests.support.databases import sqlite_url
+from tests.support.services.alternates.naming import answer, name
+from tests.support.services.participation.deputies import record as record_absence
+from tests.support.services.participation.routes import close_awaiting_ruling
+from tests.support.services.world import COLLEAGUE, PEOPLE, SECRETARY, World
 
 DENTIST = PEOPLE["dental"]
 

@@ -50,28 +50,28 @@ from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, RecordHan
 from storage.facts import DecisionState, ItemState, PresenceState
 from storage.facts.record_corrections import AttendanceChange, HowDecided, ResultChange
 from tests.services.alternates.helpers import returning
-from tests.services.alternates.helpers.alternate_confirmations import answers
-from tests.services.corrections.correcting import (
+from tests.services.meetings.helpers import record_outcome as outcomes
+from tests.services.secrecy.helpers import deputy_addresses as addresses
+from tests.services.secrecy.helpers.deputies_and_leavers import SECRET, reads_vote
+from tests.services.secrecy.helpers.deputies_and_leavers import cover as addresses_cover
+from tests.services.votes.helpers import stopping
+from tests.services.votes.helpers.seconding import proposes, seconds
+from tests.support.services.alternates.alternate_confirmations import answers
+from tests.support.services.corrections.correcting import (
     confirm,
     correct,
     get_count,
     hold_meeting,
     voted,
 )
-from tests.services.meeting_world import HELD, SEVEN, attended, called, close, gathered, here, matters
-from tests.services.meetings.helpers import record_outcome as outcomes
-from tests.services.meetings.helpers.following import carried
-from tests.services.meetings.helpers.to_be_confirmed import HALF, casts
-from tests.services.participation.helpers.deputies import go_away, register, remove
-from tests.services.participation.routes import set_up
-from tests.services.secrecy.helpers import deputy_addresses as addresses
-from tests.services.secrecy.helpers.deputies_and_leavers import SECRET, reads_vote
-from tests.services.secrecy.helpers.deputies_and_leavers import cover as addresses_cover
-from tests.services.secrecy.months import accepted
-from tests.services.votes.helpers import stopping
-from tests.services.votes.helpers.seconding import proposes, seconds
-from tests.services.world import CHANNEL, COLLEAGUE, PEOPLE, SEATS, SECRETARY, terms_data
-from tests.services.write_up_world import enter_motion, finish_meeting, get_result, start_write_up
+from tests.support.services.meeting_world import HELD, SEVEN, attended, called, close, gathered, here, matters
+from tests.support.services.meetings.following import carried
+from tests.support.services.meetings.to_be_confirmed import HALF, casts
+from tests.support.services.participation.deputies import go_away, register, remove
+from tests.support.services.participation.routes import set_up
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import CHANNEL, COLLEAGUE, PEOPLE, SEATS, SECRETARY, terms_data
+from tests.support.services.write_up_world import enter_motion, finish_meeting, get_result, start_write_up
 
 LEAD, GP, DENTIST = (PEOPLE[seat] for seat in ("lead", "gp", "dental"))
 

@@ -6,8 +6,8 @@ from sqlalchemy import bindparam, update
 
 from storage import tables as t
 from storage.database.connection import Prepared
-from tests.services.reminded import acted
-from tests.services.world import TEAM
+from tests.support.services.reminded import acted
+from tests.support.services.world import TEAM
 
 _heads = t.table_of(t.Heads)
 _MARK = Prepared(update(_heads).where(_heads.c.team == TEAM).values(upgraded_at=bindparam("moment")))

@@ -17,11 +17,11 @@ from storage import tables
 from storage.facts import Act, Body, Decision, DecisionState
 from storage.store import Store
 from storage.transaction import Transaction
-from tests.faults.slack_requests import rows
 from tests.simulation.status_words import Standing
 from tests.simulation.surfaces import Statement, Surfaces, read_correction_email, read_email, read_message, read_summary
-from tests.stories.workspace import text_of
-from tests.views.reading import read
+from tests.support.faults.slack_requests import rows
+from tests.support.stories.workspace import text_of
+from tests.support.views.reading import read
 
 _OTHER_WORDS = {
     r"^Replaced": re.compile(r"\b(Reopened|Reconsidered)\b"),

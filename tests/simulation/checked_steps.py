@@ -33,8 +33,6 @@ from bot.slack_simulator.errors import DeskError
 from bot.views.components import pages
 from storage.database import sqlite_file
 from storage.store import Store
-from tests.databases import sqlite_url
-from tests.log_guard import is_fault
 from tests.simulation.agreement import AgreementCheck
 from tests.simulation.fresh_messages import FreshMessages
 from tests.simulation.invariants import check_money, check_permissions_to_spend
@@ -42,7 +40,9 @@ from tests.simulation.lifted_bars import BarCheck
 from tests.simulation.model_committees import add_to_demo
 from tests.simulation.parts import MARKER, Meeting, Parts
 from tests.simulation.screens import HOME, MODAL, Button, Screen, Screens, list_buttons
-from tests.stories.workspace import Workspace
+from tests.support.databases import sqlite_url
+from tests.support.log_guard import is_fault
+from tests.support.stories.workspace import Workspace
 
 NO_PERMISSION = {permission.otherwise for permission in PERMISSIONS.values()} | {
     *("may-not-call", "may-not-close", "may-not-open", "may-not-ratify", "no-seat")

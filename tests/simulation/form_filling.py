@@ -10,13 +10,13 @@ from random import Random
 from typing import Any
 
 from bot.slack_simulator.blocks.elements import options_of
-from tests.imports.workbooks import save
-from tests.interview.documents.files import page, paragraph, pdf, word
 from tests.simulation.checked_steps import CheckedSteps
 from tests.simulation.memory import Memory
 from tests.simulation.random_users import NONSENSE, WORDS
 from tests.simulation.screens import strip_ids
-from tests.writers.letterheads import letterhead
+from tests.support.imports.workbooks import save
+from tests.support.interview.documents.files import page, paragraph, pdf, word
+from tests.support.writers.letterheads import letterhead
 
 OUTSIDERS = ("U0ALTERNATE1", "U0ALTERNATE2", "U0GUEST", "U0WORKFORCE", "U0TEAMLEADER", "U0DIRECTOROFQUALITY")
 """People to appoint or to name as deputies. At least five of them are not members, whichever the committee."""

@@ -13,7 +13,7 @@ from bot.services.meetings.beginning import Begin, begin
 from bot.terms.reading import read_terms_data
 from storage.facts import Act
 from tests.simulation.random_users import LEAD
-from tests.stories.workspace import Workspace
+from tests.support.stories.workspace import Workspace
 
 TWO = {"clause": "9", "rule": {"count": "for", "at_least": 2}}
 MORE = (

@@ -18,9 +18,9 @@ from bot.services.read_models.explanation import VerifyQuery, verify
 from storage import tables as t
 from storage.facts import Act, DecisionState
 from storage.transaction import Transaction
-from tests.faults.slack_requests import rows
-from tests.money_checks import CAN_START, check_books, check_spending, find_bar_to_spending, list_closed
-from tests.stories.workspace import Workspace
+from tests.support.faults.slack_requests import rows
+from tests.support.money_checks import CAN_START, check_books, check_spending, find_bar_to_spending, list_closed
+from tests.support.stories.workspace import Workspace
 
 TIMEOUT_SECONDS = 60
 SECRET = re.compile(r"xox[bp]-|xapp-|signing-secret|ticket=")

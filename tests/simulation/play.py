@@ -26,11 +26,11 @@ from bot.app import Quorate
 from bot.cli import adopt
 from bot.delivery import outbox, rate_limit
 from bot.web.demo_clock import PATH
-from tests.databases import new_database
 from tests.simulation.initial_states import sit_down, terms_drawn
 from tests.simulation.invariants import SECRET, broken, recorded
 from tests.simulation.random_users import RandomUsers
-from tests.stories.workspace import Workspace, open_workspace
+from tests.support.databases import new_database
+from tests.support.stories.workspace import Workspace, open_workspace
 
 ACTS = 60
 MINUTE = timedelta(minutes=1)

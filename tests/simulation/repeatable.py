@@ -21,8 +21,8 @@ from unittest.mock import patch
 from aiohttp.client_proto import ResponseHandler
 
 from bot.slack_simulator import SlackSimulator
-from tests.databases import empty_template
-from tests.stories.years import START
+from tests.support.databases import empty_template
+from tests.support.stories.years import START
 
 R = TypeVar("R")
 _HOST, _FIRST_PORT = "127.0.0.1", 4000

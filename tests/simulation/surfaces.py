@@ -34,9 +34,9 @@ from bot.views.votes.decided import render_modal
 from storage.facts import Body, Decision, MinutesState, SittingState
 from storage.facts.decision_search import LogOutcome
 from storage.transaction import Transaction
-from tests.money_checks import read_logs, read_rows
 from tests.simulation.status_words import Reading, Standing, read_cells, read_codes, read_instruction, read_status
-from tests.views.reading import buttons, read
+from tests.support.money_checks import read_logs, read_rows
+from tests.support.views.reading import buttons, read
 
 ENGLISH = words("en")
 _FILTERS = {LogOutcome.NOT_FINAL: Standing.WAITING, LogOutcome.REPLACED: Standing.REPLACED}

@@ -31,7 +31,6 @@ from bot.views.decisions.next_steps import NextSteps
 from bot.views.papers import codes
 from storage.facts import Act, ItemKind
 from storage.facts.record_corrections import InterestChange
-from tests.money_checks import CAN_START
 from tests.simulation.checked_steps import open_checked_workspace
 from tests.simulation.curious_users import CuriousUsers
 from tests.simulation.explore import describe_reach
@@ -41,7 +40,8 @@ from tests.simulation.memory import Memory
 from tests.simulation.repeatable import run_repeatably
 from tests.simulation.screens import list_buttons
 from tests.simulation.starting_business import add_spending, bar_officer
-from tests.stories.workspace import CHANNEL
+from tests.support.money_checks import CAN_START
+from tests.support.stories.workspace import CHANNEL
 
 LEAD, MEMBER, GUEST = "U0LEAD", "U0DENTAL", "U0GUEST"
 

@@ -8,7 +8,7 @@ from contextlib import closing
 import pytest
 
 from tests.simulation.explore import COMMITTEES, parse_options, run
-from tests.tiers import in_long_tier
+from tests.support.tiers import in_long_tier
 
 STEPS = 200
 

@@ -10,12 +10,12 @@ import pytest
 from bot.rules.facts.record import Channel
 from bot.services.interests.declarations import DeclareInterest, declare_interest
 from bot.slack_simulator.blocks.elements import options_of
-from tests.databases import sqlite_url
-from tests.services.running.own_terms import stored, verified, where
-from tests.services.world import PEOPLE
 from tests.simulation.invariants import broken
-from tests.stories.interviews import add_old_change
-from tests.stories.workspace import CHANNEL, open_workspace
+from tests.support.databases import sqlite_url
+from tests.support.services.running.own_terms import stored, verified, where
+from tests.support.services.world import PEOPLE
+from tests.support.stories.interviews import add_old_change
+from tests.support.stories.workspace import CHANNEL, open_workspace
 
 world = pytest.fixture(verified, params=["sqlite", "postgres"], name="world")
 LEAD = "U0LEAD"

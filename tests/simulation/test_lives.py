@@ -9,12 +9,12 @@ from datetime import timedelta
 
 import pytest
 
-from tests.databases import new_database
 from tests.proofs import prove, tries
 from tests.simulation.invariants import broken
 from tests.simulation.play import live
-from tests.storage.raw import execute
-from tests.stories.workspace import open_workspace
+from tests.support.databases import new_database
+from tests.support.storage.raw import execute
+from tests.support.stories.workspace import open_workspace
 
 A_PART = 4
 LIVES = int(os.environ.get("QUORATE_LIVES", "20"))

@@ -8,7 +8,7 @@ from urllib.parse import parse_qs
 
 from aiohttp import web
 
-from tests.browsers import TIMEOUT_SECONDS
+from tests.support.browsers import TIMEOUT_SECONDS
 
 BEGINS = datetime(2026, 11, 24, 12, tzinfo=UTC)
 """The time on the app's clock until it is moved, regardless of the real date and time."""

@@ -8,8 +8,8 @@ from playwright.async_api import Page, expect
 from slack_sdk.web.async_client import AsyncWebClient
 
 from bot.slack_simulator import SlackSimulator
-from tests.browsers import NARROW, TIMEOUT_SECONDS, WIDE, browser
 from tests.simulator_page.app import BEGINS, App
+from tests.support.browsers import NARROW, TIMEOUT_SECONDS, WIDE, browser
 
 __all__ = ["BEGINS", "NARROW", "browser"]
 

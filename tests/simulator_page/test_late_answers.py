@@ -4,8 +4,8 @@ import asyncio
 
 from playwright.async_api import expect
 
-from tests.browsers import TIMEOUT_SECONDS
 from tests.simulator_page.conftest import ask, plain, section
+from tests.support.browsers import TIMEOUT_SECONDS
 
 
 async def test_the_home_that_was_published_meanwhile_stays(visit, slack, withheld):

@@ -6,8 +6,8 @@ import re
 import pytest
 from playwright.async_api import expect
 
-from tests.browsers import TIMEOUT_SECONDS
 from tests.simulator_page.conftest import NARROW
+from tests.support.browsers import TIMEOUT_SECONDS
 
 WHY = {"kind": "signature-request", "because": "somebody-owes-it", "clause": "3.2.5", "reference": "XYZ"}
 

@@ -4,10 +4,10 @@ import pytest
 import pytest_asyncio
 
 from storage.store import open_store
-from tests.beside_neighbour import beside_neighbour
-from tests.databases import postgres_url, sqlite_url
-from tests.storage.acting import Do, act, found_body, open_decision
-from tests.waiting import patient
+from tests.support.beside_neighbour import beside_neighbour
+from tests.support.databases import postgres_url, sqlite_url
+from tests.support.storage.acting import Do, act, found_body, open_decision
+from tests.support.waiting import patient
 
 __all__ = ["beside_neighbour", "patient"]
 

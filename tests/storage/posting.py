@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import pytest_asyncio
 
-from tests.storage.acting import BODY, Do, act
+from tests.support.storage.acting import BODY, Do, act
 
 
 @pytest_asyncio.fixture

@@ -14,9 +14,9 @@ from bot.rules.facts.record import Choice
 from storage.database.failures import NotStoredError, SchemaError
 from storage.database.postgres import PostgresEngine
 from storage.store import open_store
-from tests.databases import postgres_url, sqlite_url
-from tests.storage.acting import BODY, DECISION, BallotIn, Cast, Do, act, ballot, cast, close
-from tests.storage.raw import count, execute
+from tests.support.databases import postgres_url, sqlite_url
+from tests.support.storage.acting import BODY, DECISION, BallotIn, Cast, Do, act, ballot, cast, close
+from tests.support.storage.raw import count, execute
 
 
 async def test_the_same_request_again_has_one_effect_and_the_same_answer(voting, url):

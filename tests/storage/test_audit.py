@@ -16,8 +16,8 @@ from storage.canonical import canonical, encode, plain
 from storage.queries.audit import genesis, leaf_hash, root, verify_chain
 from storage.queries.log import ROWS_WRITTEN
 from storage.store import open_store
-from tests.storage.acting import BODY, DECISION, TEAM, Cast, Do, act, cast, found_body
-from tests.storage.raw import execute
+from tests.support.storage.acting import BODY, DECISION, TEAM, Cast, Do, act, cast, found_body
+from tests.support.storage.raw import execute
 
 RFC_6962_LEAVES = [
     bytes.fromhex(leaf)

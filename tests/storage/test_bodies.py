@@ -5,10 +5,10 @@ import pytest
 from storage.facts import AppointmentState, PlaceKind
 from storage.migrations import migrate
 from storage.store import open_store
-from tests.databases import copy_of, postgres_url, run_folder, sqlite_url
-from tests.storage.acting import BODY, Do, act
 from tests.storage.helpers.migrations import load_first, revisions
-from tests.storage.raw import REFUSED, execute
+from tests.support.databases import copy_of, postgres_url, run_folder, sqlite_url
+from tests.support.storage.acting import BODY, Do, act
+from tests.support.storage.raw import REFUSED, execute
 
 _grown: dict[str, str] = {}
 

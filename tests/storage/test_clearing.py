@@ -12,9 +12,9 @@ from bot.rules.facts.record import Choice
 from storage.cleanup import ANSWERS_KEPT, BATCH_SIZE, MESSAGES_KEPT, Cleanup
 from storage.queries.inbox import today
 from storage.store import open_store
-from tests.storage.acting import BallotIn, Do, act
 from tests.storage.posting import claim, post, posting
-from tests.storage.raw import execute
+from tests.support.storage.acting import BallotIn, Do, act
+from tests.support.storage.raw import execute
 
 __all__ = ["posting"]
 MICROSECOND = timedelta(microseconds=1)

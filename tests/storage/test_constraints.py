@@ -8,9 +8,9 @@ import pytest
 from bot.rules.facts.findings import Outcome, Result
 from bot.rules.facts.record import Choice
 from storage.facts import Conflict, DecisionState, LodgedProxy, Nomination, OfferState
-from tests.examples import each
-from tests.storage.acting import BODY, DECISION, TEAM, Cast, Do, act, ballot, cast, close, decision
-from tests.storage.raw import REFUSED, count, execute
+from tests.support.examples import each
+from tests.support.storage.acting import BODY, DECISION, TEAM, Cast, Do, act, ballot, cast, close, decision
+from tests.support.storage.raw import REFUSED, count, execute
 
 BALLOT_COLUMNS = "team, id, decision, seat, cast_by, capacity, choice, cast_at, action_ts, live, ended"
 ANOTHER = {"id": "'AAAA-AA'", "seat": "'m2'", "cast_by": "'U2'"}

@@ -7,8 +7,8 @@ from datetime import date
 import pytest
 
 from storage.facts.duties import DutyDone
-from tests.storage.acting import AT, BODY, TEAM, ask, do
-from tests.storage.raw import REFUSED
+from tests.support.storage.acting import AT, BODY, TEAM, ask, do
+from tests.support.storage.raw import REFUSED
 
 DUE = date(2027, 11, 24)
 

@@ -13,7 +13,7 @@ from storage.facts import (
     Person,
     PersonKind,
 )
-from tests.storage.acting import AT, BODY, DECISION, FAR, TEAM, Do, act, ask, ballot, close, decision, do
+from tests.support.storage.acting import AT, BODY, DECISION, FAR, TEAM, Do, act, ask, ballot, close, decision, do
 
 
 async def test_people_are_remembered_as_they_are_now(voting):

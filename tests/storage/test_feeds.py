@@ -7,9 +7,9 @@ from datetime import timedelta
 import pytest
 
 from storage.facts.feeds import Feed
-from tests.storage.acting import AT as NOW
-from tests.storage.acting import BODY, TEAM, Do, act
-from tests.storage.raw import REFUSED
+from tests.support.storage.acting import AT as NOW
+from tests.support.storage.acting import BODY, TEAM, Do, act
+from tests.support.storage.raw import REFUSED
 
 
 def feed(ident="F000000001", **changes):

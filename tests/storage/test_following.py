@@ -17,7 +17,7 @@ from storage.facts import (
     Ratification,
     Signature,
 )
-from tests.storage.acting import (
+from tests.support.storage.acting import (
     AT,
     BODY,
     DECISION,

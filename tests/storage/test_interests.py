@@ -8,9 +8,9 @@ import pytest
 
 from bot.rules.terms.interests import Confirms
 from storage.facts import Confirmation, Interest, InterestEnd, Round
-from tests.examples import each
-from tests.storage.acting import AT, BODY, TEAM, ask, do
-from tests.storage.raw import REFUSED, count, execute
+from tests.support.examples import each
+from tests.support.storage.acting import AT, BODY, TEAM, ask, do
+from tests.support.storage.raw import REFUSED, count, execute
 
 DUE = date(2027, 11, 24)
 

@@ -6,9 +6,9 @@ import pytest
 
 from bot.rules.facts.record import Choice
 from storage.facts import LodgedProxy, Mandate, MandateKind, OfferState, ProxyVote
-from tests.examples import each
-from tests.storage.acting import AT, BODY, DECISION, FAR, TEAM, Do, act
-from tests.storage.raw import REFUSED, execute
+from tests.support.examples import each
+from tests.support.storage.acting import AT, BODY, DECISION, FAR, TEAM, Do, act
+from tests.support.storage.raw import REFUSED, execute
 
 PROXY = "P000000001"
 

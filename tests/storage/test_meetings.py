@@ -11,12 +11,12 @@ from bot.services.meetings.apologies import ShareView, share_view
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.corrections import Correct, correct
 from storage.facts import PresenceState
-from tests.databases import copy_of, new_database, run_folder, sqlite_url
-from tests.examples import each
-from tests.services.meeting_world import LEAD, agree, called, gathered, here, matters, put
-from tests.services.meetings.helpers.moving import move
-from tests.services.world import COLLEAGUE, PEOPLE, TEAM, World
-from tests.storage.raw import REFUSED, count, execute
+from tests.support.databases import copy_of, new_database, run_folder, sqlite_url
+from tests.support.examples import each
+from tests.support.services.meeting_world import LEAD, agree, called, gathered, here, matters, put
+from tests.support.services.meetings.moving import move
+from tests.support.services.world import COLLEAGUE, PEOPLE, TEAM, World
+from tests.support.storage.raw import REFUSED, count, execute
 
 TABLES = (
     *("agreements", "presences", "tableddecisions", "corrections", "invitations"),

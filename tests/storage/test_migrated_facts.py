@@ -16,9 +16,9 @@ from storage.facts import Act, Notices, Person
 from storage.migrations import migrate
 from storage.migrations.versions import r0119_chosen_notices as chosen_notices
 from storage.store import open_store
-from tests.databases import sqlite_url
 from tests.storage.helpers.migrations import empty, load_first, revisions
-from tests.storage.raw import REFUSED, execute
+from tests.support.databases import sqlite_url
+from tests.support.storage.raw import REFUSED, execute
 
 pytestmark = pytest.mark.e2e
 

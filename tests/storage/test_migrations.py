@@ -10,10 +10,10 @@ from storage.migrations import migrate, schema_is_current
 from storage.queries.audit import verify_chain
 from storage.store import open_store
 from storage.tables import METADATA
-from tests.storage.acting import BODY, DECISION, Cast, Do, act, cast, found_body, open_decision
 from tests.storage.helpers.migrations import LATER, empty, later, load_first, revisions
-from tests.storage.raw import REFUSED, execute
-from tests.tiers import in_long_tier
+from tests.support.storage.acting import BODY, DECISION, Cast, Do, act, cast, found_body, open_decision
+from tests.support.storage.raw import REFUSED, execute
+from tests.support.tiers import in_long_tier
 
 __all__ = ["empty"]
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 
 from storage.facts.installed import Installed
-from tests.beside_neighbour import find_changes
-from tests.neighbour import NEIGHBOUR, TITLE, read_neighbour
-from tests.storage.acting import AT, BODY, DECISION, FAR, TEAM, Do, act, do, found_body, open_decision
-from tests.storage.raw import execute
+from tests.support.beside_neighbour import find_changes
+from tests.support.neighbour import NEIGHBOUR, TITLE, read_neighbour
+from tests.support.storage.acting import AT, BODY, DECISION, FAR, TEAM, Do, act, do, found_body, open_decision
+from tests.support.storage.raw import execute
 
 COLLIDING = ("bodies", "decisions", "ballots", "people", "seats", "inbox", "outbox", "translations", "installations")
 

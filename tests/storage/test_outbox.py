@@ -10,11 +10,11 @@ import pytest
 from storage.facts.acts import UNKNOWN, WITHHELD
 from storage.queries import claiming, redraws
 from storage.store import open_store
-from tests.databases import sqlite_url
-from tests.storage.acting import BODY, Do, act
 from tests.storage.posting import claim, drain, post, posting
-from tests.storage.raw import execute
-from tests.waiting import TIMEOUT_SECONDS
+from tests.support.databases import sqlite_url
+from tests.support.storage.acting import BODY, Do, act
+from tests.support.storage.raw import execute
+from tests.support.waiting import TIMEOUT_SECONDS
 
 __all__ = ["posting"]
 

@@ -4,7 +4,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from tests.storage.acting import Do, act
+from tests.support.storage.acting import Do, act
 
 RENAMED = datetime(2026, 6, 1, tzinfo=UTC)
 TICK = timedelta.resolution

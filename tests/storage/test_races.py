@@ -12,8 +12,8 @@ from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
 from storage.facts import Elector
 from storage.store import open_store
-from tests.storage.acting import BODY, DECISION, SEATS, BallotIn, Cast, Do, act, cast, close
-from tests.storage.raw import execute
+from tests.support.storage.acting import BODY, DECISION, SEATS, BallotIn, Cast, Do, act, cast, close
+from tests.support.storage.raw import execute
 
 pytestmark = pytest.mark.e2e
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import asyncio
 
-from tests.storage.acting import Cast, Do, act, cast
 from tests.storage.posting import claim, drain, post, posting
+from tests.support.storage.acting import Cast, Do, act, cast
 
 __all__ = ["posting"]
 

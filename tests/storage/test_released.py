@@ -10,11 +10,11 @@ from sqlalchemy import inspect, text
 from bot.cli.command import main
 from storage.migrations import migrate
 from storage.store import open_store
-from tests.databases import sqlite_url
 from tests.storage.helpers.migrations import later
-from tests.storage.raw import REFUSED, count, execute
 from tests.storage.released.kept import EACH, RELEASES, opened
 from tests.storage.released.story import Told, play
+from tests.support.databases import sqlite_url
+from tests.support.storage.raw import REFUSED, count, execute
 
 ALWAYS_EMPTY = {"erasing"}
 """Has a row only inside the transaction that erases text. A committed row would unlock the append-only tables."""

@@ -18,10 +18,10 @@ from storage.database.connection import Prepared
 from storage.proof.erasing import OF_TEAM, TYPED
 from storage.proof.text_columns import is_json
 from storage.tables import METADATA
-from tests.services.logged import find_free_text
-from tests.services.world import TEAM, World
 from tests.storage.released.kept import since, upgraded
-from tests.traces import find_traces, read_columns
+from tests.support.services.logged import find_free_text
+from tests.support.services.world import TEAM, World
+from tests.support.traces import find_traces, read_columns
 
 NEVER_ERASED = {"bodies.name", "drafts.name", "people.name", "formernames.name", "statements.organisation"}
 """Short columns that hold the name of a committee, a person in Slack, or an organisation in the terms."""

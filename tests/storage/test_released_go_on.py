@@ -54,14 +54,6 @@ from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts import DraftState, MinutesState, OfferState, SittingState
 from storage.queries.inbox import find_result
-from tests.services.budget_years import read_log
-from tests.services.meeting_world import LEAD, SEVEN, attended, close, look
-from tests.services.meetings.helpers.following import ratifies, state
-from tests.services.planning import CHAIR, PCPG
-from tests.services.registers.a_year import rows
-from tests.services.reminded import jumps_to
-from tests.services.residents import RESIDENTS
-from tests.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SECRETARY, SIGNATORY, TEAM, World, refused
 from tests.storage.helpers.released_go_on import (
     DEADLINE,
     any_decision,
@@ -77,6 +69,14 @@ from tests.storage.released.kept import EACH, since, upgraded
 from tests.storage.released.meeting import GROUP_SITS, PLAN
 from tests.storage.released.valley import AMENDED, PUT_AGAIN, TIED
 from tests.storage.released.voting import CLINIC, FREEZER, LIFTS, TALKS
+from tests.support.services.budget_years import read_log
+from tests.support.services.meeting_world import LEAD, SEVEN, attended, close, look
+from tests.support.services.meetings.following import ratifies, state
+from tests.support.services.planning import CHAIR, PCPG
+from tests.support.services.registers.a_year import rows
+from tests.support.services.reminded import jumps_to
+from tests.support.services.residents import RESIDENTS
+from tests.support.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SECRETARY, SIGNATORY, TEAM, World, refused
 
 __all__ = ["world"]
 

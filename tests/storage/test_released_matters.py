@@ -8,10 +8,10 @@ from bot.doctor.rulings import check_rulings
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.matters.interests import list_interests
 from bot.services.votes.ballots import CastBallot, cast_ballot
-from tests.services.world import PEOPLE, World, refused
 from tests.storage.helpers.released_go_on import DEADLINE, body, decision, only_0062, since_0062, world
 from tests.storage.released.kept import since
 from tests.storage.released.valley import AMENDED, PUT_AGAIN
+from tests.support.services.world import PEOPLE, World, refused
 
 __all__ = ["world"]
 pytestmark = pytest.mark.e2e

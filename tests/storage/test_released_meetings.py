@@ -14,14 +14,14 @@ from bot.services.corrections.sending_answers import answer_sending_and_release
 from bot.services.decisions.signature import Sign, sign
 from bot.services.matters.labels import label_items
 from bot.services.meetings.alternate_confirmations import AnswerSending
-from tests.services.corrections.correcting import correct, get_count, voted
-from tests.services.meeting_world import look
-from tests.services.past_meeting_world import read_minutes
-from tests.services.world import PEOPLE, SECRETARY, SIGNATORY
-from tests.services.write_up_world import audit, get_result
 from tests.storage.helpers.released_go_on import any_decision, body, resume
 from tests.storage.released import coast
 from tests.storage.released.kept import get_bundle, upgraded
+from tests.support.services.corrections.correcting import correct, get_count, voted
+from tests.support.services.meeting_world import look
+from tests.support.services.past_meeting_world import read_minutes
+from tests.support.services.world import PEOPLE, SECRETARY, SIGNATORY
+from tests.support.services.write_up_world import audit, get_result
 
 pytestmark = pytest.mark.e2e
 

@@ -7,8 +7,8 @@ import json
 import pytest
 
 from bot.views.messages import AT_MEETINGS
-from tests.storage.raw import execute
 from tests.storage.released.kept import EACH, before, upgraded
+from tests.support.storage.raw import execute
 
 
 @pytest.mark.parametrize("release", EACH, ids="-".join)

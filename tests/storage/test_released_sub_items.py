@@ -18,18 +18,18 @@ from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
 from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from tests.databases import sqlite_url
-from tests.services.corrections.correcting import correct, get_count, voted
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import HELD, LEAD, attended, close, look, put
-from tests.services.meetings.proxy_world import SPENDING, ask_to_ratify, list_errors
-from tests.services.secrecy.months import accepted
-from tests.services.world import ATTENDING, DEADLINE, PEOPLE, SEATS, SECRETARY, SIGNATORY, World, refused
-from tests.services.write_up_world import answer, audit, get_result, record_hands
 from tests.storage.helpers.released_go_on import any_decision, body, resume
 from tests.storage.released import moor
 from tests.storage.released.kept import opened
 from tests.storage.released.story import Told
+from tests.support.databases import sqlite_url
+from tests.support.services.corrections.correcting import correct, get_count, voted
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import HELD, LEAD, attended, close, look, put
+from tests.support.services.meetings.proxy_world import SPENDING, ask_to_ratify, list_errors
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import ATTENDING, DEADLINE, PEOPLE, SEATS, SECRETARY, SIGNATORY, World, refused
+from tests.support.services.write_up_world import answer, audit, get_result, record_hands
 
 pytestmark = pytest.mark.e2e
 

@@ -8,10 +8,10 @@ from bot.rules.facts.record import Capacity, Choice
 from storage.facts import CastBallotFact, ReceivedBy, RecordedVote, Said, Statement, Step, StepKind
 from storage.facts.stating import StoredCount
 from storage.store import open_store
-from tests.databases import postgres_url, sqlite_url
-from tests.examples import each
-from tests.storage.acting import AT, DECISION, TEAM, Do, act, found_body, open_decision
-from tests.storage.raw import REFUSED, execute
+from tests.support.databases import postgres_url, sqlite_url
+from tests.support.examples import each
+from tests.support.storage.acting import AT, DECISION, TEAM, Do, act, found_body, open_decision
+from tests.support.storage.raw import REFUSED, execute
 
 STATEMENT = Statement(
     team=TEAM, id="S1", decision=DECISION, seat="m1", person="U1", capacity=Capacity.SELF, kind=Said.POSITION,

@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 
     from playwright.async_api import Locator
 
-    from tests.stories.window import Window
+    from tests.support.stories.window import Window
 
 MESSAGES, HOME = "Quorate – Messages", "Quorate – Home"
 AGENDA_CHECK = "Which of your lines"

@@ -8,16 +8,16 @@ import pytest
 from playwright.async_api import expect
 
 from bot.delivery import outbox as delivery
-from tests.browsers import TIMEOUT_SECONDS, WIDE, browser
-from tests.databases import skip_disk_flushes
-from tests.stories.coverage_map import TOLD
 from tests.stories.received import listening
-from tests.stories.sent_forms import each_sent_twice
-from tests.stories.window import Window
-from tests.stories.workspace import CHANNEL, open_prepared_workspace
+from tests.support.browsers import TIMEOUT_SECONDS, WIDE, browser
+from tests.support.databases import skip_disk_flushes
+from tests.support.stories.coverage_map import TOLD
+from tests.support.stories.sent_forms import each_sent_twice
+from tests.support.stories.window import Window
+from tests.support.stories.workspace import CHANNEL, open_prepared_workspace
 
 if TYPE_CHECKING:
-    from tests.stories.workspace import Workspace
+    from tests.support.stories.workspace import Workspace
 
 __all__ = ["browser", "skip_disk_flushes"]
 PASSED = pytest.StashKey[bool]()

@@ -5,9 +5,9 @@ from __future__ import annotations
 from datetime import timedelta
 
 from storage.facts import Act, ActionPoint
-from tests.services.world import Query
-from tests.stories.workspace import CHANNEL, shown
-from tests.stories.years import START
+from tests.support.services.world import Query
+from tests.support.stories.workspace import CHANNEL, shown
+from tests.support.stories.years import START
 
 REQUEST = "Your vote is needed"
 

@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 
 from playwright.async_api import expect
 
-from tests.stories.years import YEAR
+from tests.support.stories.years import YEAR
 
 MESSAGES = "Quorate – Messages"
 TITLE = "Diabetes foot clinic"

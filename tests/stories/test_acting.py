@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from tests.stories.helpers.acting import card_of, opens_another
-from tests.stories.workspace import CHANNEL, open_prepared_workspace
-from tests.stories.workspace import shown as as_shown
-from tests.views.reading import read
+from tests.support.stories.acting import card_of, opens_another
+from tests.support.stories.workspace import CHANNEL, open_prepared_workspace
+from tests.support.stories.workspace import shown as as_shown
+from tests.support.views.reading import read
 
 
 @pytest.fixture

@@ -13,8 +13,8 @@ from bot.views.components import form
 from storage.facts import Act
 from tests.stories.helpers.away import CHAIR, DEPUTY, HOLDER, MEMBER, TASKS, away
 from tests.stories.reminders import send_digest, send_reminder
-from tests.stories.workspace import CHANNEL, shown
-from tests.views.reading import buttons, read
+from tests.support.stories.workspace import CHANNEL, shown
+from tests.support.views.reading import buttons, read
 
 __all__ = ["away"]
 

@@ -6,9 +6,9 @@ from datetime import timedelta
 
 import pytest
 
-from tests.stories.body_set_up import GENERAL, OWN, ROSTER, send_for_activation, set_up, shown, workspace
-from tests.stories.forms import submit_pages
-from tests.stories.workspace import CHANNEL
+from tests.support.stories.body_set_up import GENERAL, OWN, ROSTER, send_for_activation, set_up, shown, workspace
+from tests.support.stories.forms import submit_pages
+from tests.support.stories.workspace import CHANNEL
 
 __all__ = ["workspace"]
 

@@ -6,11 +6,11 @@ import pytest
 
 from storage.store import Store
 from storage.tables import Outbox
-from tests.faults.slack_requests import rows
-from tests.holding import hold, hold_calls, hold_deliveries
-from tests.stories.body_set_up import GENERAL, workspace
-from tests.stories.workspace import CHANNEL, shown
-from tests.stories.years import YEAR
+from tests.support.faults.slack_requests import rows
+from tests.support.holding import hold, hold_calls, hold_deliveries
+from tests.support.stories.body_set_up import GENERAL, workspace
+from tests.support.stories.workspace import CHANNEL, shown
+from tests.support.stories.years import YEAR
 
 __all__ = ["workspace"]
 

@@ -8,18 +8,18 @@ from bot.services.bodies.interviews import list_cases
 from bot.services.setup.activation import SubmitDraft, submit_draft
 from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
 from bot.terms.reading import read_terms_data
-from tests.interview import secretary
-from tests.interview.secretary import EN, PLAIN, begin, finish
-from tests.services.bodies.interviewed import hall
-from tests.stories.body_set_up import GENERAL, workspace
-from tests.stories.forms import list_fields, read_page, read_store, submit
-from tests.stories.hall import CHAIR, REQUEST, ask_chair, make_runner
 from tests.stories.helpers.second_person import answer_examples
-from tests.stories.interviews import USER, add_old_change
-from tests.stories.workspace import CHANNEL
-from tests.stories.your_rules import get_form, read_draft, read_terms
-from tests.views.reading import read
-from tests.waiting import LoopLimit
+from tests.support.interview import secretary
+from tests.support.interview.secretary import EN, PLAIN, begin, finish
+from tests.support.services.bodies.interviewed import hall
+from tests.support.stories.body_set_up import GENERAL, workspace
+from tests.support.stories.forms import list_fields, read_page, read_store, submit
+from tests.support.stories.hall import CHAIR, REQUEST, ask_chair, make_runner
+from tests.support.stories.interviews import USER, add_old_change
+from tests.support.stories.workspace import CHANNEL
+from tests.support.stories.your_rules import get_form, read_draft, read_terms
+from tests.support.views.reading import read
+from tests.support.waiting import LoopLimit
 
 __all__ = ["workspace"]
 

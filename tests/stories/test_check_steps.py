@@ -5,9 +5,9 @@ from __future__ import annotations
 from bot.services.agenda.agenda import AddItem, add_item
 from bot.services.bodies.appointments import Appoint, EndAppointment
 from bot.services.bodies.handovers import change_places
-from tests.outside.helpers.reach import act, find_subjects, sign_in_without_slack
-from tests.stories.forms import list_fields, read_page, read_store, submit
-from tests.stories.workspace import CHANNEL, open_prepared_workspace
+from tests.support.outside.reach import act, find_subjects, sign_in_without_slack
+from tests.support.stories.forms import list_fields, read_page, read_store, submit
+from tests.support.stories.workspace import CHANNEL, open_prepared_workspace
 
 SECRETARY, LEAD, ANITA, FFION, GUEST = "U0SECRETARY", "U0LEAD", "U0PHARMACY", "U0ALTERNATE1", "U0ALTERNATE2"
 ROLE = "Community Pharmacy Collaborative Lead"

@@ -9,13 +9,13 @@ from bot.delivery import outbox
 from bot.doctor.live.checklist import list_manual_checks
 from bot.handlers.decisions import vote_papers
 from bot.settings import Settings
-from tests.databases import sqlite_url
-from tests.stories.body_set_up import GENERAL, send_for_activation, start_setup
-from tests.stories.console import Console
-from tests.stories.workspace import is_card, open_workspace, shown
-from tests.stories.your_rules import open_rule
-from tests.waiting import TIMEOUT_SECONDS, LoopLimit
-from tests.writers.uploaded import make_pdf
+from tests.support.databases import sqlite_url
+from tests.support.stories.body_set_up import GENERAL, send_for_activation, start_setup
+from tests.support.stories.console import Console
+from tests.support.stories.workspace import is_card, open_workspace, shown
+from tests.support.stories.your_rules import open_rule
+from tests.support.waiting import TIMEOUT_SECONDS, LoopLimit
+from tests.support.writers.uploaded import make_pdf
 
 LEAD, SECRETARY, SIGNATORY = "U0LEAD", "U0SECRETARY", "U0SIGNATORY"
 CHECKLIST = " ".join(list_manual_checks(Settings(smtp_url=None)))

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from tests.stories.deciding.talks import answered, opens
-from tests.stories.forms import list_fields, read_page, read_store, submit
 from tests.stories.helpers.new_decision import LEAD, MEMBER, find_decision, follow, list_buttons, workspace
-from tests.stories.workspace import CHANNEL
-from tests.stories.years import YEAR
+from tests.support.stories.forms import list_fields, read_page, read_store, submit
+from tests.support.stories.workspace import CHANNEL
+from tests.support.stories.years import YEAR
 
 __all__ = ["workspace"]
 

@@ -10,9 +10,6 @@ from slack_sdk.web.async_client import AsyncWebClient
 
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from storage.facts import Act
-from tests.databases import sqlite_url
-from tests.outside.phone import Phone
-from tests.stories.console import Console
 from tests.stories.helpers.one_status import (
     CLINIC,
     SECOND,
@@ -22,8 +19,11 @@ from tests.stories.helpers.one_status import (
     read_messages,
     start_meeting,
 )
-from tests.stories.one_status import LEAD, SIGNATORY, Story, with_story
-from tests.stories.workspace import CHANNEL, is_card, open_workspace, shown
+from tests.support.databases import sqlite_url
+from tests.support.outside.phone import Phone
+from tests.support.stories.console import Console
+from tests.support.stories.one_status import LEAD, SIGNATORY, Story, with_story
+from tests.support.stories.workspace import CHANNEL, is_card, open_workspace, shown
 
 GP, NURSE, PHARMACIST = "U0GP", "U0NURSING", "U0PHARMACY"
 WORDS = "Is there parking for 30 people?"

@@ -12,8 +12,8 @@ from bot.services.read_models import decision_log
 from storage.facts import Act
 from tests.stories.acts import HOME, OPEN, Step, play
 from tests.stories.deciding.talks import MATTER, opens
-from tests.stories.workspace import CHANNEL
-from tests.views.reading import read
+from tests.support.stories.workspace import CHANNEL
+from tests.support.views.reading import read
 
 SECRETARY, MAIR = "U0SECRETARY", "Mair Hopkin"
 OTHERS = ("Partnership Management Group", "pmg")

@@ -10,8 +10,8 @@ from bot.handlers.votes import own_vote
 from bot.views.votes.receipts import render_own_vote
 from tests.stories.deciding.talks import opens
 from tests.stories.helpers.away import CHAIR, DEPUTY, HOLDER, MEMBER, TASKS, away
-from tests.stories.workspace import CHANNEL, shown
-from tests.views.reading import read
+from tests.support.stories.workspace import CHANNEL, shown
+from tests.support.views.reading import read
 
 __all__ = ["away"]
 

@@ -5,13 +5,13 @@ from __future__ import annotations
 from bot.services.decisions.budgets import EnterBudget, enter_budget
 from bot.services.setup.checks import terms_of
 from storage.facts import Act
-from tests.services.bodies.helpers.budgets import YEAR
-from tests.services.bodies.helpers.currency import POUND
-from tests.stories.body_set_up import GENERAL, workspace
-from tests.stories.forms import read_page, read_store
 from tests.stories.helpers.your_rules import finish, start
-from tests.stories.workspace import CHANNEL
-from tests.stories.your_rules import (
+from tests.support.services.bodies.budgets import YEAR
+from tests.support.services.bodies.currency import POUND
+from tests.support.stories.body_set_up import GENERAL, workspace
+from tests.support.stories.forms import read_page, read_store
+from tests.support.stories.workspace import CHANNEL
+from tests.support.stories.your_rules import (
     CHAIR,
     USER,
     change_rule,

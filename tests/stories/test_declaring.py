@@ -6,7 +6,8 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from tests.stories.forms import (
+from tests.stories.reminders import open_vote_from_digest, send_digest, send_reminder
+from tests.support.stories.forms import (
     choose,
     find_option,
     list_fields,
@@ -16,11 +17,10 @@ from tests.stories.forms import (
     submit,
     wait_for_confirmation,
 )
-from tests.stories.meetings.running import called, console, day, fill_in
-from tests.stories.reminders import open_vote_from_digest, send_digest, send_reminder
-from tests.stories.workspace import CHANNEL, open_prepared_workspace
-from tests.stories.years import YEAR
-from tests.views.reading import read
+from tests.support.stories.meetings.running import called, console, day, fill_in
+from tests.support.stories.workspace import CHANNEL, open_prepared_workspace
+from tests.support.stories.years import YEAR
+from tests.support.views.reading import read
 
 MEMBER, LEAD = "U0PHARMACY", "U0LEAD"
 FIRST = f"cluster-{YEAR}-1"

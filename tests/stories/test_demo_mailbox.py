@@ -13,10 +13,10 @@ from aiohttp.test_utils import TestClient, TestServer
 from bot.web.demo_mailbox import PATH, Mailbox
 from bot.writers.letter import File, write
 from storage.facts import Act, PersonKind
-from tests.databases import sqlite_url
-from tests.outside.phone import Phone
-from tests.stories.workspace import CHANNEL, open_prepared_workspace, open_workspace, text_of
-from tests.stories.years import START
+from tests.support.databases import sqlite_url
+from tests.support.outside.phone import Phone
+from tests.support.stories.workspace import CHANNEL, open_prepared_workspace, open_workspace, text_of
+from tests.support.stories.years import START
 
 HUW = "huw.bevan@dental.example"
 

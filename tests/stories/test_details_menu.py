@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 
 from bot.views.components.blocks import button, more_menu
-from tests.stories.forms import list_fields
-from tests.stories.workspace import open_prepared_workspace
-from tests.views.reading import read
+from tests.support.stories.forms import list_fields
+from tests.support.stories.workspace import open_prepared_workspace
+from tests.support.views.reading import read
 
 LEAD = "U0LEAD"
 

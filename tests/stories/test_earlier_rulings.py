@@ -7,10 +7,10 @@ from datetime import datetime, timedelta
 import pytest
 from playwright.async_api import expect
 
-from tests.stories.forms import find_option
-from tests.stories.meetings.running import called
-from tests.stories.workspace import CHANNEL
-from tests.stories.years import YEAR
+from tests.support.stories.forms import find_option
+from tests.support.stories.meetings.running import called
+from tests.support.stories.workspace import CHANNEL
+from tests.support.stories.years import YEAR
 
 pytestmark = pytest.mark.browser
 

@@ -9,14 +9,14 @@ import pytest
 
 from bot.services.conflicts.on_decisions import DeclareConflict, declare_conflict
 from storage.facts import Act
-from tests.databases import new_database
-from tests.stories.forms import read_page, read_store, submit, wait_for_confirmation
 from tests.stories.over_time.helpers.year import played
-from tests.stories.sent_forms import each_sent_twice
-from tests.stories.workspace import CHANNEL, open_prepared_workspace, open_workspace
-from tests.tiers import in_long_tier
-from tests.traces import find_traces
-from tests.waiting import LONG_TIMEOUT_SECONDS
+from tests.support.databases import new_database
+from tests.support.stories.forms import read_page, read_store, submit, wait_for_confirmation
+from tests.support.stories.sent_forms import each_sent_twice
+from tests.support.stories.workspace import CHANNEL, open_prepared_workspace, open_workspace
+from tests.support.tiers import in_long_tier
+from tests.support.traces import find_traces
+from tests.support.waiting import LONG_TIMEOUT_SECONDS
 
 SECRETARY, LEAVER, REASON = "U0SECRETARY", "U0DENTAL", "Asked for"
 WORDS, INTEREST = "wound-care clinic", "a yak farm"

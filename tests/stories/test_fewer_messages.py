@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from tests.stories.one_status import LEAD, with_story
-from tests.stories.workspace import CHANNEL, shown
+from tests.support.stories.one_status import LEAD, with_story
+from tests.support.stories.workspace import CHANNEL, shown
 
 PROMPT, ABSENT, KEEN = "U0PHARMACY", "U0OPTOMETRY", "U0AHP"
 

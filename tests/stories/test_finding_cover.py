@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tests.stories.workspace import CHANNEL, open_prepared_workspace
+from tests.support.stories.workspace import CHANNEL, open_prepared_workspace
 
 
 async def test_home_and_the_command_lead_to_a_deputy(tmp_path):

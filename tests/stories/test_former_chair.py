@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from bot.services.bodies.holders import leave
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from tests.outside.helpers.seating import write
-from tests.stories.meetings.running import LEAD, begun, words, workspace
-from tests.stories.workspace import CHANNEL
+from tests.support.outside.seating import write
+from tests.support.stories.meetings.running import LEAD, begun, words, workspace
+from tests.support.stories.workspace import CHANNEL
 
 __all__ = ["workspace"]
 

@@ -7,8 +7,8 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from tests.examples import each
-from tests.stories.workspace import CHANNEL, open_prepared_workspace
+from tests.support.examples import each
+from tests.support.stories.workspace import CHANNEL, open_prepared_workspace
 
 GOOD = {
     "title": "A second clinic",

@@ -8,8 +8,8 @@ import pytest
 from playwright.async_api import expect
 
 from tests.stories.acts import MESSAGES
-from tests.stories.workspace import CHANNEL, delete_messages
-from tests.stories.years import YEAR
+from tests.support.stories.workspace import CHANNEL, delete_messages
+from tests.support.stories.years import YEAR
 
 pytestmark = pytest.mark.browser
 REF = f"cluster-{YEAR}-1"

@@ -12,14 +12,14 @@ import pytest
 
 from bot.delivery import outbox
 from bot.slack_simulator.workspace.state import Person
-from tests.databases import sqlite_url
-from tests.stories.body_set_up import GENERAL, send_for_activation
-from tests.stories.console import Console
-from tests.stories.forms import find_option, list_fields, read_page, submit
 from tests.stories.health_committees import CHAIR, COMMITTEES, OUTSIDER
-from tests.stories.workspace import is_card, open_workspace
-from tests.stories.your_rules import USER, get_form, open_rule
-from tests.tiers import in_long_tier
+from tests.support.databases import sqlite_url
+from tests.support.stories.body_set_up import GENERAL, send_for_activation
+from tests.support.stories.console import Console
+from tests.support.stories.forms import find_option, list_fields, read_page, submit
+from tests.support.stories.workspace import is_card, open_workspace
+from tests.support.stories.your_rules import USER, get_form, open_rule
+from tests.support.tiers import in_long_tier
 
 MAX_ANSWERS, MAX_FORMS = 20, 6
 ITEMS = {"Against": "Falls service", "For": "Wound clinic"}

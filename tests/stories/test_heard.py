@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from tests.stories.meetings.running import GP, LEAD, begun, console, workspace
-from tests.stories.workspace import CHANNEL
+from tests.support.stories.meetings.running import GP, LEAD, begun, console, workspace
+from tests.support.stories.workspace import CHANNEL
 
 __all__ = ["workspace"]
 

@@ -8,7 +8,7 @@ import pytest
 
 from bot.views.components.help import GROUPS, UNLISTED
 from tests.stories.acts import Step, play
-from tests.stories.workspace import CHANNEL, shown
+from tests.support.stories.workspace import CHANNEL, shown
 
 MEMBER, CHAIR = "U0DENTAL", "U0LEAD"
 

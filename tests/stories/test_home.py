@@ -10,9 +10,9 @@ from bot.services.duties.home import JUST_VOTED
 from tests.clauses.cluster.held import NINE
 from tests.stories.deciding.talks import opens
 from tests.stories.helpers.home import press_row
-from tests.stories.old_home import OLD_MENU
-from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
-from tests.views.reading import buttons, read
+from tests.support.stories.old_home import OLD_MENU
+from tests.support.stories.workspace import CHANNEL, open_prepared_workspace, shown
+from tests.support.views.reading import buttons, read
 
 LEAD, SECRETARY, MEMBER, SIGNATORY = "U0LEAD", "U0SECRETARY", "U0DENTAL", "U0SIGNATORY"
 

@@ -6,10 +6,10 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from tests.stories.forms import choose, find_option, submit, wait_for_confirmation
-from tests.stories.meetings.running import called
-from tests.stories.workspace import CHANNEL, open_prepared_workspace
-from tests.stories.years import YEAR
+from tests.support.stories.forms import choose, find_option, submit, wait_for_confirmation
+from tests.support.stories.meetings.running import called
+from tests.support.stories.workspace import CHANNEL, open_prepared_workspace
+from tests.support.stories.years import YEAR
 
 PLANNING = "C0PCPG"
 CENTRE = "Rhydfelin Health Centre"

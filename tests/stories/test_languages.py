@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
+from tests.support.stories.workspace import CHANNEL, open_prepared_workspace, shown
 
 LEAD, GP, OPTOMETRY, GUEST = "U0LEAD", "U0GP", "U0OPTOMETRY", "U0GUEST"
 

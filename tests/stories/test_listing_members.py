@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from bot.rules.terms.reading import read_terms
-from tests.stories.body_set_up import GENERAL, workspace
-from tests.stories.forms import list_fields, read_page, submit
-from tests.stories.your_rules import USER, get_form, read_draft
-from tests.waiting import LoopLimit
+from tests.support.stories.body_set_up import GENERAL, workspace
+from tests.support.stories.forms import list_fields, read_page, submit
+from tests.support.stories.your_rules import USER, get_form, read_draft
+from tests.support.waiting import LoopLimit
 
 __all__ = ["workspace"]
 

@@ -6,9 +6,9 @@ import json
 
 import pytest
 
-from tests.stories.forms import submit
-from tests.stories.meetings.running import LEAD, words
-from tests.stories.workspace import CHANNEL, open_prepared_workspace
+from tests.support.stories.forms import submit
+from tests.support.stories.meetings.running import LEAD, words
+from tests.support.stories.workspace import CHANNEL, open_prepared_workspace
 
 MEMBER, IN_ERROR = "U0PHARMACY", "conflict.in-error"
 

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from bot.services.meetings.attendance import guest_key
 from bot.services.people.attendance import load_attendance_list
-from tests.databases import sqlite_url
-from tests.outside.phone import Phone
-from tests.stories.console import Console
 from tests.stories.helpers.away import CHAIR, DEPUTY, HOLDER, MEMBER, away
-from tests.stories.workspace import CHANNEL, open_workspace, shown
+from tests.support.databases import sqlite_url
+from tests.support.outside.phone import Phone
+from tests.support.stories.console import Console
+from tests.support.stories.workspace import CHANNEL, open_workspace, shown
 
 __all__ = ["away"]
 SECRETARY = "U0SECRETARY"

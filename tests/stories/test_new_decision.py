@@ -6,11 +6,11 @@ from datetime import timedelta
 
 from bot.rules.facts.record import Channel
 from tests.stories.deciding.talks import talks
-from tests.stories.forms import list_fields, read_page, read_store, submit, wait_for_confirmation
 from tests.stories.helpers.home import press_row
 from tests.stories.helpers.new_decision import LEAD, MEMBER, find_decision, follow, list_buttons, workspace
-from tests.stories.meetings.running import day
-from tests.stories.workspace import CHANNEL
+from tests.support.stories.forms import list_fields, read_page, read_store, submit, wait_for_confirmation
+from tests.support.stories.meetings.running import day
+from tests.support.stories.workspace import CHANNEL
 
 __all__ = ["workspace"]
 FRIDGE = {"title": "Vaccine fridge", "text": "That we buy a vaccine fridge."}

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from bot.services.bodies.terms_versions import NewVersion, add_version
 from bot.services.setup.offers import OfferTerms, offer_terms
-from tests.rules.editing.editing import change, load
-from tests.rules.editing.helpers.head_counts import as_released
-from tests.services.world import Query
-from tests.stories.body_set_up import workspace
-from tests.stories.forms import read_page, read_store
-from tests.stories.hall import make_runner
-from tests.stories.workspace import CHANNEL
-from tests.stories.your_rules import CHAIR, USER, read_terms, send_change
-from tests.views.reading import read
+from tests.support.rules.editing.editing import change, load
+from tests.support.rules.editing.head_counts import as_released
+from tests.support.services.world import Query
+from tests.support.stories.body_set_up import workspace
+from tests.support.stories.forms import read_page, read_store
+from tests.support.stories.hall import make_runner
+from tests.support.stories.workspace import CHANNEL
+from tests.support.stories.your_rules import CHAIR, USER, read_terms, send_change
+from tests.support.views.reading import read
 
 __all__ = ["workspace"]
 

@@ -8,10 +8,10 @@ from bot.services.people.seats import signing_office
 from bot.services.read_models.meetings import MeetingsQuery, meetings_listed
 from bot.text import words
 from bot.views.meetings.pages import meetings
-from tests.stories.forms import read_store
 from tests.stories.helpers.new_decision import follow, workspace
-from tests.stories.workspace import CHANNEL
-from tests.views.reading import buttons
+from tests.support.stories.forms import read_store
+from tests.support.stories.workspace import CHANNEL
+from tests.support.views.reading import buttons
 
 __all__ = ["workspace"]
 

@@ -14,14 +14,14 @@ from bot.services.setup.drafts import ASKED, digest_of
 from bot.terms.strict_yaml import read_yaml
 from bot.views.components import form
 from bot.views.components.blocks import actions, button, section
-from tests.interview import secretary
-from tests.interview.secretary import DOCUMENT, EN, PLAIN
-from tests.services.bodies.interviewed import hall
-from tests.stories.body_set_up import GENERAL, send_for_activation, workspace
-from tests.stories.forms import list_fields, read_page, submit
-from tests.stories.hall import make_runner
-from tests.stories.interviews import USER, add_old_draft, name_people, resume
-from tests.stories.your_rules import CHAIR, change_rule, get_form, open_rule, read_draft, read_terms
+from tests.support.interview import secretary
+from tests.support.interview.secretary import DOCUMENT, EN, PLAIN
+from tests.support.services.bodies.interviewed import hall
+from tests.support.stories.body_set_up import GENERAL, send_for_activation, workspace
+from tests.support.stories.forms import list_fields, read_page, submit
+from tests.support.stories.hall import make_runner
+from tests.support.stories.interviews import USER, add_old_draft, name_people, resume
+from tests.support.stories.your_rules import CHAIR, change_rule, get_form, open_rule, read_draft, read_terms
 
 __all__ = ["workspace"]
 

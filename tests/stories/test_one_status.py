@@ -8,7 +8,6 @@ may have to approve a decision (clause 4).
 from __future__ import annotations
 
 from tests.simulation.surfaces import read_email
-from tests.stories.console import Console
 from tests.stories.helpers.one_status import (
     CLINIC,
     NINE,
@@ -22,9 +21,10 @@ from tests.stories.helpers.one_status import (
     read_messages,
     start_meeting,
 )
-from tests.stories.one_status import LEAD, SECRETARY, SIGNATORY, Story, download_log_row, with_story
-from tests.stories.workspace import CHANNEL, shown
-from tests.stories.years import YEAR
+from tests.support.stories.console import Console
+from tests.support.stories.one_status import LEAD, SECRETARY, SIGNATORY, Story, download_log_row, with_story
+from tests.support.stories.workspace import CHANNEL, shown
+from tests.support.stories.years import YEAR
 
 NURSE = "U0NURSING"
 PCPG, PCPG_CHAIR, COUNCIL = "C0PCPG", "U0DIRECTOROFPUBLICHEALTH", "U0DIRECTOROFSOCIALSERVICES"

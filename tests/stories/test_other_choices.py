@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tests.stories.body_set_up import GENERAL, workspace
+from tests.support.stories.body_set_up import GENERAL, workspace
 
 __all__ = ["workspace"]
 SECRETARY = "U0SECRETARY"

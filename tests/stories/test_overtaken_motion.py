@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from tests.stories.helpers.one_status import NINE, add_budget, carry, start_meeting
-from tests.stories.one_status import LEAD, SECRETARY, with_story
-from tests.stories.workspace import CHANNEL
-from tests.stories.years import YEAR
+from tests.support.stories.one_status import LEAD, SECRETARY, with_story
+from tests.support.stories.workspace import CHANNEL
+from tests.support.stories.years import YEAR
 
 
 @with_story

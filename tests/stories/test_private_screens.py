@@ -8,9 +8,9 @@ import pytest
 
 from bot.views.messages import RENDER
 from bot.views.votes.explanation import explanation
-from tests.stories.workspace import CHANNEL
-from tests.views import every
-from tests.views.reading import read
+from tests.support.stories.workspace import CHANNEL
+from tests.support.views import every
+from tests.support.views.reading import read
 
 SECRET = "Hafan settlement"
 

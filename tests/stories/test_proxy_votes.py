@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from tests.stories.console import Console
-from tests.stories.one_status import SECRETARY, SIGNATORY, Story, with_story
-from tests.stories.workspace import CHANNEL, shown
-from tests.stories.years import YEAR
+from tests.support.stories.console import Console
+from tests.support.stories.one_status import SECRETARY, SIGNATORY, Story, with_story
+from tests.support.stories.workspace import CHANNEL, shown
+from tests.support.stories.years import YEAR
 
 PHARMACIST = "U0PHARMACY"
 PRESENT = ("lead", "gp", "optometry", "nursing", "ahp", "third-sector", "mental-health", "medicines")

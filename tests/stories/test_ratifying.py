@@ -7,9 +7,9 @@ from datetime import timedelta
 import pytest
 
 from bot.views.components.blocks import button
-from tests.stories.forms import list_fields, read_page, read_store, submit, wait_for_confirmation
-from tests.stories.meetings.running import console
-from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
+from tests.support.stories.forms import list_fields, read_page, read_store, submit, wait_for_confirmation
+from tests.support.stories.meetings.running import console
+from tests.support.stories.workspace import CHANNEL, open_prepared_workspace, shown
 
 LEAD = "U0LEAD"
 QUESTION = "Did the meeting on 17 Dec go ahead?"

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from tests.stories.helpers.one_status import PMG, PMG_CHAIR, start_meeting
-from tests.stories.one_status import SECRETARY, with_story
-from tests.stories.workspace import shown
-from tests.stories.years import YEAR
+from tests.support.stories.one_status import SECRETARY, with_story
+from tests.support.stories.workspace import shown
+from tests.support.stories.years import YEAR
 
 SPLIT = {"most": "For", "against": ["ccg-chief-finance-officer"]}
 

@@ -8,9 +8,9 @@ import pytest
 
 from bot.handlers.core.context import HandlerContext
 from bot.views.components.blocks import button
-from tests.stories.forms import read_store
-from tests.stories.meetings.running import LEAD, begun, console, words
-from tests.stories.workspace import CHANNEL, open_prepared_workspace
+from tests.support.stories.forms import read_store
+from tests.support.stories.meetings.running import LEAD, begun, console, words
+from tests.support.stories.workspace import CHANNEL, open_prepared_workspace
 
 WHY = "You’ve just said the spending rule doesn’t apply"
 

@@ -4,11 +4,11 @@ import pytest
 
 from bot.rules.editing.members import LISTS
 from bot.services.setup.checks import terms_of
-from tests.rules.editing.renaming import describe, rename_everything
-from tests.stories.body_set_up import workspace
-from tests.stories.forms import list_fields, read_page
-from tests.stories.workspace import CHANNEL
-from tests.stories.your_rules import USER, get_form, open_rule, read_draft, read_terms, save_rule, send_change
+from tests.support.rules.editing.renaming import describe, rename_everything
+from tests.support.stories.body_set_up import workspace
+from tests.support.stories.forms import list_fields, read_page
+from tests.support.stories.workspace import CHANNEL
+from tests.support.stories.your_rules import USER, get_form, open_rule, read_draft, read_terms, save_rule, send_change
 
 __all__ = ["workspace"]
 

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from tests.stories.meetings.running import GP, GUEST, LEAD, SECRETARY, console, workspace
-from tests.stories.workspace import CHANNEL, shown
+from tests.support.stories.meetings.running import GP, GUEST, LEAD, SECRETARY, console, workspace
+from tests.support.stories.workspace import CHANNEL, shown
 
 __all__ = ["workspace"]
 

@@ -9,9 +9,9 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from bot.app import Quorate
-from tests.databases import new_database
-from tests.operating.restoring import Database, erase_text, start_vote
-from tests.stories.workspace import CHANNEL, open_workspace, shown
+from tests.support.databases import new_database
+from tests.support.operating.restoring import Database, erase_text, start_vote
+from tests.support.stories.workspace import CHANNEL, open_workspace, shown
 
 LOST = "lost when Quorate was restored from a backup"
 

@@ -7,17 +7,25 @@ import json
 from bot.interview.cases import list_checks
 from bot.services.people.addresses import give_address
 from bot.services.setup.activation import AnswerDraft, answer_draft
-from tests.interview.secretary import EN
-from tests.outside.phone import Phone
-from tests.services.bodies.interviewed import LEFT, hall, send
-from tests.services.world import Query
-from tests.stories.body_set_up import GENERAL, shown, workspace
-from tests.stories.console import Console
-from tests.stories.forms import list_fields, read_page, read_store, submit, wait_for_confirmation
-from tests.stories.hall import CHAIR, REQUEST, SECRETARY, ask_chair, call_meeting_now, make_runner, read_document
 from tests.stories.helpers.second_person import answer_examples
-from tests.stories.workspace import open_prepared_workspace
-from tests.waiting import LoopLimit
+from tests.support.interview.secretary import EN
+from tests.support.outside.phone import Phone
+from tests.support.services.bodies.interviewed import LEFT, hall, send
+from tests.support.services.world import Query
+from tests.support.stories.body_set_up import GENERAL, shown, workspace
+from tests.support.stories.console import Console
+from tests.support.stories.forms import list_fields, read_page, read_store, submit, wait_for_confirmation
+from tests.support.stories.hall import (
+    CHAIR,
+    REQUEST,
+    SECRETARY,
+    ask_chair,
+    call_meeting_now,
+    make_runner,
+    read_document,
+)
+from tests.support.stories.workspace import open_prepared_workspace
+from tests.support.waiting import LoopLimit
 
 __all__ = ["workspace"]
 

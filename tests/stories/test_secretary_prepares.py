@@ -6,10 +6,10 @@ days' notice. A quorum is half of the twelve members, including the Lead or a no
 
 from __future__ import annotations
 
-from tests.stories.console import Console
-from tests.stories.one_status import LEAD, LONDON, SECRETARY, SIGNATORY, Story, download_log_row, with_story
-from tests.stories.workspace import CHANNEL, shown
-from tests.stories.years import YEAR
+from tests.support.stories.console import Console
+from tests.support.stories.one_status import LEAD, LONDON, SECRETARY, SIGNATORY, Story, download_log_row, with_story
+from tests.support.stories.workspace import CHANNEL, shown
+from tests.support.stories.years import YEAR
 
 GP, REF = "U0GP", f"cluster-{YEAR}-2"
 NINE = ("gp", "nursing", "medicines", "pharmacy", "optometry", "ahp", "third-sector", "mental-health", "dental")

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from tests.stories.body_set_up import GENERAL, open_details, send_for_activation, start_setup, workspace
-from tests.stories.forms import list_fields, read_page, read_preset, submit_pages
-from tests.stories.interviews import name_people
-from tests.stories.your_rules import CHAIR, USER, change_rule, open_rule, read_draft, read_terms, save_rule
+from tests.support.stories.body_set_up import GENERAL, open_details, send_for_activation, start_setup, workspace
+from tests.support.stories.forms import list_fields, read_page, read_preset, submit_pages
+from tests.support.stories.interviews import name_people
+from tests.support.stories.your_rules import CHAIR, USER, change_rule, open_rule, read_draft, read_terms, save_rule
 
 __all__ = ["workspace"]
 

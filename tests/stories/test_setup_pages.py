@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from bot.views.bodies import setup
 from bot.views.components.blocks import actions, button
-from tests.services.bodies.interviewed import hall
-from tests.stories.body_set_up import send_for_activation, shown, start_setup, workspace
-from tests.stories.forms import list_fields, read_page, read_store, submit_pages
 from tests.stories.helpers.setup_pages import DATES, USER
-from tests.stories.interviews import add_old_draft, name_people, resume
-from tests.stories.your_rules import change_rule
-from tests.views.body_briefs import SAY, brief
+from tests.support.services.bodies.interviewed import hall
+from tests.support.stories.body_set_up import send_for_activation, shown, start_setup, workspace
+from tests.support.stories.forms import list_fields, read_page, read_store, submit_pages
+from tests.support.stories.interviews import add_old_draft, name_people, resume
+from tests.support.stories.your_rules import change_rule
+from tests.support.views.body_briefs import SAY, brief
 
 __all__ = ["workspace"]
 

@@ -9,9 +9,9 @@ import pytest
 from bot.slack_simulator.errors import DeskError
 from bot.slack_simulator.workspace.manifest import read_manifest
 from bot.slack_simulator.workspace.state import Person
-from tests.stories.body_set_up import shown, start_setup, workspace
-from tests.stories.forms import read_store
 from tests.stories.helpers.setup_pages import DATES, USER
+from tests.support.stories.body_set_up import shown, start_setup, workspace
+from tests.support.stories.forms import read_store
 
 __all__ = ["workspace"]
 

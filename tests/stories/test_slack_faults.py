@@ -9,9 +9,9 @@ from itertools import pairwise
 
 import pytest
 
-from tests.databases import sqlite_url
-from tests.holding import hold_deliveries
-from tests.stories.workspace import CHANNEL, delete_messages, open_workspace
+from tests.support.databases import sqlite_url
+from tests.support.holding import hold_deliveries
+from tests.support.stories.workspace import CHANNEL, delete_messages, open_workspace
 
 pytestmark = pytest.mark.paced
 

@@ -7,7 +7,7 @@ import asyncio
 import pytest
 
 from bot.handlers.core import context
-from tests.stories.workspace import CHANNEL
+from tests.support.stories.workspace import CHANNEL
 
 MEMBER = "U0GP"
 

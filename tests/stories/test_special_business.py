@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from tests.stories.body_set_up import workspace
-from tests.stories.forms import choose, list_fields, read_page
-from tests.stories.meetings.running import begun, console
-from tests.stories.workspace import CHANNEL, shown
-from tests.stories.your_rules import CHAIR, USER, open_rule, save_rule, send_change
+from tests.support.stories.body_set_up import workspace
+from tests.support.stories.forms import choose, list_fields, read_page
+from tests.support.stories.meetings.running import begun, console
+from tests.support.stories.workspace import CHANNEL, shown
+from tests.support.stories.your_rules import CHAIR, USER, open_rule, save_rule, send_change
 
 __all__ = ["workspace"]
 

@@ -8,10 +8,10 @@ import io
 import pytest
 
 from bot.cli import records
-from tests.databases import postgres_url, sqlite_url
 from tests.stories.reminders import REQUEST
-from tests.stories.workspace import CHANNEL, open_workspace, shown
-from tests.stories.years import YEAR
+from tests.support.databases import postgres_url, sqlite_url
+from tests.support.stories.workspace import CHANNEL, open_workspace, shown
+from tests.support.stories.years import YEAR
 
 WAYS = [
     "sqlite-http",

@@ -10,8 +10,8 @@ from pathlib import Path
 import pytest
 
 from bot.views.components import help as helps
-from tests.stories.coverage_map import RETIRED, TOLD
 from tests.stories.received import every_act
+from tests.support.stories.coverage_map import RETIRED, TOLD
 
 HERE = Path(__file__).parent
 BROWSER_FIXTURES = {"visit", "page"}

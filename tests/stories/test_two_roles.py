@@ -7,10 +7,10 @@ import asyncio
 from bot.rules.terms.counting_seats import list_own_seats
 from bot.services.setup.offers import list_unadopted_changes
 from storage.facts import Act
-from tests.services.planning import FILL
-from tests.services.world import Query
-from tests.stories.body_set_up import GENERAL, shown, start_setup, workspace
-from tests.waiting import LONG_TIMEOUT_SECONDS
+from tests.support.services.planning import FILL
+from tests.support.services.world import Query
+from tests.support.stories.body_set_up import GENERAL, shown, start_setup, workspace
+from tests.support.waiting import LONG_TIMEOUT_SECONDS
 
 __all__ = ["workspace"]
 

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from bot.rules.facts.record import Capacity, Choice
-from tests.stories.forms import read_store
 from tests.stories.reminders import REQUEST, open_vote_from_digest, send_digest, send_reminder
-from tests.stories.workspace import CHANNEL, open_prepared_workspace
+from tests.support.stories.forms import read_store
+from tests.support.stories.workspace import CHANNEL, open_prepared_workspace
 
 AGAINST = "vote.against"
 

@@ -8,11 +8,11 @@ from datetime import timedelta
 import pytest
 
 from bot.slack_simulator.workspace.state import Person
-from tests.databases import sqlite_url
-from tests.outside.helpers.seating import MEMBER, NIA, NIA_EMAIL, name_deputy
-from tests.outside.phone import HUW, Phone
 from tests.stories.acts import HOME, MESSAGES, OPEN, Step, play
-from tests.stories.workspace import CHANNEL, open_workspace, shown, text_of
+from tests.support.databases import sqlite_url
+from tests.support.outside.phone import HUW, Phone
+from tests.support.outside.seating import MEMBER, NIA, NIA_EMAIL, name_deputy
+from tests.support.stories.workspace import CHANNEL, open_workspace, shown, text_of
 
 NEW, LAST, ACCOUNT = "huw@bevan.example", "huw@retired.example", "U0HUW"
 CHAIR, SECRETARY = "U0LEAD", "U0SECRETARY"

@@ -19,16 +19,16 @@ from bot.services.setup.checks import terms_of, wanting
 from bot.terms.reading import MODELS
 from bot.views.bodies.review import is_looking
 from storage.facts.stating import Verdict
-from tests.rules.editing import editing
-from tests.services.bodies.interviewed import LEFT, hall
-from tests.services.world import FILL, Query
-from tests.stories.body_set_up import BLANKS, GENERAL, send_for_activation, workspace
-from tests.stories.forms import list_fields, read_page, read_store, submit, submit_pages
-from tests.stories.hall import REQUEST, ask_chair, make_runner
 from tests.stories.helpers.second_person import answer_examples
 from tests.stories.helpers.your_rules import finish, start
-from tests.stories.workspace import CHANNEL
-from tests.stories.your_rules import (
+from tests.support.rules.editing import editing
+from tests.support.services.bodies.interviewed import LEFT, hall
+from tests.support.services.world import FILL, Query
+from tests.support.stories.body_set_up import BLANKS, GENERAL, send_for_activation, workspace
+from tests.support.stories.forms import list_fields, read_page, read_store, submit, submit_pages
+from tests.support.stories.hall import REQUEST, ask_chair, make_runner
+from tests.support.stories.workspace import CHANNEL
+from tests.support.stories.your_rules import (
     CHAIR,
     USER,
     approve_change,
@@ -40,8 +40,8 @@ from tests.stories.your_rules import (
     save_rule,
     send_change,
 )
-from tests.views.reading import buttons, read
-from tests.waiting import LoopLimit
+from tests.support.views.reading import buttons, read
+from tests.support.waiting import LoopLimit
 
 __all__ = ["workspace"]
 

@@ -7,7 +7,7 @@ from functools import cache
 from fluent.syntax import ast as ftl
 from fluent.syntax.visitor import Visitor
 
-from tests.text.written import parsed
+from tests.support.text.written import parsed
 
 
 class Pattern(Visitor):

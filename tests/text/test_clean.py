@@ -9,7 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.text import as_text, clean, cut, escape, one_line, own, person, width
-from tests.rules.parsing.helpers.letters import WHOLE
+from tests.support.rules.parsing.letters import WHOLE
 
 
 def test_invisible_and_direction_turning_characters_are_taken_out():

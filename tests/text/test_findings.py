@@ -19,7 +19,7 @@ from bot.services.common.codes import CODES as SERVICES
 from bot.text import words
 from bot.text.catalogue import catalogue
 from bot.text.readings import Basis, find_explanation_basis
-from tests.text.written import parsed
+from tests.support.text.written import parsed
 
 CASES = sorted((Path(__file__).parent.parent / "rules" / "cases").glob("*.yaml"))
 DERIVED = {"sets", "alternate", "chair", "may_change", "has_proxies", "met", "sum", *DEFAULT_WHO_COUNTS}

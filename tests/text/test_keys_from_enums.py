@@ -18,7 +18,7 @@ import bot
 from bot.rules.schema.basics import Office
 from bot.text import words
 from bot.text.catalogue import languages
-from tests.syntax import parse, walk
+from tests.support.syntax import parse, walk
 
 ROOT = Path(bot.__file__).parent.parent
 NEVER_RENDERED = {

@@ -12,8 +12,8 @@ from bot.rules.facts.record import Channel
 from bot.rules.terms.reading import read_terms
 from bot.text.readings import RESTS_ON
 from bot.text.words import words
-from tests.services.duties.helpers.confirming import FILL as PCPG_FILL
-from tests.services.world import FILL, terms_data
+from tests.support.services.duties.confirming import FILL as PCPG_FILL
+from tests.support.services.world import FILL, terms_data
 
 TERMS = read_terms(terms_data(), FILL)
 

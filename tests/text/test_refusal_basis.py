@@ -23,7 +23,7 @@ from bot.services.common.permissions import TERMS_SECTIONS, not_met
 from bot.terms.reading import MODELS, load_terms
 from bot.text import readings, words
 from bot.text.catalogue import catalogue
-from tests.services.world import terms_data
+from tests.support.services.world import terms_data
 
 NOW = datetime(2026, 11, 2, 9, tzinfo=UTC)
 CITES = {"en": re.compile(r"\bclauses? \w"), "cy": re.compile(r"\b[cg]ymal(au)? \w")}

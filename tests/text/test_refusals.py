@@ -10,7 +10,7 @@ import pytest
 from bot.rules.facts.findings import Finding
 from bot.text import words
 from bot.text.catalogue import source
-from tests.views.handed_in import terms
+from tests.support.views.handed_in import terms
 
 SCREEN = words().at(datetime(2026, 12, 29, 9, tzinfo=UTC))
 CLOSED = Finding(code="decision-closed", met=False, facts={"ref": "x", "closed_at": "2026-12-30T17:00:00+00:00"})

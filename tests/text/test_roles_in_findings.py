@@ -7,7 +7,7 @@ import pytest
 from bot.rules.facts.findings import Finding
 from bot.text import words
 from bot.text.catalogue import languages
-from tests.views.handed_in import terms
+from tests.support.views.handed_in import terms
 
 FACTS = {"seat": "dental", "seats": ("dental",), "vacant_in": "base"}
 ABOUT_A_ROLE = [

@@ -7,8 +7,8 @@ import re
 import pytest
 from fluent.syntax import ast as ftl
 
-from tests.text.glossary import find_banned
-from tests.text.written import parsed
+from tests.support.text.glossary import find_banned
+from tests.support.text.written import parsed
 
 MAX_LABELS = {"button-": 21, "title-": 19, "submit-": 19}
 

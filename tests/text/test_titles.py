@@ -8,7 +8,7 @@ from bot.rules.facts.findings import Finding
 from bot.rules.terms.reading import read_terms
 from bot.terms.reading import read_terms_data
 from bot.text import body_words, kind_of_meeting, own, stress, title_of, titles_of, words
-from tests.views.handed_in import terms
+from tests.support.views.handed_in import terms
 
 EN, CY = words("en"), words("cy")
 

@@ -12,10 +12,10 @@ from bot.rules.terms.reading import read_terms
 from bot.text import body_words, person, plainly, tongues, words
 from bot.text.catalogue import languages
 from bot.text.welsh import article, aspirate, soften
-from tests.services.world import FILL, terms_data
+from tests.support.services.world import FILL, terms_data
+from tests.support.views.handed_in import terms
 from tests.text.helpers.welsh import PLURALS
 from tests.text.sentences import sentences
-from tests.views.handed_in import terms
 
 SAY = words("cy")
 LABEL, MODAL_WORD = 75, 24

@@ -8,7 +8,7 @@ import pytest
 
 from bot.rules.facts.findings import Finding, Outcome, Refusal, Result, Waiting
 from bot.text import CatalogueError, words
-from tests.views.handed_in import terms
+from tests.support.views.handed_in import terms
 
 SAY = words()
 

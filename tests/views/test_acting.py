@@ -14,11 +14,11 @@ from bot.views.duties.buttons import duty_buttons
 from bot.views.messages import RENDER, RENDER_EXPIRED
 from bot.views.people import overview as acting
 from storage.facts import OfferState
-from tests.views import acting_briefs as a
-from tests.views import away_briefs
-from tests.views import briefs as b
-from tests.views.duty_briefs import waiting
-from tests.views.reading import buttons, read
+from tests.support.views import acting_briefs as a
+from tests.support.views import away_briefs
+from tests.support.views import briefs as b
+from tests.support.views.duty_briefs import waiting
+from tests.support.views.reading import buttons, read
 
 SAY = words().at(b.OPENED)
 

@@ -12,9 +12,9 @@ from bot.services.meetings.absences import AbsenceRecorded
 from bot.text import words
 from bot.views.people.away import render_confirmation, render_form
 from bot.views.people.names import name_both_ways
-from tests.views import briefs as b
-from tests.views.away_briefs import MEETING, PERIOD, for_span, for_vote
-from tests.views.reading import buttons, read
+from tests.support.views import briefs as b
+from tests.support.views.away_briefs import MEETING, PERIOD, for_span, for_vote
+from tests.support.views.reading import buttons, read
 
 SAY = words().at(b.OPENED)
 

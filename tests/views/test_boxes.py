@@ -9,7 +9,7 @@ from bot.text import width, words
 from bot.views.components.boxes import join_boxes, read_boxes, render_boxes
 from bot.views.components.form import Field
 from bot.views.console.forms import list_unsaved_messages
-from tests.views.reading import read
+from tests.support.views.reading import read
 
 FIELD = Field(name="note", label="Notes", optional=True)
 TEXTS = {

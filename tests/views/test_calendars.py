@@ -16,10 +16,10 @@ from bot.views.components import home_pages
 from bot.views.duties import icalendar
 from bot.views.duties.calendar_lines import called
 from bot.views.duties.calendars import address, calendar
-from tests.views import briefs as b
+from tests.support.views import briefs as b
+from tests.support.views.reading import buttons
+from tests.support.views.safe import HOSTILE, _no_harm
 from tests.views.helpers.calendars import HELD, NOW, brief, entry
-from tests.views.helpers.safe import HOSTILE, _no_harm
-from tests.views.reading import buttons
 
 SAY = words().at(NOW)
 SITE = "https://quorate.example.org"

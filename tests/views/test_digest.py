@@ -18,10 +18,10 @@ from bot.text import tongues, words
 from bot.views.duties.digest import digest
 from bot.views.messages import render
 from storage.facts import OutboxMessage
-from tests.views import briefs as b
-from tests.views import duty_briefs as d
-from tests.views.duty_briefs import digest_line as line
-from tests.views.reading import buttons, read
+from tests.support.views import briefs as b
+from tests.support.views import duty_briefs as d
+from tests.support.views.duty_briefs import digest_line as line
+from tests.support.views.reading import buttons, read
 
 SAY, DAY = words("en"), date(2026, 12, 15)
 ACTION = replace(

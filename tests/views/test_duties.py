@@ -18,8 +18,8 @@ from bot.views.duties import pages as duty_pages
 from bot.views.duties.buttons import duty_buttons
 from bot.views.duties.naming import duty_line
 from bot.views.messages import RENDER
-from tests.views import duty_briefs as d
-from tests.views.reading import buttons, read
+from tests.support.views import duty_briefs as d
+from tests.support.views.reading import buttons, read
 
 SAY, CYMRAEG = words("en").at(datetime(2026, 12, 1, tzinfo=UTC)), words("cy")
 LONG = "Ŵyn " * 200

@@ -9,8 +9,8 @@ from bot.handlers import VERBS
 from bot.services.people.in_body import Standing
 from bot.text import words
 from bot.views.components.help import ALIASES, GROUPS, IN_WELSH, MEANT, UNLISTED, first, page
-from tests.text.written import parsed
-from tests.views.reading import buttons, read
+from tests.support.text.written import parsed
+from tests.support.views.reading import buttons, read
 
 
 def test_every_sub_verb_stands_in_the_help_once_and_no_other():

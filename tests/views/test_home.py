@@ -12,9 +12,9 @@ from bot.services.duties.home_sections import Deputising
 from bot.text import words
 from bot.views.duties import task
 from bot.views.duties.home import home
-from tests.views import briefs as b
-from tests.views import duty_briefs as d
-from tests.views.reading import buttons, controls, read
+from tests.support.views import briefs as b
+from tests.support.views import duty_briefs as d
+from tests.support.views.reading import buttons, controls, read
 
 SAY = words("en").at(datetime(2026, 11, 24, tzinfo=UTC))
 CLUSTER = "Rhydfelin Cluster"

@@ -16,9 +16,9 @@ from bot.views.messages import RENDER, render
 from bot.views.people import interests
 from bot.views.people import yearly as confirming
 from bot.views.people.declaration_form import prefill, render_form
-from tests.views import briefs as b
-from tests.views import interest_briefs as i
-from tests.views.reading import buttons, read
+from tests.support.views import briefs as b
+from tests.support.views import interest_briefs as i
+from tests.support.views.reading import buttons, read
 
 SAY = words().at(b.OPENED)
 PROMPT = {"body": "Rhydfelin Cluster", "body_id": "B0", "due_on": "2027-11-24", "clause": "3"}

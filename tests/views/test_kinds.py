@@ -10,11 +10,11 @@ from bot.services.reminders.notification_policy import TABLE
 from bot.services.reminders.reasons import KINDS
 from bot.views.messages import AT_MEETINGS, RENDER, RENDER_DAILY
 from tests.authority import MESSAGES, written
-from tests.syntax import parse, walk
-from tests.views import every
-from tests.views.bodies.helpers import bodies as bodies_helpers
-from tests.views.meetings.helpers import around_meetings as around_meetings_helpers
-from tests.views.meetings.helpers import meetings as meetings_helpers
+from tests.support.syntax import parse, walk
+from tests.support.views import every
+from tests.support.views.bodies import bodies as bodies_helpers
+from tests.support.views.meetings import around_meetings as around_meetings_helpers
+from tests.support.views.meetings import meetings as meetings_helpers
 
 ROOT = Path(__file__).parents[2]
 DRAWN = {*RENDER, *AT_MEETINGS, *RENDER_DAILY}
@@ -85,5 +85,7 @@ def test_every_message_is_drawn_with_whatever_people_write():
     """But the digest, for which a brief of its own is needed: see `test_digest.py`."""
     places = (every, bodies_helpers, meetings_helpers, around_meetings_helpers)
     drawn = {name.partition(" (")[0] for place in places for name, _ in place.messages("Clinic")}
-    missing = [f"add {kind} to data() in tests/views/every.py" for kind in sorted(DRAWN - drawn - RENDER_DAILY.keys())]
+    missing = [
+        f"add {kind} to data() in tests/support/views/every.py" for kind in sorted(DRAWN - drawn - RENDER_DAILY.keys())
+    ]
     assert not missing, "\n".join(["no test draws it", *missing])

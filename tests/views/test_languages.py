@@ -17,16 +17,14 @@ from bot.views.duties.calendars import calendar
 from bot.views.meetings.meeting import notice
 from bot.views.messages import render
 from bot.views.votes import explanation as pages
-from tests.views import briefs as b
-from tests.views import (
-    every,
-)
-from tests.views.bodies.helpers import bodies as bodies_helpers
+from tests.support.views import briefs as b
+from tests.support.views import every
+from tests.support.views.bodies import bodies as bodies_helpers
+from tests.support.views.meetings import meetings as meetings_helpers
+from tests.support.views.meetings.meeting_briefs import brief as meetings_brief
+from tests.support.views.reading import buttons, read
 from tests.views.helpers import calendars as calendars_helpers
 from tests.views.helpers.languages import SPEAKING
-from tests.views.meetings.helpers import meetings as meetings_helpers
-from tests.views.meetings.meeting_briefs import brief as meetings_brief
-from tests.views.reading import buttons, read
 
 DRAWING = (every, bodies_helpers, meetings_helpers)
 WELSH, ENGLISH = words("cy"), words()

@@ -14,9 +14,9 @@ from bot.views.components.blocks import PIECE, Message, bullets, characters, par
 from bot.views.components.shortened import in_pieces, shorter
 from bot.views.decisions.card import card
 from bot.views.votes import explanation as pages
-from tests.views import briefs as b
-from tests.views.helpers.safe import HOSTILE, _no_harm
-from tests.views.reading import buttons
+from tests.support.views import briefs as b
+from tests.support.views.reading import buttons
+from tests.support.views.safe import HOSTILE, _no_harm
 
 SAY = words()
 

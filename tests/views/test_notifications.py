@@ -16,11 +16,11 @@ from bot.views.components.blocks import Message, button, header, menu, message, 
 from bot.views.messages import AT_MEETINGS, RENDER, RENDER_DAILY, render
 from bot.views.notifications import PUBLIC_KINDS, as_rich_text, guard_notification
 from tests.gallery.screens import list_samples
-from tests.views import briefs as b
-from tests.views import every
-from tests.views.meetings.meeting_briefs import DATA, called, closed
-from tests.views.meetings.meeting_briefs import brief as meetings_brief
-from tests.views.reading import buttons, controls, read
+from tests.support.views import briefs as b
+from tests.support.views import every
+from tests.support.views.meetings.meeting_briefs import DATA, called, closed
+from tests.support.views.meetings.meeting_briefs import brief as meetings_brief
+from tests.support.views.reading import buttons, controls, read
 
 SECRET, NATURE = "Hafan settlement", "Owns the supplier"
 ENGLISH = (words(),)

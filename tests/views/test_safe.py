@@ -9,9 +9,9 @@ from hypothesis import strategies as st
 
 from bot.slack_simulator.blocks.surfaces import check_message, check_view
 from bot.text import width
-from tests.examples import tried
-from tests.views import every
-from tests.views.helpers.safe import HOSTILE, _no_harm, _nodes
+from tests.support.examples import tried
+from tests.support.views import every
+from tests.support.views.safe import HOSTILE, _no_harm, _nodes
 
 pytestmark = pytest.mark.e2e
 TOP_TEXT = 4_000

@@ -8,8 +8,8 @@ from bot.services.duties.sending_up import SendingBrief, WentUp
 from bot.services.people.parents import Above
 from bot.text import words
 from bot.views.duties import sending
-from tests.views import briefs as b
-from tests.views.reading import read
+from tests.support.views import briefs as b
+from tests.support.views.reading import read
 
 SAY = words()
 PURPOSES = {"approve": "approval", "note": "noting", "nothing": "information"}

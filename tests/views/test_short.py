@@ -8,11 +8,11 @@ from functools import cache
 import pytest
 
 from bot.services.reminders.reasons import KINDS
-from tests.views import every
-from tests.views.bodies.helpers import bodies as bodies_helpers
-from tests.views.meetings.helpers import around_meetings as around_meetings_helpers
-from tests.views.meetings.helpers import meetings as meetings_helpers
-from tests.views.reading import read
+from tests.support.views import every
+from tests.support.views.bodies import bodies as bodies_helpers
+from tests.support.views.meetings import around_meetings as around_meetings_helpers
+from tests.support.views.meetings import meetings as meetings_helpers
+from tests.support.views.reading import read
 
 MAX_WORDS = 60
 THEIRS = "Clinic"

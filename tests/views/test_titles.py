@@ -14,12 +14,12 @@ from bot.views.duties.home import render_roles
 from bot.views.messages import render
 from bot.views.people.away import render_form
 from bot.views.votes import explanation as pages
-from tests.views import away_briefs, every
-from tests.views import briefs as b
-from tests.views.bodies.helpers import bodies as bodies_helpers
+from tests.support.views import away_briefs, every
+from tests.support.views import briefs as b
+from tests.support.views.bodies import bodies as bodies_helpers
+from tests.support.views.meetings import meetings as meetings_helpers
+from tests.support.views.reading import read
 from tests.views.helpers.languages import SPEAKING
-from tests.views.meetings.helpers import meetings as meetings_helpers
-from tests.views.reading import read
 
 CY = words("cy")
 DRAWING = (every, bodies_helpers, meetings_helpers)

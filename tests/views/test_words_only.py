@@ -14,7 +14,7 @@ from fluent.syntax import ast as ftl
 from bot.exports import for_export
 from bot.text import words
 from bot.text.catalogue import languages, source
-from tests.syntax import parse, walk
+from tests.support.syntax import parse, walk
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

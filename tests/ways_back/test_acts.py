@@ -15,7 +15,7 @@ import pytest
 from bot.text import words
 from bot.views.decisions.in_error import render_answer_buttons
 from tests.gallery.screens import list_samples
-from tests.views.reading import controls, read
+from tests.support.views.reading import controls, read
 from tests.ways_back.acts import CONFIRMED, HARMLESS, OTHERS, UNDONE
 from tests.ways_back.derived import find_acts, find_routes, list_services
 from tests.ways_back.witness import NAMED_TESTS, SHOWN, Ran, list_faults

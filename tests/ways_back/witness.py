@@ -13,7 +13,7 @@ from bot.rules.facts.findings import Refusal
 from bot.services.common.fields import FieldErrors
 from bot.slack_simulator.deliveries import Deliveries
 from storage.store import Store
-from tests.views.reading import read
+from tests.support.views.reading import read
 from tests.ways_back.acts import CONFIRMED, UNDONE, Shown
 
 SHOWN = [(act, form, way) for act, forms in CONFIRMED.items() for form, way in forms.items() if isinstance(way, Shown)]

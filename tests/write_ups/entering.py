@@ -42,7 +42,7 @@ from tests.model.counting import CLUSTER, COMMITTEES, PMG
 from tests.model.database import Database
 from tests.model.product import FILLS, SIGNATORY, START, add_person, enter_hands, read_hands
 from tests.model.reference import SECRETARY
-from tests.services.world import terms_data
+from tests.support.services.world import terms_data
 from tests.write_ups.description import ZONE, Gap, Meeting, Motion
 
 NEWCOMER = "newcomer"

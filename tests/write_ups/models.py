@@ -10,13 +10,13 @@ from bot.delivery import outbox
 from bot.handlers.meetings import own_minutes
 from bot.services.read_models.documents import Document
 from bot.terms.reading import read_terms_data
-from tests.databases import sqlite_url
-from tests.stories.workspace import open_workspace
+from tests.support.databases import sqlite_url
+from tests.support.stories.workspace import open_workspace
+from tests.support.writers.uploaded import make_word
 from tests.write_ups.meetings.committees import fill_seats
 from tests.write_ups.meetings.playing import DELAY, ZONE, Committee, Story
 from tests.write_ups.meetings.record import Record
 from tests.write_ups.meetings.secretary import Secretary
-from tests.writers.uploaded import make_word
 
 STARTS = datetime(2027, 3, 3, 19, 0, tzinfo=ZONE)
 SEATS = {

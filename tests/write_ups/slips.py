@@ -38,7 +38,7 @@ from storage.facts.record_corrections import (
     SeatVote,
 )
 from tests.model.counting import CLUSTER, PCPG, PMG
-from tests.services.world import terms_data
+from tests.support.services.world import terms_data
 from tests.write_ups.entering import INTEREST, SECRETARY, name_deputy
 
 if TYPE_CHECKING:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.tiers import in_long_tier
+from tests.support.tiers import in_long_tier
 from tests.write_ups.corrected import compare_corrected_with_right
 
 

@@ -7,7 +7,7 @@ from datetime import date, timedelta
 
 import pytest
 
-from tests.tiers import in_long_tier
+from tests.support.tiers import in_long_tier
 from tests.write_ups.description import Gap, make_gap, make_meeting
 from tests.write_ups.entering import enter_meeting
 from tests.write_ups.helpers.late_equals_live import YEAR_END

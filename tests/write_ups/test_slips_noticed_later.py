@@ -11,7 +11,7 @@ from bot.services.read_models.write_up_receipt import ReceiptQuery, read_receipt
 from bot.text import words
 from bot.views.meetings.item_conflicts import ruled, ruling_asked
 from bot.views.minutes.write_ups import render_receipt
-from tests.views.reading import read
+from tests.support.views.reading import read
 from tests.write_ups.meetings.committees import BEN, CAT
 from tests.write_ups.meetings.playing import identify
 from tests.write_ups.models import STARTS, close, open_write_up, read_record, start

@@ -8,8 +8,8 @@ from unittest.mock import AsyncMock, patch
 import pytest
 
 from bot.delivery import outbox
-from tests.databases import sqlite_url
-from tests.stories.workspace import open_workspace
+from tests.support.databases import sqlite_url
+from tests.support.stories.workspace import open_workspace
 from tests.write_ups.meetings.committees import (
     ANN,
     CLUSTER,

@@ -18,7 +18,7 @@ from bot.views.messages import render
 from bot.views.papers.minutes import minutes
 from tests.model.database import Database
 from tests.model.reference import SECRETARY
-from tests.views.reading import read
+from tests.support.views.reading import read
 from tests.write_ups.entering import Entry
 
 _NOT_RENDERED = ("file", "meeting-notice")

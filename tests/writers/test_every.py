@@ -11,8 +11,8 @@ from hypothesis import strategies as st
 
 from bot.papers import Book, Bullets, Chart, Column, Heading, Para, Run, Sheet, Table
 from bot.writers import OF_BOOK, OF_PAPER, ending, letter, plain, written
-from tests.writers.examples import AT, BOOK, NASTY, SHORT, paper, run
-from tests.writers.letterheads import letterhead
+from tests.support.writers.examples import AT, BOOK, NASTY, SHORT, paper, run
+from tests.support.writers.letterheads import letterhead
 
 OWN = letterhead("{{title}} {{status}}", "{{paper}}")
 

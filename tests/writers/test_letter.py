@@ -9,7 +9,7 @@ import pytest
 
 from bot.writers import plain
 from bot.writers.letter import File, write
-from tests.writers.examples import AT, SHORT, WELSH
+from tests.support.writers.examples import AT, SHORT, WELSH
 
 
 def letter(**more):

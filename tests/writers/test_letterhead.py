@@ -12,9 +12,9 @@ from docx.oxml.ns import qn
 from bot.papers import Para
 from bot.writers import letterhead, word
 from bot.writers.letterhead import MAX_BYTES, Problem, unfit
-from tests.writers.examples import SHORT, paper, run
-from tests.writers.letterheads import changed
-from tests.writers.letterheads import letterhead as made
+from tests.support.writers.examples import SHORT, paper, run
+from tests.support.writers.letterheads import changed
+from tests.support.writers.letterheads import letterhead as made
 
 REMOTE = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
 

@@ -11,9 +11,9 @@ import pytest
 from bot.writers import written
 from bot.writers.letterhead import unfit
 from bot.writers.letterhead_content import find_logo
-from tests.writers.examples import SHORT
-from tests.writers.helpers.letterhead_content import count_pictures, picture, with_pictures
-from tests.writers.letterheads import changed, letterhead
+from tests.support.writers.examples import SHORT
+from tests.support.writers.letterhead_content import count_pictures, picture, with_pictures
+from tests.support.writers.letterheads import changed, letterhead
 
 BY = 'w:id="9" w:author="Okapi Zebra" w:date="2026-01-01T00:00:00Z"'
 TRACES = {

@@ -16,7 +16,7 @@ from PIL import ImageChops
 from bot.papers import Heading, Paper, Para, Run
 from bot.writers import written
 from bot.writers.pack import count_pages, join
-from tests.writers.uploaded import make_pdf
+from tests.support.writers.uploaded import make_pdf
 
 pytestmark = [pytest.mark.e2e, pytest.mark.filterwarnings("ignore:This document has . form widget")]
 BOX, RED = [70, 600, 270, 640], [1, 0, 0]

@@ -9,7 +9,7 @@ import pytest
 
 from bot.papers import Para, Run
 from bot.writers.page import Way, write
-from tests.writers.examples import NASTY, SHORT, WELSH, long_minutes, paper, run
+from tests.support.writers.examples import NASTY, SHORT, WELSH, long_minutes, paper, run
 
 WAYS = {
     "home": Way(words="All decisions", address="index.html?a=1&b=2"),

@@ -10,7 +10,7 @@ import pytest
 
 from bot.papers import Para, Run, Table
 from bot.writers import pdf
-from tests.writers.examples import SHORT, WELSH, long_minutes, paper, rows, run
+from tests.support.writers.examples import SHORT, WELSH, long_minutes, paper, rows, run
 
 
 def opened(told):

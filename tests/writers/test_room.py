@@ -7,7 +7,7 @@ import pytest
 from bot.papers import Table
 from bot.writers.font import breadth, known
 from bot.writers.room import PIECE, columns, in_pieces, lines, needs
-from tests.writers.examples import rows
+from tests.support.writers.examples import rows
 
 DAY = "11\u00a0Jun\u00a02027"
 

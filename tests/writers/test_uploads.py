@@ -14,7 +14,7 @@ from bot.text import words
 from bot.writers import MEDIA
 from bot.writers.pack import count_pages, join
 from bot.writers.uploads import ENDINGS, MAX_BYTES, UnfitPaperError, check_paper
-from tests.writers.uploaded import make_open_document, make_pdf, make_picture, make_word
+from tests.support.writers.uploaded import make_open_document, make_pdf, make_picture, make_word
 
 pytestmark = pytest.mark.e2e
 WORD, JPEG, PNG = make_word(), make_picture("JPEG"), make_picture("PNG")

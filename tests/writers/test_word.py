@@ -11,7 +11,7 @@ from docx.oxml.ns import qn
 
 from bot.papers import Bullets, Heading, Para, Run, Table
 from bot.writers import word
-from tests.writers.examples import AT, SHORT, WELSH, long_minutes, paper, rows, run
+from tests.support.writers.examples import AT, SHORT, WELSH, long_minutes, paper, rows, run
 
 
 def opened(*args):

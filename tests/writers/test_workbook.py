@@ -15,7 +15,7 @@ import pytest
 
 from bot.papers import Column, Sheet
 from bot.writers import workbook, written
-from tests.writers.examples import BOOK, BUDGETS, LOG
+from tests.support.writers.examples import BOOK, BUDGETS, LOG
 
 
 def opened(book=BOOK):

@@ -7,7 +7,7 @@ from datetime import date
 
 from tests.clauses.pcpg.called import CHAIR, VICE
 from tests.clauses.rows import clause
-from tests.waiting import LONG_TIMEOUT_SECONDS
+from tests.support.waiting import LONG_TIMEOUT_SECONDS
 
 
 @clause("3")

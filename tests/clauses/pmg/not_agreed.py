@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from tests.clauses.rows import clause
-from tests.stories.deciding.helpers.same_matter import answer
+from tests.support.stories.deciding.same_matter import answer
 
 CHAIR, COUNCIL, CCG = "CHIEFOPERATINGOFFICER", "COUNCILCHIEFEXECUTIVE", "CCGCHIEFFINANCEOFFICER"
 

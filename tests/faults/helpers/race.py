@@ -6,8 +6,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from storage.store import Store, open_store
-from tests.databases import postgres_url, sqlite_url
-from tests.services.world import START, World
+from tests.support.databases import postgres_url, sqlite_url
+from tests.support.services.world import START, World
 
 
 @dataclass

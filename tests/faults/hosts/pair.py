@@ -11,7 +11,7 @@ from typing import Self
 
 import psycopg
 
-from tests.postgres import PostgresServer
+from tests.support.postgres import PostgresServer
 
 SETTINGS = (
     "synchronous_standby_names = '*'",

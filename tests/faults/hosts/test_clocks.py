@@ -20,13 +20,13 @@ from storage.database import sqlite
 from storage.facts import Act
 from storage.store import open_store
 from tests.bench import SECRET
-from tests.cluster import open_cluster
-from tests.databases import postgres_url, sqlite_url
-from tests.faults.bot_process import BotProcess, set_wrong
 from tests.faults.outbox_harness import post_office
-from tests.faults.slack_requests import pending
-from tests.services.world import Query
-from tests.waiting import until
+from tests.support.cluster import open_cluster
+from tests.support.databases import postgres_url, sqlite_url
+from tests.support.faults.bot_process import BotProcess, set_wrong
+from tests.support.faults.slack_requests import pending
+from tests.support.services.world import Query
+from tests.support.waiting import until
 
 MESSAGES, SOON_SECONDS = 24, 50.0
 TWO_MINUTES = timedelta(minutes=2)

@@ -12,10 +12,10 @@ import pytest
 from tests.bench import PEOPLE, SECRET
 from tests.bench.load import Line, click
 from tests.bench.votes import server
-from tests.faults.bot_process import BotProcess
 from tests.faults.hosts.pair import Pair
 from tests.faults.storm import Storm, _facts, check, set_up
 from tests.proofs import parts, prove
+from tests.support.faults.bot_process import BotProcess
 
 HANDS, PAUSE_SECONDS, VOTING_SECONDS = 6, 0.03, 0.7
 

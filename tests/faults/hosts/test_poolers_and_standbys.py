@@ -19,9 +19,9 @@ from bot.doctor.remark import Grade
 from storage.database.care import inspect_database
 from storage.database.failures import ForgetfulError
 from storage.store import open_store
-from tests.databases import postgres_url
 from tests.faults.hosts.pair import Pair
-from tests.postgres import server_user
+from tests.support.databases import postgres_url
+from tests.support.postgres import server_user
 
 pytestmark = pytest.mark.postgres
 

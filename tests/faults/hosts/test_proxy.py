@@ -12,11 +12,11 @@ import pytest
 from bot.handlers.core.context import HandlerContext
 from bot.handlers.core.uploaded_files import read_file
 from bot.slack_simulator import SlackSimulator
-from tests.cluster import open_cluster
-from tests.databases import sqlite_url
 from tests.faults.hosts.helpers.readiness import _running
 from tests.faults.outgoing.helpers.files import READER, _asked, _called, _query
-from tests.waiting import until
+from tests.support.cluster import open_cluster
+from tests.support.databases import sqlite_url
+from tests.support.waiting import until
 
 HOST = "slack.test"
 

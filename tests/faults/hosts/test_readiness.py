@@ -18,11 +18,11 @@ from bot.jobs import sweep
 from bot.slack_simulator import SlackSimulator
 from bot.web import server
 from storage.database.faults import FaultSwitch, only_reads, reconnect
-from tests.commands import slack, until_status
-from tests.databases import sqlite_url
-from tests.faults.bot_process import BotProcess
 from tests.faults.hosts.helpers.readiness import _running
-from tests.services.world import DEADLINE, World
+from tests.support.commands import slack, until_status
+from tests.support.databases import sqlite_url
+from tests.support.faults.bot_process import BotProcess
+from tests.support.services.world import DEADLINE, World
 
 __all__ = ["slack"]
 

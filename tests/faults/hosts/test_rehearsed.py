@@ -8,8 +8,8 @@ import pytest
 from bot.slack_simulator.errors import DeskError
 from bot.web.demo_faults import WORDS
 from storage.database.faults import FAULTS
-from tests.databases import new_database
-from tests.stories.workspace import open_workspace
+from tests.support.databases import new_database
+from tests.support.stories.workspace import open_workspace
 
 VOTERS = ("U0PHARMACY", "U0DENTAL", "U0OPTOMETRY", "U0AHP", "U0THIRDSECTOR")
 

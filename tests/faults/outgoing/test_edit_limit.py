@@ -14,7 +14,7 @@ from storage.facts import Act, OutboxMessage
 from storage.facts.acts import WITHHELD, Redraw
 from storage.proof.erasing import AFTER_ERASURE
 from tests.faults.outbox_harness import CHANNEL, PEOPLE, post_office
-from tests.services.world import Query
+from tests.support.services.world import Query
 
 NOW = 1000.0
 

@@ -22,9 +22,9 @@ from tests.faults.outgoing.helpers.files import (
     office_with_a_meeting,
     soon,
 )
-from tests.faults.slack_requests import rows
-from tests.stories.workspace import shown
-from tests.waiting import until
+from tests.support.faults.slack_requests import rows
+from tests.support.stories.workspace import shown
+from tests.support.waiting import until
 
 __all__ = ["soon"]
 

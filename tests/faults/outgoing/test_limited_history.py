@@ -7,9 +7,9 @@ from dataclasses import replace
 import pytest
 
 from bot.delivery import outbox, sending
-from tests.databases import sqlite_url
 from tests.faults.outbox_harness import PEOPLE
 from tests.faults.outgoing.helpers.files import ask, files_of, office_with_a_meeting, soon
+from tests.support.databases import sqlite_url
 
 __all__ = ["soon"]
 NEVER_AGAIN = 3600.0

@@ -12,7 +12,7 @@ import pytest
 from bot.delivery import outbox, rate_limit
 from storage.facts import Act
 from tests.faults.outbox_harness import CHANNEL, PEOPLE, post_office
-from tests.services.world import Query
+from tests.support.services.world import Query
 
 
 @pytest.mark.parametrize("to", [CHANNEL, PEOPLE[0]])

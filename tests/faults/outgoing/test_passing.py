@@ -11,7 +11,7 @@ from bot.delivery import retries
 from bot.delivery.slack_answers import MEANINGS, Meaning, failed_before_sending
 from storage.facts import Act
 from tests.faults.outbox_harness import CHANNEL, PEOPLE, post_office
-from tests.services.world import Query
+from tests.support.services.world import Query
 
 FOR_NOW = sorted(code for code, meaning in MEANINGS.items() if meaning in {Meaning.PASSING, Meaning.SHUT_OUT})
 

@@ -13,8 +13,8 @@ from bot.services.bodies.channels import ChannelBack, channel_back
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from storage.facts import Act
 from tests.faults.outbox_harness import CHANNEL, PEOPLE, post_office
-from tests.holding import hold_calls
-from tests.services.world import Query
+from tests.support.holding import hold_calls
+from tests.support.services.world import Query
 
 
 async def _vote(office, who, choice, request):

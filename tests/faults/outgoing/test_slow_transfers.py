@@ -26,7 +26,7 @@ from tests.faults.outgoing.helpers.files import (
     office_with_a_meeting,
     soon,
 )
-from tests.waiting import until
+from tests.support.waiting import until
 
 __all__ = ["soon"]
 pytestmark = pytest.mark.e2e

@@ -6,10 +6,10 @@ import asyncio
 
 import pytest
 
-from tests.databases import postgres_url, sqlite_url
 from tests.faults.helpers.delivery import hurried, storm
 from tests.faults.outbox_harness import post_office
 from tests.proofs import parts, prove
+from tests.support.databases import postgres_url, sqlite_url
 
 __all__ = ["hurried"]
 

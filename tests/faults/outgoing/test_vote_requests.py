@@ -15,9 +15,9 @@ from storage import tables as t
 from storage.facts import Act
 from tests.faults.crashing import Crashing, posts
 from tests.faults.outbox_harness import post_office
-from tests.faults.slack_requests import rows
-from tests.tiers import in_long_tier
-from tests.waiting import until
+from tests.support.faults.slack_requests import rows
+from tests.support.tiers import in_long_tier
+from tests.support.waiting import until
 
 
 async def start_urgent_vote(store):

@@ -6,7 +6,7 @@ import pytest
 
 from storage.facts import Act, Person, PersonKind
 from storage.store import open_store
-from tests.databases import sqlite_url
+from tests.support.databases import sqlite_url
 
 PEOPLE = {"U0SECRETARY": "Mair Hopkin", "U0STEWARD": "Siân Maddocks"}
 

@@ -8,7 +8,7 @@ from bot.interview.documents import pdf_drawing
 from bot.interview.documents.read import read_document, read_text
 from bot.text import words
 from bot.text.catalogue import languages
-from tests.interview.documents.files import annotation, caveats, draw, outline, page, paragraph, pdf, run, word
+from tests.support.interview.documents.files import annotation, caveats, draw, outline, page, paragraph, pdf, run, word
 
 RULE = "The Chair has a casting vote."
 PAGE_ONE = {"pages": "1"}

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.interview.documents.read import read_document
-from tests.interview.documents.files import caveats, draw, outline, page, pdf
+from tests.support.interview.documents.files import caveats, draw, outline, page, pdf
 
 RULE = "The quorum is four members, one of whom must be the Chair."
 SIDEWAYS = "0 1 -1 0"

@@ -14,7 +14,7 @@ from bot.interview.documents import read as reading
 from bot.interview.documents.read import MAX_BYTES, UnreadableDocumentError, read_document, read_in_background
 from bot.text import words
 from bot.text.catalogue import languages, source
-from tests.interview.documents.files import outline, page, paragraph, pdf, relationships, word, zipped
+from tests.support.interview.documents.files import outline, page, paragraph, pdf, relationships, word, zipped
 
 RULE = "The Chair’s vote counts."
 OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1" + bytes(500)

@@ -8,7 +8,7 @@ import re
 import pytest
 
 from bot.interview.documents.read import read_text
-from tests.interview.documents.files import caveats, outline
+from tests.support.interview.documents.files import caveats, outline
 
 
 def read(*lines):

@@ -8,7 +8,7 @@ import docx
 import pytest
 
 from bot.interview.documents.read import read_document
-from tests.interview.documents.files import caveats, outline, paragraph, run, table, word
+from tests.support.interview.documents.files import caveats, outline, paragraph, run, table, word
 
 
 def read(*blocks, **parts):

@@ -4,8 +4,8 @@ from contextlib import asynccontextmanager
 
 from bot.text import words
 from bot.views.messages import render
-from tests.services.world import World
-from tests.views.reading import read
+from tests.support.services.world import World
+from tests.support.views.reading import read
 
 
 @asynccontextmanager

@@ -3,8 +3,8 @@ from __future__ import annotations
 import pytest
 
 from bot.delivery import mail_rate_limit, outbox
-from tests.outside.post_room import open_post_room
-from tests.services.world import SECRETARY, Query
+from tests.support.outside.post_room import open_post_room
+from tests.support.services.world import SECRETARY, Query
 
 
 @pytest.fixture(autouse=True)

@@ -14,10 +14,10 @@ from datetime import UTC, datetime
 
 from bot.handlers.core.stored_minutes import store_outstanding_minutes
 from bot.services.minutes.stored import list_stored, load_copy
-from tests.databases import run_folder
-from tests.services.world import World
-from tests.storage.raw import execute
 from tests.storage.released.kept import upgraded
+from tests.support.databases import run_folder
+from tests.support.services.world import World
+from tests.support.storage.raw import execute
 
 UPGRADED_AT = datetime(2026, 12, 20, 9, 0, tzinfo=UTC)
 APPROVE_EVERY_CLOSED_MEETING = """

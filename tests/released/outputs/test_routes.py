@@ -14,9 +14,9 @@ from bot.imports.files import read_workbook
 from bot.text import words
 from bot.views.papers.documents import drawn
 from bot.writers import written
-from tests.outside.phone import Phone
 from tests.released.outputs.commands import HEADING_ROW
-from tests.stories.workspace import open_prepared_workspace
+from tests.support.outside.phone import Phone
+from tests.support.stories.workspace import open_prepared_workspace
 
 MEMBER, CHANNEL = "U0PHARMACY", "C0CLUSTER"
 HEADINGS_OF_0_1 = ["Budget", "From", "Begins", "Ends", "Amount", "Decided", "Left"]

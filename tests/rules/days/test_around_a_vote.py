@@ -12,9 +12,9 @@ from bot.rules.decision.stages import can_block, find_objectors, is_consensus_fi
 from bot.rules.facts.record import Channel
 from bot.rules.terms.interests import Confirms, concerns, late_by
 from bot.terms.strict_yaml import ReadingError
-from tests.rules.bodies import cluster, pcpg, pmg
-from tests.rules.proof.small import body, ready
 from tests.rules.small_body import changed
+from tests.support.rules.bodies import cluster, pcpg, pmg
+from tests.support.rules.proof.small import body, ready
 
 MEETINGS = {
     "kinds": {

@@ -4,9 +4,9 @@ import pytest
 
 from bot.rules.conduct import votes as conduct
 from bot.terms.reading import parse_terms
-from tests.rules.bodies import MEETING, REMOTE, URGENT, alternate, cluster, pcpg, pmg
 from tests.rules.days.helpers.conduct import said
 from tests.rules.written.helpers.terms import text_of
+from tests.support.rules.bodies import MEETING, REMOTE, URGENT, alternate, cluster, pcpg, pmg
 
 NOW = datetime(2026, 11, 22, 9, tzinfo=UTC)
 DAY = timedelta(days=1)

@@ -12,7 +12,7 @@ from pydantic import ValidationError
 from bot.rules.calendar.rhythm import Diary, latest_next, proposals
 from bot.rules.schema.meeting_slots import RhythmForm
 from bot.terms.bank_holidays import bank_holidays
-from tests.rules import bodies
+from tests.support.rules import bodies
 
 on = date.fromisoformat
 

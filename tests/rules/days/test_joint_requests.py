@@ -7,8 +7,8 @@ import pytest
 from bot.rules.conduct.meetings import may_call_meeting
 from bot.rules.conduct.support import Asked, check_named_support, enough_ask, last_day_to_call, may_stop
 from bot.rules.terms.supporting import MEETING
-from tests.rules.proof.primitives import rule
-from tests.rules.proof.small import body, ready
+from tests.support.rules.proof.primitives import rule
+from tests.support.rules.proof.small import body, ready
 
 FRIDAY = date(2026, 3, 6)
 TWO = {"count": "for", "at_least": 2}

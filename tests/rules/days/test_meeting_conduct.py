@@ -1,8 +1,8 @@
 import pytest
 
 from bot.rules.conduct import meetings as conduct
-from tests.rules.bodies import cluster, pcpg, pmg
 from tests.rules.days.helpers.conduct import said
+from tests.support.rules.bodies import cluster, pcpg, pmg
 
 
 class TestPresiding:

@@ -15,8 +15,8 @@ from bot.rules.facts.record import Channel
 from bot.rules.terms.reading import read_terms
 from bot.terms.reading import parse_terms
 from bot.terms.strict_yaml import ReadingError
-from tests.rules.bodies import finding, record
 from tests.rules.small_body import HERE, LAZY, NONE, body, changed, small
+from tests.support.rules.bodies import finding, record
 
 HALF_OF, WHOLE = Fraction(1, 2), Fraction(1)
 OPENED = datetime(2026, 12, 22, 9, tzinfo=UTC)

@@ -16,8 +16,8 @@ from bot.rules.days.dates import DAY
 from bot.rules.days.ladder import Ladder, rungs
 from bot.rules.days.local_times import begins, day_of, ends, moment_at
 from bot.rules.schema.slots import OpenFor
-from tests.rules import bodies
 from tests.rules.days.helpers.local_times import AT_MIDNIGHT, ZONES, changes
+from tests.support.rules import bodies
 
 QUARTER = timedelta(minutes=15)
 EVERYWHERE = [*ZONES, *AT_MIDNIGHT[::2]]

@@ -8,7 +8,7 @@ import pytest
 from bot.rules.calendar.notice import short_notice
 from bot.rules.conduct.putting import Lost, out_of_turn, wrong_meeting
 from bot.rules.schema.period_slots import NotAgainForm, NoticeForm
-from tests.rules.bodies import cluster
+from tests.support.rules.bodies import cluster
 
 HELD = datetime(2026, 3, 12, 10, tzinfo=UTC)
 MINUTE, DAY = timedelta(minutes=1), timedelta(days=1)

@@ -15,7 +15,7 @@ from bot.rules.parsing.usual_days import LAST, UsualDay, read_usual
 from bot.rules.terms.reading import TermsError, read_terms
 from bot.terms.bank_holidays import bank_holidays
 from bot.terms.strict_yaml import read_yaml
-from tests.rules import bodies
+from tests.support.rules import bodies
 
 
 def terms(name):

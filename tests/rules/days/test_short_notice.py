@@ -7,7 +7,7 @@ import pytest
 from bot.rules.calendar.consent import apply_consent
 from bot.rules.calendar.notice import check_notice
 from bot.text import words
-from tests.rules.proof.small import body, ready
+from tests.support.rules.proof.small import body, ready
 
 GIVEN = datetime(2027, 3, 1, 9, tzinfo=UTC)
 MAJORITY = {"count": "for", "more_than": "1/2", "of": "eligible"}

@@ -7,7 +7,7 @@ import pytest
 
 from bot.rules.conduct.periods import veto_ends
 from bot.rules.schema.after_slots import SignatureForm
-from tests.rules.bodies import cluster
+from tests.support.rules.bodies import cluster
 
 FRIDAY = datetime(2026, 7, 3, 9, tzinfo=UTC)
 

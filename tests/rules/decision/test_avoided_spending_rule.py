@@ -4,10 +4,10 @@ import pytest
 
 from bot.rules.decision.money import is_rule_avoided
 from bot.rules.terms.reading import read_terms
-from tests.rules.bodies import MEETING, cluster
 from tests.rules.small_body import small
-from tests.services.cost_world import banded_terms
-from tests.services.world import FILL
+from tests.support.rules.bodies import MEETING, cluster
+from tests.support.services.cost_world import banded_terms
+from tests.support.services.world import FILL
 
 
 @pytest.mark.parametrize(

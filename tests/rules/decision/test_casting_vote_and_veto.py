@@ -4,8 +4,8 @@ import pytest
 
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
-from tests.rules.bodies import AGAINST, FOR
 from tests.rules.small_body import small, stands
+from tests.support.rules.bodies import AGAINST, FOR
 
 MAJORITY = "{count: for, more_than: 1/2, of: votes_cast}"
 VETO = "{count: against, each: organisation, at_least: 1}"

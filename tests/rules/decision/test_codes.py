@@ -9,8 +9,8 @@ import yaml
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import CODES
 from bot.rules.facts.record import Channel
-from tests.rules.bodies import FOR, alternate, cluster, first, pcpg, pmg, proxy, record
 from tests.rules.decision.helpers.codes import TERMS
+from tests.support.rules.bodies import FOR, alternate, cluster, first, pcpg, pmg, proxy, record
 
 RULES = Path(__file__).parents[3] / "bot/rules"
 

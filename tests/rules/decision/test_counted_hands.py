@@ -8,8 +8,8 @@ from bot.rules.decision.entitled import set_aside_lost_votes
 from bot.rules.engine.count_check import could_missing_hands_matter, has_head_count, judge_count
 from bot.rules.facts.findings import Outcome, Result
 from bot.rules.facts.record import Entry, UnnamedCount
-from tests.rules.bodies import record
 from tests.rules.small_body import RULES, SEATS, small
+from tests.support.rules.bodies import record
 
 ALL_PRESENT = record(present=frozenset(SEATS))
 

@@ -4,7 +4,7 @@ import pytest
 
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
-from tests.rules.bodies import (
+from tests.support.rules.bodies import (
     ABSTAIN,
     AGAINST,
     FOR,

@@ -14,8 +14,8 @@ from bot.rules.engine.decide import MAX_MISSING_ANSWERS, decide
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Alternate, Ballot, Capacity, Channel, Choice, Proxy, Record
 from bot.terms.reading import load_terms
-from tests.examples import tried
-from tests.rules.bodies import cluster, pcpg, pmg
+from tests.support.examples import tried
+from tests.support.rules.bodies import cluster, pcpg, pmg
 
 MANY = 8
 """Missing answers of which the test tries every combination, one by one."""

@@ -9,8 +9,8 @@ from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Channel, Choice, Proxy
 from bot.terms.strict_yaml import ReadingError
-from tests.rules.bodies import finding
 from tests.rules.small_body import changed, stands
+from tests.support.rules.bodies import finding
 
 FOR, AGAINST = Choice.FOR, Choice.AGAINST
 

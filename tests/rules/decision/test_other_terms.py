@@ -13,10 +13,10 @@ from bot.rules.facts.record import Ruling
 from bot.rules.terms.filling import filled_with
 from bot.rules.terms.reading import TermsError, read_terms
 from bot.terms.strict_yaml import ReadingError
-from tests.rules.bodies import AGAINST, FOR, pcpg, proxy, record, votes
-from tests.rules.proof.small import body
 from tests.rules.small_body import NONE, changed, small
 from tests.rules.written.helpers.terms import load_terms_raw
+from tests.support.rules.bodies import AGAINST, FOR, pcpg, proxy, record, votes
+from tests.support.rules.proof.small import body
 
 ONE_FOR = "{count: for, at_least: 1}"
 BLANKS = [

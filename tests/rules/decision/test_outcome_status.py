@@ -6,8 +6,8 @@ from bot.rules.decision.outcome import is_referred_to_parent
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Finding, Outcome, Result
 from bot.rules.facts.record import Entry
-from tests.rules.bodies import AGAINST, FOR, first, record
 from tests.rules.small_body import changed, small, stands
+from tests.support.rules.bodies import AGAINST, FOR, first, record
 
 
 @pytest.mark.parametrize(("otherwise", "referred"), [("above", True), ("referred", False), ("lost", False)])

@@ -3,7 +3,8 @@ import pytest
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
 from bot.terms.reading import parse_terms
-from tests.rules.bodies import (
+from tests.rules.written.helpers.terms import text_of
+from tests.support.rules.bodies import (
     AGAINST,
     MEETING,
     REMOTE,
@@ -16,7 +17,6 @@ from tests.rules.bodies import (
     record,
     through_alternate,
 )
-from tests.rules.written.helpers.terms import text_of
 
 
 class TestAlternates:

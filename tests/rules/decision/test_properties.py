@@ -9,9 +9,9 @@ from hypothesis import strategies as st
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Ballot, Channel, Choice, Proxy, Record
-from tests.examples import tried
-from tests.rules.bodies import FOR
 from tests.rules.decision.helpers.properties import BODIES, CHOICES, facts
+from tests.support.examples import tried
+from tests.support.rules.bodies import FOR
 
 pytestmark = pytest.mark.e2e
 

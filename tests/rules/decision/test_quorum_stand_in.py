@@ -13,8 +13,8 @@ from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Alternate, Ballot, Capacity, Channel, Choice, Proxy, Record
 from bot.rules.forecast.standing import outlook
 from bot.rules.terms.reading import canonical, read_terms
-from tests.evidence.random_records import written
-from tests.rules.proof.small import MAJORITY, body
+from tests.support.evidence.random_records import written
+from tests.support.rules.proof.small import MAJORITY, body
 
 CHAIR = {"count": "present", "who": {"office": "chair"}, "at_least": 1}
 IN_PERSON = {**CHAIR, "who": {"office": "chair", "in_person": True}}

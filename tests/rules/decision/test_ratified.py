@@ -6,8 +6,8 @@ import pytest
 
 from bot.rules.facts.record import MeetingVote
 from bot.rules.forecast.ratified import ratified_there
-from tests.rules.bodies import cluster
 from tests.rules.small_body import NONE, changed, small
+from tests.support.rules.bodies import cluster
 
 SEATS = tuple(seat.id for seat in cluster().seats)
 

@@ -2,7 +2,7 @@ import pytest
 
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result, Waiting
-from tests.rules.bodies import (
+from tests.support.rules.bodies import (
     AGAINST,
     FOR,
     REMOTE,

@@ -7,7 +7,7 @@ import pytest
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result, Waiting
 from bot.terms.reading import load_terms
-from tests.rules.bodies import ABSTAIN, AGAINST, FOR, alternate, cluster, finding, first, pcpg, record, votes
+from tests.support.rules.bodies import ABSTAIN, AGAINST, FOR, alternate, cluster, finding, first, pcpg, record, votes
 
 
 class TestTies:

@@ -7,7 +7,8 @@ from bot.rules.decision.majority import evaluate_majority
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
 from bot.rules.terms.reading import read_terms
-from tests.rules.bodies import (
+from tests.rules.decision.helpers.told_numbers import BLANK, NO_SUM, THREE_TO_ONE, told
+from tests.support.rules.bodies import (
     ABSTAIN,
     AGAINST,
     FOR,
@@ -20,10 +21,9 @@ from tests.rules.bodies import (
     through_alternate,
     votes,
 )
-from tests.rules.decision.helpers.told_numbers import BLANK, NO_SUM, THREE_TO_ONE, told
-from tests.rules.proof.primitives import HEAVY, HOMES, LAY
-from tests.rules.proof.primitives import votes as fors
-from tests.rules.proof.small import body, ready
+from tests.support.rules.proof.primitives import HEAVY, HOMES, LAY
+from tests.support.rules.proof.primitives import votes as fors
+from tests.support.rules.proof.small import body, ready
 
 TALLY = {"for": 3, "against": 1, "abstain": 0, "unit": "seat"}
 

@@ -5,11 +5,11 @@ import pytest
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.terms.reading import read_terms
-from tests.rules.bodies import AGAINST, FOR, finding, record, votes
 from tests.rules.decision.helpers.told_numbers import BLANK, NO_SUM, THREE_TO_ONE, told
-from tests.rules.proof.primitives import HEAVY, HOMES, LAY, present
-from tests.rules.proof.primitives import votes as fors
-from tests.rules.proof.small import body, ready
+from tests.support.rules.bodies import AGAINST, FOR, finding, record, votes
+from tests.support.rules.proof.primitives import HEAVY, HOMES, LAY, present
+from tests.support.rules.proof.primitives import votes as fors
+from tests.support.rules.proof.small import body, ready
 
 
 class TestQuorum:

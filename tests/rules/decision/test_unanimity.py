@@ -11,11 +11,11 @@ from bot.rules.engine.decide import decide
 from bot.rules.facts.record import EDITION, THIRD_EDITION, Alternate, Ballot, Choice
 from bot.rules.forecast.certainty import same_result
 from bot.rules.terms.reading import canonical, read_terms
-from tests.evidence.random_records import written
-from tests.rules.bodies import finding, record
-from tests.rules.proof.small import body
-from tests.services.deciding import PARTNERS_FILL
-from tests.services.world import terms_data
+from tests.support.evidence.random_records import written
+from tests.support.rules.bodies import finding, record
+from tests.support.rules.proof.small import body
+from tests.support.services.deciding import PARTNERS_FILL
+from tests.support.services.world import terms_data
 
 PARTNERS = ("ccg-chief-finance-officer", "council-chief-executive")
 FAILURE = {"clause": "9", "first": "referred", "then": "disputed"}

@@ -6,8 +6,8 @@ import pytest
 
 from bot.rules.facts.record import EDITION, THIRD_EDITION, Alternate, Choice, MeetingVote, Proxy
 from bot.rules.forecast.ratified import find_ratification_question, ratified_there
-from tests.rules.bodies import cluster
 from tests.rules.small_body import small
+from tests.support.rules.bodies import cluster
 
 SEATS = tuple(seat.id for seat in cluster().seats)
 

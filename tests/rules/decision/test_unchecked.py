@@ -6,7 +6,7 @@ from bot.rules.editing.edit import Written
 from bot.rules.engine.decide import decide, judge_votes
 from bot.rules.facts.record import Ballot, Channel, Choice, Record
 from bot.rules.terms.reading import TermsError, read_terms
-from tests.rules.editing.editing import change, start_own, summarise, vote
+from tests.support.rules.editing.editing import change, start_own, summarise, vote
 
 HELD, CARRIED, LOST = ("undetermined", "confirmation"), ("carried",), ("lost",)
 VETO = {"id": "veto", "words": "The landlord must agree.", "clause": "9"}

@@ -10,7 +10,7 @@ from bot.rules.engine.decide import MAX_MISSING_ANSWERS, decide
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Alternate, Ballot, Capacity, Channel, Choice, Weighed
 from bot.terms.reading import load_terms
-from tests.rules.bodies import PCPG_FILL, cluster, finding, first, record
+from tests.support.rules.bodies import PCPG_FILL, cluster, finding, first, record
 
 
 def at_the_meeting(others, *acting, choice=Choice.FOR, **changes):

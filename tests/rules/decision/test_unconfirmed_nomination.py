@@ -5,8 +5,8 @@ import pytest
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Alternate
-from tests.rules.bodies import cluster, first, record, through_alternate
 from tests.rules.small_body import changed
+from tests.support.rules.bodies import cluster, first, record, through_alternate
 
 
 @pytest.mark.parametrize(

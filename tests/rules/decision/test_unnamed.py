@@ -13,9 +13,9 @@ from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Alternate, Channel, Choice, Entry, UnnamedCount
 from bot.rules.terms.reading import read_terms
 from tests.rules import small_body
-from tests.rules.bodies import AGAINST, cluster, finding, proxy, record, votes
-from tests.rules.proof.small import body
 from tests.rules.small_body import NONE, RULES, SEATS, small
+from tests.support.rules.bodies import AGAINST, cluster, finding, proxy, record, votes
+from tests.support.rules.proof.small import body
 
 OF_VOTES, CHAIRS_VETO = RULES[1], RULES[3]
 CLUSTER = [seat.id for seat in cluster().seats]

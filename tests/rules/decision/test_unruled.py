@@ -16,7 +16,8 @@ from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Alternate, Channel, Record
 from bot.rules.forecast.standing import outlook
 from bot.text import words
-from tests.rules.bodies import (
+from tests.rules.small_body import NOW, small, stands
+from tests.support.rules.bodies import (
     AGAINST,
     FOR,
     REMOTE,
@@ -29,7 +30,6 @@ from tests.rules.bodies import (
     through_alternate,
     votes,
 )
-from tests.rules.small_body import NOW, small, stands
 
 DENTAL = frozenset({"dental"})
 CASES = Path(__file__).parents[1] / "cases" / "unruled" / "cluster.yaml"

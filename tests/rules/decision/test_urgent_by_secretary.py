@@ -4,8 +4,8 @@ import pytest
 
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
-from tests.rules.bodies import URGENT, finding, record
 from tests.rules.small_body import changed
+from tests.support.rules.bodies import URGENT, finding, record
 
 
 @pytest.mark.parametrize(

@@ -5,7 +5,7 @@ import pytest
 from bot.cli.explained import outcome_lines
 from bot.rules.engine.decide import decide
 from bot.text import words
-from tests.rules.proof.small import body, plain, ready, record
+from tests.support.rules.proof.small import body, plain, ready, record
 
 VETO = {"count": "against", "who": {"seats": ["s4"]}, "at_most": 0}
 

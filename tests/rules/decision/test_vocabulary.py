@@ -6,8 +6,8 @@ from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
 from bot.terms.reading import parse_terms
 from bot.terms.strict_yaml import ReadingError
-from tests.rules.bodies import ABSTAIN, AGAINST, FOR, REMOTE, finding, first, record, votes
 from tests.rules.written.helpers.terms import text_of
+from tests.support.rules.bodies import ABSTAIN, AGAINST, FOR, REMOTE, finding, first, record, votes
 
 VOTE = "rule: {count: for, at_least: 3/4, of: eligible}"
 CHAIR = "{count: present, who: {office: chair}, at_least: 1}"

@@ -18,12 +18,12 @@ from bot.rules.lint.trials import trials
 from bot.rules.lint.verdicts import Judge
 from bot.rules.terms.reading import canonical
 from bot.text import words
-from tests.evidence.helpers.counting import compare
-from tests.evidence.random_records import written
 from tests.rules.proof.helpers.certainty import every_way
-from tests.rules.proof.primitives import HOMES, OBSERVER, conflicts, votes
-from tests.rules.proof.small import body, ready, record, rich
 from tests.rules.written.helpers.verdicts import ask_engine
+from tests.support.evidence.counting import compare
+from tests.support.evidence.random_records import written
+from tests.support.rules.proof.primitives import HOMES, OBSERVER, conflicts, votes
+from tests.support.rules.proof.small import body, ready, record, rich
 
 MAJORITY, TWO_THIRDS = votes("more_than", "1/2", "votes_present"), votes("at_least", "2/3", "votes_present")
 FOR, AGAINST, ABSTAIN = "room, votes for", "room, votes against", "room, votes abstain"

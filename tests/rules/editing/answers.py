@@ -9,7 +9,7 @@ from bot.rules.editing.edit import TOPICS, list_unset
 from bot.rules.editing.history import ORIGINAL, list_form, load_history, save_answers
 from bot.rules.editing.questions import CLAUSE, KEEP, OTHER, SHARE, UnfitAnswerError
 from bot.terms.reading import MODELS
-from tests.rules.editing.editing import load
+from tests.support.rules.editing.editing import load
 
 STARTS = (*MODELS, "nothing")
 FORMS = [topic for topic in TOPICS if topic != "left"]

@@ -1,7 +1,7 @@
 """Build terms with sections that only a terms file can give them."""
 
 from bot.rules.editing.edit import Written
-from tests.rules.editing.editing import start_own
+from tests.support.rules.editing.editing import start_own
 
 
 def vary_own(**sections):

@@ -12,7 +12,7 @@ from bot.rules.parsing.shares import Share, parse_exact_share
 from bot.rules.terms.reading import TermsError
 from bot.text import words
 from bot.views.bodies.rule_topics import compare_topics
-from tests.rules.editing.editing import change, get_answers, load, read, refuse, start_own, summarise, vote
+from tests.support.rules.editing.editing import change, get_answers, load, read, refuse, start_own, summarise, vote
 
 CHARTER, REMOVAL = "business-changing-the-charter", "business-removing-a-member"
 TWO_THIRDS = {"name": "Removing a member", "share": "two-thirds", "base": "members"}

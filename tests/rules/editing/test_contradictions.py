@@ -4,8 +4,8 @@ from dataclasses import replace
 
 import pytest
 
-from tests.rules.editing.editing import change, load, read, refuse, start_own
 from tests.rules.editing.sections import cite, vary_own
+from tests.support.rules.editing.editing import change, load, read, refuse, start_own
 
 
 def test_a_fault_that_was_already_there_does_not_stop_another_change():

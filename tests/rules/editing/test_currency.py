@@ -1,6 +1,6 @@
 """Changing the currency converts nothing."""
 
-from tests.rules.editing.editing import change, get_answers, read, refuse, start_own
+from tests.support.rules.editing.editing import change, get_answers, read, refuse, start_own
 
 
 def test_an_unknown_currency_is_refused():

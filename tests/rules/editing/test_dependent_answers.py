@@ -2,8 +2,8 @@
 
 from bot.rules.editing.history import load_history
 from tests.rules.editing.answers import show, submit
-from tests.rules.editing.editing import read, start_own
 from tests.rules.editing.sections import build_type, cite, vary_own
+from tests.support.rules.editing.editing import read, start_own
 
 
 def test_a_new_limit_is_not_given_the_wording_that_was_typed_for_the_old_one():

@@ -6,7 +6,7 @@ import pytest
 
 from bot.rules.editing.examples import Attendance, Notice, Tally, list_examples
 from bot.rules.facts.record import Channel
-from tests.rules.editing.editing import change, load, read, start_own
+from tests.support.rules.editing.editing import change, load, read, start_own
 
 
 def map_examples(written):

@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.rules.editing.editing import change, get_answers, read, refuse, start_own
 from tests.rules.editing.sections import build_type, vary_own
+from tests.support.rules.editing.editing import change, get_answers, read, refuse, start_own
 
 MAJORITY = {"share": "two-thirds", "base": "voting"}
 

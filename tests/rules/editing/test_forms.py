@@ -14,7 +14,7 @@ from bot.rules.editing.sense import list_faults
 from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Channel, Choice, Proxy, Record
 from bot.text import words
-from tests.rules.editing.editing import change, get_answers, load, read, refuse, start_own, summarise, vote
+from tests.support.rules.editing.editing import change, get_answers, load, read, refuse, start_own, summarise, vote
 
 REMOTE, URGENT = Channel.REMOTE, Channel.URGENT
 PARTNERS = "Chair / Council\nDirector / Council\nManager / Council\nNurse / Health\nVolunteer / Charity"

@@ -8,8 +8,8 @@ import pytest
 from bot.rules.editing.edit import Written
 from bot.rules.editing.head_counts import correct_head_counts
 from bot.rules.facts.record import Alternate, Channel, Choice, Proxy
-from tests.rules.editing.editing import change, get_answers, load, read, start_own, vote
-from tests.rules.editing.helpers.head_counts import PRACTICES, as_released, of_all, of_present
+from tests.support.rules.editing.editing import change, get_answers, load, read, start_own, vote
+from tests.support.rules.editing.head_counts import PRACTICES, as_released, of_all, of_present
 
 PROXIES = tuple(Proxy(grantor=f"member-{n + 5}", holder=f"member-{n}", instruction=Choice.AGAINST) for n in (1, 2))
 

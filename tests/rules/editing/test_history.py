@@ -9,7 +9,7 @@ from bot.rules.editing.questions import UnfitAnswerError
 from bot.text import body_words, words
 from bot.views.bodies.rule_topics import describe_topics
 from tests.rules.editing.answers import ADDING, FORMS, STARTS, show, start, submit
-from tests.rules.editing.editing import change, get_answers, load, read, refuse, start_own
+from tests.support.rules.editing.editing import change, get_answers, load, read, refuse, start_own
 
 
 def describe(written, topic):

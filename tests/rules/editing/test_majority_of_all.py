@@ -13,8 +13,8 @@ from bot.rules.lint.run import lint
 from bot.rules.terms.reading import canonical
 from bot.text import words
 from bot.views.bodies.rule_topics import describe_topics
-from tests.evidence.random_records import written as as_evidence
-from tests.rules.editing.editing import change, read, start_own
+from tests.support.evidence.random_records import written as as_evidence
+from tests.support.rules.editing.editing import change, read, start_own
 
 ONLY_VOTE, HALF = ("majority", {"tie": "only-vote"}), ("remote", {"carries": "half"})
 

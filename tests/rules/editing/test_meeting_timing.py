@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.rules.editing.editing import change, get_answers, read, refuse, start_own
 from tests.rules.editing.sections import vary_own
+from tests.support.rules.editing.editing import change, get_answers, read, refuse, start_own
 
 
 def test_nothing_is_asked_about_notice_or_frequency_without_a_type_of_meeting():

@@ -6,7 +6,7 @@ import pytest
 
 from bot.rules.editing.edit import list_questions
 from bot.rules.lint.run import lint
-from tests.rules.editing.editing import change, get_answers, load, read, refuse, start_own
+from tests.support.rules.editing.editing import change, get_answers, load, read, refuse, start_own
 
 
 @pytest.mark.parametrize("line", ["6 x Trustee", "6 X Trustee", "6x Trustee", "• 6 x Trustee", "- 6 × Trustee"])

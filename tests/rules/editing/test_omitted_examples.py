@@ -4,8 +4,8 @@ import pytest
 
 from bot.rules.editing.examples import Attendance, Tally, list_examples
 from bot.rules.facts.record import Channel
-from tests.rules.editing.editing import read
 from tests.rules.editing.sections import build_type, cite, vary_own
+from tests.support.rules.editing.editing import read
 
 
 def list_situations(written):

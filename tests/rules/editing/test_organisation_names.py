@@ -5,8 +5,8 @@ from random import Random
 import pytest
 
 from bot.rules.editing.officers import name_line
-from tests.rules.editing.editing import change, get_answers, load, read, refuse, start_own
 from tests.rules.editing.helpers.organisation_names import hold_vote
+from tests.support.rules.editing.editing import change, get_answers, load, read, refuse, start_own
 
 OWN_ROLES = {"voters": "Head of Finance / Taf UHB\nLeader / Cwm Council", "voteless": "Programme Manager / Taf UHB"}
 

@@ -10,9 +10,9 @@ from bot.rules.editing.edit import TOPICS, Written, edit_rule, list_questions, l
 from bot.rules.editing.questions import CLAUSE, KEEP, SHARE, UnfitAnswerError
 from bot.rules.terms.differences import changes
 from bot.terms.reading import MODELS, read_terms_data
-from tests.rules.editing.editing import PUBLISHED, change, get_answers, load, read, start_own
 from tests.rules.proof.helpers.explanations import chance_terms
-from tests.tiers import in_long_tier
+from tests.support.rules.editing.editing import PUBLISHED, change, get_answers, load, read, start_own
+from tests.support.tiers import in_long_tier
 
 pytestmark = pytest.mark.e2e
 

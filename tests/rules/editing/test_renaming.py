@@ -10,9 +10,9 @@ from bot.rules.editing.questions import NO, UnfitAnswerError
 from bot.rules.editing.renaming import ask_about_names
 from bot.terms.reading import MODELS
 from tests.rules.editing.answers import show, start, submit
-from tests.rules.editing.editing import change, get_answers, load, start_own
 from tests.rules.editing.helpers.organisation_names import hold_vote
-from tests.rules.editing.renaming import describe, rename_everything
+from tests.support.rules.editing.editing import change, get_answers, load, start_own
+from tests.support.rules.editing.renaming import describe, rename_everything
 
 
 def save(history, lists, truth):

@@ -8,7 +8,7 @@ from bot.rules.facts.record import Ballot, Channel, Choice, Record
 from bot.rules.terms.office_edits import assign_offices
 from bot.text import words
 from bot.views.bodies.rule_topics import describe_topics
-from tests.rules.editing.editing import change, get_answers, read, refuse, start_own
+from tests.support.rules.editing.editing import change, get_answers, read, refuse, start_own
 
 SCHOOL = "Chair\nVice Chair\nHeadteacher\n2 x Parent governor\n4 x Governor"
 GOVERNORS = [f"governor-{number}" for number in range(1, 5)]

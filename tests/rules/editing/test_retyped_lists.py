@@ -4,7 +4,7 @@ from copy import deepcopy
 
 from bot.rules.editing.edit import Written, list_questions
 from bot.rules.editing.renaming import ask_about_names
-from tests.rules.editing.editing import change, load, read, refuse, start_own
+from tests.support.rules.editing.editing import change, load, read, refuse, start_own
 
 
 def require_treasurers_vote():

@@ -8,8 +8,8 @@ from bot.rules.editing.edit import list_questions
 from bot.rules.editing.officers import ask_again
 from bot.rules.editing.questions import UnfitAnswerError
 from bot.rules.editing.required import rename_roles
-from tests.rules.editing.editing import change, get_answers, load, read, refuse, start_own
 from tests.rules.editing.sections import cite, vary_own
+from tests.support.rules.editing.editing import change, get_answers, load, read, refuse, start_own
 
 
 def test_roles_that_are_unanswered_are_asked_for_before_the_officers():

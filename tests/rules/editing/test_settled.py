@@ -10,7 +10,7 @@ from bot.terms.reading import MODELS
 from bot.text import words
 from bot.views.bodies.rule_topics import describe_topics
 from tests.rules.editing.answers import show, start, submit
-from tests.rules.editing.editing import load
+from tests.support.rules.editing.editing import load
 
 LEASES = {"name": "Leases", "share": "two-thirds", "base": "members"}
 

@@ -6,7 +6,7 @@ from bot.rules.conduct.actors import is_one_of
 from bot.rules.editing.classes import SAME
 from bot.rules.editing.required import GROUPS
 from bot.rules.facts.record import Channel
-from tests.rules.editing.editing import change, get_answers, load, read
+from tests.support.rules.editing.editing import change, get_answers, load, read
 
 CHAIRS = ["chief-operating-officer", "council-chief-executive"]
 

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from bot.rules.facts.record import Channel
-from tests.rules.editing.editing import change, load, summarise, vote
+from tests.support.rules.editing.editing import change, load, summarise, vote
 
 
 @pytest.mark.parametrize("constitution", ["foundation", "association"])

@@ -3,8 +3,8 @@
 import pytest
 
 from bot.rules.facts.record import Channel
-from tests.rules.editing.editing import change, get_answers, refuse, start_own, summarise, vote
 from tests.rules.editing.sections import build_type, cite, vary_own
+from tests.support.rules.editing.editing import change, get_answers, refuse, start_own, summarise, vote
 
 
 @pytest.mark.parametrize(("answers", "missing"), [({"base": "voting"}, "share"), ({"share": "all"}, "base")])

@@ -10,7 +10,7 @@ from bot.rules.editing.quorum import update_old_answers
 from bot.rules.editing.voteless import has_more_voteless_counted
 from bot.text import words
 from bot.views.bodies.rule_topics import describe_topics
-from tests.rules.editing.editing import change, get_answers, load, read, refuse, start_own, vote
+from tests.support.rules.editing.editing import change, get_answers, load, read, refuse, start_own, vote
 
 FOUR = {"share": "no", "least": "4"}
 LEFT_OUT = "Members without a vote don’t count towards the quorum"

@@ -4,8 +4,8 @@ import pytest
 
 from bot.rules.facts.record import EDITION
 from bot.rules.forecast.reckoning import plan_of
-from tests.rules.bodies import MEETING, REMOTE
 from tests.rules.small_body import small
+from tests.support.rules.bodies import MEETING, REMOTE
 
 QUORUM = (
     '{to_decide: {clause: "2", words: x, rule: {count: present, at_least: 3}}, '

@@ -6,7 +6,6 @@ import pytest
 from bot.rules.facts.record import Choice
 from bot.rules.forecast.early import may_close_early
 from bot.rules.forecast.standing import outlook
-from tests.rules.bodies import AGAINST, FOR
 from tests.rules.small_body import (
     EVERY,
     LAZY,
@@ -19,6 +18,7 @@ from tests.rules.small_body import (
     small,
     stands,
 )
+from tests.support.rules.bodies import AGAINST, FOR
 
 
 class TestEarlyClose:

@@ -19,8 +19,8 @@ from bot.rules.forecast.standing import outlook
 from bot.rules.schema.slots import OpenFor
 from bot.rules.terms.reading import read_terms
 from bot.terms.reading import load_terms
-from tests.rules.bodies import AGAINST, REMOTE, cluster, finding, first, pcpg, pmg, record
-from tests.services.world import FILL, terms_data
+from tests.support.rules.bodies import AGAINST, REMOTE, cluster, finding, first, pcpg, pmg, record
+from tests.support.services.world import FILL, terms_data
 
 NOON = datetime(2026, 11, 24, 12, 0, tzinfo=UTC)
 

@@ -4,7 +4,18 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from bot.rules.forecast.standing import outlook
-from tests.rules.bodies import AGAINST, FOR, REMOTE, alternate, cluster, first, pcpg, proxy, record, through_alternate
+from tests.support.rules.bodies import (
+    AGAINST,
+    FOR,
+    REMOTE,
+    alternate,
+    cluster,
+    first,
+    pcpg,
+    proxy,
+    record,
+    through_alternate,
+)
 
 NOW = datetime(2026, 11, 22, 9, tzinfo=UTC)
 

@@ -8,7 +8,6 @@ from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Alternate, Choice
 from bot.rules.forecast.standing import outlook
-from tests.rules.bodies import AGAINST, FOR, REMOTE, cluster, first, pcpg, pmg, proxy, record, votes
 from tests.rules.small_body import (
     BODIES,
     CLOSES,
@@ -29,6 +28,7 @@ from tests.rules.small_body import (
     small,
     stands,
 )
+from tests.support.rules.bodies import AGAINST, FOR, REMOTE, cluster, first, pcpg, pmg, proxy, record, votes
 
 pytestmark = pytest.mark.e2e
 

@@ -8,8 +8,8 @@ from bot.rules.facts.record import Alternate, CastingVote, Choice, MeetingVote, 
 from bot.rules.forecast.ratified import RULING_NEEDED, find_casting_seat, ratified_there
 from bot.terms.reading import parse_terms
 from tests.model.counting import PCPG, Roll, count_vote
-from tests.rules.bodies import pcpg
 from tests.rules.small_body import HALF, RULES, SEATS, TEXT
+from tests.support.rules.bodies import pcpg
 
 TIE = MeetingVote(present=SEATS, against=("union", "owner"), presiding="chair", voted=True, needs_majority=True)
 ONE_EACH = {"against": ("owner",), "abstained": ("union",)}

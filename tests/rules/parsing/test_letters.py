@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.rules.parsing.letters import beginning, plainly, seen
-from tests.rules.parsing.helpers.letters import FAMILY, NURSE, WALES, WHOLE
+from tests.support.rules.parsing.letters import FAMILY, NURSE, WALES, WHOLE
 
 
 @pytest.mark.parametrize("emoji", WHOLE)

@@ -7,12 +7,12 @@ import pytest
 from bot.rules.forecast.certainty import ANSWERS, Tried, same_result
 from bot.rules.forecast.reckoning import is_plain
 from bot.rules.forecast.standing import outlook
-from tests.rules.bodies import FOR, REMOTE, cluster, first, proxy
-from tests.rules.bodies import record as facts_of
 from tests.rules.proof.helpers.certainty import every_way, situations, ways_of
-from tests.rules.proof.primitives import FRANCHISES
-from tests.rules.proof.small import RICH, STATES, again, body, plain, ready, record, rich
-from tests.rules.proof.ties import PLAIN, TIES
+from tests.support.rules.bodies import FOR, REMOTE, cluster, first, proxy
+from tests.support.rules.bodies import record as facts_of
+from tests.support.rules.proof.primitives import FRANCHISES
+from tests.support.rules.proof.small import RICH, STATES, again, body, plain, ready, record, rich
+from tests.support.rules.proof.ties import PLAIN, TIES
 
 pytestmark = pytest.mark.e2e
 

@@ -12,7 +12,7 @@ from bot.rules.days.dates import WEEKDAYS, weekday_before
 from bot.rules.schema.slots import OpenFor
 from bot.terms.bank_holidays import COUNTRIES
 from tests.rules.proof.helpers.every_day import FIRST, LAST, LONDON, ONE, at, days_off, each_day, terms_of, working
-from tests.rules.proof.small import body, ready
+from tests.support.rules.proof.small import body, ready
 
 pytestmark = pytest.mark.e2e
 

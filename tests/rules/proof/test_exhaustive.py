@@ -5,10 +5,10 @@ from itertools import islice
 import pytest
 
 from tests.proofs import tries
-from tests.rules.proof.brute import reckon
 from tests.rules.proof.helpers.exhaustive import CASTINGS, LEAST, all_agree
-from tests.rules.proof.primitives import FRANCHISES
-from tests.rules.proof.small import (
+from tests.support.rules.proof.brute import reckon
+from tests.support.rules.proof.primitives import FRANCHISES
+from tests.support.rules.proof.small import (
     LODGING,
     RICH,
     again,
@@ -20,7 +20,7 @@ from tests.rules.proof.small import (
     told_apart,
     unreasoned,
 )
-from tests.rules.proof.ties import PLAIN, TIES
+from tests.support.rules.proof.ties import PLAIN, TIES
 
 pytestmark = pytest.mark.e2e
 

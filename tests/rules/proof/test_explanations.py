@@ -15,7 +15,7 @@ from bot.rules.terms.editions import in_edition
 from bot.text import words
 from tests.proofs import tries
 from tests.rules.proof.helpers.explanations import chance_terms
-from tests.rules.proof.small import RICH, record, rich
+from tests.support.rules.proof.small import RICH, record, rich
 
 pytestmark = pytest.mark.e2e
 

@@ -10,10 +10,10 @@ from bot.rules.forecast.certainty import same_result
 from bot.rules.lint.run import lint
 from bot.text import words
 from bot.views.bodies.rules import list_rules
-from tests.rules.proof.brute import reckon
 from tests.rules.proof.helpers.certainty import every_way, situations, ways_of
-from tests.rules.proof.helpers.in_person import CHAIR, RULES, SLOTS, present
-from tests.rules.proof.small import RICH, body, every, ready, record, rich
+from tests.support.rules.proof.brute import reckon
+from tests.support.rules.proof.in_person import CHAIR, RULES, SLOTS, present
+from tests.support.rules.proof.small import RICH, body, every, ready, record, rich
 
 pytestmark = pytest.mark.e2e
 

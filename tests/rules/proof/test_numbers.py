@@ -3,8 +3,8 @@
 import pytest
 
 from bot.rules.engine.decide import decide
-from tests.rules.proof.small import again, body, plain, ready, record
-from tests.rules.proof.ties import PLAIN
+from tests.support.rules.proof.small import again, body, plain, ready, record
+from tests.support.rules.proof.ties import PLAIN
 
 pytestmark = pytest.mark.e2e
 

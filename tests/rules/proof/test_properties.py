@@ -10,9 +10,9 @@ from hypothesis import strategies as st
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Ballot, Choice, Record
-from tests.examples import tried
-from tests.rules.proof.small import STATES, body, every, plain, ready, record
-from tests.rules.proof.ties import PLAIN
+from tests.support.examples import tried
+from tests.support.rules.proof.small import STATES, body, every, plain, ready, record
+from tests.support.rules.proof.ties import PLAIN
 
 pytestmark = pytest.mark.e2e
 

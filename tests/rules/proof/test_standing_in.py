@@ -8,9 +8,9 @@ import pytest
 from bot.cases.run import check
 from bot.rules.engine.decide import decide
 from bot.rules.forecast.certainty import same_result
-from tests.rules.proof.brute import gather, reckon
 from tests.rules.proof.helpers.certainty import every_way, situations, ways_of
-from tests.rules.proof.small import RICH, STATES, body, every, plain, ready, record, rich
+from tests.support.rules.proof.brute import gather, reckon
+from tests.support.rules.proof.small import RICH, STATES, body, every, plain, ready, record, rich
 
 pytestmark = pytest.mark.e2e
 

@@ -12,7 +12,7 @@ from bot.rules.terms.counting_seats import (
     rank_seats,
 )
 from bot.terms.reading import parse_terms
-from tests.rules.bodies import FOR, MEETING, record, votes
+from tests.support.rules.bodies import FOR, MEETING, record, votes
 
 TEXT = """
 id: partners

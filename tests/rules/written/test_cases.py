@@ -11,7 +11,7 @@ import bot.terms
 from bot.cases.run import check, run_check
 from bot.rules.schema.duty_slots import CALENDAR_DUTIES, MEETING_DUTIES, DutyName
 from bot.terms.reading import MODELS
-from tests.docs.pages import ROOT
+from tests.support.docs.pages import ROOT
 
 HERE = Path(__file__).parents[1] / "cases"
 FILES = sorted(HERE.glob("*.yaml"))

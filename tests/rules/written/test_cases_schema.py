@@ -8,8 +8,8 @@ import pytest
 from bot.cases.schema import schema, schema_text
 from bot.cli.command import main
 from bot.terms.strict_yaml import read_yaml
-from tests.docs.pages import ROOT
 from tests.rules.json_schema import fits
+from tests.support.docs.pages import ROOT
 
 SCHEMA = schema()
 FILES = [

@@ -10,8 +10,8 @@ from bot.rules.lint.run import lint
 from bot.rules.terms.reading import TermsError, canonical, from_canonical, read_terms
 from bot.terms.reading import parse_terms, read_terms_data
 from bot.terms.strict_yaml import ReadingError
-from tests.rules.bodies import AGAINST, FOR, finding, record, votes
 from tests.rules.written.helpers.terms import text_of
+from tests.support.rules.bodies import AGAINST, FOR, finding, record, votes
 
 FILL = {"pcpg": {"quorum": 2, "chair": "director-of-public-health", "vice_chair": "county-director"}}
 ANSWERS = [

@@ -6,7 +6,7 @@ from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Ballot, Choice, Record
 from bot.rules.terms.reading import TermsError, canonical, from_canonical, read_terms
 from bot.terms.reading import read_terms_data
-from tests.rules.bodies import AGAINST, FOR
+from tests.support.rules.bodies import AGAINST, FOR
 
 PCPG = {"quorum": 7, "chair": "director-of-public-health", "vice_chair": "county-director"}
 LEADS = "Rhydfelin\nBlaenau; Glan-y-môr"

@@ -28,7 +28,7 @@ from bot.rules.terms.blanks import Blank
 from bot.rules.terms.parts import DecisionClass, Terms
 from bot.rules.terms.requirements import Fallback, Quorums, Rule
 from bot.rules.terms.seats import Attendee, Seat
-from tests.type_graph import field_names
+from tests.support.type_graph import field_names
 
 REBUILT = {
     # Schema model: (the class made from it, the function that makes it, keys that are used in some other way).

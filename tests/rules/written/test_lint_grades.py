@@ -5,8 +5,8 @@ import pytest
 from bot.rules.lint.remarks import Grade
 from bot.rules.lint.run import lint
 from tests.rules.lint_example import BLANK, CASTING, FOUR, MAJORITY, TWO_THIRDS, changed, remarks, run
-from tests.rules.proof.primitives import present, votes
-from tests.rules.proof.small import body
+from tests.support.rules.proof.primitives import present, votes
+from tests.support.rules.proof.small import body
 
 LARGE_OR_SMALL = {
     "any": [

@@ -4,7 +4,7 @@ import pytest
 
 from bot.rules.lint.ignored import check_ignored
 from bot.rules.schema.form import TermsForm
-from tests.rules.proof.small import body
+from tests.support.rules.proof.small import body
 
 
 @pytest.mark.parametrize(("day", "codes"), [("thursday", []), ("second-thursday", ["week-of-month-unused"])])

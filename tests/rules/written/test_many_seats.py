@@ -9,7 +9,7 @@ from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Ballot, Choice, Record
 from bot.rules.schema.basics import MAX_SEATS
 from bot.rules.terms.reading import TermsError, from_canonical, read_terms
-from tests.rules.proof.small import body
+from tests.support.rules.proof.small import body
 
 
 def society(number, **more):

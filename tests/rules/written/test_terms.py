@@ -3,8 +3,8 @@ import pytest
 from bot.rules.terms.reading import TermsError, canonical, from_canonical, read_terms
 from bot.terms.reading import load_terms, parse_terms
 from bot.terms.strict_yaml import ReadingError
-from tests.rules.bodies import cluster, pcpg, pmg
 from tests.rules.written.helpers.terms import load_terms_raw, problems, text_of
+from tests.support.rules.bodies import cluster, pcpg, pmg
 
 
 class TestShipped:
@@ -210,7 +210,7 @@ class TestProblems:
     def test_a_rule_that_rests_wholly_on_an_open_blank_is_not_left_out(self):
         from bot.rules.engine.decide import decide
         from bot.rules.facts.findings import Result
-        from tests.rules.bodies import first, record
+        from tests.support.rules.bodies import first, record
 
         text = text_of("pcpg").replace("name: quorum, clause", "name: quorum, while_open: not-asked, clause")
         terms = parse_terms(text)

@@ -14,7 +14,7 @@ from bot.evidence.verifier.terms import Terms
 from bot.rules.engine.decide import decide
 from bot.rules.facts.record import EDITION, THIRD_EDITION, Alternate
 from bot.rules.terms.reading import canonical
-from tests.evidence.random_records import written
+from tests.support.evidence.random_records import written
 
 PLANNING_GROUP = """
 terms: pcpg

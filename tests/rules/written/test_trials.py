@@ -13,7 +13,7 @@ from bot.rules.lint.run import lint
 from bot.rules.lint.trials import MAX_TRIALS, Stance, alike, trials
 from bot.terms.reading import load_terms, parse_terms
 from bot.terms.strict_yaml import read_yaml
-from tests.rules.bodies import cluster, pcpg, pmg
+from tests.support.rules.bodies import cluster, pcpg, pmg
 
 pytestmark = pytest.mark.e2e
 

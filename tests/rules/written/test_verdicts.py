@@ -14,8 +14,8 @@ from bot.rules.lint.trials import Stance, alike, trials
 from bot.rules.lint.verdicts import Judge
 from bot.rules.terms.reading import read_terms
 from bot.terms.strict_yaml import read_yaml
-from tests.rules.bodies import cluster, pcpg, pmg
 from tests.rules.written.helpers.verdicts import ask_engine
+from tests.support.rules.bodies import cluster, pcpg, pmg
 
 RULES = Path(__file__).parents[1]
 MAJORITY = {"count": "for", "more_than": "1/2", "of": "votes_cast"}

@@ -14,8 +14,8 @@ from bot.services.meetings.running import CloseMeeting, SettleItem, close_meetin
 from bot.text import words
 from bot.views.meetings.after_votes import brought
 from storage.facts import ItemKind, ItemState
-from tests.services.meeting_world import LEAD, agree, attended, called, put
-from tests.services.world import ATTENDING, DEADLINE, MEETING, PEOPLE, SECRETARY, SIGNATORY, STRANGER, refused
+from tests.support.services.meeting_world import LEAD, agree, attended, called, put
+from tests.support.services.world import ATTENDING, DEADLINE, MEETING, PEOPLE, SECRETARY, SIGNATORY, STRANGER, refused
 
 
 async def inquorate(world, **changes):

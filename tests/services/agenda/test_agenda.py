@@ -5,8 +5,8 @@ from __future__ import annotations
 from bot.services.agenda.agenda import LeaveOut, leave_out
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from storage.facts import ItemKind, ItemState, SittingState
-from tests.services.meeting_world import LEAD, SEVEN, add, agree, called, gathered, here, look, matters
-from tests.services.world import ATTENDING, DEADLINE, MEETING, PEOPLE, refused
+from tests.support.services.meeting_world import LEAD, SEVEN, add, agree, called, gathered, here, look, matters
+from tests.support.services.world import ATTENDING, DEADLINE, MEETING, PEOPLE, refused
 
 
 async def test_the_agenda_is_set_by_those_whom_the_terms_name_and_then_sent(world):

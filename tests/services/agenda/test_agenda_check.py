@@ -19,13 +19,13 @@ from tests.services.agenda.helpers.agenda_check import FINAL, KEPT, LEFT_OFF, Ch
 from tests.services.agenda.helpers.leftovers import extraordinary, refused_once
 from tests.services.agenda.helpers.next_agenda import get_first_meeting, list_items
 from tests.services.agenda.helpers.pasted import DECLARATIONS, OTHER, WELCOME, finish, ids, paste, titles
-from tests.services.conflicts.helpers.item_conflicts import declare, rule
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import HELD, LEAD, add, agree, attended, called, look, matters
-from tests.services.meetings.helpers.following import carried
 from tests.services.meetings.helpers.meeting_others import COUNCIL
-from tests.services.meetings.proxy_world import DENTIST, add_under, instruct
-from tests.services.world import PEOPLE, SECRETARY
+from tests.support.services.conflicts.item_conflicts import declare, rule
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import HELD, LEAD, add, agree, attended, called, look, matters
+from tests.support.services.meetings.following import carried
+from tests.support.services.meetings.proxy_world import DENTIST, add_under, instruct
+from tests.support.services.world import PEOPLE, SECRETARY
 
 STAFFING = "Staffing (confidential: Personal)"
 

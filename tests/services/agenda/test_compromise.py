@@ -10,8 +10,8 @@ from bot.services.meetings.running import TakeItem, take_item
 from tests.services.agenda.helpers.leftovers import refused_once
 from tests.services.agenda.helpers.unfinished import AGAINST, FOR, finish, list_business, vote_on
 from tests.services.meetings.helpers.meeting_others import CHIEF, not_agreed
-from tests.services.secrecy.months import accepted
-from tests.services.world import MEETING
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import MEETING
 
 
 @pytest.mark.parametrize(

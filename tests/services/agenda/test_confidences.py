@@ -9,8 +9,8 @@ from bot.services.bodies.matters import MarkMatter, MattersQuery, mark_matter, m
 from bot.text import words
 from bot.views.decisions.card import card
 from bot.views.decisions.result import result
-from tests.services.meeting_world import LEAD, add, called, look
-from tests.services.world import ATTENDING, PEOPLE, SEATS, refused
+from tests.support.services.meeting_world import LEAD, add, called, look
+from tests.support.services.world import ATTENDING, PEOPLE, SEATS, refused
 
 GP, FINANCE = PEOPLE["gp"], ATTENDING["finance"]
 

@@ -8,10 +8,10 @@ from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from storage.facts import ItemState
 from tests.services.agenda.helpers.unfinished import list_titles
-from tests.services.meeting_world import LEAD, called, matters
-from tests.services.meetings.proxy_world import start
-from tests.services.secrecy.months import accepted
-from tests.services.world import SEATS, SECRETARY
+from tests.support.services.meeting_world import LEAD, called, matters
+from tests.support.services.meetings.proxy_world import start
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SEATS, SECRETARY
 
 
 @pytest.mark.parametrize(("days_after", "titles"), [(-6, []), (1, ["Website"])])

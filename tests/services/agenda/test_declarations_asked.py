@@ -14,8 +14,8 @@ from bot.services.meetings.running import SettleItem, settle_item
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import meeting_brief
 from storage.facts import ItemKind, ItemState
-from tests.services.meeting_world import HELD, LEAD, SEVEN, called, gathered, look, matters, put
-from tests.services.world import PEOPLE
+from tests.support.services.meeting_world import HELD, LEAD, SEVEN, called, gathered, look, matters, put
+from tests.support.services.world import PEOPLE
 
 THERE = ("lead", *SEVEN)
 

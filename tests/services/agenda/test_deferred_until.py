@@ -10,8 +10,8 @@ from bot.services.console.commands import FinishItem, finish_item
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from storage.facts import ItemState
-from tests.services.meeting_world import HELD, LEAD, called, gathered, matters
-from tests.services.secrecy.months import accepted
+from tests.support.services.meeting_world import HELD, LEAD, called, gathered, matters
+from tests.support.services.secrecy.months import accepted
 
 
 async def defer(world, days):

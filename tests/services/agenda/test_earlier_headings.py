@@ -10,13 +10,13 @@ from bot.rules.facts.record import Ruling
 from bot.services.agenda import carried_parts, sub_items
 from tests.services.agenda.helpers import sub_items as parts
 from tests.services.agenda.helpers.pasted import finish
-from tests.services.corrections.correcting import confirm, correct, get_count, never_there
-from tests.services.meeting_world import called, gathered
-from tests.services.meetings.proxy_world import lodge, start
-from tests.services.write_up_world import enter_motion
-from tests.storage.raw import count, execute
 from tests.storage.released import moor
 from tests.storage.released.kept import upgraded
+from tests.support.services.corrections.correcting import confirm, correct, get_count, never_there
+from tests.support.services.meeting_world import called, gathered
+from tests.support.services.meetings.proxy_world import lodge, start
+from tests.support.services.write_up_world import enter_motion
+from tests.support.storage.raw import count, execute
 
 pytestmark = pytest.mark.real_codes
 

@@ -19,11 +19,13 @@ from bot.services.meetings.agenda_sending import Sent
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from storage.facts import ItemKind, ItemState
-from tests.services.agenda.helpers.editing import DECLARATIONS, FLU, OTHER, WELCOME, WINTER, agenda, edit, send
 from tests.services.agenda.helpers.leftovers import extraordinary, refused_once
-from tests.services.conflicts.helpers.item_conflicts import declare, rule
 from tests.services.matters.questions import confirm_same
-from tests.services.meeting_world import (
+from tests.services.meetings.helpers.meeting_others import CHIEF, not_agreed, partners
+from tests.services.running.helpers.motions import wrong
+from tests.support.services.agenda.editing import DECLARATIONS, FLU, OTHER, WELCOME, WINTER, agenda, edit, send
+from tests.support.services.conflicts.item_conflicts import declare, rule
+from tests.support.services.meeting_world import (
     DEVELOPMENT_MANAGER,
     HELD,
     LEAD,
@@ -36,10 +38,8 @@ from tests.services.meeting_world import (
     matters,
     put,
 )
-from tests.services.meetings.helpers.meeting_others import CHIEF, not_agreed, partners
-from tests.services.running.helpers.motions import wrong
-from tests.services.running.own_terms import where
-from tests.services.world import MEETING, PEOPLE, SECRETARY, refused
+from tests.support.services.running.own_terms import where
+from tests.support.services.world import MEETING, PEOPLE, SECRETARY, refused
 
 
 async def remove(world, item, by=SECRETARY):

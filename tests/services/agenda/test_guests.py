@@ -13,9 +13,9 @@ from bot.services.meetings.running import CloseMeeting, SettleItem, TakeItem, cl
 from bot.services.people.addresses import add_outside_person
 from storage.facts import ItemState
 from storage.facts.around_meetings import PassState
-from tests.services.agenda.helpers.guests import Slack
-from tests.services.meeting_world import LEAD, gathered, look, matters
-from tests.services.world import COLLEAGUE, OTHER, PEOPLE, Query
+from tests.support.services.agenda.guests import Slack
+from tests.support.services.meeting_world import LEAD, gathered, look, matters
+from tests.support.services.world import COLLEAGUE, OTHER, PEOPLE, Query
 
 
 async def settle(world, slack):

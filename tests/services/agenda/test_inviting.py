@@ -12,8 +12,8 @@ from bot.services.meetings.running import CloseMeeting, SettleItem, close_meetin
 from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.people.meeting_facts import MeetingQuery
 from storage.facts import ItemState, PresenceState
-from tests.services.meeting_world import HELD, LEAD, agree, called, gathered, here, look, matters, put
-from tests.services.world import ATTENDING, COLLEAGUE, GUEST, PEOPLE, SECRETARY, STRANGER, refused
+from tests.support.services.meeting_world import HELD, LEAD, agree, called, gathered, here, look, matters, put
+from tests.support.services.world import ATTENDING, COLLEAGUE, GUEST, PEOPLE, SECRETARY, STRANGER, refused
 
 
 async def invites(world, meeting, person=COLLEAGUE, by=LEAD, at=0):

@@ -27,12 +27,12 @@ from bot.views.meetings import pages
 from bot.views.meetings.uploads import render_papers
 from bot.views.messages import AT_MEETINGS
 from bot.views.papers import agenda, minutes
-from tests.services.agenda.helpers.papers import adds, sends
-from tests.services.agenda.helpers.uploads import upload
-from tests.services.meeting_world import HELD, LEAD, add, agree, attended, called, look
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SECRETARY
-from tests.views.reading import buttons, read
+from tests.support.services.agenda.papers import adds, sends
+from tests.support.services.agenda.uploads import upload
+from tests.support.services.meeting_world import HELD, LEAD, add, agree, attended, called, look
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SECRETARY
+from tests.support.views.reading import buttons, read
 
 SAY, GP = words().at(HELD), PEOPLE["gp"]
 LATE = HELD - timedelta(hours=3)

@@ -17,10 +17,22 @@ from storage.facts import ItemKind, ItemState
 from tests.services.agenda.helpers.leftovers import extraordinary, matters_of, refused_once
 from tests.services.duties.owing import named, owed
 from tests.services.matters.questions import confirm_same
-from tests.services.meeting_world import HELD, LEAD, add, agree, attended, called, close, gathered, here, look, put
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, not_agreed, partners
-from tests.services.meetings.helpers.meetings import CHAIR, group
-from tests.services.world import MEETING, refused
+from tests.support.services.meeting_world import (
+    HELD,
+    LEAD,
+    add,
+    agree,
+    attended,
+    called,
+    close,
+    gathered,
+    here,
+    look,
+    put,
+)
+from tests.support.services.meetings.meetings import CHAIR, group
+from tests.support.services.world import MEETING, refused
 
 
 async def test_what_the_terms_refer_goes_on_the_next_agenda_whatever_is_said_to_have_become_of_it(either):

@@ -19,15 +19,15 @@ from bot.views.decisions.wording import following
 from bot.views.meetings import pages
 from storage.facts import ItemKind, ItemState
 from tests.services.agenda.helpers.next_agenda import agree_agenda, get_first_meeting, list_items
-from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.duties.owing import meet, named, owed
-from tests.services.meeting_world import LEAD, SEVEN, add, called, look
 from tests.services.meetings.helpers.everybody_heard import sits
-from tests.services.meetings.helpers.following import carried, ratifies
-from tests.services.meetings.helpers.moving import move
 from tests.services.meetings.helpers.next_meeting import drawn
-from tests.services.world import DEADLINE, MEETING, PEOPLE, SEATS, Query
-from tests.views.reading import read
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.meeting_world import LEAD, SEVEN, add, called, look
+from tests.support.services.meetings.following import carried, ratifies
+from tests.support.services.meetings.moving import move
+from tests.support.services.world import DEADLINE, MEETING, PEOPLE, SEATS, Query
+from tests.support.views.reading import read
 
 LATER = MEETING + timedelta(days=63)
 ORDINARY = {"decision_class": "ordinary", "amount": "", "money": NONE}

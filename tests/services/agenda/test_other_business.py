@@ -7,11 +7,23 @@ import pytest
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import TakeItem, take_item
 from storage.facts import ItemState, StandingItem
-from tests.services.meeting_world import HELD, LEAD, SEVEN, add, agree, attended, called, gathered, look, matters, put
 from tests.services.meetings.helpers.one_line_each import close
 from tests.services.meetings.helpers.secretary_closes import adopt_with
-from tests.services.secrecy.months import accepted
-from tests.services.world import SECRETARY
+from tests.support.services.meeting_world import (
+    HELD,
+    LEAD,
+    SEVEN,
+    add,
+    agree,
+    attended,
+    called,
+    gathered,
+    look,
+    matters,
+    put,
+)
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SECRETARY
 
 DEADLINE = {"name": "agenda-items", "clause": "5", "owner": "members", "to": "chair", "due": {"days_before": 2}}
 

@@ -7,14 +7,14 @@ from bot.papers.kept import said_in
 from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
 from bot.views.papers.documents import drawn
-from tests.services.agenda.helpers.editing import FLU, agenda, edit
 from tests.services.between.helpers import sending_up as sending
 from tests.services.between.helpers.sending_up import two
-from tests.services.meeting_world import LEAD, add, called
 from tests.services.minutes import stored_world as minutes
-from tests.services.planning import CHAIR
-from tests.services.world import SECRETARY
-from tests.views.papers.reading import lines
+from tests.support.services.agenda.editing import FLU, agenda, edit
+from tests.support.services.meeting_world import LEAD, add, called
+from tests.support.services.planning import CHAIR
+from tests.support.services.world import SECRETARY
+from tests.support.views.papers.reading import lines
 
 __all__ = ["two"]
 

@@ -11,11 +11,11 @@ from bot.services.common.fields import FieldErrors
 from bot.services.people.meeting_facts import ItemQuery
 from bot.services.read_models.meeting import meeting_of_item
 from bot.services.record.frozen import text_digest
-from tests.services.agenda.helpers.papers import adds, sends
 from tests.services.duties.owing import named, owed
-from tests.services.meeting_world import HELD, LEAD, add, agree, called, gathered, look, matters, put
-from tests.services.world import ATTENDING, PEOPLE, SECRETARY, refused
-from tests.views.meetings.consoles import motion_step
+from tests.support.services.agenda.papers import adds, sends
+from tests.support.services.meeting_world import HELD, LEAD, add, agree, called, gathered, look, matters, put
+from tests.support.services.world import ATTENDING, PEOPLE, SECRETARY, refused
+from tests.support.views.meetings.consoles import motion_step
 
 
 async def test_whoever_brought_an_item_and_the_secretariat_add_papers_to_it(either):

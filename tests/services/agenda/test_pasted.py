@@ -35,10 +35,10 @@ from tests.services.agenda.helpers.pasted import (
     titles,
     write_up,
 )
-from tests.services.conflicts.helpers.item_conflicts import declare, rule
-from tests.services.meeting_world import HELD, LEAD, add, attended, call, called, gathered, look, matters
-from tests.services.world import PEOPLE, SECRETARY, Query, refused
-from tests.views.papers.reading import lines
+from tests.support.services.conflicts.item_conflicts import declare, rule
+from tests.support.services.meeting_world import HELD, LEAD, add, attended, call, called, gathered, look, matters
+from tests.support.services.world import PEOPLE, SECRETARY, Query, refused
+from tests.support.views.papers.reading import lines
 
 PASTED = [
     "1. Election of a treasurer",

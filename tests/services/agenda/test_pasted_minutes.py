@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 
 from tests.services.agenda.helpers.agenda_check import FINAL, KEPT, show
-from tests.services.meeting_world import called
-from tests.services.past_meeting_world import set_up, write_up
-from tests.services.write_up_world import finish_meeting
+from tests.support.services.meeting_world import called
+from tests.support.services.past_meeting_world import set_up, write_up
+from tests.support.services.write_up_world import finish_meeting
 
 LAST = "3. Minutes of the last meeting"
 OLDER = "4. Minutes of the meeting on 26 November 2026"

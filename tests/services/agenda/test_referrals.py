@@ -10,11 +10,11 @@ from bot.services.meetings.running import SettleItem, settle_item
 from storage.facts import ItemState
 from tests.services.agenda.helpers.referrals import AGREE, REFUSE, SPLIT, Partnership
 from tests.services.agenda.helpers.unfinished import call_ordinary, finish, list_business
-from tests.services.corrections.correcting import confirm, correct, draft, voted
 from tests.services.meetings.helpers.meeting_others import CHIEF
-from tests.services.secrecy.months import accepted
-from tests.services.world import refused
-from tests.services.write_up_world import answer, record_hands
+from tests.support.services.corrections.correcting import confirm, correct, draft, voted
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import refused
+from tests.support.services.write_up_world import answer, record_hands
 
 CCG, COUNCIL_SEAT = "ccg-chief-finance-officer", "council-chief-executive"
 

@@ -11,9 +11,9 @@ from bot.services.people.at_meeting import load_meeting
 from tests.services.agenda.helpers.referrals import AGREE, REFUSE, SPLIT, Partnership
 from tests.services.agenda.helpers.unfinished import finish, list_titles
 from tests.services.conflicts.helpers.heading_interests import declare
-from tests.services.meeting_world import add
 from tests.services.meetings.helpers.meeting_others import CHIEF, FINANCE
-from tests.services.world import Query, refused
+from tests.support.services.meeting_world import add
+from tests.support.services.world import Query, refused
 
 
 @pytest.fixture

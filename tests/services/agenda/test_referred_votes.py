@@ -8,11 +8,11 @@ from bot.rules.editing.edit import Written
 from bot.rules.facts.record import Choice
 from bot.services.agenda.coming import has_outdated_agendas
 from storage.facts import ItemKind, ItemState
-from tests.rules.editing.editing import change
-from tests.services.cost_world import banded_terms, with_bands
-from tests.services.meeting_world import called
-from tests.services.world import FILL, SEATS
-from tests.services.write_up_world import get_result
+from tests.support.rules.editing.editing import change
+from tests.support.services.cost_world import banded_terms, with_bands
+from tests.support.services.meeting_world import called
+from tests.support.services.world import FILL, SEATS
+from tests.support.services.write_up_world import get_result
 
 SMALL = {"decision_class": "small", "amount": "700"}
 

@@ -14,9 +14,9 @@ from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.services.record.interest_notes import Reason, list_interest_notes
 from storage.facts import ItemState
-from tests.services.meeting_world import LEAD, attended, called, gathered, matters, put
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SECRETARY, refused
+from tests.support.services.meeting_world import LEAD, attended, called, gathered, matters, put
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SECRETARY, refused
 
 URGENT = {"channel": Channel.URGENT, "reason": "The freezer has failed.", "date": "", "time": ""}
 WINTER, FLU = "Winter pressures", "Flu clinics"

@@ -9,10 +9,10 @@ from bot.services.meetings.agenda_check import UNCHECKED
 from tests.services.agenda.helpers.agenda_check import KEPT, list_codes, show
 from tests.services.agenda.helpers.pasted import ids
 from tests.services.agenda.helpers.sub_items import find, mark, read_headings
-from tests.services.meeting_world import called, matters, put
-from tests.services.meetings.proxy_world import WAITING, agree, count_hands, instruct, list_errors, start
-from tests.services.write_up_world import get_result
 from tests.storage.released.moor import rule_out
+from tests.support.services.meeting_world import called, matters, put
+from tests.support.services.meetings.proxy_world import WAITING, agree, count_hands, instruct, list_errors, start
+from tests.support.services.write_up_world import get_result
 
 BIDS = "3. Bids\n3.1 Physio\n3.2 Flu clinics"
 REVISED = ("3. Finance", "4. Funding bids", "4.1 Physio", "4.2 Flu clinics")

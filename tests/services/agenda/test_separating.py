@@ -20,12 +20,12 @@ from tests.services.agenda.helpers.sub_items import (
     read_headings,
     renumber,
 )
-from tests.services.conflicts.helpers.item_conflicts import declare
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import LEAD, called, put
-from tests.services.meetings.proxy_world import DENTIST, NURSE, instruct, start
-from tests.services.world import PEOPLE
 from tests.storage.released.moor import rule_out
+from tests.support.services.conflicts.item_conflicts import declare
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import LEAD, called, put
+from tests.support.services.meetings.proxy_world import DENTIST, NURSE, instruct, start
+from tests.support.services.world import PEOPLE
 
 
 async def separate(world, meeting, **changes):

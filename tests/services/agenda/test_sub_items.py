@@ -40,13 +40,25 @@ from tests.services.agenda.helpers.sub_items import (
     read_items,
     renumber,
 )
-from tests.services.corrections.correcting import correct
-from tests.services.meeting_world import HELD, LEAD, SEVEN, add, agree, attended, called, close, gathered, look, put
-from tests.services.meetings.proxy_world import lodge
-from tests.services.running.own_terms import where
-from tests.services.world import PEOPLE, SECRETARY, refused, terms_data
 from tests.storage.released.moor import rule_out
-from tests.views.papers.reading import lines
+from tests.support.services.corrections.correcting import correct
+from tests.support.services.meeting_world import (
+    HELD,
+    LEAD,
+    SEVEN,
+    add,
+    agree,
+    attended,
+    called,
+    close,
+    gathered,
+    look,
+    put,
+)
+from tests.support.services.meetings.proxy_world import lodge
+from tests.support.services.running.own_terms import where
+from tests.support.services.world import PEOPLE, SECRETARY, refused, terms_data
+from tests.support.views.papers.reading import lines
 
 DEEP = "3. Staff\n3.1 Pay\na) Nurses\n- Nights\n3.2 Grievance\n4. Hall"
 HEADINGS = {"Pay": "Staff", "Grievance": "Staff", "Roof": "Hall"}

@@ -26,12 +26,12 @@ from tests.services.agenda.helpers.unfinished import (
     start,
     vote_on,
 )
-from tests.services.alternates.helpers.acting_here import acts
 from tests.services.duties.owing import named, owed
 from tests.services.matters.questions import confirm_same
-from tests.services.meeting_world import HELD, add, agree, here, put
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, not_agreed, partners
-from tests.services.world import COLLEAGUE, MEETING, Query, refused
+from tests.support.services.alternates.acting_here import acts
+from tests.support.services.meeting_world import HELD, add, agree, here, put
+from tests.support.services.world import COLLEAGUE, MEETING, Query, refused
 
 
 async def link(world, meeting, earlier, title="The falls pilot"):

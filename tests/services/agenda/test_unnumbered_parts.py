@@ -15,14 +15,14 @@ from tests.services.agenda.helpers.agenda_check import KEPT, LEFT_OFF, list_code
 from tests.services.agenda.helpers.next_agenda import get_first_meeting
 from tests.services.agenda.helpers.pasted import EN, OTHER, finish, ids, titles
 from tests.services.agenda.helpers.sub_items import list_rulings
-from tests.services.conflicts.helpers.item_conflicts import declare, rule
-from tests.services.corrections.correcting import get_count
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import LEAD, add, agree, called, look
-from tests.services.meetings.proxy_world import start as start_meeting
-from tests.services.world import PEOPLE, SEATS, SECRETARY, Query
-from tests.services.write_up_world import enter_motion
-from tests.views.papers.reading import lines as read_lines
+from tests.support.services.conflicts.item_conflicts import declare, rule
+from tests.support.services.corrections.correcting import get_count
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import LEAD, add, agree, called, look
+from tests.support.services.meetings.proxy_world import start as start_meeting
+from tests.support.services.world import PEOPLE, SEATS, SECRETARY, Query
+from tests.support.services.write_up_world import enter_motion
+from tests.support.views.papers.reading import lines as read_lines
 
 OPENING = ["1. Apologies", "2. Declarations of interest"]
 RATIFYING = [*OPENING, "3. Decisions since October", "4. Roof", "5. AOB"]

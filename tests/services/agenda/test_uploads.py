@@ -31,11 +31,11 @@ from bot.services.read_models.uploads import meeting_uploads
 from bot.text import words
 from bot.views.meetings.uploads import render_papers
 from bot.writers import uploads as pdf_checks
-from tests.services.agenda.helpers.uploads import ROTA, download, list_titles, read_pages, upload
-from tests.services.meeting_world import HELD, LEAD, add, called, gathered, matters
-from tests.services.secrecy.months import accepted
-from tests.services.world import ATTENDING, GUEST, PEOPLE, SECRETARY, refused
-from tests.writers.uploaded import make_filled_form, make_pdf, make_word
+from tests.support.services.agenda.uploads import ROTA, download, list_titles, read_pages, upload
+from tests.support.services.meeting_world import HELD, LEAD, add, called, gathered, matters
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import ATTENDING, GUEST, PEOPLE, SECRETARY, refused
+from tests.support.writers.uploaded import make_filled_form, make_pdf, make_word
 
 pytestmark = pytest.mark.e2e
 GP, DENTIST = PEOPLE["gp"], PEOPLE["dental"]

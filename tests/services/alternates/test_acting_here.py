@@ -6,9 +6,9 @@ import pytest
 
 from bot.rules.facts.record import Choice
 from bot.services.meetings.attendance import NoteOthers, note_others
-from tests.services.alternates.helpers.acting_here import acts
-from tests.services.meeting_world import LEAD, gathered, put
-from tests.services.world import COLLEAGUE, OTHER, STRANGER, refused
+from tests.support.services.alternates.acting_here import acts
+from tests.support.services.meeting_world import LEAD, gathered, put
+from tests.support.services.world import COLLEAGUE, OTHER, STRANGER, refused
 
 
 async def noted(world, meeting, seat, state):

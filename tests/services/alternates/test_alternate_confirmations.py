@@ -20,8 +20,9 @@ from bot.text import words
 from bot.views.meetings.closing import closing
 from bot.views.papers import first_minutes
 from storage.facts import PresenceState
-from tests.services.alternates.helpers.acting_here import acts
-from tests.services.alternates.helpers.alternate_confirmations import (
+from tests.services.meetings.helpers.meeting_told import end, minuted
+from tests.support.services.alternates.acting_here import acts
+from tests.support.services.alternates.alternate_confirmations import (
     CHAIRS_SEAT,
     FRIENDS,
     answers,
@@ -30,11 +31,10 @@ from tests.services.alternates.helpers.alternate_confirmations import (
     sound,
     voted,
 )
-from tests.services.meeting_world import LEAD, SEVEN, attended, begun, close, gathered, here, look, put
-from tests.services.meetings.helpers.following import carried, ratifies
-from tests.services.meetings.helpers.meeting_told import end, minuted
-from tests.services.planning import CHAIR, PCPG, planning_group
-from tests.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SECRETARY, refused
+from tests.support.services.meeting_world import LEAD, SEVEN, attended, begun, close, gathered, here, look, put
+from tests.support.services.meetings.following import carried, ratifies
+from tests.support.services.planning import CHAIR, PCPG, planning_group
+from tests.support.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SECRETARY, refused
 
 
 async def announced(world):

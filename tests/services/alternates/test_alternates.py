@@ -13,9 +13,9 @@ from bot.services.alternates.nominations import (
 from bot.services.record.rules_input import build_record, load_facts
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from storage.facts import OfferState
-from tests.services.alternates.helpers.alternates import answer, nominate
-from tests.services.alternates.naming import name
-from tests.services.world import ATTENDING, COLLEAGUE, DEADLINE, OTHER, PEOPLE, STRANGER, refused
+from tests.support.services.alternates.alternates import answer, nominate
+from tests.support.services.alternates.naming import name
+from tests.support.services.world import ATTENDING, COLLEAGUE, DEADLINE, OTHER, PEOPLE, STRANGER, refused
 
 
 async def test_a_nominated_alternate_who_accepts_votes_in_the_seat(world):

@@ -14,8 +14,8 @@ from bot.services.alternates.nominations import (
 )
 from bot.services.alternates.overview import ActingQuery, acting_in
 from storage.facts import PersonKind
-from tests.services.conflicts.helpers.conflicts import declare, rule
-from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SIGNATORY, Query
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.world import COLLEAGUE, OTHER, PEOPLE, SIGNATORY, Query
 
 
 async def offered(world, decision, by="dental"):

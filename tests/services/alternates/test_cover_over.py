@@ -13,8 +13,8 @@ from bot.services.common.messages import list_deputies
 from bot.services.people.at_meeting import list_meeting_deputies, load_meeting, roles_at
 from bot.text import words
 from bot.views.votes.receipts import render_own_vote
-from tests.services.alternates.naming import answer, appoint, end, meeting, name
-from tests.services.world import COLLEAGUE, MEETING, OTHER, SECRETARY, refused
+from tests.support.services.alternates.naming import answer, appoint, end, meeting, name
+from tests.support.services.world import COLLEAGUE, MEETING, OTHER, SECRETARY, refused
 
 
 async def find_in_lists(world):

@@ -11,8 +11,8 @@ from bot.services.alternates.mandate_answers import MandateEnded
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.votes.recorded_votes import RecordVote, record_vote
 from storage.facts import OfferState, PersonKind, ReceivedBy
-from tests.services.alternates.naming import answer, appoint, end, name
-from tests.services.world import (
+from tests.support.services.alternates.naming import answer, appoint, end, name
+from tests.support.services.world import (
     COLLEAGUE,
     DEADLINE,
     OTHER,

@@ -15,7 +15,8 @@ from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.text import words
 from bot.views.meetings.agenda import agenda_asked
 from storage.facts import ItemKind, ItemState
-from tests.services.meeting_world import (
+from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, not_agreed, partners
+from tests.support.services.meeting_world import (
     HELD,
     LEAD,
     add,
@@ -29,10 +30,9 @@ from tests.services.meeting_world import (
     matters,
     put,
 )
-from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, not_agreed, partners
-from tests.services.votes.helpers.urgent import URGENT
-from tests.services.world import COLLEAGUE, MEETING
-from tests.views.reading import buttons
+from tests.support.services.votes.urgent import URGENT
+from tests.support.services.world import COLLEAGUE, MEETING
+from tests.support.views.reading import buttons
 
 
 async def test_an_urgent_decision_is_noted_at_the_next_meeting_that_is_held(world):

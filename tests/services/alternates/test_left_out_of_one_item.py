@@ -6,14 +6,14 @@ import pytest
 
 from bot.services.meetings.attendance import NoteActing, note_acting
 from storage.facts.record_corrections import HowDecided, ResultChange
-from tests.services.alternates.naming import answer, name
-from tests.services.corrections.correcting import draft
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import LEAD, called, matters
-from tests.services.participation.routes import Business, start
-from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY
-from tests.services.write_up_world import enter_motion
+from tests.support.services.alternates.naming import answer, name
+from tests.support.services.corrections.correcting import draft
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import LEAD, called, matters
+from tests.support.services.participation.routes import Business, start
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY
+from tests.support.services.write_up_world import enter_motion
 
 DENTIST = PEOPLE["dental"]
 

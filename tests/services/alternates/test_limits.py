@@ -14,9 +14,9 @@ from bot.services.read_models.away import AwayQuery, read_away_options
 from bot.text import words
 from bot.views.messages import render
 from storage.facts import PresenceState
-from tests.services.alternates.naming import answer, name
-from tests.services.meeting_world import HELD, LEAD, called, here, look
-from tests.services.world import COLLEAGUE, OTHER, PEOPLE, refused, terms_data
+from tests.support.services.alternates.naming import answer, name
+from tests.support.services.meeting_world import HELD, LEAD, called, here, look
+from tests.support.services.world import COLLEAGUE, OTHER, PEOPLE, refused, terms_data
 
 
 async def under(world, **rule):

@@ -18,10 +18,10 @@ from bot.services.alternates.overview import ActingQuery, acting_in
 from bot.services.common.fields import FieldErrors
 from bot.services.votes.consensus import AnswerConsensus, answer_consensus
 from storage.facts import Act, Said
-from tests.examples import each
-from tests.services.alternates.naming import answer, end, meeting, name
-from tests.services.deciding import seeking_agreement
-from tests.services.world import ATTENDING, COLLEAGUE, OTHER, PEOPLE, SECRETARY, STRANGER, refused, terms_data
+from tests.support.examples import each
+from tests.support.services.alternates.naming import answer, end, meeting, name
+from tests.support.services.deciding import seeking_agreement
+from tests.support.services.world import ATTENDING, COLLEAGUE, OTHER, PEOPLE, SECRETARY, STRANGER, refused, terms_data
 
 
 async def test_a_standing_alternate_who_accepted_acts_on_what_is_open_and_on_each_decision_opened_from_then_on(either):

@@ -17,12 +17,12 @@ from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.record.rules_input import build_record, load_facts
 from bot.text import words
 from storage.facts import Person, PresenceState
-from tests.evidence.random_records import written
-from tests.services.alternates.helpers.acting_here import acts
-from tests.services.alternates.naming import answer, appoint, name
-from tests.services.meeting_world import HELD, add, close, here, put
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, partners
-from tests.services.world import COLLEAGUE, OTHER, PEOPLE, TEAM, refused
+from tests.support.evidence.random_records import written
+from tests.support.services.alternates.acting_here import acts
+from tests.support.services.alternates.naming import answer, appoint, name
+from tests.support.services.meeting_world import HELD, add, close, here, put
+from tests.support.services.world import COLLEAGUE, OTHER, PEOPLE, TEAM, refused
 
 S151, QUALITY = COLLEAGUE, OTHER
 SEAT = "council-chief-executive"

@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 
 from bot.services.meetings.attendance import NoteOthers, note_others
-from tests.services.alternates.helpers.acting_here import acts
-from tests.services.alternates.helpers.alternate_confirmations import answers, named, sound
-from tests.services.meeting_world import LEAD, SEVEN, begun, close, here, put
-from tests.services.world import COLLEAGUE, OTHER, refused
+from tests.support.services.alternates.acting_here import acts
+from tests.support.services.alternates.alternate_confirmations import answers, named, sound
+from tests.support.services.meeting_world import LEAD, SEVEN, begun, close, here, put
+from tests.support.services.world import COLLEAGUE, OTHER, refused
 
 
 async def with_a_stranger(world):

@@ -9,10 +9,10 @@ from bot.rules.facts.record import Choice
 from bot.services.alternates.nominations import NominateAlternate, nominate_alternate
 from bot.text import words
 from bot.views.votes.ended import alternate_ended, proxy_void
-from tests.services.alternates.naming import answer, lodge, name
-from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.votes.helpers.proxy_votes import choose
-from tests.services.world import COLLEAGUE, OTHER, PEOPLE, refused
+from tests.support.services.alternates.naming import answer, lodge, name
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.world import COLLEAGUE, OTHER, PEOPLE, refused
 
 
 async def acting(world, decision):

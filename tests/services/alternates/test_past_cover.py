@@ -10,11 +10,11 @@ from bot.services.alternates.mandate_answers import EndMandate, end_mandate
 from bot.services.common.cover import is_absence_recorded, list_cover_ended_after
 from bot.services.meetings.officer_cover import RecordAbsence, record_absence
 from bot.services.people.meeting_cover import list_ended_since
-from tests.services.alternates.naming import answer, end, name
-from tests.services.meeting_world import HELD, gathered
-from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY, START
-from tests.services.write_up_world import finish_meeting
+from tests.support.services.alternates.naming import answer, end, name
+from tests.support.services.meeting_world import HELD, gathered
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import COLLEAGUE, PEOPLE, SECRETARY, START
+from tests.support.services.write_up_world import finish_meeting
 
 DAY, HOUR, MOMENT = timedelta(days=1), timedelta(hours=1), timedelta(microseconds=1)
 ACCEPTED, ENDED = START + DAY, START + 2 * DAY

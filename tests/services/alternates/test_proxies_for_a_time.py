@@ -10,10 +10,10 @@ from bot.text import words
 from bot.views.messages import render
 from storage import tables as t
 from storage.facts import OfferState
-from tests.faults.slack_requests import rows
-from tests.services.alternates.naming import answer, end, lodge, meeting, name
-from tests.services.running.own_terms import where
-from tests.services.world import (
+from tests.support.faults.slack_requests import rows
+from tests.support.services.alternates.naming import answer, end, lodge, meeting, name
+from tests.support.services.running.own_terms import where
+from tests.support.services.world import (
     PEOPLE,
     refused,
 )

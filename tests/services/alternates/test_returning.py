@@ -9,11 +9,11 @@ from bot.services.alternates.returns import (
     ReturnAsked,
 )
 from bot.services.meetings.attendance import NoteActing, note_acting
-from tests.services import meeting_world as meetings
 from tests.services.alternates.helpers.returning import ask, at_the_meeting, give_leave, there
-from tests.services.alternates.naming import answer, end, lodge, meeting, name
 from tests.services.mandate_acts import sit
-from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, refused
+from tests.support.services import meeting_world as meetings
+from tests.support.services.alternates.naming import answer, end, lodge, meeting, name
+from tests.support.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, refused
 
 
 async def test_the_member_who_comes_back_sits_again_by_the_chairs_leave(either):

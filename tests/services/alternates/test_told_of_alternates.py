@@ -8,12 +8,12 @@ from bot.text import words
 from bot.views.meetings import alternate_confirmations
 from bot.views.votes import answers as telling
 from bot.views.votes import explanation as pages
-from tests.services.alternates.helpers.acting_here import acts
-from tests.services.alternates.helpers.alternate_confirmations import answers, voted
-from tests.services.meeting_world import LEAD, SEVEN, close, gathered, look, put
-from tests.services.votes.helpers.redrawing import delivered, redrawn
-from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY
-from tests.views.reading import buttons, read
+from tests.support.services.alternates.acting_here import acts
+from tests.support.services.alternates.alternate_confirmations import answers, voted
+from tests.support.services.meeting_world import LEAD, SEVEN, close, gathered, look, put
+from tests.support.services.votes.redrawing import delivered, redrawn
+from tests.support.services.world import COLLEAGUE, PEOPLE, SECRETARY
+from tests.support.views.reading import buttons, read
 
 SAY, MEMBER = words(), PEOPLE["medicines"]
 

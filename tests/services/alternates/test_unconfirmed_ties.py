@@ -16,14 +16,22 @@ from bot.text import words
 from bot.views.console.screen import render_console
 from bot.views.meetings.closing import closing
 from bot.views.votes.steps import casting_request
-from tests.services.alternates.helpers.acting_here import acts
-from tests.services.alternates.helpers.alternate_confirmations import answers, sound
-from tests.services.corrections.correcting import correct, never_there
 from tests.services.corrections.helpers.waiting_ties import cast
-from tests.services.meeting_world import LEAD, SEVEN, look
-from tests.services.secrecy.months import accepted
-from tests.services.world import SECRETARY, Query, refused
-from tests.services.write_up_world import LATER, answer, audit, enter_motion, finish_meeting, get_result, start_write_up
+from tests.support.services.alternates.acting_here import acts
+from tests.support.services.alternates.alternate_confirmations import answers, sound
+from tests.support.services.corrections.correcting import correct, never_there
+from tests.support.services.meeting_world import LEAD, SEVEN, look
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SECRETARY, Query, refused
+from tests.support.services.write_up_world import (
+    LATER,
+    answer,
+    audit,
+    enter_motion,
+    finish_meeting,
+    get_result,
+    start_write_up,
+)
 
 SEAT = "medicines"
 DEPUTY_FOR, DEPUTY_AGAINST = SEVEN[:4], (*SEVEN[:3], SEAT)

@@ -24,10 +24,10 @@ from bot.views.decisions.card import card
 from bot.views.emails import write_text
 from bot.views.votes.vote_details import render_details
 from storage.facts import Said
-from tests.services.deciding import adopt, seeking_agreement
-from tests.services.inbox import Inbox
-from tests.services.world import COLLEAGUE, DEADLINE, PEOPLE, SEATS, SECRETARY, Query, refused, terms_data
-from tests.services.write_up_world import audit
+from tests.support.services.deciding import adopt, seeking_agreement
+from tests.support.services.inbox import Inbox
+from tests.support.services.world import COLLEAGUE, DEADLINE, PEOPLE, SEATS, SECRETARY, Query, refused, terms_data
+from tests.support.services.write_up_world import audit
 
 LEAD, GP, NURSE = PEOPLE["lead"], PEOPLE["gp"], PEOPLE["nursing"]
 OTHERS = [seat for seat in SEATS if seat not in ("lead", "gp")]

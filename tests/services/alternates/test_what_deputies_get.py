@@ -21,11 +21,11 @@ from bot.services.duties.lists import DutiesQuery, duties_of
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.text import words
 from tests.services.alternates.helpers.what_deputies_get import read_home
-from tests.services.alternates.naming import answer, end, name
-from tests.services.conflicts.helpers.conflicts import declare, rule
-from tests.services.meeting_world import HELD, LEAD, agree, called
 from tests.services.meetings.helpers.everybody_heard import sits
-from tests.services.world import COLLEAGUE, OTHER, PEOPLE
+from tests.support.services.alternates.naming import answer, end, name
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.meeting_world import HELD, LEAD, agree, called
+from tests.support.services.world import COLLEAGUE, OTHER, PEOPLE
 
 SCOPES = [{"scope": "standing"}, {"scope": "period", "last": "2026-12-31"}]
 each_scope = pytest.mark.parametrize("scope", SCOPES, ids=["standing", "period"])

@@ -23,11 +23,11 @@ from bot.views.duties.task import render_task
 from bot.views.meetings import alternate_confirmations
 from bot.views.minutes.drafted import minutes_blocks
 from storage.facts import PresenceState
-from tests.services.alternates.helpers.acting_here import acts
-from tests.services.meeting_world import HELD, add, close, here, look, put
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, partners
-from tests.services.world import COLLEAGUE, refused
-from tests.views.reading import buttons, read
+from tests.support.services.alternates.acting_here import acts
+from tests.support.services.meeting_world import HELD, add, close, here, look, put
+from tests.support.services.world import COLLEAGUE, refused
+from tests.support.views.reading import buttons, read
 
 SEAT = "ccg-chief-finance-officer"
 

@@ -12,8 +12,8 @@ from bot.services.people.came import Came
 from bot.services.read_models.attendance import AttendanceQuery, attendance
 from tests.services.between.helpers.attendance import met
 from tests.services.duties.owing import named, owed
-from tests.services.meeting_world import HELD, LEAD, called
-from tests.services.world import CHANNEL, PEOPLE, SECRETARY, STRANGER
+from tests.support.services.meeting_world import HELD, LEAD, called
+from tests.support.services.world import CHANNEL, PEOPLE, SECRETARY, STRANGER
 
 GP, AHP = PEOPLE["gp"], PEOPLE["ahp"]
 

@@ -7,9 +7,9 @@ from datetime import UTC, datetime
 from bot.services.meetings.attendance import NoteSelf, note_self
 from bot.services.meetings.moving import MoveMeeting, move_meeting
 from storage.facts import PresenceState
-from tests.services.meeting_world import LEAD, called
-from tests.services.reminded import goes_to
-from tests.services.world import PEOPLE, SECRETARY
+from tests.support.services.meeting_world import LEAD, called
+from tests.support.services.reminded import goes_to
+from tests.support.services.world import PEOPLE, SECRETARY
 
 WEDNESDAY = datetime(2026, 12, 2, 8, 0, tzinfo=UTC)
 """The meeting is on Thursday."""

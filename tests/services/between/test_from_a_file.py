@@ -7,8 +7,8 @@ from pathlib import Path
 from bot.cli.adopt import BodyEntry, adopt
 from bot.services.common.fields import FieldErrors
 from bot.services.people.parents import parent_here
-from tests.services.duties.helpers.confirming import FILL as GROUP_FILL
-from tests.services.world import FILL, PEOPLE, SECRETARY, TEAM
+from tests.support.services.duties.confirming import FILL as GROUP_FILL
+from tests.support.services.world import FILL, PEOPLE, SECRETARY, TEAM
 
 
 def entry(key, terms, fill, **more):

@@ -18,9 +18,9 @@ from bot.services.bodies.sub_groups import (
 )
 from bot.services.common.fields import FieldErrors
 from tests.services.duties.owing import owed
-from tests.services.meeting_world import LEAD, called, look
-from tests.services.meeting_world import matters as items_of
-from tests.services.world import CHANNEL, PEOPLE, START, STRANGER, refused
+from tests.support.services.meeting_world import LEAD, called, look
+from tests.support.services.meeting_world import matters as items_of
+from tests.support.services.world import CHANNEL, PEOPLE, START, STRANGER, refused
 
 GP = PEOPLE["gp"]
 FALLS = {"name": "Falls", "purpose": "A plan for falls", "people": (GP,), "ends_on": "2026-12-10"}

@@ -16,8 +16,8 @@ from bot.services.people.missed import lapsed_by
 from bot.services.votes.proxies import GiveProxy, give_proxy
 from tests.services.between.helpers.attendance import met
 from tests.services.duties.owing import named, owed
-from tests.services.meeting_world import LEAD
-from tests.services.world import PEOPLE, refused, terms_data
+from tests.support.services.meeting_world import LEAD
+from tests.support.services.world import PEOPLE, refused, terms_data
 
 GP, AHP = PEOPLE["gp"], PEOPLE["ahp"]
 OTHERS = ("pharmacy", "dental", "optometry", "nursing", "ahp")

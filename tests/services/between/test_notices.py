@@ -24,8 +24,8 @@ from bot.text import words
 from bot.views.duties.digest import digest as view
 from storage.facts import Notices, Person
 from storage.transaction import Transaction
-from tests.services.world import PEOPLE, SEATS, SECRETARY, TEAM
-from tests.views.reading import buttons
+from tests.support.services.world import PEOPLE, SEATS, SECRETARY, TEAM
+from tests.support.views.reading import buttons
 
 GP = PEOPLE["gp"]
 

@@ -13,8 +13,8 @@ from bot.text import words
 from bot.views.papers.documents import drawn
 from tests.services.between.helpers.sending_up import UPDATE, above, send
 from tests.services.duties.owing import owed
-from tests.services.planning import CHAIR
-from tests.services.world import COLLEAGUE, PEOPLE, SEATS, START
+from tests.support.services.planning import CHAIR
+from tests.support.services.world import COLLEAGUE, PEOPLE, SEATS, START
 
 LEAD = PEOPLE["lead"]
 

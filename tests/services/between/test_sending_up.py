@@ -21,11 +21,11 @@ from storage.facts import ItemState
 from storage.transaction import Transaction
 from tests.services.between.helpers.sending_up import LEAD, UPDATE, above, send, two
 from tests.services.duties.owing import owed
-from tests.services.meeting_world import called, close, matters, put
-from tests.services.planning import CHAIR, PCPG
-from tests.services.registers.a_year import tree
 from tests.services.registers.written import lines
-from tests.services.world import CHANNEL, COLLEAGUE, PEOPLE, SECRETARY, refused
+from tests.support.services.meeting_world import called, close, matters, put
+from tests.support.services.planning import CHAIR, PCPG
+from tests.support.services.registers.a_year import tree
+from tests.support.services.world import CHANNEL, COLLEAGUE, PEOPLE, SECRETARY, refused
 
 __all__ = ["two"]
 MET = datetime(2027, 2, 25, 14, 0, tzinfo=UTC)

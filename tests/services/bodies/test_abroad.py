@@ -8,7 +8,7 @@ from bot.services.read_models.decision_log import LogQuery, Search, search_log
 from bot.services.read_models.typed_cover import TypedCoverQuery, read_typed_cover
 from bot.text import words
 from bot.views.decisions.log_search import render_modal
-from tests.services.world import PEOPLE, SECRETARY, terms_data
+from tests.support.services.world import PEOPLE, SECRETARY, terms_data
 
 US, CANADA = ("United States", "America/Chicago"), ("Canada", "America/Toronto")
 

@@ -21,12 +21,8 @@ from bot.services.minutes import actions
 from bot.services.minutes.action_log import ActionsQuery, read_action_log
 from bot.services.read_models.proxy_votes import ProxyVotesQuery, read_proxy_votes_form
 from storage.facts import ReceivedBy
-from tests.services.alternates.helpers.alternates import answer, nominate
 from tests.services.bodies.every_role import TREASURER, WHO, adopt_with_every_role
 from tests.services.bodies.helpers.authority import probe
-from tests.services.meeting_world import HELD, LEAD, matters
-from tests.services.meetings.helpers.recorded_nominations import chaired_by_the_gp
-from tests.services.meetings.proxy_world import instruct, lodge, plan
 from tests.services.minutes.helpers.own_minutes import PDF, WORD, add_copy, download, tick, upload
 from tests.services.minutes.stored_world import (
     DISPUTE_NOTE,
@@ -38,8 +34,12 @@ from tests.services.minutes.stored_world import (
     hold_meeting,
     read,
 )
-from tests.services.secrecy.months import accepted
-from tests.services.world import ATTENDING, COLLEAGUE, GUEST, OTHER, PEOPLE, SECRETARY, SIGNATORY
+from tests.support.services.alternates.alternates import answer, nominate
+from tests.support.services.meeting_world import HELD, LEAD, matters
+from tests.support.services.meetings.proxy_world import instruct, lodge, plan
+from tests.support.services.meetings.recorded_nominations import chaired_by_the_gp
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import ATTENDING, COLLEAGUE, GUEST, OTHER, PEOPLE, SECRETARY, SIGNATORY
 
 EVERYONE = {NURSE, *(person for person, _ in WHO.values())}
 """The nurse owns the actions. The GP holds the proxies, and is ruled out of the confidential item."""

@@ -15,8 +15,8 @@ from bot.services.setup.blanks import FillBlanks, fill_blanks
 from bot.services.setup.drafts import DraftSaved
 from bot.services.setup.people import NameOfficers, name_officers
 from storage.facts import DraftState
-from tests.services.bodies.founding import ready
-from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY, refused
+from tests.support.services.bodies.founding import ready
+from tests.support.services.world import COLLEAGUE, PEOPLE, SECRETARY, refused
 
 
 async def test_a_body_goes_live_when_the_second_person_activates_it(either):

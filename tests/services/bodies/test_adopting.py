@@ -8,10 +8,10 @@ from bot.services.bodies.adoption import Adopted
 from bot.services.bodies.known_people import LanguageQuery, RememberPerson, language_of, remember_person
 from bot.services.common.fields import FieldErrors
 from storage.facts import Person
-from tests.databases import sqlite_url
-from tests.examples import each
 from tests.services.bodies.helpers.adopting import PCPG
-from tests.services.world import FILL, PEOPLE, TEAM, World, refused, terms_data
+from tests.support.databases import sqlite_url
+from tests.support.examples import each
+from tests.support.services.world import FILL, PEOPLE, TEAM, World, refused, terms_data
 
 
 @pytest.fixture

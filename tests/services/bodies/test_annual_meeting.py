@@ -17,13 +17,25 @@ from bot.services.record.confirmers import list_confirmers
 from bot.services.record.rules_input import load_facts
 from bot.text import words
 from bot.views.people.members import members as render_members
-from tests.services import meeting_world as m
-from tests.services.bodies.boards import ANN, BOB, CAT, DAN, EVE, agree, ask, make_board, read_seats, start, sweep
 from tests.services.bodies.helpers.annual_meeting import AGAINST, VICE, cast
 from tests.services.bodies.helpers.elections import FIVE, move, read_minutes
-from tests.services.secrecy.months import accepted
-from tests.services.world import SECRETARY
-from tests.services.write_up_world import LATER, answer, audit, finish_meeting, get_result
+from tests.support.services import meeting_world as m
+from tests.support.services.bodies.boards import (
+    ANN,
+    BOB,
+    CAT,
+    DAN,
+    EVE,
+    agree,
+    ask,
+    make_board,
+    read_seats,
+    start,
+    sweep,
+)
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SECRETARY
+from tests.support.services.write_up_world import LATER, answer, audit, finish_meeting, get_result
 
 
 async def hold(world, **board):

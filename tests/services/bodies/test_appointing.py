@@ -15,9 +15,9 @@ from bot.services.bodies.holders import chair_since
 from bot.services.bodies.members import MembersQuery, members
 from bot.services.common.fields import FieldErrors
 from storage.facts import PlaceKind
-from tests.examples import each
 from tests.services.bodies.helpers.appointing import AGREED, day, end, give, holder, settled
-from tests.services.world import COLLEAGUE, GUEST, OTHER, PEOPLE, SECRETARY, SIGNATORY, STRANGER, refused
+from tests.support.examples import each
+from tests.support.services.world import COLLEAGUE, GUEST, OTHER, PEOPLE, SECRETARY, SIGNATORY, STRANGER, refused
 
 
 async def test_an_appointment_takes_the_seat_and_says_who_agreed(either):

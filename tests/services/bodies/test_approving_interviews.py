@@ -14,11 +14,11 @@ from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft
 from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
 from bot.views.bodies.review import review
 from bot.views.messages import RENDER
-from tests.interview.secretary import EN
-from tests.services.bodies.helpers.approving_interviews import CHAIR, SEATS, VICE_CHAIR, activate, agree
-from tests.services.bodies.interviewed import LEFT, hall, send, submit_hall
-from tests.services.world import SECRETARY, Query, refused
-from tests.views.reading import read
+from tests.support.interview.secretary import EN
+from tests.support.services.bodies.approving_interviews import CHAIR, SEATS, VICE_CHAIR, activate, agree
+from tests.support.services.bodies.interviewed import LEFT, hall, send, submit_hall
+from tests.support.services.world import SECRETARY, Query, refused
+from tests.support.views.reading import read
 
 
 def submit(world, interview=None):

@@ -33,13 +33,13 @@ from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, RevokeProxy, answer_proxy, give_proxy, revoke_proxy
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from tests.authority import COMMITTEE, PAGE, written
-from tests.permission_words import ACTS as ACT_WORDS
-from tests.permission_words import ROLES, STAGES
 from tests.services import body_acts, deciding_acts, duty_acts, interest_acts, mandate_acts
-from tests.services.alternates.helpers.alternates import nominate
 from tests.services.bodies.helpers.authority import EVERYBODY, probe
-from tests.services.conflicts.helpers.conflicts import declare
-from tests.services.world import (
+from tests.support.permission_words import ACTS as ACT_WORDS
+from tests.support.permission_words import ROLES, STAGES
+from tests.support.services.alternates.alternates import nominate
+from tests.support.services.conflicts.conflicts import declare
+from tests.support.services.world import (
     ATTENDING,
     COLLEAGUE,
     FILL,

@@ -8,12 +8,12 @@ from bot.services.decisions.budgets import BudgetsQuery, budgets_shown
 from bot.text import words
 from bot.views.bodies.budgets import MAX_USED, budgets
 from storage.database.connection import DbConnection
-from tests.services.bodies.helpers.budgets import enters
-from tests.services.corrections.correcting import correct, hold_meeting, voted
-from tests.services.decisions.helpers.spending import carry
-from tests.services.meetings.helpers.following import signs
-from tests.services.world import ATTENDING, PEOPLE
-from tests.services.years import double_years
+from tests.support.services.bodies.budgets import enters
+from tests.support.services.corrections.correcting import correct, hold_meeting, voted
+from tests.support.services.decisions.spending import carry
+from tests.support.services.meetings.following import signs
+from tests.support.services.world import ATTENDING, PEOPLE
+from tests.support.services.years import double_years
 
 MEMBER, ATTENDEE = PEOPLE["gp"], ATTENDING["finance"]
 

@@ -14,11 +14,11 @@ from bot.text import words
 from bot.views.decisions.card import card
 from bot.views.meetings.closing import money_lines
 from bot.views.votes import explanation as pages
-from tests.services.bodies.helpers.budgets import YEAR, carried, enters, left
-from tests.services.meeting_world import LEAD, gathered, look, matters, put
-from tests.services.planning import CHAIR, planning_group
-from tests.services.votes.helpers.urgent import URGENT
-from tests.services.world import SEATS, SIGNATORY
+from tests.support.services.bodies.budgets import YEAR, carried, enters, left
+from tests.support.services.meeting_world import LEAD, gathered, look, matters, put
+from tests.support.services.planning import CHAIR, planning_group
+from tests.support.services.votes.urgent import URGENT
+from tests.support.services.world import SEATS, SIGNATORY
 
 
 async def test_a_sum_is_taken_from_the_only_budget_once_it_is_carried_signed_or_not(either):

@@ -11,12 +11,12 @@ from bot.services.conflicts.recording import RecordInterest, record_interest
 from bot.services.decisions.casting_vote import GiveCastingVote, give_casting_vote
 from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.running import TakeItem, take_item
-from tests.services import meeting_world as m
-from tests.services.bodies.boards import ANN, BOB, CAT, ask, make_board, start, sweep
 from tests.services.bodies.helpers.elections import move, read_minutes
-from tests.services.secrecy.months import accepted
-from tests.services.world import SECRETARY, refused
-from tests.services.write_up_world import LATER, audit, finish_meeting, get_result
+from tests.support.services import meeting_world as m
+from tests.support.services.bodies.boards import ANN, BOB, CAT, ask, make_board, start, sweep
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SECRETARY, refused
+from tests.support.services.write_up_world import LATER, audit, finish_meeting, get_result
 
 AGAINST = ("councillor-1", "councillor-2")
 SAME_DAY = timedelta(hours=3)

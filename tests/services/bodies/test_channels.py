@@ -17,7 +17,7 @@ from bot.services.bodies.channels import (
 )
 from bot.services.bodies.known_people import RememberPerson, remember_person
 from storage.facts import PersonKind
-from tests.services.world import CHANNEL, COLLEAGUE, PEOPLE, SEATS, SECRETARY, refused
+from tests.support.services.world import CHANNEL, COLLEAGUE, PEOPLE, SEATS, SECRETARY, refused
 
 
 async def to(world, kind):

@@ -11,10 +11,10 @@ from bot.services.setup.blanks import FillBlanks, fill_blanks
 from bot.services.setup.drafts import StartDraft, start_draft
 from bot.text import words
 from bot.views.messages import render
-from tests.services.alternates.helpers.alternate_confirmations import named
-from tests.services.meeting_world import HELD, LEAD, called, here, look
-from tests.services.votes.helpers.urgent import URGENT
-from tests.services.world import COLLEAGUE, FILL, OTHER, PEOPLE, SECRETARY, SIGNATORY, refused
+from tests.support.services.alternates.alternate_confirmations import named
+from tests.support.services.meeting_world import HELD, LEAD, called, here, look
+from tests.support.services.votes.urgent import URGENT
+from tests.support.services.world import COLLEAGUE, FILL, OTHER, PEOPLE, SECRETARY, SIGNATORY, refused
 
 
 async def reading(world, **answers):

@@ -10,13 +10,13 @@ from bot.terms.reading import read_terms_data
 from bot.text import words
 from bot.views.bodies.handovers import asked, receipt
 from bot.views.people.members import members as render_members
-from tests.rules.editing.editing import load, read
-from tests.services.bodies.boards import ANN, BOB, agree, ask, elect, get_errors, start, sweep
 from tests.services.bodies.helpers.elections import day
-from tests.services.deciding import adopt
-from tests.services.past_meeting_world import read_minutes
-from tests.services.world import COLLEAGUE, FILL, OTHER, PEOPLE, SEATS, SECRETARY, SIGNATORY
-from tests.services.write_up_world import audit, finish_meeting
+from tests.support.rules.editing.editing import load, read
+from tests.support.services.bodies.boards import ANN, BOB, agree, ask, elect, get_errors, start, sweep
+from tests.support.services.deciding import adopt
+from tests.support.services.past_meeting_world import read_minutes
+from tests.support.services.world import COLLEAGUE, FILL, OTHER, PEOPLE, SEATS, SECRETARY, SIGNATORY
+from tests.support.services.write_up_world import audit, finish_meeting
 
 EACH_OFFICE = pytest.mark.parametrize(("office", "holder"), [("secretariat", SECRETARY), ("signatory", SIGNATORY)])
 

@@ -6,11 +6,22 @@ from datetime import timedelta
 
 import pytest
 
-from tests.services.bodies.boards import ANN, BOB, CAT, agree, ask, get_errors, make_board, read_seats, start, sweep
 from tests.services.bodies.helpers.elections import FIVE, move
-from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, OTHER
-from tests.services.write_up_world import LATER, audit, finish_meeting
+from tests.support.services.bodies.boards import (
+    ANN,
+    BOB,
+    CAT,
+    agree,
+    ask,
+    get_errors,
+    make_board,
+    read_seats,
+    start,
+    sweep,
+)
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import COLLEAGUE, OTHER
+from tests.support.services.write_up_world import LATER, audit, finish_meeting
 
 DAY, COUNCILLOR = "2026-12-03", "role:councillor-1"
 

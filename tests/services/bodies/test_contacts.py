@@ -5,8 +5,8 @@ from __future__ import annotations
 from bot.services.bodies.contacts import ContactKept, KeepContact, keep_contact
 from bot.services.common.fields import FieldErrors
 from bot.services.read_models.explanation import VerifyQuery, verify
-from tests.examples import each
-from tests.services.world import PEOPLE, SECRETARY, refused
+from tests.support.examples import each
+from tests.support.services.world import PEOPLE, SECRETARY, refused
 
 ANN = {"office": "signatory", "name": "Ann Lee", "email": "ann@example.org", "agreed": "Minute 3"}
 

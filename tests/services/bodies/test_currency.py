@@ -49,14 +49,14 @@ from bot.views.messages import AT_MEETINGS, RENDER
 from bot.views.papers.documents import DOCUMENTS
 from bot.views.papers.site_pages import render_lists
 from bot.views.votes.explanation import explanation
-from tests.imports.workbooks import save
-from tests.services.bodies.helpers.budgets import enters
-from tests.services.bodies.helpers.currency import POUND
-from tests.services.deciding import adopt
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import HELD, LEAD, attended, called, close, put
 from tests.services.minutes.random_meeting import succeed
-from tests.services.world import FILL, PEOPLE, SEATS, SECRETARY, SIGNATORY, Query, terms_data
+from tests.support.imports.workbooks import save
+from tests.support.services.bodies.budgets import enters
+from tests.support.services.bodies.currency import POUND
+from tests.support.services.deciding import adopt
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import HELD, LEAD, attended, called, close, put
+from tests.support.services.world import FILL, PEOPLE, SEATS, SECRETARY, SIGNATORY, Query, terms_data
 
 pytestmark = pytest.mark.real_codes
 TODAY, LATER = "2026-11-24", "2026-11-25"

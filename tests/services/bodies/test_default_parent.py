@@ -5,8 +5,8 @@ from __future__ import annotations
 from bot.services.read_models.drafts import DraftQuery, draft_brief
 from bot.text import words
 from bot.views.bodies.review import review
-from tests.services.bodies.founding import ready
-from tests.services.world import SECRETARY, terms_data
+from tests.support.services.bodies.founding import ready
+from tests.support.services.world import SECRETARY, terms_data
 
 
 async def test_the_check_names_the_parent_that_a_blank_answer_means(world):

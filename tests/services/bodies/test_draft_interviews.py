@@ -9,8 +9,8 @@ from bot.services.read_models.drafts import DraftQuery, draft_brief
 from bot.services.setup.activation import DraftSubmitted, SubmitDraft, submit_draft
 from bot.services.setup.drafts import ChooseTerms, DraftSaved, DropDraft, choose_terms, digest_of, drop_draft
 from bot.services.setup.old_drafts import ConvertDraft, convert_draft
-from tests.services.bodies.founding import NEW, ready
-from tests.services.world import SECRETARY, STRANGER, Query, terms_data
+from tests.support.services.bodies.founding import NEW, ready
+from tests.support.services.world import SECRETARY, STRANGER, Query, terms_data
 
 FIRST, SECOND = {"answers": {"quorum_number": "4"}}, {"answers": {"quorum_number": "5"}}
 

@@ -12,14 +12,14 @@ from bot.services.bodies.known_people import RememberPerson, remember_person
 from bot.services.common.fields import FieldErrors
 from bot.terms.reading import MODELS, read_terms_data
 from storage.facts import Person, PersonKind
-from tests.services.bodies.boards import agree, ask, get_errors, read_seats, start, sweep
 from tests.services.bodies.helpers.elections import day
 from tests.services.bodies.helpers.office_moves import read_rules
-from tests.services.deciding import PARTNERS_FILL, adopt
-from tests.services.duties.helpers.confirming import FILL as PLANNING_FILL
-from tests.services.secrecy.months import accepted
-from tests.services.world import FILL, SECRETARY, TEAM
-from tests.services.write_up_world import LATER, answer, audit, enter_motion, finish_meeting, get_result
+from tests.support.services.bodies.boards import agree, ask, get_errors, read_seats, start, sweep
+from tests.support.services.deciding import PARTNERS_FILL, adopt
+from tests.support.services.duties.confirming import FILL as PLANNING_FILL
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import FILL, SECRETARY, TEAM
+from tests.support.services.write_up_world import LATER, answer, audit, enter_motion, finish_meeting, get_result
 
 HEALTH = {"cluster": FILL, "pcpg": PLANNING_FILL, "pmg": PARTNERS_FILL}
 JOBS = ("treasurer", "hon-secretary")

@@ -29,9 +29,11 @@ from bot.services.people.came import Came
 from bot.services.read_models.attendance import AttendanceQuery, attendance
 from bot.terms.reading import read_terms_data
 from storage.facts import PlaceKind, PresenceState
-from tests.services import meeting_world as m
-from tests.services.alternates import naming
-from tests.services.bodies.boards import (
+from tests.services.bodies.helpers.elections import FIVE, day, leave_role, move, read_minutes
+from tests.services.meetings.helpers.ratification_roll import carry
+from tests.support.services import meeting_world as m
+from tests.support.services.alternates import naming
+from tests.support.services.bodies.boards import (
     ANN,
     BOB,
     CAT,
@@ -49,13 +51,11 @@ from tests.services.bodies.boards import (
     start,
     sweep,
 )
-from tests.services.bodies.helpers.elections import FIVE, day, leave_role, move, read_minutes
-from tests.services.corrections.correcting import confirm, correct, read, voted
-from tests.services.deciding import adopt
-from tests.services.meetings.helpers.ratification_roll import carry
-from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, Query, refused, terms_data
-from tests.services.write_up_world import LATER, answer, audit, finish_meeting, get_result
+from tests.support.services.corrections.correcting import confirm, correct, read, voted
+from tests.support.services.deciding import adopt
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, Query, refused, terms_data
+from tests.support.services.write_up_world import LATER, answer, audit, finish_meeting, get_result
 
 ORDINARY = {"decision_class": "ordinary", "amount": ""}
 

@@ -14,8 +14,10 @@ from bot.terms.reading import read_terms_data
 from bot.text import words
 from bot.views.bodies.handovers import asked
 from bot.views.people.members import appointing
-from tests.rules.editing.editing import change, get_answers, load, read, start_own
-from tests.services.bodies.boards import (
+from tests.services.bodies.helpers.elections import day, move
+from tests.services.bodies.helpers.office_moves import VICE, adopt_school, make_school, read_needed, read_officers
+from tests.support.rules.editing.editing import change, get_answers, load, read, start_own
+from tests.support.services.bodies.boards import (
     ANN,
     BOB,
     CAT,
@@ -29,12 +31,10 @@ from tests.services.bodies.boards import (
     start,
     sweep,
 )
-from tests.services.bodies.helpers.elections import day, move
-from tests.services.bodies.helpers.office_moves import VICE, adopt_school, make_school, read_needed, read_officers
-from tests.services.deciding import adopt
-from tests.services.secrecy.months import accepted
-from tests.services.world import FILL, OTHER, PEOPLE, SECRETARY
-from tests.services.write_up_world import LATER, audit, finish_meeting
+from tests.support.services.deciding import adopt
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import FILL, OTHER, PEOPLE, SECRETARY
+from tests.support.services.write_up_world import LATER, audit, finish_meeting
 
 
 async def make_association(world, places, third="librarian"):

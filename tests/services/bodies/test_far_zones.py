@@ -22,12 +22,12 @@ from bot.views.messages import AT_MEETINGS, RENDER
 from bot.views.papers.documents import drawn
 from bot.views.votes.explanation import explanation
 from storage.database.failures import FrozenError
-from tests.services.deciding import adopt
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import LEAD, attended, called, close, put
 from tests.services.minutes.random_meeting import succeed
-from tests.services.reminded import lives_in
-from tests.services.world import SEATS, SECRETARY, SIGNATORY, terms_data
+from tests.support.services.deciding import adopt
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import LEAD, attended, called, close, put
+from tests.support.services.reminded import lives_in
+from tests.support.services.world import SEATS, SECRETARY, SIGNATORY, terms_data
 
 NEAR_DAYS = re.compile(r"\b([234])(?:\s|\\xa0)Dec")
 

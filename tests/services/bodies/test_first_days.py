@@ -8,8 +8,8 @@ from bot.services.common.fields import FieldErrors
 from bot.services.setup.activation import AnswerDraft, DraftAnswered, SubmitDraft, answer_draft, submit_draft
 from bot.services.setup.drafts import ChooseTerms, DraftSaved, choose_terms
 from bot.services.setup.people import SeatPeople, SetFirstDays, seat_people, set_first_days
-from tests.services.bodies.founding import NEW, SEATS, ready, started
-from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, refused
+from tests.support.services.bodies.founding import NEW, SEATS, ready, started
+from tests.support.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, refused
 
 TODAY = "2026-11-24"
 

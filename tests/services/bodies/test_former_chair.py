@@ -13,8 +13,8 @@ from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.people.looking_at_meetings import MayQuery, why_not
 from storage.facts import ItemKind
-from tests.services.meeting_world import LEAD, attended, gathered
-from tests.services.world import MEETING, SEATS, SECRETARY, refused
+from tests.support.services.meeting_world import LEAD, attended, gathered
+from tests.support.services.world import MEETING, SEATS, SECRETARY, refused
 
 
 async def resign(world, then=None):

@@ -19,8 +19,8 @@ from bot.services.setup.drafts import (
     start_draft,
 )
 from bot.services.setup.people import NameOfficers, SeatPeople, name_officers, seat_people
-from tests.services.bodies.founding import NEW, VALUES, ready, started
-from tests.services.world import COLLEAGUE, FILL, GUEST, PEOPLE, SECRETARY, STRANGER, refused, terms_data
+from tests.support.services.bodies.founding import NEW, VALUES, ready, started
+from tests.support.services.world import COLLEAGUE, FILL, GUEST, PEOPLE, SECRETARY, STRANGER, refused, terms_data
 
 
 async def test_a_draft_can_be_left_and_taken_up_again_where_it_was(world):

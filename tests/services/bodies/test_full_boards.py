@@ -10,8 +10,8 @@ from bot.services.bodies.members import MembersQuery, members
 from bot.terms.reading import read_terms_data
 from bot.text import words
 from bot.views.people.members import appointing, describe_check
-from tests.services.bodies.boards import ANN, BOB, CAT, ask, elect, get_errors, make_board
-from tests.services.world import SECRETARY
+from tests.support.services.bodies.boards import ANN, BOB, CAT, ask, elect, get_errors, make_board
+from tests.support.services.world import SECRETARY
 
 
 async def make_charity(world):

@@ -7,9 +7,9 @@ from bot.services.bodies.members import MembersQuery, members
 from bot.text import words
 from bot.views.bodies.written_terms import written_terms
 from bot.views.votes import explanation as pages
-from tests.services.meeting_world import matters, put
-from tests.services.planning import CHAIR, PCPG, planning_group
-from tests.services.world import PEOPLE, SECRETARY, refused
+from tests.support.services.meeting_world import matters, put
+from tests.support.services.planning import CHAIR, PCPG, planning_group
+from tests.support.services.world import PEOPLE, SECRETARY, refused
 
 
 async def read(world, person):

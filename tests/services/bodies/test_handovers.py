@@ -11,7 +11,7 @@ from bot.services.bodies.handovers import AnswerHandover, HandoverAsked, answer_
 from bot.services.common.fields import FieldErrors
 from tests.services.bodies.helpers.appointing import holder
 from tests.services.duties.owing import owed
-from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, refused
+from tests.support.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, refused
 
 LEAD = PEOPLE["lead"]
 MINUTE = "Minute 7"

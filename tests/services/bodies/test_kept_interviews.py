@@ -11,7 +11,7 @@ from bot.evidence.bundle import Export, export
 from bot.services.bodies.erasure import Erase, erase
 from bot.services.bodies.interviews import find_interview, keep_interview, list_cases
 from tests.services.bodies.helpers.versions import change, smaller
-from tests.services.world import SECRETARY, Query
+from tests.support.services.world import SECRETARY, Query
 
 INTERVIEW = {"documents": [{"name": "terms.txt", "sentences": [{"text": "Olwen Pugh keeps the keys."}]}]}
 CASES = [{"name": "Four are present", "expect": {"quorate": True}}]

@@ -19,7 +19,7 @@ from bot.services.bodies.languages import (
     set_channel_language,
 )
 from storage.facts import Person
-from tests.services.world import CHANNEL, GUEST, PEOPLE, SECRETARY, TEAM, refused
+from tests.support.services.world import CHANNEL, GUEST, PEOPLE, SECRETARY, TEAM, refused
 
 LEAD, DENTAL = PEOPLE["lead"], PEOPLE["dental"]
 

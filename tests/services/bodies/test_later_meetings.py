@@ -18,8 +18,11 @@ from bot.views.console.screen import render_console
 from bot.views.console.write_up_closing import render_closing
 from bot.views.meetings.closing import closing
 from bot.views.papers.minute_attendance import _describe_role
-from tests.services import meeting_world as m
-from tests.services.bodies.boards import (
+from tests.services.bodies.helpers.annual_meeting import AGAINST, VICE, cast
+from tests.services.bodies.helpers.elections import move, read_minutes
+from tests.services.bodies.helpers.office_moves import CHAIR, make_partnership, read_officers
+from tests.support.services import meeting_world as m
+from tests.support.services.bodies.boards import (
     ANN,
     BOB,
     CAT,
@@ -33,13 +36,10 @@ from tests.services.bodies.boards import (
     start,
     sweep,
 )
-from tests.services.bodies.helpers.annual_meeting import AGAINST, VICE, cast
-from tests.services.bodies.helpers.elections import move, read_minutes
-from tests.services.bodies.helpers.office_moves import CHAIR, make_partnership, read_officers
-from tests.services.corrections.correcting import confirm, correct, read, voted
-from tests.services.secrecy.months import accepted
-from tests.services.world import SECRETARY
-from tests.services.write_up_world import LATER, audit, finish_meeting
+from tests.support.services.corrections.correcting import confirm, correct, read, voted
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SECRETARY
+from tests.support.services.write_up_world import LATER, audit, finish_meeting
 
 
 async def elect_both(world):

@@ -8,10 +8,10 @@ import pytest
 
 from bot.services.bodies.appointments import EndAppointment
 from bot.services.bodies.meeting_elections import record_change
-from tests.services.bodies.boards import ANN, EVE, MEMBERS, agree, get_errors, make_board, read_seats, sweep
-from tests.services.inbox import Inbox
-from tests.services.secrecy.months import accepted
-from tests.services.world import SECRETARY
+from tests.support.services.bodies.boards import ANN, EVE, MEMBERS, agree, get_errors, make_board, read_seats, sweep
+from tests.support.services.inbox import Inbox
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SECRETARY
 
 
 async def resign(world, person=EVE, place="role:trustee-1", **more):

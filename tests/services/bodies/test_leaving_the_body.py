@@ -6,8 +6,8 @@ from datetime import timedelta
 
 from bot.services.read_models.explanation import VerifyQuery, verify
 from tests.services.bodies.helpers.appointing import give, settled
-from tests.services.meeting_world import HELD, SEVEN, close, gathered, here, put
-from tests.services.world import OTHER, refused
+from tests.support.services.meeting_world import HELD, SEVEN, close, gathered, here, put
+from tests.support.services.world import OTHER, refused
 
 
 async def test_whoever_is_succeeded_during_a_meeting_votes_there_and_the_successor_does_not(either):

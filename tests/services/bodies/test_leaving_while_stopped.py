@@ -15,14 +15,14 @@ from bot.services.record.roll import list_mandates
 from bot.text import words
 from bot.views.meetings.apologies import absent_asked
 from storage.facts import PresenceState
-from tests.services.bodies.boards import sweep
-from tests.services.deciding import adopt
-from tests.services.meeting_world import HELD, called, gathered, here, look
-from tests.services.meetings.proxy_world import DENTIST, instruct, plan, start
-from tests.services.past_meeting_world import enter
-from tests.services.secrecy.months import accepted
-from tests.services.world import FILL, OTHER, PEOPLE, SECRETARY, terms_data
-from tests.services.write_up_world import audit, finish_meeting
+from tests.support.services.bodies.boards import sweep
+from tests.support.services.deciding import adopt
+from tests.support.services.meeting_world import HELD, called, gathered, here, look
+from tests.support.services.meetings.proxy_world import DENTIST, instruct, plan, start
+from tests.support.services.past_meeting_world import enter
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import FILL, OTHER, PEOPLE, SECRETARY, terms_data
+from tests.support.services.write_up_world import audit, finish_meeting
 
 
 async def give_notice(world, days_before):

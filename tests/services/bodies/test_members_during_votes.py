@@ -7,13 +7,13 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Choice
-from tests.services.alternates.helpers.alternates import answer as answer_nomination
-from tests.services.alternates.helpers.alternates import nominate
-from tests.services.alternates.naming import answer, name
 from tests.services.bodies.helpers.appointing import day, end, give, holder, settled
-from tests.services.meeting_world import LEAD, attended, begun, close, gathered, put
-from tests.services.planning import CHAIR, PCPG, planning_group
-from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SEATS, refused
+from tests.support.services.alternates.alternates import answer as answer_nomination
+from tests.support.services.alternates.alternates import nominate
+from tests.support.services.alternates.naming import answer, name
+from tests.support.services.meeting_world import LEAD, attended, begun, close, gathered, put
+from tests.support.services.planning import CHAIR, PCPG, planning_group
+from tests.support.services.world import COLLEAGUE, OTHER, PEOPLE, SEATS, refused
 
 
 async def test_those_who_run_a_meeting_do_not_make_the_body_small_at_it(world):

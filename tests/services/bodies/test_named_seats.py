@@ -10,12 +10,12 @@ from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft
 from bot.services.setup.blanks import FillBlanks, fill_blanks, told_blanks
 from bot.services.setup.checks import terms_of
 from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
-from tests.services.bodies.boards import sweep
 from tests.services.bodies.helpers.appointing import AGREED, day, give
 from tests.services.bodies.helpers.versions import change
-from tests.services.duties.helpers.confirming import FILL
-from tests.services.planning import CHAIR, PCPG
-from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, terms_data
+from tests.support.services.bodies.boards import sweep
+from tests.support.services.duties.confirming import FILL
+from tests.support.services.planning import CHAIR, PCPG
+from tests.support.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, terms_data
 
 LEADS = "Rhydfelin\nBlaenau\nGlan-y-môr"
 RHYDFELIN, BLAENAU = "cluster-lead-rhydfelin", "cluster-lead-blaenau"

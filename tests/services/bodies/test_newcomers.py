@@ -5,10 +5,10 @@ from __future__ import annotations
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
 from bot.text import words
 from bot.views.messages import RENDER
-from tests.services.bodies.founding import ready
 from tests.services.bodies.helpers.appointing import day, give, settled
-from tests.services.world import OTHER, PEOPLE, SECRETARY
-from tests.views.reading import buttons, read
+from tests.support.services.bodies.founding import ready
+from tests.support.services.world import OTHER, PEOPLE, SECRETARY
+from tests.support.views.reading import buttons, read
 
 
 def drawn(parcel):

@@ -21,9 +21,21 @@ from bot.views.bodies.handovers import asked
 from bot.views.console.screen import render_console
 from bot.views.people import members as views
 from storage.facts import Person, PersonKind
-from tests.services import meeting_world as m
-from tests.services import planning
-from tests.services.bodies.boards import (
+from tests.services.bodies.helpers.elections import day, leave_role, move, read_minutes
+from tests.services.bodies.helpers.office_moves import (
+    CHAIR,
+    DELEGATES,
+    GOVERNORS,
+    VICE,
+    make_partnership,
+    make_school,
+    read_needed,
+    read_officers,
+    read_rules,
+)
+from tests.support.services import meeting_world as m
+from tests.support.services import planning
+from tests.support.services.bodies.boards import (
     ANN,
     BOB,
     CAT,
@@ -38,20 +50,8 @@ from tests.services.bodies.boards import (
     start,
     sweep,
 )
-from tests.services.bodies.helpers.elections import day, leave_role, move, read_minutes
-from tests.services.bodies.helpers.office_moves import (
-    CHAIR,
-    DELEGATES,
-    GOVERNORS,
-    VICE,
-    make_partnership,
-    make_school,
-    read_needed,
-    read_officers,
-    read_rules,
-)
-from tests.services.world import OTHER, SECRETARY, TEAM, Query
-from tests.services.write_up_world import LATER, audit, finish_meeting
+from tests.support.services.world import OTHER, SECRETARY, TEAM, Query
+from tests.support.services.write_up_world import LATER, audit, finish_meeting
 
 
 async def test_the_new_chair_presides_at_once_and_still_represents_their_organisation(world, tmp_path):

@@ -7,11 +7,11 @@ import pytest
 from bot.services.bodies.appointments import EndAppointment, end_appointment
 from bot.text import words
 from bot.views.bodies.changes import appointment_over
-from tests.services.bodies.boards import CAT, ask, elect, make_board, start, sweep
 from tests.services.bodies.helpers.elections import day, move, read_minutes
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SECRETARY
-from tests.services.write_up_world import finish_meeting
+from tests.support.services.bodies.boards import CAT, ask, elect, make_board, start, sweep
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SECRETARY
+from tests.support.services.write_up_world import finish_meeting
 
 
 async def test_the_minutes_say_once_that_a_new_chair_took_over(world):

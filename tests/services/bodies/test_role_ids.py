@@ -7,7 +7,7 @@ import pytest
 from bot.interview.terms import build_terms
 from bot.rules.terms.reading import read_terms
 from bot.services.setup.role_ids import keep_role_ids
-from tests.interview.secretary import EN, PLAIN, answer_topics, begin
+from tests.support.interview.secretary import EN, PLAIN, answer_topics, begin
 
 
 def build(members):

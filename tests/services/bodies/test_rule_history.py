@@ -18,9 +18,9 @@ from bot.services.setup.drafts import (
     start_draft,
 )
 from bot.services.setup.rule_changes import ChangeRule, change_rule
-from tests.rules.editing import editing
-from tests.services.bodies.founding import NEW, VALUES, started
-from tests.services.world import PEOPLE, SECRETARY, terms_data
+from tests.support.rules.editing import editing
+from tests.support.services.bodies.founding import NEW, VALUES, started
+from tests.support.services.world import PEOPLE, SECRETARY, terms_data
 
 
 async def answer(world, draft, topic, **values):

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.services.people.seated import SeatedQuery, seated
-from tests.services.world import CHANNEL, PEOPLE, STRANGER
+from tests.support.services.world import CHANNEL, PEOPLE, STRANGER
 
 
 async def test_a_member_is_told_of_others_by_name_and_of_their_own_seats(world):

@@ -25,10 +25,10 @@ from bot.services.read_models.meeting import meeting_brief
 from bot.services.read_models.meetings import MeetingsQuery, last_minutes
 from bot.services.read_models.register import BriefQuery, brief
 from storage.facts import ItemState
-from tests.services.alternates.helpers.alternates import answer, nominate
 from tests.services.bodies.every_role import TREASURER, WHO, adopt_with_every_role
-from tests.services.meeting_world import LEAD, called, gathered, matters, put
-from tests.services.world import (
+from tests.support.services.alternates.alternates import answer, nominate
+from tests.support.services.meeting_world import LEAD, called, gathered, matters, put
+from tests.support.services.world import (
     GUEST,
     OTHER,
     PEOPLE,

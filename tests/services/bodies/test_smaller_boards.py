@@ -23,9 +23,9 @@ from bot.text import words
 from bot.text.naming import numbered_title_of, title_of
 from bot.views.bodies.renewal import change_lines
 from bot.views.people import members as member_views
-from tests.rules.editing.editing import change, load, read
-from tests.services.running.own_terms import verified
-from tests.services.world import SECRETARY, terms_data
+from tests.support.rules.editing.editing import change, load, read
+from tests.support.services.running.own_terms import verified
+from tests.support.services.world import SECRETARY, terms_data
 
 CHAIR = "U01"
 BOARD = {"chair": CHAIR, "director-1": "U02", "director-2": "U03", "director-3": "U04", "director-4": "U05"}

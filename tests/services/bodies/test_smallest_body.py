@@ -8,10 +8,10 @@ from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.terms.strict_yaml import read_yaml
 from storage.facts import SittingState
-from tests.databases import sqlite_url
-from tests.docs.pages import ROOT
-from tests.services.meeting_world import HELD, call, close, look, put
-from tests.services.world import World
+from tests.support.databases import sqlite_url
+from tests.support.docs.pages import ROOT
+from tests.support.services.meeting_world import HELD, call, close, look, put
+from tests.support.services.world import World
 
 TERMS = ROOT / "tests/rules/example/smallest.yaml"
 HOST, READER = "U1", "U2"

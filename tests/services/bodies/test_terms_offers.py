@@ -12,7 +12,7 @@ from bot.services.setup.offers import OfferTerms, offer_terms
 from bot.text import words
 from bot.views.bodies.renewal import terms_offer
 from tests.services.bodies.helpers.appointing import AGREED, day
-from tests.services.world import FILL, PEOPLE, SECRETARY, terms_data
+from tests.support.services.world import FILL, PEOPLE, SECRETARY, terms_data
 
 SAY = words()
 

@@ -10,8 +10,8 @@ from bot.services.setup.offers import OfferTerms, offer_terms
 from bot.services.setup.title_bands import add_title_bands
 from bot.text import words
 from bot.views.bodies.renewal import terms_offer
-from tests.services.cost_world import banded_terms, with_bands
-from tests.services.world import PEOPLE, SECRETARY, Query
+from tests.support.services.cost_world import banded_terms, with_bands
+from tests.support.services.world import PEOPLE, SECRETARY, Query
 
 INTERVIEW = {"answers": {"money_from": "£5,000"}}
 

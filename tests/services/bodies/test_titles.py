@@ -14,9 +14,9 @@ from bot.views.messages import render
 from tests.services.bodies.helpers.appointing import give
 from tests.services.duties.helpers.settling_duties import say
 from tests.services.duties.owing import owed
-from tests.services.reminded import goes_to, london
-from tests.services.world import CHANNEL, OTHER, PEOPLE, SECRETARY, START
-from tests.views.reading import read
+from tests.support.services.reminded import goes_to, london
+from tests.support.services.world import CHANNEL, OTHER, PEOPLE, SECRETARY, START
+from tests.support.views.reading import read
 
 CY, EN = words("cy"), words("en")
 LEAD = PEOPLE["lead"]

@@ -13,7 +13,7 @@ from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, sta
 from storage.facts import AppointmentState
 from tests.services.bodies.helpers.adopting import PCPG
 from tests.services.bodies.helpers.versions import change, smaller
-from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, refused, terms_data
+from tests.support.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, refused, terms_data
 
 
 def body_of(world):

@@ -21,14 +21,14 @@ from bot.services.setup.rule_changes import DateChange, date_change
 from bot.text import words
 from bot.views.bodies.renewal import terms_offer
 from bot.views.decisions.prospects import prospects
-from tests.evidence import tampering
-from tests.rules.editing.editing import change, read, start_own
-from tests.rules.editing.helpers.head_counts import PRACTICES, as_released, of_all, of_present
-from tests.services.alternates.naming import answer
-from tests.services.deciding import adopt
-from tests.services.meeting_world import HELD, called, close, put
-from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY
+from tests.support.evidence import tampering
+from tests.support.rules.editing.editing import change, read, start_own
+from tests.support.rules.editing.head_counts import PRACTICES, as_released, of_all, of_present
+from tests.support.services.alternates.naming import answer
+from tests.support.services.deciding import adopt
+from tests.support.services.meeting_world import HELD, called, close, put
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY
 
 CHAIR, *MEMBERS = PEOPLE.values()
 FOUR = {"voters": "Chair\n3 x Member"}

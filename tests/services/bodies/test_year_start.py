@@ -12,8 +12,8 @@ from bot.services.read_models.asking import OfferQuery, offered
 from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
 from bot.views.papers.documents import drawn
-from tests.services.deciding import adopt
-from tests.services.world import FILL, SECRETARY, terms_data
+from tests.support.services.deciding import adopt
+from tests.support.services.world import FILL, SECRETARY, terms_data
 
 
 @pytest.mark.parametrize(

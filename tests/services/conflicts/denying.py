@@ -7,9 +7,9 @@ from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.show_of_hands import record_show_of_hands
 from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, RecordHands, find_show_of_hands
 from storage.facts.around_meetings import Denies
-from tests.services.meeting_world import add, put
 from tests.services.meetings.helpers.everybody_heard import sits
-from tests.services.world import MEETING, PEOPLE, SEATS, SECRETARY
+from tests.support.services.meeting_world import add, put
+from tests.support.services.world import MEETING, PEOPLE, SEATS, SECRETARY
 
 MONEY = {"decision_class": "financial", "amount": "50000", "consensus": "agreed"}
 

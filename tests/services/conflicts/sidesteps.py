@@ -10,16 +10,16 @@ from bot.services.interests.declarations import DeclareInterest, declare_interes
 from bot.services.meetings.attendance import NoteActing, note_acting
 from bot.text import words
 from bot.views.messages import render
-from tests.services.deciding import adopt
-from tests.services.meeting_world import LEAD, attended, called, matters
-from tests.services.meetings.proxy_world import (
+from tests.support.services.deciding import adopt
+from tests.support.services.meeting_world import LEAD, attended, called, matters
+from tests.support.services.meetings.proxy_world import (
     GP,
     count_hands,
     start,
 )
-from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, SEATS, SIGNATORY, terms_data
-from tests.views.reading import read
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import COLLEAGUE, SEATS, SIGNATORY, terms_data
+from tests.support.views.reading import read
 
 NATURE = "His brother sells them"
 MINIBUS = {"title": "Minibus", "text": "That we buy a minibus."}

@@ -17,12 +17,12 @@ from bot.views.papers.documents import drawn
 from bot.views.votes.objection import render_objection
 from storage.facts.around_meetings import Denies
 from tests.services.conflicts.denying import MONEY, hands, is_stopped, says
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import LEAD, SEVEN, add, close, gathered, here, matters, put
 from tests.services.meetings.helpers.everybody_heard import sits
-from tests.services.meetings.helpers.following import carried, ratifies, signs
-from tests.services.world import CHANNEL, MEETING, PEOPLE, SECRETARY, SIGNATORY
-from tests.views.papers.reading import lines
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import LEAD, SEVEN, add, close, gathered, here, matters, put
+from tests.support.services.meetings.following import carried, ratifies, signs
+from tests.support.services.world import CHANNEL, MEETING, PEOPLE, SECRETARY, SIGNATORY
+from tests.support.views.papers.reading import lines
 
 FIVE = SEVEN[:5]
 """With the Lead, exactly a quorum."""

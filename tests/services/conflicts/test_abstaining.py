@@ -7,8 +7,8 @@ from bot.services.agenda.declarations import DeclareNothing, declare_nothing
 from bot.services.conflicts.abstaining import AskToAbstain, ask_to_abstain
 from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
 from bot.services.conflicts.on_items import RuleOnItem, rule_on_item
-from tests.services.meeting_world import LEAD, gathered, look, matters, put
-from tests.services.world import PEOPLE, SECRETARY, refused
+from tests.support.services.meeting_world import LEAD, gathered, look, matters, put
+from tests.support.services.world import PEOPLE, SECRETARY, refused
 
 
 async def asks(world, about, seat="dental", by=LEAD, reason="You own the car park."):

@@ -10,11 +10,11 @@ from bot.services.agenda.coming import update_agendas
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.meetings.standing_down import StandDown, stand_down
-from tests.services.conflicts.helpers.item_conflicts import declare, rule
-from tests.services.meeting_world import HELD, LEAD, attended, called, matters
-from tests.services.meetings.proxy_world import write
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE
+from tests.support.services.conflicts.item_conflicts import declare, rule
+from tests.support.services.meeting_world import HELD, LEAD, attended, called, matters
+from tests.support.services.meetings.proxy_world import write
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE
 
 
 @pytest.mark.parametrize("was_held", [False, True])

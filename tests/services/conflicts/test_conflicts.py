@@ -19,9 +19,9 @@ from bot.text import words
 from bot.views.decisions.conflicts import many_recused
 from bot.views.messages import render
 from storage.facts import OfferState
-from tests.services.conflicts.helpers.conflicts import declare, rule
-from tests.services.inbox import Inbox
-from tests.services.world import ATTENDING, COLLEAGUE, DEADLINE, PEOPLE, SEATS, SECRETARY, STRANGER, refused
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.inbox import Inbox
+from tests.support.services.world import ATTENDING, COLLEAGUE, DEADLINE, PEOPLE, SEATS, SECRETARY, STRANGER, refused
 
 
 async def test_a_cleared_member_who_never_voted_is_asked_to_vote(world):

@@ -10,9 +10,9 @@ from bot.rules.facts.record import Ruling
 from bot.services.meetings.running import TakeItem, take_item
 from bot.text import words
 from bot.views.minutes.drafted import minutes
-from tests.services.conflicts.helpers.item_conflicts import declare, item_of, rule
-from tests.services.meeting_world import LEAD, gathered, look
-from tests.views.meetings.consoles import motion_step, read_screen
+from tests.support.services.conflicts.item_conflicts import declare, item_of, rule
+from tests.support.services.meeting_world import LEAD, gathered, look
+from tests.support.views.meetings.consoles import motion_step, read_screen
 
 SAID = "Interests declared: Person U03 (ruling awaited)."
 RULED = "Interests declared: Person U03 (can speak only)."

@@ -14,10 +14,10 @@ from bot.views.decisions.result import result
 from storage.facts import PresenceState
 from storage.facts.around_meetings import Denies
 from tests.services.conflicts.denying import says
-from tests.services.meeting_world import LEAD, called, here, list_receipted, look
 from tests.services.meetings.helpers.everybody_heard import sits
-from tests.services.meetings.helpers.following import carried, prompted, ratifies
-from tests.services.world import MEETING, PEOPLE, SEATS, SECRETARY, refused
+from tests.support.services.meeting_world import LEAD, called, here, list_receipted, look
+from tests.support.services.meetings.following import carried, prompted, ratifies
+from tests.support.services.world import MEETING, PEOPLE, SEATS, SECRETARY, refused
 
 
 async def test_those_whom_one_person_lists_as_having_ratified_hear_of_it_and_can_say_that_it_is_not_so(either):

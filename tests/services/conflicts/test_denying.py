@@ -18,13 +18,23 @@ from bot.views.votes.objection import render_objection
 from bot.views.votes.presence_denied import counted
 from storage.facts import MinutesState
 from storage.facts.around_meetings import Denies
-from tests.services.alternates.helpers.acting_here import acts
-from tests.services.alternates.helpers.alternate_confirmations import FRIENDS, answers
 from tests.services.conflicts.denying import MONEY, by_the_secretary, says
-from tests.services.meeting_world import LEAD, SEVEN, close, gathered, here, list_receipted, put
 from tests.services.meetings.helpers.everybody_heard import sits
-from tests.services.planning import CHAIR, PCPG, planning_group
-from tests.services.world import CHANNEL, COLLEAGUE, MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY, Query, refused
+from tests.support.services.alternates.acting_here import acts
+from tests.support.services.alternates.alternate_confirmations import FRIENDS, answers
+from tests.support.services.meeting_world import LEAD, SEVEN, close, gathered, here, list_receipted, put
+from tests.support.services.planning import CHAIR, PCPG, planning_group
+from tests.support.services.world import (
+    CHANNEL,
+    COLLEAGUE,
+    MEETING,
+    PEOPLE,
+    SEATS,
+    SECRETARY,
+    SIGNATORY,
+    Query,
+    refused,
+)
 
 
 async def test_all_who_are_said_to_agree_hear_of_it_and_one_who_did_not_stops_the_money(either):

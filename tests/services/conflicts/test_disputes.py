@@ -12,11 +12,11 @@ from bot.services.duties.home import HomeQuery, home_of
 from bot.services.meetings.ratification import Ratified
 from bot.services.read_models.explanation import ExplainQuery, VerifyQuery, explain, verify
 from tests.services.conflicts.helpers.disputes import closed, dispute
-from tests.services.deciding import with_casting_vote
 from tests.services.duties.owing import owed
-from tests.services.meetings.helpers.following import prompted, ratifies, signs
-from tests.services.votes.helpers.recording import objects, takes_down
-from tests.services.world import DEADLINE, MEETING, SEATS, SIGNATORY, refused
+from tests.support.services.deciding import with_casting_vote
+from tests.support.services.meetings.following import prompted, ratifies, signs
+from tests.support.services.votes.recording import objects, takes_down
+from tests.support.services.world import DEADLINE, MEETING, SEATS, SIGNATORY, refused
 
 
 async def test_nine_votes_by_phone_that_nine_members_disown_bind_nobody(either):

@@ -16,7 +16,6 @@ from bot.services.meetings.running import TakeItem, take_item
 from bot.services.people.confidence import decision_told, is_item_hidden
 from storage.facts import ItemState
 from storage.facts.record_corrections import InterestChange
-from tests.services.bodies.boards import sweep
 from tests.services.bodies.helpers.elections import read_minutes
 from tests.services.conflicts.helpers.heading_interests import (
     INTEREST,
@@ -27,12 +26,13 @@ from tests.services.conflicts.helpers.heading_interests import (
     rule,
     rule_out,
 )
-from tests.services.corrections.correcting import correct, get_count, was_there
-from tests.services.meeting_world import LEAD, put
-from tests.services.meetings.proxy_world import SPENDING, agree, count_hands, instruct, list_errors, start
-from tests.services.secrecy.months import accepted
-from tests.services.world import SECRETARY, refused
-from tests.services.write_up_world import LATER, audit, finish_meeting, get_result, record_hands
+from tests.support.services.bodies.boards import sweep
+from tests.support.services.corrections.correcting import correct, get_count, was_there
+from tests.support.services.meeting_world import LEAD, put
+from tests.support.services.meetings.proxy_world import SPENDING, agree, count_hands, instruct, list_errors, start
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SECRETARY, refused
+from tests.support.services.write_up_world import LATER, audit, finish_meeting, get_result, record_hands
 
 WITH_HER, WITHOUT_HER = ("carried", 9, 0), ("lost", 8, 0)
 

@@ -14,10 +14,10 @@ from bot.text import words
 from bot.views.papers.minutes import minutes
 from bot.views.votes.recorded_votes import render_late_interest
 from tests.services.conflicts.helpers.recorded_interests import DENTIST, GP, OTHERS, record, start
-from tests.services.meeting_world import HELD, LEAD, called, close, look, put
 from tests.services.meetings.helpers.ratification_roll import carry, convene
-from tests.services.secrecy.months import accepted
-from tests.services.world import SECRETARY, SIGNATORY
+from tests.support.services.meeting_world import HELD, LEAD, called, close, look, put
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SECRETARY, SIGNATORY
 
 
 @pytest.mark.parametrize(

@@ -25,7 +25,6 @@ from bot.views.emails import write_text
 from bot.views.papers.minutes import minutes
 from storage.facts import Said
 from storage.facts.record_corrections import HowDecided, InterestChange, ResultChange
-from tests.services.conflicts.lifting import PHARMACIST, count_in
 from tests.services.conflicts.sidesteps import (
     BARRED,
     DIFFERENT,
@@ -44,13 +43,14 @@ from tests.services.conflicts.sidesteps import (
     spend,
     start_with_deputy,
 )
-from tests.services.corrections.correcting import correct, draft, never_there, save, voted, was_there
-from tests.services.cost_world import with_bands
-from tests.services.deciding import seeking_agreement
-from tests.services.inbox import Inbox
 from tests.services.matters.questions import confirm_same
-from tests.services.meeting_world import LEAD, called, close, look, matters, put
-from tests.services.meetings.proxy_world import (
+from tests.support.services.conflicts.lifting import PHARMACIST, count_in
+from tests.support.services.corrections.correcting import correct, draft, never_there, save, voted, was_there
+from tests.support.services.cost_world import with_bands
+from tests.support.services.deciding import seeking_agreement
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import LEAD, called, close, look, matters, put
+from tests.support.services.meetings.proxy_world import (
     DENTIST,
     GP,
     OTHERS,
@@ -61,9 +61,9 @@ from tests.services.meetings.proxy_world import (
     plan_ratification,
     start,
 )
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SEATS, SECRETARY, SIGNATORY
-from tests.services.write_up_world import finish_meeting, start_write_up
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SEATS, SECRETARY, SIGNATORY
+from tests.support.services.write_up_world import finish_meeting, start_write_up
 
 RULE = {"id": "landlord", "words": "Decisions need the landlord’s consent.", "clause": "9"}
 URGENT = {"channel": Channel.URGENT, "reason": "The offer ends today."}

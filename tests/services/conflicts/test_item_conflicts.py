@@ -19,9 +19,9 @@ from bot.services.meetings.running import TakeItem, take_item
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import words
 from bot.views.people.declaration_form import render_form
-from tests.services.conflicts.helpers.item_conflicts import conflicts, declare, item_of, rule
-from tests.services.meeting_world import HELD, LEAD, SEVEN, called, close, gathered, look, matters, put
-from tests.services.world import ATTENDING, CHANNEL, PEOPLE, SECRETARY, STRANGER, refused
+from tests.support.services.conflicts.item_conflicts import conflicts, declare, item_of, rule
+from tests.support.services.meeting_world import HELD, LEAD, SEVEN, called, close, gathered, look, matters, put
+from tests.support.services.world import ATTENDING, CHANNEL, PEOPLE, SECRETARY, STRANGER, refused
 
 
 async def test_before_the_meeting_the_chair_is_asked_and_rules(either):

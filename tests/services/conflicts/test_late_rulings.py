@@ -14,14 +14,14 @@ from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.owed import owed_by
 from bot.services.read_models.explanation import ExplainQuery, VerifyQuery, explain, verify
 from bot.services.read_models.register import RegisterQuery, register
-from tests.services.alternates.helpers.alternates import answer as answer_nomination
-from tests.services.alternates.helpers.alternates import nominate
-from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.conflicts.helpers.late_rulings import OTHERS, closed
-from tests.services.deciding import with_casting_vote
 from tests.services.decisions.helpers.casting import gives
-from tests.services.meetings.helpers.following import prompted
-from tests.services.world import COLLEAGUE, DEADLINE, MEETING, PEOPLE, SECRETARY, SIGNATORY, refused
+from tests.support.services.alternates.alternates import answer as answer_nomination
+from tests.support.services.alternates.alternates import nominate
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.deciding import with_casting_vote
+from tests.support.services.meetings.following import prompted
+from tests.support.services.world import COLLEAGUE, DEADLINE, MEETING, PEOPLE, SECRETARY, SIGNATORY, refused
 
 LATER = DEADLINE + timedelta(hours=1)
 

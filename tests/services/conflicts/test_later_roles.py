@@ -14,11 +14,11 @@ from bot.services.record.ratification_roll import asked_at
 from bot.services.record.roll import take_roll
 from bot.services.record.rules_input import load_facts
 from storage.facts import ItemKind
-from tests.services.deciding import adopt
-from tests.services.meeting_world import HELD, LEAD
-from tests.services.participation.routes import Business, set_up, start
-from tests.services.world import FILL, MEETING, PEOPLE, SEATS, SECRETARY, terms_data
-from tests.services.write_up_world import audit, enter_motion
+from tests.support.services.deciding import adopt
+from tests.support.services.meeting_world import HELD, LEAD
+from tests.support.services.participation.routes import Business, set_up, start
+from tests.support.services.world import FILL, MEETING, PEOPLE, SEATS, SECRETARY, terms_data
+from tests.support.services.write_up_world import audit, enter_motion
 
 GP, DENTIST = PEOPLE["gp"], PEOPLE["dental"]
 WITHOUT_GP = tuple(seat for seat in SEATS if seat != "gp")

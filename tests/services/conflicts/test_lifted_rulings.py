@@ -25,8 +25,8 @@ from tests.services.conflicts.helpers.matters import (
     rule,
     tally,
 )
-from tests.services.meeting_world import LEAD
-from tests.services.world import COLLEAGUE, PEOPLE
+from tests.support.services.meeting_world import LEAD
+from tests.support.services.world import COLLEAGUE, PEOPLE
 
 GP = PEOPLE["gp"]
 

@@ -31,7 +31,7 @@ from bot.views.messages import render
 from bot.views.votes.decided import render_modal
 from bot.views.votes.ruling_request import conflict_ruling
 from storage.facts.record_corrections import InterestChange
-from tests.services.conflicts.lifting import (
+from tests.support.services.conflicts.lifting import (
     INTEREST,
     PHARMACIST,
     change,
@@ -46,9 +46,9 @@ from tests.services.conflicts.lifting import (
     rule_out,
     sit,
 )
-from tests.services.corrections.correcting import LEAD, confirm, correct, get_count, list_told, read, save
-from tests.services.meeting_world import HELD, called, here
-from tests.services.meetings.proxy_world import (
+from tests.support.services.corrections.correcting import LEAD, confirm, correct, get_count, list_told, read, save
+from tests.support.services.meeting_world import HELD, called, here
+from tests.support.services.meetings.proxy_world import (
     GP,
     OTHERS,
     SIGNATURE,
@@ -62,10 +62,10 @@ from tests.services.meetings.proxy_world import (
     start,
     write,
 )
-from tests.services.past_meeting_world import read_minutes
-from tests.services.secrecy.months import accepted
-from tests.services.world import SECRETARY, refused, terms_data
-from tests.services.write_up_world import LATER, answer, audit, finish_meeting, get_result
+from tests.support.services.past_meeting_world import read_minutes
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SECRETARY, refused, terms_data
+from tests.support.services.write_up_world import LATER, answer, audit, finish_meeting, get_result
 
 
 async def test_only_the_ruler_changes_a_ruling(world):

@@ -23,7 +23,8 @@ from bot.text import words
 from bot.views.corrections.overview import render_waiting
 from storage.facts import PlaceKind
 from storage.facts.record_corrections import HowDecided, InterestChange, ResultChange
-from tests.services.conflicts.lifting import (
+from tests.services.conflicts.sidesteps import WITHDRAWN, make_ballots_secret, read_notes, start_with_deputy
+from tests.support.services.conflicts.lifting import (
     INTEREST,
     PHARMACIST,
     count_in,
@@ -35,11 +36,10 @@ from tests.services.conflicts.lifting import (
     rule_out,
     sit,
 )
-from tests.services.conflicts.sidesteps import WITHDRAWN, make_ballots_secret, read_notes, start_with_deputy
-from tests.services.corrections.correcting import LEAD, confirm, correct, get_count, never_there, read
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import attended, close, here, put
-from tests.services.meetings.proxy_world import (
+from tests.support.services.corrections.correcting import LEAD, confirm, correct, get_count, never_there, read
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import attended, close, here, put
+from tests.support.services.meetings.proxy_world import (
     DENTIST,
     GP,
     OTHERS,
@@ -53,9 +53,9 @@ from tests.services.meetings.proxy_world import (
     start,
     write,
 )
-from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY
-from tests.services.write_up_world import answer, finish_meeting, get_result, record_hands
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY
+from tests.support.services.write_up_world import answer, finish_meeting, get_result, record_hands
 
 SETTLED = "took part. A meeting cleared them to do so, as recorded by someone with an interest in this matter."
 

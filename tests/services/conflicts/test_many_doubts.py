@@ -6,11 +6,11 @@ from bot.rules.engine import decide as deciding
 from bot.rules.engine import ends
 from bot.rules.facts.record import Choice
 from storage.facts import PresenceState
-from tests.services.alternates.helpers.acting_here import acts
-from tests.services.alternates.helpers.alternate_confirmations import FRIENDS, sound
-from tests.services.conflicts.helpers.conflicts import declare
-from tests.services.meeting_world import LEAD, SEVEN, close, gathered, here, put
-from tests.services.world import SEATS
+from tests.support.services.alternates.acting_here import acts
+from tests.support.services.alternates.alternate_confirmations import FRIENDS, sound
+from tests.support.services.conflicts.conflicts import declare
+from tests.support.services.meeting_world import LEAD, SEVEN, close, gathered, here, put
+from tests.support.services.world import SEATS
 
 REST = tuple(seat for seat in SEATS if seat not in {"lead", *SEVEN})
 

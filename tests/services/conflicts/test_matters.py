@@ -24,7 +24,6 @@ from bot.services.meetings.running import CloseMeeting, SettleItem, close_meetin
 from bot.text import words
 from bot.views.votes.further_buttons import acts
 from storage.facts import ItemState
-from tests.services.alternates import naming
 from tests.services.conflicts.helpers.matters import (
     DENTAL,
     EIGHT,
@@ -42,8 +41,9 @@ from tests.services.conflicts.helpers.matters import (
     rule,
     tally,
 )
-from tests.services.meeting_world import LEAD, attended, close, gathered, matters, put
-from tests.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SEATS, SECRETARY, Query, refused
+from tests.support.services.alternates import naming
+from tests.support.services.meeting_world import LEAD, attended, close, gathered, matters, put
+from tests.support.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SEATS, SECRETARY, Query, refused
 
 
 async def split(world, decision):

@@ -9,11 +9,11 @@ from bot.services.conflicts.on_items import DeclareOnItem, declare_on_item
 from bot.services.meetings.attendance import NoteActing, note_acting
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
-from tests.services import meeting_world as meetings
-from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.votes.helpers.one_vote import acts, moves, seated
 from tests.services.votes.helpers.proxy_votes import choose
-from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SEATS
+from tests.support.services import meeting_world as meetings
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.world import COLLEAGUE, OTHER, PEOPLE, SEATS
 
 
 async def carries(world, decision, grantor, holder, instruction):

@@ -10,12 +10,12 @@ from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import plainly, words
 from bot.views.decisions.hindrances import objections
 from storage.facts import PresenceState
-from tests.services.alternates.helpers.acting_here import acts
-from tests.services.alternates.helpers.alternate_confirmations import answers, named
 from tests.services.conflicts.denying import says
-from tests.services.deciding import with_casting_vote
-from tests.services.meeting_world import LEAD, SEVEN, close, gathered, here, list_receipted, put
-from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY, refused
+from tests.support.services.alternates.acting_here import acts
+from tests.support.services.alternates.alternate_confirmations import answers, named
+from tests.support.services.deciding import with_casting_vote
+from tests.support.services.meeting_world import LEAD, SEVEN, close, gathered, here, list_receipted, put
+from tests.support.services.world import COLLEAGUE, PEOPLE, SECRETARY, refused
 
 
 async def test_whoever_was_noted_as_gone_before_all_agreed_hears_of_it_once_and_can_object(either):

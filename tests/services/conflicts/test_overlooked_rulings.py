@@ -13,7 +13,7 @@ from bot.rules.facts.record import THIRD_EDITION, Ruling
 from bot.services.registers.overlooked_rulings import OverlookedRulingsQuery, list_overlooked_rulings
 from storage.transaction import Transaction
 from tests.services.conflicts.helpers.matters import SECOND_DEADLINE, VAN, declare, lost_after_ruling, name_deputy, rule
-from tests.services.world import COLLEAGUE
+from tests.support.services.world import COLLEAGUE
 
 
 @contextmanager

@@ -13,8 +13,8 @@ from bot.services.conflicts.on_decisions import DeclareConflict, declare_conflic
 from bot.services.conflicts.on_items import DeclareOnItem, declare_on_item
 from bot.text import words
 from bot.views.people.declaration_form import render_form
-from tests.services.meeting_world import LEAD, gathered, matters, put
-from tests.services.world import PEOPLE, refused, terms_data
+from tests.support.services.meeting_world import LEAD, gathered, matters, put
+from tests.support.services.world import PEOPLE, refused, terms_data
 
 GP, INTEREST = PEOPLE["gp"], {"kind": "financial", "nature": "My shop would supply the dressings"}
 

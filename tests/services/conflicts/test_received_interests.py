@@ -15,12 +15,12 @@ from bot.services.decisions.matter_interests import join_matters
 from bot.text import words
 from bot.views.messages import render
 from storage.facts import ItemKind
-from tests.services.conflicts.helpers.received_interests import NATURE, record
-from tests.services.meeting_world import LEAD, called, look
-from tests.services.meetings.proxy_world import GP, OTHERS, list_errors, plan, start, write
-from tests.services.secrecy.months import accepted
-from tests.services.world import SECRETARY, STRANGER, terms_data
-from tests.services.write_up_world import audit
+from tests.support.services.conflicts.received_interests import NATURE, record
+from tests.support.services.meeting_world import LEAD, called, look
+from tests.support.services.meetings.proxy_world import GP, OTHERS, list_errors, plan, start, write
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SECRETARY, STRANGER, terms_data
+from tests.support.services.write_up_world import audit
 
 
 async def rule(world, interest, by=LEAD, ruling=Ruling.WITHDRAW):

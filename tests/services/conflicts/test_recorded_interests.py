@@ -22,13 +22,13 @@ from bot.views.papers.documents import drawn
 from bot.views.papers.minutes import minutes
 from bot.views.votes.decided import render_modal
 from tests.services.conflicts.helpers.recorded_interests import DENTIST, GP, NATURE, OTHERS, record, start
-from tests.services.meeting_world import LEAD, close, gathered, look, matters, put
 from tests.services.minutes.stored_world import change
 from tests.services.participation.helpers.declared_in_error import assert_verifies
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SEATS, SECRETARY, terms_data
-from tests.services.write_up_world import enter_motion, finish_meeting
-from tests.views.reading import read
+from tests.support.services.meeting_world import LEAD, close, gathered, look, matters, put
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SEATS, SECRETARY, terms_data
+from tests.support.services.write_up_world import enter_motion, finish_meeting
+from tests.support.views.reading import read
 
 
 async def read_messages(world, kind):

@@ -14,12 +14,12 @@ from bot.services.meetings.attendance import NoteActing, note_acting
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.votes.proxies import GiveProxy, give_proxy
 from storage.facts import OfferState
-from tests.services import meeting_world as meetings
-from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.votes.helpers.one_vote import acts, moves, seated, unseated
 from tests.services.votes.helpers.proxy_votes import choose, give
-from tests.services.votes.helpers.recording import takes_down
-from tests.services.world import COLLEAGUE, DEADLINE, OTHER, PEOPLE, SEATS, SECRETARY, refused
+from tests.support.services import meeting_world as meetings
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.votes.recording import takes_down
+from tests.support.services.world import COLLEAGUE, DEADLINE, OTHER, PEOPLE, SEATS, SECRETARY, refused
 
 INSTEAD = Ruling.SEND_ALTERNATE
 

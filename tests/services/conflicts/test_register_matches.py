@@ -18,15 +18,15 @@ from bot.views.console.parts import Entered
 from bot.views.console.write_up import render_write_up
 from bot.views.emails import write_text
 from bot.views.votes.vote_details import render_details
-from tests.services.decisions.helpers.spending import carry
 from tests.services.duties.helpers.interests import declare, end
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import HELD, LEAD, add, attended, called, gathered, look, matters, put
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SECRETARY
-from tests.services.write_up_world import MEMBERS
-from tests.views.meetings.consoles import read_screen
-from tests.views.reading import read
+from tests.support.services.decisions.spending import carry
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import HELD, LEAD, add, attended, called, gathered, look, matters, put
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SECRETARY
+from tests.support.services.write_up_world import MEMBERS
+from tests.support.views.meetings.consoles import read_screen
+from tests.support.views.reading import read
 
 GP, FIRM, TITLE = PEOPLE["gp"], "Docline Ltd", "Docline contract"
 LINE = f"In the register of interests: Person {GP} ({FIRM})."

@@ -5,10 +5,10 @@ from __future__ import annotations
 from bot.rules.facts.record import Channel, Ruling
 from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
 from tests.services.conflicts.sidesteps import REWORDED, read_request, register
-from tests.services.meeting_world import LEAD
-from tests.services.meetings.proxy_world import GP
-from tests.services.secrecy.months import accepted
-from tests.services.world import SEATS, SECRETARY
+from tests.support.services.meeting_world import LEAD
+from tests.support.services.meetings.proxy_world import GP
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SEATS, SECRETARY
 
 
 async def test_several_members_have_several_entries(world):

@@ -10,11 +10,11 @@ from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_o
 from bot.services.meetings.alternate_confirmations import AnswerSending, answer_sending
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.beginning import Preside, preside
-from tests.services.alternates.helpers.acting_here import acts
-from tests.services.alternates.helpers.alternate_confirmations import CHAIRS_SEAT
-from tests.services.meeting_world import close, matters, put
-from tests.services.planning import CHAIR, PCPG, VICE, planning_group
-from tests.services.world import COLLEAGUE, SECRETARY, refused
+from tests.support.services.alternates.acting_here import acts
+from tests.support.services.alternates.alternate_confirmations import CHAIRS_SEAT
+from tests.support.services.meeting_world import close, matters, put
+from tests.support.services.planning import CHAIR, PCPG, VICE, planning_group
+from tests.support.services.world import COLLEAGUE, SECRETARY, refused
 
 INTEREST = {"kind": "personal", "nature": "I know them"}
 AGAINST = PCPG["cluster-lead"], PCPG["cvc-chief-officer"]

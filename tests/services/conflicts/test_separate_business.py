@@ -19,12 +19,12 @@ from tests.services.conflicts.sidesteps import (
     read_notes,
     spend,
 )
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import matters
-from tests.services.meetings.proxy_world import start
-from tests.services.secrecy.months import accepted
-from tests.services.world import SECRETARY, SIGNATORY
-from tests.services.write_up_world import finish_meeting
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import matters
+from tests.support.services.meetings.proxy_world import start
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SECRETARY, SIGNATORY
+from tests.support.services.write_up_world import finish_meeting
 
 AGENDA = "5. Minibus\n6. Website"
 WEBSITE = {"title": "Hosting", "text": "That we renew the website."}

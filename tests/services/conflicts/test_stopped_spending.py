@@ -16,14 +16,14 @@ from bot.views.votes.objection import render_objection
 from storage.facts.around_meetings import Denies
 from tests.services.conflicts.denying import hands, is_stopped, says
 from tests.services.conflicts.helpers.disputes import closed
-from tests.services.deciding import with_casting_vote
 from tests.services.duties.owing import owed
-from tests.services.meeting_world import LEAD, SEVEN, gathered, put
 from tests.services.meetings.helpers.everybody_heard import gives_proxy, sits
-from tests.services.meetings.helpers.following import carried, prompted, ratifies, signs
 from tests.services.meetings.helpers.show_of_hands import OTHER_LEADS, Motion
-from tests.services.votes.helpers.recording import objects
-from tests.services.world import MEETING, PEOPLE, SEATS, SIGNATORY, refused
+from tests.support.services.deciding import with_casting_vote
+from tests.support.services.meeting_world import LEAD, SEVEN, gathered, put
+from tests.support.services.meetings.following import carried, prompted, ratifies, signs
+from tests.support.services.votes.recording import objects
+from tests.support.services.world import MEETING, PEOPLE, SEATS, SIGNATORY, refused
 
 EN = words("en")
 

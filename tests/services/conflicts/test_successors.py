@@ -14,7 +14,6 @@ from bot.evidence.verifier import main as auditor
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
-from tests.evidence import tampering
 from tests.services.conflicts.helpers.matters import (
     DENTAL,
     EIGHT,
@@ -25,7 +24,8 @@ from tests.services.conflicts.helpers.matters import (
     rule,
 )
 from tests.services.votes.helpers.proxy_votes import choose
-from tests.services.world import OTHER, PEOPLE
+from tests.support.evidence import tampering
+from tests.support.services.world import OTHER, PEOPLE
 
 
 async def start_six_to_five(world):

@@ -10,12 +10,12 @@ from bot.rules.facts.record import Ruling
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.meetings.ratification import Ratified
 from bot.services.read_models.explanation import VerifyQuery, verify
-from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.conflicts.helpers.late_rulings import OTHERS
 from tests.services.conflicts.helpers.unruled_ratification import SIX
 from tests.services.duties.owing import owed
-from tests.services.meetings.helpers.following import prompted, ratifies, state
-from tests.services.world import MEETING, PEOPLE, SEATS, refused
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.meetings.following import prompted, ratifies, state
+from tests.support.services.world import MEETING, PEOPLE, SEATS, refused
 
 ALL = ("carried", {"signature", "ratification"})
 

@@ -32,18 +32,18 @@ from tests.services.conflicts.sidesteps import (
     spend,
     start_with_deputy,
 )
-from tests.services.corrections.correcting import get_count
-from tests.services.meeting_world import LEAD, attended, matters
-from tests.services.meetings.proxy_world import (
+from tests.support.services.corrections.correcting import get_count
+from tests.support.services.meeting_world import LEAD, attended, matters
+from tests.support.services.meetings.proxy_world import (
     DENTIST,
     GP,
     SPENDING,
     instruct,
     start,
 )
-from tests.services.secrecy.months import accepted
-from tests.services.world import SEATS, SECRETARY
-from tests.services.write_up_world import answer
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SEATS, SECRETARY
+from tests.support.services.write_up_world import answer
 
 
 async def assert_bar_is_kept(world, motion, votes=9):

@@ -6,12 +6,12 @@ from copy import deepcopy
 
 from bot.services.decisions.money import SayMoney, say_money
 from bot.services.votes.statements import LackAuthority, lack_authority
-from tests.services.alternates.helpers.acting_here import acts
-from tests.services.alternates.helpers.alternate_confirmations import answers
-from tests.services.deciding import adopt
-from tests.services.meeting_world import SEVEN, close, gathered, put
-from tests.services.meetings.helpers.following import signs
-from tests.services.world import COLLEAGUE, FILL, PEOPLE, SECRETARY, SIGNATORY, refused, terms_data
+from tests.support.services.alternates.acting_here import acts
+from tests.support.services.alternates.alternate_confirmations import answers
+from tests.support.services.deciding import adopt
+from tests.support.services.meeting_world import SEVEN, close, gathered, put
+from tests.support.services.meetings.following import signs
+from tests.support.services.world import COLLEAGUE, FILL, PEOPLE, SECRETARY, SIGNATORY, refused, terms_data
 
 MONEY = {"decision_class": "financial", "amount": "500", "title": "£500 for leaflets", "text": "That we pay £500."}
 

@@ -12,7 +12,7 @@ from bot.services.decisions.signature import Sign, sign
 from bot.services.record.spending import list_commitments
 from storage.facts import PresenceState
 from storage.facts.record_corrections import ChairChange, HowDecided, InterestChange, ResultChange
-from tests.services.corrections.correcting import (
+from tests.support.services.corrections.correcting import (
     LEAD,
     TEN,
     confirm,
@@ -25,10 +25,10 @@ from tests.services.corrections.correcting import (
     read,
     voted,
 )
-from tests.services.meeting_world import close, gathered, matters, put
-from tests.services.secrecy.months import accepted
-from tests.services.world import CHANNEL, PEOPLE, SECRETARY, SIGNATORY, refused
-from tests.services.write_up_world import SPENDING, audit, finish_meeting, get_result
+from tests.support.services.meeting_world import close, gathered, matters, put
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import CHANNEL, PEOPLE, SECRETARY, SIGNATORY, refused
+from tests.support.services.write_up_world import SPENDING, audit, finish_meeting, get_result
 
 MEDICINES = PEOPLE["medicines"]
 

@@ -19,14 +19,23 @@ from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.everybody import NobodyDeclares, nobody_declares
 from bot.services.people.meeting_facts import MeetingQuery
 from storage.facts.record_corrections import InterestChange
-from tests.services.bodies.boards import sweep
 from tests.services.bodies.helpers.elections import read_minutes
-from tests.services.corrections.correcting import LEAD, confirm, correct, get_count, never_there, read
-from tests.services.meeting_world import HELD, close, put
-from tests.services.meetings.proxy_world import DENTIST, OTHERS, SIGNATURE, WAITING, agree, count_hands, plan, start
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SECRETARY, refused
-from tests.services.write_up_world import LATER, audit, finish_meeting, get_result
+from tests.support.services.bodies.boards import sweep
+from tests.support.services.corrections.correcting import LEAD, confirm, correct, get_count, never_there, read
+from tests.support.services.meeting_world import HELD, close, put
+from tests.support.services.meetings.proxy_world import (
+    DENTIST,
+    OTHERS,
+    SIGNATURE,
+    WAITING,
+    agree,
+    count_hands,
+    plan,
+    start,
+)
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SECRETARY, refused
+from tests.support.services.write_up_world import LATER, audit, finish_meeting, get_result
 
 MEMBER = PEOPLE[OTHERS[1]]
 

@@ -14,9 +14,9 @@ from bot.services.read_models.minuted import record_attendance
 from bot.services.record.ratification_roll import load_as_held
 from bot.text import words
 from bot.views.corrections.wording import describe_awaited
-from tests.services.corrections.correcting import LEAD, confirm, correct, get_count, list_told, read, voted
-from tests.services.meeting_world import put
-from tests.services.meetings.proxy_world import (
+from tests.support.services.corrections.correcting import LEAD, confirm, correct, get_count, list_told, read, voted
+from tests.support.services.meeting_world import put
+from tests.support.services.meetings.proxy_world import (
     DENTIST,
     NURSE,
     OTHERS,
@@ -32,9 +32,9 @@ from tests.services.meetings.proxy_world import (
     plan_ratification,
     start,
 )
-from tests.services.secrecy.months import accepted
-from tests.services.world import SECRETARY, refused
-from tests.services.write_up_world import answer, audit, finish_meeting, get_result, record_hands
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SECRETARY, refused
+from tests.support.services.write_up_world import answer, audit, finish_meeting, get_result, record_hands
 
 
 async def hold_without_proxy(world, present, *, is_closed=True):

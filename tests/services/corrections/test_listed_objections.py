@@ -10,11 +10,11 @@ from bot.services.corrections.objections import list_objections
 from bot.services.decisions.objections import ObjectToVote, WithdrawObjection, object_to_vote, withdraw_objection
 from bot.services.record.ratification_roll import load_as_held
 from storage.facts.record_corrections import InterestChange
-from tests.services.corrections.correcting import LEAD, TEN, correct, hold_meeting
-from tests.services.meeting_world import gathered, matters
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SECRETARY
-from tests.services.write_up_world import SPENDING, enter_motion, finish_meeting
+from tests.support.services.corrections.correcting import LEAD, TEN, correct, hold_meeting
+from tests.support.services.meeting_world import gathered, matters
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SECRETARY
+from tests.support.services.write_up_world import SPENDING, enter_motion, finish_meeting
 
 DENTAL, EXCLUDED, OUTSIDER = PEOPLE["dental"], PEOPLE["gp"], "U0STRANGER"
 WORDS = "I would never agree to dismiss her."

@@ -19,7 +19,8 @@ from bot.services.record.disputes import is_disputed
 from bot.text import words
 from bot.views.console.screen import render_console
 from storage.facts.record_corrections import HowDecided, ResultChange
-from tests.services.corrections.correcting import (
+from tests.services.corrections.helpers.next_meeting import approve, settle, start_next
+from tests.support.services.corrections.correcting import (
     LEAD,
     TEN,
     confirm,
@@ -32,12 +33,11 @@ from tests.services.corrections.correcting import (
     read,
     save,
 )
-from tests.services.corrections.helpers.next_meeting import approve, settle, start_next
-from tests.services.meeting_world import HELD, called, matters
-from tests.services.past_meeting_world import read_minutes
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SECRETARY, refused
-from tests.services.write_up_world import (
+from tests.support.services.meeting_world import HELD, called, matters
+from tests.support.services.past_meeting_world import read_minutes
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SECRETARY, refused
+from tests.support.services.write_up_world import (
     LATER,
     SPENDING,
     audit,

@@ -12,14 +12,6 @@ from bot.services.votes.ballots import CastBallot, cast_ballot
 from storage.facts.around_meetings import Denies
 from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.services.conflicts.denying import by_the_secretary, is_stopped, says
-from tests.services.corrections.correcting import (
-    confirm,
-    correct,
-    get_count,
-    hold_meeting,
-    list_told,
-    read,
-)
 from tests.services.corrections.helpers.objection_form import (
     ABSENT,
     DENTAL,
@@ -32,13 +24,21 @@ from tests.services.corrections.helpers.objection_form import (
     open_form,
 )
 from tests.services.corrections.helpers.posted_messages import THREE, hold_ratification
-from tests.services.deciding import adopt, casting_terms
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import close, gathered
-from tests.services.meetings.helpers.unnamed_counts import get_minute, put_motion
-from tests.services.secrecy.months import accepted
-from tests.services.world import CHANNEL, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
-from tests.services.write_up_world import SPENDING, audit
+from tests.support.services.corrections.correcting import (
+    confirm,
+    correct,
+    get_count,
+    hold_meeting,
+    list_told,
+    read,
+)
+from tests.support.services.deciding import adopt, casting_terms
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import close, gathered
+from tests.support.services.meetings.unnamed_counts import get_minute, put_motion
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import CHANNEL, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
+from tests.support.services.write_up_world import SPENDING, audit
 
 
 async def test_a_recorded_hand_is_shown_and_only_other_answers_are_offered(world):

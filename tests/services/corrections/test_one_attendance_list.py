@@ -15,13 +15,13 @@ from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.ratification_outcomes import Answer, ItemOutcome
 from storage.facts import ItemKind
-from tests.services.corrections.correcting import confirm, correct, draft, never_there, was_there
 from tests.services.meetings.helpers.ratification_interests import item_of
 from tests.services.meetings.helpers.ratification_roll import carry, give_proxies
 from tests.services.meetings.helpers.record_outcome import AFTER, record
-from tests.services.secrecy.months import accepted
-from tests.services.world import SEATS, SECRETARY
-from tests.services.write_up_world import audit, finish_meeting, get_result
+from tests.support.services.corrections.correcting import confirm, correct, draft, never_there, was_there
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SEATS, SECRETARY
+from tests.support.services.write_up_world import audit, finish_meeting, get_result
 
 RATIFIED, UNRATIFIED = ("carried", "signature"), ("carried", "ratification", "signature")
 

@@ -15,7 +15,8 @@ from bot.services.corrections.mistaken_ticks import CorrectTicks, correct_ticks,
 from bot.services.meetings.attendance import NoteOthers, note_others
 from storage.facts import PresenceState
 from tests.services.conflicts.denying import hands
-from tests.services.corrections.correcting import (
+from tests.services.corrections.helpers.own_entries import SEAT, begin, record, remove
+from tests.support.services.corrections.correcting import (
     LEAD,
     confirm,
     correct,
@@ -24,12 +25,11 @@ from tests.services.corrections.correcting import (
     never_there,
     was_there,
 )
-from tests.services.corrections.helpers.own_entries import SEAT, begin, record, remove
-from tests.services.meeting_world import close, here, put
-from tests.services.meetings.proxy_world import OTHERS, agree, count_hands, plan, start
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SECRETARY
-from tests.services.write_up_world import audit, finish_meeting
+from tests.support.services.meeting_world import close, here, put
+from tests.support.services.meetings.proxy_world import OTHERS, agree, count_hands, plan, start
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SECRETARY
+from tests.support.services.write_up_world import audit, finish_meeting
 
 
 async def test_an_interest_that_was_a_slip_is_in_no_query_and_no_message(either, tmp_path):

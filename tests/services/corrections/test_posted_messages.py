@@ -9,14 +9,14 @@ from bot.text import plainly, words
 from bot.views.corrections.wording import describe_effects
 from bot.views.votes.decided import render_sections
 from storage.facts.record_corrections import HowDecided, ResultChange
-from tests.services.corrections.correcting import LEAD, confirm, correct, draft, hold_meeting, never_there
-from tests.services.corrections.correcting import read as read_correcting
 from tests.services.corrections.helpers.posted_messages import THREE, hold_ratification
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import look
-from tests.services.secrecy.months import accepted
-from tests.services.world import CHANNEL, PEOPLE, SIGNATORY
-from tests.views.reading import read
+from tests.support.services.corrections.correcting import LEAD, confirm, correct, draft, hold_meeting, never_there
+from tests.support.services.corrections.correcting import read as read_correcting
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import look
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import CHANNEL, PEOPLE, SIGNATORY
+from tests.support.views.reading import read
 
 GP, DENTAL = PEOPLE["gp"], PEOPLE["dental"]
 

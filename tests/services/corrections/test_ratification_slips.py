@@ -9,16 +9,16 @@ from bot.services.common.write_ups import MAX_HOLD
 from bot.services.record.confirmation_requests import WRITE_UP_REQUEST
 from storage.facts import ItemState
 from storage.facts.record_corrections import HowDecided
-from tests.services import past_meeting_world as past
-from tests.services.corrections.correcting import LEAD, confirm, draft, list_told, save, voted
 from tests.services.corrections.helpers.ratification_slips import enter_answer, is_slip
-from tests.services.meetings.helpers.following import carried, signs
-from tests.services.meetings.helpers.past_meetings import carry_vote, record_ratification
 from tests.services.meetings.helpers.ratification_interests import item_of, records
 from tests.services.meetings.helpers.ratification_roll import convene
-from tests.services.secrecy.months import accepted
-from tests.services.world import SECRETARY, SIGNATORY
-from tests.services.write_up_world import audit, finish_meeting, get_result
+from tests.support.services import past_meeting_world as past
+from tests.support.services.corrections.correcting import LEAD, confirm, draft, list_told, save, voted
+from tests.support.services.meetings.following import carried, signs
+from tests.support.services.meetings.past_meetings import carry_vote, record_ratification
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SECRETARY, SIGNATORY
+from tests.support.services.write_up_world import audit, finish_meeting, get_result
 
 TRACES = ("result-corrected", "correction-request", "record-corrected", "write-up-refused")
 

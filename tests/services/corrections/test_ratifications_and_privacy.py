@@ -7,8 +7,10 @@ import pytest
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from storage.facts.record_corrections import HowDecided, ResultChange
-from tests.services import past_meeting_world as past
-from tests.services.corrections.correcting import (
+from tests.services.meetings.helpers.ratification_interests import records
+from tests.services.meetings.helpers.ratification_roll import carry, convene
+from tests.support.services import past_meeting_world as past
+from tests.support.services.corrections.correcting import (
     LEAD,
     TEN,
     confirm,
@@ -19,13 +21,11 @@ from tests.services.corrections.correcting import (
     read,
     voted,
 )
-from tests.services.meeting_world import gathered, matters
-from tests.services.meetings.helpers.past_meetings import carry_vote, record_ratification
-from tests.services.meetings.helpers.ratification_interests import records
-from tests.services.meetings.helpers.ratification_roll import carry, convene
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SEATS, SIGNATORY, refused
-from tests.services.write_up_world import SPENDING, audit, enter_motion, finish_meeting, get_result
+from tests.support.services.meeting_world import gathered, matters
+from tests.support.services.meetings.past_meetings import carry_vote, record_ratification
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SEATS, SIGNATORY, refused
+from tests.support.services.write_up_world import SPENDING, audit, enter_motion, finish_meeting, get_result
 
 
 async def answer_ratification(world, present=12, **answer):

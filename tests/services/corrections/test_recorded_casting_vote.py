@@ -15,13 +15,22 @@ from bot.services.record.ledger_facts import read_versions
 from bot.text import words
 from bot.views.minutes.drafted import minutes
 from storage.facts.record_corrections import ChairChange, HowDecided, InterestChange, ResultChange
-from tests.services.corrections.correcting import LEAD, TEN, confirm, correct, list_told, never_there, read, voted
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import close, look, matters, put
 from tests.services.minutes.helpers.each_decision import shown
-from tests.services.secrecy.months import accepted
-from tests.services.world import SECRETARY, refused
-from tests.services.write_up_world import (
+from tests.support.services.corrections.correcting import (
+    LEAD,
+    TEN,
+    confirm,
+    correct,
+    list_told,
+    never_there,
+    read,
+    voted,
+)
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import close, look, matters, put
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SECRETARY, refused
+from tests.support.services.write_up_world import (
     answer,
     audit,
     enter_motion,

@@ -36,8 +36,8 @@ from storage.facts.record_corrections import (
     ResultChange,
     SeatVote,
 )
-from tests.services.bodies.helpers.budgets import enters
-from tests.services.corrections.correcting import (
+from tests.support.services.bodies.budgets import enters
+from tests.support.services.corrections.correcting import (
     LEAD,
     TEN,
     confirm,
@@ -52,11 +52,18 @@ from tests.services.corrections.correcting import (
     voted,
     was_there,
 )
-from tests.services.decisions.helpers.spending import answer as record_spent
-from tests.services.meeting_world import called, gathered, matters
-from tests.services.secrecy.months import accepted
-from tests.services.world import CHANNEL, PEOPLE, SECRETARY, SIGNATORY, refused
-from tests.services.write_up_world import answer, audit, enter_motion, finish_meeting, get_result, start_write_up
+from tests.support.services.decisions.spending import answer as record_spent
+from tests.support.services.meeting_world import called, gathered, matters
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import CHANNEL, PEOPLE, SECRETARY, SIGNATORY, refused
+from tests.support.services.write_up_world import (
+    answer,
+    audit,
+    enter_motion,
+    finish_meeting,
+    get_result,
+    start_write_up,
+)
 
 
 def get_errors(response):

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from bot.rules.facts.record import Choice, Ruling
 from storage.facts.record_corrections import InterestChange
-from tests.services.corrections.correcting import confirm, correct, get_count
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import close, gathered, matters, put
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SEATS, terms_data
-from tests.services.write_up_world import finish_meeting
+from tests.support.services.corrections.correcting import confirm, correct, get_count
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import close, gathered, matters, put
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SEATS, terms_data
+from tests.support.services.write_up_world import finish_meeting
 
 
 async def test_a_member_is_told_that_the_new_totals_will_show_her_vote(world):

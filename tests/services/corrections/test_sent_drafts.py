@@ -11,12 +11,12 @@ from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting,
 from bot.services.minutes.minutes import SendMinutes
 from bot.services.minutes.stored import find_stored
 from storage.facts.record_corrections import HowDecided, ResultChange
-from tests.services import past_meeting_world as past
-from tests.services.corrections.correcting import LEAD, confirm, correct, hold_meeting, never_there, read, voted
-from tests.services.meeting_world import matters
-from tests.services.secrecy.months import accepted
-from tests.services.world import SECRETARY
-from tests.services.write_up_world import SPENDING, audit, enter_motion, finish_meeting, get_result
+from tests.support.services import past_meeting_world as past
+from tests.support.services.corrections.correcting import LEAD, confirm, correct, hold_meeting, never_there, read, voted
+from tests.support.services.meeting_world import matters
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SECRETARY
+from tests.support.services.write_up_world import SPENDING, audit, enter_motion, finish_meeting, get_result
 
 
 async def send(world, meeting):

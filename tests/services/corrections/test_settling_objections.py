@@ -12,7 +12,6 @@ from bot.views.votes.presence_denied import counted
 from storage.facts.around_meetings import Denies
 from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.services.conflicts.denying import is_stopped, says
-from tests.services.corrections.correcting import TEN, confirm, correct, get_count, hold_meeting, list_told, read, save
 from tests.services.corrections.helpers.next_meeting import approve, settle, start_next
 from tests.services.corrections.helpers.objection_form import (
     DENTAL,
@@ -24,14 +23,24 @@ from tests.services.corrections.helpers.objection_form import (
     open_form,
 )
 from tests.services.corrections.helpers.posted_messages import THREE, hold_ratification
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import gathered
-from tests.services.meetings.helpers.unnamed_counts import count, put_motion
-from tests.services.secrecy.months import accepted
-from tests.services.world import CHANNEL, PEOPLE, SEATS, SECRETARY
-from tests.services.write_up_world import SPENDING, audit, enter_motion, finish_meeting, start_write_up
-from tests.views.reading import buttons
-from tests.views.reading import read as read_blocks
+from tests.support.services.corrections.correcting import (
+    TEN,
+    confirm,
+    correct,
+    get_count,
+    hold_meeting,
+    list_told,
+    read,
+    save,
+)
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import gathered
+from tests.support.services.meetings.unnamed_counts import count, put_motion
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import CHANNEL, PEOPLE, SEATS, SECRETARY
+from tests.support.services.write_up_world import SPENDING, audit, enter_motion, finish_meeting, start_write_up
+from tests.support.views.reading import buttons
+from tests.support.views.reading import read as read_blocks
 
 KINDS = ("count-denied", "vote-objected", "write-up-receipt", "counted", "recorded-receipt")
 UNTICKED = SEATS[10]

@@ -8,13 +8,13 @@ import pytest
 
 from bot.services.corrections.wording import DraftWording, draft_wording
 from bot.services.meetings.beginning import Preside, preside
-from tests.services.corrections.correcting import LEAD, draft, list_told, voted
 from tests.services.corrections.helpers.slip_limits import reword
-from tests.services.meeting_world import matters
-from tests.services.meetings.proxy_world import write
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SECRETARY
-from tests.services.write_up_world import (
+from tests.support.services.corrections.correcting import LEAD, draft, list_told, voted
+from tests.support.services.meeting_world import matters
+from tests.support.services.meetings.proxy_world import write
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SECRETARY
+from tests.support.services.write_up_world import (
     MEMBERS,
     SPENDING,
     answer,

@@ -18,17 +18,17 @@ from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.people.meeting_facts import ItemQuery
 from storage.facts import ItemState
-from tests.services.corrections.correcting import LEAD, draft, get_count, voted
 from tests.services.corrections.helpers.slip_joins import declare, start
 from tests.services.corrections.helpers.slip_limits import MINIBUS, reword
-from tests.services.corrections.helpers.slips import never_put
 from tests.services.duties.owing import owed
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import HELD, attended, called, matters, put
-from tests.services.meetings.proxy_world import write
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SECRETARY
-from tests.services.write_up_world import MEMBERS, SPENDING, audit, enter_motion
+from tests.support.services.corrections.correcting import LEAD, draft, get_count, voted
+from tests.support.services.corrections.slips import never_put
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import HELD, attended, called, matters, put
+from tests.support.services.meetings.proxy_world import write
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SECRETARY
+from tests.support.services.write_up_world import MEMBERS, SPENDING, audit, enter_motion
 
 
 async def read_agenda(world, meeting):

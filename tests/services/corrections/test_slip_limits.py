@@ -20,20 +20,20 @@ from bot.views.emails import describe_news
 from bot.views.messages import render
 from storage.facts import ItemState
 from storage.facts.record_corrections import InterestChange, SeatVote
-from tests.services.corrections.correcting import LEAD, correct, draft, get_count, list_told, voted, was_there
 from tests.services.corrections.helpers.own_entries import INTEREST, begin, record, remove
 from tests.services.corrections.helpers.ratification_slips import is_slip
 from tests.services.corrections.helpers.slip_limits import MINIBUS, reword
-from tests.services.corrections.helpers.slips import enter_spending, never_put
-from tests.services.meeting_world import matters
-from tests.services.meetings.helpers.following import signs
 from tests.services.meetings.helpers.ratification_interests import records
 from tests.services.meetings.helpers.ratification_roll import carry, convene
-from tests.services.meetings.proxy_world import write
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SECRETARY
-from tests.services.write_up_world import MEMBERS, SPENDING, enter_motion, finish_meeting, start_write_up
-from tests.views.reading import read
+from tests.support.services.corrections.correcting import LEAD, correct, draft, get_count, list_told, voted, was_there
+from tests.support.services.corrections.slips import enter_spending, never_put
+from tests.support.services.meeting_world import matters
+from tests.support.services.meetings.following import signs
+from tests.support.services.meetings.proxy_world import write
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SECRETARY
+from tests.support.services.write_up_world import MEMBERS, SPENDING, enter_motion, finish_meeting, start_write_up
+from tests.support.views.reading import read
 
 
 async def test_new_wording_cannot_silently_avoid_the_question_about_earlier_business(world):

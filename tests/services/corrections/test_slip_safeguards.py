@@ -13,13 +13,13 @@ from bot.services.restore.acceptance import accept_loss
 from bot.services.votes.my_votes import VotesQuery, my_votes
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from storage.facts.record_corrections import InterestChange
-from tests.services.corrections.correcting import LEAD, draft, list_told, never_there, save, voted
 from tests.services.corrections.helpers.own_entries import INTEREST, begin, record, remove
 from tests.services.corrections.helpers.ratification_slips import enter_answer, is_slip
-from tests.services.corrections.helpers.slips import never_put
-from tests.services.deciding import adopt
-from tests.services.meeting_world import matters, put
-from tests.services.meetings.proxy_world import (
+from tests.support.services.corrections.correcting import LEAD, draft, list_told, never_there, save, voted
+from tests.support.services.corrections.slips import never_put
+from tests.support.services.deciding import adopt
+from tests.support.services.meeting_world import matters, put
+from tests.support.services.meetings.proxy_world import (
     DENTIST,
     GP,
     OTHERS,
@@ -31,9 +31,9 @@ from tests.services.meetings.proxy_world import (
     start,
     write,
 )
-from tests.services.secrecy.months import accepted
-from tests.services.world import SECRETARY, terms_data
-from tests.services.write_up_world import SPENDING, answer, enter_motion, get_result, start_write_up
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SECRETARY, terms_data
+from tests.support.services.write_up_world import SPENDING, answer, enter_motion, get_result, start_write_up
 
 
 def withdrew(person, item):

@@ -18,13 +18,13 @@ from bot.services.record.restored import AcceptLoss, Freeze, freeze
 from bot.services.restore.acceptance import accept_loss
 from bot.text import words
 from bot.views.votes.signing import signature_request
-from tests.services.corrections.correcting import LEAD, TEN, confirm, draft, get_count, list_told, save, voted
-from tests.services.corrections.helpers.slips import enter_spending, never_put
-from tests.services.meeting_world import gathered, matters, put
-from tests.services.meetings import proxy_world
-from tests.services.secrecy.months import accepted
-from tests.services.world import SECRETARY, SIGNATORY
-from tests.services.write_up_world import (
+from tests.support.services.corrections.correcting import LEAD, TEN, confirm, draft, get_count, list_told, save, voted
+from tests.support.services.corrections.slips import enter_spending, never_put
+from tests.support.services.meeting_world import gathered, matters, put
+from tests.support.services.meetings import proxy_world
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SECRETARY, SIGNATORY
+from tests.support.services.write_up_world import (
     MEMBERS,
     SPENDING,
     answer,
@@ -34,7 +34,7 @@ from tests.services.write_up_world import (
     get_result,
     start_write_up,
 )
-from tests.views.reading import read
+from tests.support.views.reading import read
 
 
 async def test_a_wrong_count_is_put_right_and_no_one_is_asked_to_sign(either, tmp_path):

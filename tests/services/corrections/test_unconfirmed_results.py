@@ -9,12 +9,12 @@ from bot.services.read_models.correcting import CorrectingQuery, read_correcting
 from bot.text import words
 from bot.views.corrections.wording import describe_effects
 from storage.facts.record_corrections import HowDecided, ResultChange
-from tests.services.corrections.correcting import LEAD, confirm, correct, read, voted
-from tests.services.inbox import Inbox
-from tests.services.meetings import proxy_world
-from tests.services.secrecy.months import accepted
-from tests.services.world import SECRETARY
-from tests.services.write_up_world import (
+from tests.support.services.corrections.correcting import LEAD, confirm, correct, read, voted
+from tests.support.services.inbox import Inbox
+from tests.support.services.meetings import proxy_world
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SECRETARY
+from tests.support.services.write_up_world import (
     MEMBERS,
     SPENDING,
     answer,

@@ -8,12 +8,12 @@ from bot.rules.facts.record import Ruling
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
 from bot.services.corrections.wording import DraftWording, draft_wording
 from storage.facts.record_corrections import ChairChange, InterestChange
-from tests.services.corrections.correcting import LEAD, TEN, confirm, correct, draft, never_there, save, voted
 from tests.services.corrections.helpers.waiting_ties import cast
-from tests.services.meeting_world import matters
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SECRETARY, refused
-from tests.services.write_up_world import (
+from tests.support.services.corrections.correcting import LEAD, TEN, confirm, correct, draft, never_there, save, voted
+from tests.support.services.meeting_world import matters
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SECRETARY, refused
+from tests.support.services.write_up_world import (
     audit,
     enter_motion,
     finish_meeting,

@@ -7,7 +7,7 @@ import pytest
 from bot.rules.facts.record import Ruling
 from bot.services.decisions.objections import ObjectToVote, object_to_vote
 from storage.facts.record_corrections import InterestChange
-from tests.services.corrections.correcting import (
+from tests.support.services.corrections.correcting import (
     LEAD,
     TEN,
     confirm,
@@ -17,9 +17,9 @@ from tests.services.corrections.correcting import (
     list_told,
     voted,
 )
-from tests.services.meeting_world import matters
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, refused
+from tests.support.services.meeting_world import matters
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, refused
 
 GP, DENTAL, AHP = PEOPLE["gp"], PEOPLE["dental"], PEOPLE["ahp"]
 OTHERS_PRESENT = {PEOPLE[seat] for seat in TEN}

@@ -12,10 +12,10 @@ from bot.services.decisions.amounts import garbled, money_named, pounds_named
 from bot.services.decisions.money import SayMoney, say_money
 from bot.text import words
 from bot.views.decisions.wording import kind
-from tests.services.meeting_world import close, gathered, matters, put
-from tests.services.votes.helpers.urgent import URGENT, withdraws
-from tests.services.world import PEOPLE
-from tests.services.write_up_world import get_result
+from tests.support.services.meeting_world import close, gathered, matters, put
+from tests.support.services.votes.urgent import URGENT, withdraws
+from tests.support.services.world import PEOPLE
+from tests.support.services.write_up_world import get_result
 
 
 @pytest.mark.parametrize(

@@ -9,11 +9,11 @@ import pytest
 
 from bot.evidence.bundle import Export, export
 from bot.evidence.verifier import main as auditor
-from tests.evidence import tampering
-from tests.services.alternates.naming import meeting as next_meeting
 from tests.services.decisions.helpers.casting import gives, tied
-from tests.services.meetings.helpers.following import prompted, ratifies
-from tests.services.world import MEETING
+from tests.support.evidence import tampering
+from tests.support.services.alternates.naming import meeting as next_meeting
+from tests.support.services.meetings.following import prompted, ratifies
+from tests.support.services.world import MEETING
 
 
 @pytest.fixture

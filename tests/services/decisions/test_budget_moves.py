@@ -13,13 +13,13 @@ from bot.services.record.chosen_budget import find_budget
 from bot.text import words
 from bot.views.decisions.details import list_background
 from bot.views.meetings.closing import money_lines
-from tests.services.bodies.helpers.budgets import enters
-from tests.services.budget_years import enter_years, list_decided, move, read_log, show_budgets
-from tests.services.decisions.helpers.spending import carry, finish, say_spending, start
-from tests.services.meeting_world import LEAD, gathered, look, put
 from tests.services.minutes.stored_world import Held, approve, send, text
-from tests.services.registers.a_year import asked, rows
-from tests.services.world import ATTENDING, PEOPLE, SECRETARY, refused
+from tests.support.services.bodies.budgets import enters
+from tests.support.services.budget_years import enter_years, list_decided, move, read_log, show_budgets
+from tests.support.services.decisions.spending import carry, finish, say_spending, start
+from tests.support.services.meeting_world import LEAD, gathered, look, put
+from tests.support.services.registers.a_year import asked, rows
+from tests.support.services.world import ATTENDING, PEOPLE, SECRETARY, refused
 
 SECRET = {"confidential": "It names staff.", "title": "Settlement", "text": "That we settle."}
 OUTSIDER = ATTENDING["finance"]

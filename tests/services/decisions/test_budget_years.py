@@ -17,14 +17,14 @@ from bot.services.read_models.register import BodiesQuery, bodies_to_open_in
 from bot.services.record.budgets import budgets_of
 from bot.text import words
 from bot.views.votes import filling, statement_forms
-from tests.services.bodies.helpers.budgets import enters
-from tests.services.budget_years import enter_years, list_decided, read_log
-from tests.services.decisions.helpers.spending import carry, finish, say_spending, start
-from tests.services.meeting_world import LEAD, attended, called, gathered, matters, put
-from tests.services.past_meeting_world import read_minutes
-from tests.services.registers.a_year import asked, rows
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SECRETARY
+from tests.support.services.bodies.budgets import enters
+from tests.support.services.budget_years import enter_years, list_decided, read_log
+from tests.support.services.decisions.spending import carry, finish, say_spending, start
+from tests.support.services.meeting_world import LEAD, attended, called, gathered, matters, put
+from tests.support.services.past_meeting_world import read_minutes
+from tests.support.services.registers.a_year import asked, rows
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SECRETARY
 
 MID_MARCH = datetime(2027, 3, 15, 9, tzinfo=UTC)
 AGREED = {"decision_class": "financial", "consensus": "agreed"}

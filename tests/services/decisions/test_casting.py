@@ -9,10 +9,10 @@ from bot.services.decisions.casting_vote import (
 )
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.read_models.explanation import ExplainQuery, VerifyQuery, explain, verify
-from tests.services.deciding import TALKS, with_casting_vote
 from tests.services.decisions.helpers.casting import OTHERS, THREE, confirms, gives, tied
-from tests.services.meetings.helpers.following import prompted, ratifies, signs
-from tests.services.world import MEETING, PEOPLE, SECRETARY, SIGNATORY, refused
+from tests.support.services.deciding import TALKS, with_casting_vote
+from tests.support.services.meetings.following import prompted, ratifies, signs
+from tests.support.services.world import MEETING, PEOPLE, SECRETARY, SIGNATORY, refused
 
 
 async def test_a_tie_waits_for_the_chair_whose_casting_vote_carries_it_to_signature_and_ratification(either):

@@ -24,18 +24,18 @@ from bot.views.minutes.drafted import minutes
 from bot.views.votes.explanation import explanation
 from bot.views.votes.steps import casting_given, casting_request
 from storage.facts import PresenceState, Step, StepKind
-from tests.evidence import tampering
-from tests.services.alternates.naming import appoint
-from tests.services.conflicts.helpers.conflicts import declare, rule
-from tests.services.deciding import with_casting_vote
 from tests.services.decisions.helpers.casting import OTHERS, THREE, gives
 from tests.services.decisions.helpers.casting import tied as tied_between_meetings
 from tests.services.decisions.helpers.casting_ends import closes_meeting, declines
-from tests.services.meeting_world import HELD, LEAD, close, here, look, matters, put
 from tests.services.meetings.helpers.chairing import PLANNER, presides, tied
 from tests.services.minutes.helpers.each_decision import shown
-from tests.services.planning import CHAIR, PCPG, VICE, planning_group
-from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY, TEAM, refused
+from tests.support.evidence import tampering
+from tests.support.services.alternates.naming import appoint
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.deciding import with_casting_vote
+from tests.support.services.meeting_world import HELD, LEAD, close, here, look, matters, put
+from tests.support.services.planning import CHAIR, PCPG, VICE, planning_group
+from tests.support.services.world import COLLEAGUE, PEOPLE, SECRETARY, TEAM, refused
 
 ENGLISH = words()
 TICK = timedelta(microseconds=1)

@@ -21,15 +21,15 @@ from bot.views.votes.explanation import explanation
 from bot.views.votes.ruling_request import conflict_ruling
 from bot.views.votes.steps import casting_request
 from storage.facts import PresenceState
-from tests.services import planning
-from tests.services.alternates.helpers.alternate_confirmations import named
-from tests.services.conflicts.helpers.conflicts import declare, rule
-from tests.services.deciding import adopt, casting_terms
 from tests.services.decisions.helpers.casting import gives, tied
 from tests.services.decisions.helpers.casting_interests import tie_with_unruled_interest
-from tests.services.meeting_world import close, gathered, here, matters, put
 from tests.services.meetings.helpers.chairing import tied as tied_at_meeting
-from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY, refused
+from tests.support.services import planning
+from tests.support.services.alternates.alternate_confirmations import named
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.deciding import adopt, casting_terms
+from tests.support.services.meeting_world import close, gathered, here, matters, put
+from tests.support.services.world import COLLEAGUE, PEOPLE, SECRETARY, refused
 
 CHAIR, VICE = PEOPLE["lead"], PEOPLE["gp"]
 

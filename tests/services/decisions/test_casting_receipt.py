@@ -11,13 +11,13 @@ from bot.services.meetings.recorded_casting import RecordCastingVote, record_cas
 from bot.services.votes.show_of_hands import HandsQuery, find_show_of_hands
 from storage.facts.around_meetings import Denies
 from tests.services.corrections.helpers.objection_form import ABSENT, open_form
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import put
 from tests.services.meetings.helpers.chairing import presides
-from tests.services.planning import CHAIR, PCPG, planning_group
-from tests.services.secrecy.months import accepted
-from tests.services.world import SECRETARY
-from tests.services.write_up_world import LATER, answer, finish_meeting, record_hands
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import put
+from tests.support.services.planning import CHAIR, PCPG, planning_group
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SECRETARY
+from tests.support.services.write_up_world import LATER, answer, finish_meeting, record_hands
 
 JOINT_POST, CAST = PCPG["senior-ahp"], "You’re recorded as giving the casting vote, and no other vote."
 

@@ -9,11 +9,11 @@ from bot.services.decisions.closing import Closed, NotDue
 from bot.services.decisions.vote_reminders import Remind, remind
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from storage.facts import DecisionState
-from tests.services.alternates.helpers.alternates import answer as answer_nomination
-from tests.services.alternates.helpers.alternates import nominate
-from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.decisions.helpers.closing import A_DAY_BEFORE
-from tests.services.world import CHANNEL, COLLEAGUE, DEADLINE, PEOPLE, SEATS, SECRETARY, SIGNATORY
+from tests.support.services.alternates.alternates import answer as answer_nomination
+from tests.support.services.alternates.alternates import nominate
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.world import CHANNEL, COLLEAGUE, DEADLINE, PEOPLE, SEATS, SECRETARY, SIGNATORY
 
 
 async def reminded(world, decision, at):

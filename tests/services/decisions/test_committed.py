@@ -15,16 +15,16 @@ from bot.views.papers.minutes import minutes
 from bot.views.votes import committed, decided
 from storage.facts.around_meetings import Denies
 from storage.facts.record_corrections import HowDecided, ResultChange
-from tests.services import past_meeting_world as past
-from tests.services.bodies.helpers.budgets import enters
 from tests.services.conflicts.denying import says
-from tests.services.corrections.correcting import confirm, correct, list_told
-from tests.services.decisions.helpers.spending import answer, begin_meeting, carry, get_spent, refuse_ratification
-from tests.services.meeting_world import LEAD, look
-from tests.services.meetings.helpers.following import ratifies, signs
-from tests.services.meetings.helpers.past_meetings import carry_vote, record_ratification
-from tests.services.secrecy.months import accepted
-from tests.services.world import ATTENDING, MEETING, SEATS
+from tests.support.services import past_meeting_world as past
+from tests.support.services.bodies.budgets import enters
+from tests.support.services.corrections.correcting import confirm, correct, list_told
+from tests.support.services.decisions.spending import answer, begin_meeting, carry, get_spent, refuse_ratification
+from tests.support.services.meeting_world import LEAD, look
+from tests.support.services.meetings.following import ratifies, signs
+from tests.support.services.meetings.past_meetings import carry_vote, record_ratification
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import ATTENDING, MEETING, SEATS
 
 
 async def read_budgets(world):

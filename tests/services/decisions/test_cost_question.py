@@ -12,13 +12,13 @@ from bot.text import words
 from bot.views.decisions.card import card
 from bot.views.messages import render
 from bot.views.papers.books import describe_result
-from tests.services.corrections.correcting import confirm, save
-from tests.services.cost_world import banded_terms, with_bands
-from tests.services.deciding import partners
-from tests.services.decisions.helpers.spending import ask_register
-from tests.services.meeting_world import HELD, called, gathered, look, put
-from tests.services.world import PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
-from tests.services.write_up_world import answer, audit, enter_motion, finish_meeting, get_result
+from tests.support.services.corrections.correcting import confirm, save
+from tests.support.services.cost_world import banded_terms, with_bands
+from tests.support.services.deciding import partners
+from tests.support.services.decisions.spending import ask_register
+from tests.support.services.meeting_world import HELD, called, gathered, look, put
+from tests.support.services.world import PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
+from tests.support.services.write_up_world import answer, audit, enter_motion, finish_meeting, get_result
 
 WAITING = ("undetermined", "confirmation")
 MINIBUS = {"text": "That we give £2,000 towards the £30,000 minibus.", "amount": "2,000", "decision_class": "small"}

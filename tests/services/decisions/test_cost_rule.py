@@ -10,11 +10,11 @@ from bot.services.decisions.money import SayMoney, TakeMoneyBack, say_money, tak
 from bot.services.decisions.proposal import OpenDecision
 from bot.text import words
 from bot.views.decisions.rule import must
-from tests.services.cost_world import banded_terms, with_bands
-from tests.services.meeting_world import gathered, put
-from tests.services.meetings.helpers.following import signs
-from tests.services.world import DEADLINE, PEOPLE, SEATS
-from tests.services.write_up_world import answer, audit, enter_motion, get_result
+from tests.support.services.cost_world import banded_terms, with_bands
+from tests.support.services.meeting_world import gathered, put
+from tests.support.services.meetings.following import signs
+from tests.support.services.world import DEADLINE, PEOPLE, SEATS
+from tests.support.services.write_up_world import answer, audit, enter_motion, get_result
 
 SMALL = {"decision_class": "small"}
 LINES = [("4,999.99", 7), ("5,000", 7), ("5,000.01", 9), ("19,999.99", 9), ("20,000", 11), ("20,000.01", 11)]

@@ -15,13 +15,13 @@ from bot.text import words
 from bot.views.decisions.card import card
 from bot.views.decisions.result import result as result_message
 from storage.facts import ItemKind
-from tests.services.alternates.helpers.acting_here import acts
-from tests.services.alternates.helpers.alternate_confirmations import answers
-from tests.services.conflicts.helpers.conflicts import declare, rule
-from tests.services.meeting_world import LEAD, SEVEN, close, gathered, look, put
-from tests.services.meetings.helpers.following import carried, ratifies, signs
-from tests.services.planning import CHAIR, PCPG, planning_group
-from tests.services.world import COLLEAGUE, DEADLINE, MEETING, SEATS, refused
+from tests.support.services.alternates.acting_here import acts
+from tests.support.services.alternates.alternate_confirmations import answers
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.meeting_world import LEAD, SEVEN, close, gathered, look, put
+from tests.support.services.meetings.following import carried, ratifies, signs
+from tests.support.services.planning import CHAIR, PCPG, planning_group
+from tests.support.services.world import COLLEAGUE, DEADLINE, MEETING, SEATS, refused
 
 GRANT = {
     "decision_class": "financial",

@@ -8,10 +8,10 @@ from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
 from bot.services.read_models.explanation import VerifyQuery, verify
-from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.duties.helpers.interests import declare as registers
-from tests.services.votes.helpers.urgent import URGENT, withdraws
-from tests.services.world import PEOPLE, SEATS, SIGNATORY, refused
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.votes.urgent import URGENT, withdraws
+from tests.support.services.world import PEOPLE, SEATS, SIGNATORY, refused
 
 PAYS = {"title": "Back room", "text": "That Rhydfelin Pharmacy Ltd be paid for its back room."}
 

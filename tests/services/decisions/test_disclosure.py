@@ -12,7 +12,7 @@ from bot.services.decisions.proposal import OpenDecision
 from bot.text import words
 from bot.views.votes import decision_forms
 from bot.views.votes.further_buttons import acts, acts_after
-from tests.services.decisions.helpers.vote_papers import (
+from tests.support.services.decisions.vote_papers import (
     ATTENDEE,
     DENTIST,
     LEAD,
@@ -22,8 +22,8 @@ from tests.services.decisions.helpers.vote_papers import (
     list_papers,
     list_readers,
 )
-from tests.services.secrecy.months import accepted
-from tests.services.world import GUEST, OTHER, SECRETARY, refused
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import GUEST, OTHER, SECRETARY, refused
 
 
 async def open_with_ruling(world, member, ruler, ruling=Ruling.WITHDRAW):

@@ -4,10 +4,10 @@ import pytest
 
 from bot.rules.facts.record import Choice
 from bot.services.read_models.explanation import ExplainQuery, VerifyQuery, explain, verify
-from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.decisions.helpers.explaining import problems, tamper
-from tests.services.meetings.helpers.following import carried, ratifies, signs
-from tests.services.world import MEETING, SEATS
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.meetings.following import carried, ratifies, signs
+from tests.support.services.world import MEETING, SEATS
 
 
 async def test_an_untouched_database_has_no_problems(world):

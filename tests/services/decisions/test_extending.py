@@ -19,10 +19,10 @@ from bot.services.reminders.calendar_entries import _list_deadlines
 from bot.text import words
 from bot.views.decisions.card import card
 from bot.views.decisions.timeline import list_events
-from tests.services.participation.routes import name_deputy
-from tests.services.reminded import goes_to
-from tests.services.world import COLLEAGUE, DEADLINE, PEOPLE, SEATS, SECRETARY, Query, refused, terms_data
-from tests.services.write_up_world import audit
+from tests.support.services.participation.routes import name_deputy
+from tests.support.services.reminded import goes_to
+from tests.support.services.world import COLLEAGUE, DEADLINE, PEOPLE, SEATS, SECRETARY, Query, refused, terms_data
+from tests.support.services.write_up_world import audit
 
 LEAD, GP = PEOPLE["lead"], PEOPLE["gp"]
 LATER = DEADLINE + timedelta(days=3)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.services.read_models.decision_choices import list_choices
 from bot.services.votes.my_votes import MeantQuery
-from tests.services.world import PEOPLE, SEATS
+from tests.support.services.world import PEOPLE, SEATS
 
 
 async def test_only_the_chair_is_offered_a_vote_and_only_while_someone_has_yet_to_vote(world):

@@ -16,10 +16,10 @@ from bot.services.meetings.tabling import PutDecision
 from bot.services.record.frozen import text_digest
 from bot.views.votes import filling
 from storage.facts import AgendaItem, Decision
-from tests.services.bodies.helpers.budgets import enters
 from tests.services.running.helpers.missed_quorums import all_of, due, where_missed
-from tests.services.world import DEADLINE, PEOPLE
-from tests.type_graph import field_names
+from tests.support.services.bodies.budgets import enters
+from tests.support.services.world import DEADLINE, PEOPLE
+from tests.support.type_graph import field_names
 
 TEXT_FIELDS = ("title", "text", "reason", "plan_line", "confidential", "consulted", "papers")
 """Free text that has the same name on the form, in `Draft`, in `Decision` and in `DecisionBrief`."""

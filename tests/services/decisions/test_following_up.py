@@ -9,16 +9,16 @@ from bot.services.reminders.digests import DigestQuery, digest
 from bot.services.reminders.notices import ChooseNotices, Way, WayQuery, choose_notices, way_of
 from bot.services.reminders.reminders import owed_now
 from storage.facts import Notices
-from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.conflicts.helpers.late_rulings import closed
-from tests.services.deciding import with_casting_vote
 from tests.services.decisions.helpers.casting import gives
 from tests.services.decisions.helpers.following_up import LEAD, show
 from tests.services.duties.helpers.digests_redrawn import sends
-from tests.services.meetings.helpers.following import carried, ratifies, signs
-from tests.services.reminded import A_SECOND, day, entered, goes_to, london
-from tests.services.world import CHANNEL, MEETING, PEOPLE, SECRETARY, SIGNATORY
-from tests.views.reading import buttons
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.deciding import with_casting_vote
+from tests.support.services.meetings.following import carried, ratifies, signs
+from tests.support.services.reminded import A_SECOND, day, entered, goes_to, london
+from tests.support.services.world import CHANNEL, MEETING, PEOPLE, SECRETARY, SIGNATORY
+from tests.support.views.reading import buttons
 
 
 async def test_the_prompt_offers_to_run_the_meeting_and_asks_for_the_answer_the_next_working_morning(world):

@@ -14,12 +14,12 @@ from bot.views.messages import render
 from bot.views.papers.minutes import minutes
 from bot.views.votes.explanation import explanation
 from tests.services.decisions.helpers.how_reached import SAY, read_logs
-from tests.services.meeting_world import HELD, LEAD, called, close, gathered, look, matters, put
-from tests.services.meetings.proxy_world import count_hands, instruct, lodge, plan, start
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SEATS, SECRETARY, SIGNATORY
-from tests.services.write_up_world import answer
-from tests.views.reading import read
+from tests.support.services.meeting_world import HELD, LEAD, called, close, gathered, look, matters, put
+from tests.support.services.meetings.proxy_world import count_hands, instruct, lodge, plan, start
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SEATS, SECRETARY, SIGNATORY
+from tests.support.services.write_up_world import answer
+from tests.support.views.reading import read
 
 NATURE = "Her practice would run it"
 NO_VOTE = "No vote was taken, because this was entered as already agreed in the plan: “IMTP 4.2”."

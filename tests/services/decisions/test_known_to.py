@@ -18,8 +18,8 @@ from bot.services.read_models.meeting import meeting_brief
 from bot.services.read_models.register import BriefQuery, RegisterQuery, brief, register
 from bot.services.votes.my_votes import MeantQuery, meant
 from storage.transaction import Transaction
-from tests.services.alternates.helpers.alternates import answer, nominate
-from tests.services.world import (
+from tests.support.services.alternates.alternates import answer, nominate
+from tests.support.services.world import (
     ATTENDING,
     CHANNEL,
     COLLEAGUE,

@@ -11,17 +11,27 @@ from bot.services.decisions.money import MoneySaid
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.read_models.register import RegisterQuery, register
 from storage.facts import PresenceState
-from tests.services.alternates.helpers.acting_here import acts
-from tests.services.alternates.helpers.alternate_confirmations import named
-from tests.services.alternates.helpers.alternates import answer as answer_nomination
-from tests.services.alternates.helpers.alternates import nominate
-from tests.services.conflicts.helpers.conflicts import declare, rule
-from tests.services.deciding import PARTNERS, partners, seeking_agreement
 from tests.services.decisions.helpers.explaining import tamper
-from tests.services.decisions.money_said import HIDDEN, problems, says
-from tests.services.meeting_world import SEVEN, gathered, here, look, put
-from tests.services.meeting_world import close as close_at_the_meeting
-from tests.services.world import ATTENDING, CHANNEL, COLLEAGUE, PEOPLE, SEATS, SECRETARY, SIGNATORY, STRANGER, refused
+from tests.support.services.alternates.acting_here import acts
+from tests.support.services.alternates.alternate_confirmations import named
+from tests.support.services.alternates.alternates import answer as answer_nomination
+from tests.support.services.alternates.alternates import nominate
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.deciding import PARTNERS, partners, seeking_agreement
+from tests.support.services.decisions.money_said import HIDDEN, problems, says
+from tests.support.services.meeting_world import SEVEN, gathered, here, look, put
+from tests.support.services.meeting_world import close as close_at_the_meeting
+from tests.support.services.world import (
+    ATTENDING,
+    CHANNEL,
+    COLLEAGUE,
+    PEOPLE,
+    SEATS,
+    SECRETARY,
+    SIGNATORY,
+    STRANGER,
+    refused,
+)
 
 
 @pytest.mark.parametrize(

@@ -13,11 +13,11 @@ from bot.services.decisions.money import MoneySaid
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.reminders.calendar_entries import entries_of
 from storage.facts import ItemKind
-from tests.services.deciding import adopt
-from tests.services.decisions.money_said import HIDDEN, SAID, problems, says
-from tests.services.meeting_world import add
-from tests.services.meetings.helpers.following import prompted
-from tests.services.world import CHANNEL, DEADLINE, FILL, MEETING, PEOPLE, SEATS, SECRETARY, refused, terms_data
+from tests.support.services.deciding import adopt
+from tests.support.services.decisions.money_said import HIDDEN, SAID, problems, says
+from tests.support.services.meeting_world import add
+from tests.support.services.meetings.following import prompted
+from tests.support.services.world import CHANNEL, DEADLINE, FILL, MEETING, PEOPLE, SEATS, SECRETARY, refused, terms_data
 
 
 @pytest.mark.parametrize(("early", "counts"), [(timedelta(microseconds=2), True), (timedelta(microseconds=1), False)])

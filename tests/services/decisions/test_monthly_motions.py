@@ -13,14 +13,14 @@ from bot.text import words
 from bot.views.decisions.entries import render_entry_request
 from bot.views.decisions.same_matter import render_question
 from bot.views.meetings.forms import ask_replaces
-from tests.services import meeting_world as m
-from tests.services.bodies.helpers.budgets import enters
 from tests.services.decisions.helpers.monthly_motions import PAYMENT, carry, reply_to, write_up_month
-from tests.services.decisions.helpers.spending import get_spent
-from tests.services.past_meeting_world import set_up, start
-from tests.services.secrecy.months import accepted
-from tests.services.world import SECRETARY, refused
-from tests.services.write_up_world import answer, enter_motion, finish_meeting, record_hands, start_write_up
+from tests.support.services import meeting_world as m
+from tests.support.services.bodies.budgets import enters
+from tests.support.services.decisions.spending import get_spent
+from tests.support.services.past_meeting_world import set_up, start
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SECRETARY, refused
+from tests.support.services.write_up_world import answer, enter_motion, finish_meeting, record_hands, start_write_up
 
 
 async def reach_next_month(world, *, is_confirmed):

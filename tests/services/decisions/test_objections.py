@@ -18,12 +18,12 @@ from bot.services.read_models.register import RegisterQuery, register
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.text import words
 from bot.views.votes.objection import render_objection
-from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.conflicts.helpers.disputes import closed, dispute
 from tests.services.conflicts.helpers.unruled_ratification import SIX
-from tests.services.meetings.helpers.following import prompted, ratifies, signs, state
-from tests.services.votes.helpers.recording import objects, takes_down
-from tests.services.world import CHANNEL, MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.meetings.following import prompted, ratifies, signs, state
+from tests.support.services.votes.recording import objects, takes_down
+from tests.support.services.world import CHANNEL, MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
 
 BY_PHONE = SEATS[8]
 WAITS = ("carried", {"signature", "ratification"})

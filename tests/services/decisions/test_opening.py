@@ -9,7 +9,7 @@ from bot.services.common.fields import FieldErrors
 from bot.services.decisions.opening import Opened, WithdrawDecision, Withdrawn, withdraw_decision
 from bot.services.record.frozen import electorate_digest, text_digest
 from storage.facts import DecisionState
-from tests.services.world import ATTENDING, CHANNEL, DEADLINE, PEOPLE, SECRETARY, STRANGER, refused
+from tests.support.services.world import ATTENDING, CHANNEL, DEADLINE, PEOPLE, SECRETARY, STRANGER, refused
 
 
 async def test_the_lead_opens_a_remote_financial_decision_and_everything_is_frozen(world):

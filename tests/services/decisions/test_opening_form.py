@@ -14,8 +14,8 @@ from bot.services.decisions.proposal import OpenDecision
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.meetings.dates import DatesQuery, where_to_call
 from bot.services.read_models.register import BodiesQuery, bodies_to_open_in
-from tests.examples import each
-from tests.services.world import CHANNEL, PEOPLE, START, STRANGER, World, terms_data
+from tests.support.examples import each
+from tests.support.services.world import CHANNEL, PEOPLE, START, STRANGER, World, terms_data
 
 
 @each(

@@ -11,7 +11,7 @@ from bot.services.common.fields import FieldErrors
 from bot.services.decisions.opening import Opened, check_opening
 from bot.services.decisions.proposal import OpenDecision
 from bot.services.read_models.register import BodiesQuery, bodies_to_open_in
-from tests.services.world import CHANNEL, PEOPLE, terms_data
+from tests.support.services.world import CHANNEL, PEOPLE, terms_data
 
 BEFORE_CHRISTMAS = datetime(2026, 12, 23, 10, 0, tzinfo=UTC)
 BEFORE_SAINT_PATRICK = datetime(2027, 3, 16, 10, 0, tzinfo=UTC)

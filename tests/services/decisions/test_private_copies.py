@@ -5,10 +5,10 @@ import pytest
 from bot.rules.facts.record import Channel
 from bot.services.meetings.moving import MeetingMoved, MoveMeeting, move_meeting
 from bot.services.meetings.standing_down import StandDown, stand_down
-from tests.services.inbox import Inbox
-from tests.services.meetings.helpers.following import carried, ratifies, signs
-from tests.services.reminded import A_SECOND, goes_to, jumps_to, london
-from tests.services.world import MEETING, PEOPLE
+from tests.support.services.inbox import Inbox
+from tests.support.services.meetings.following import carried, ratifies, signs
+from tests.support.services.reminded import A_SECOND, goes_to, jumps_to, london
+from tests.support.services.world import MEETING, PEOPLE
 
 LEAD, GP = PEOPLE["lead"], PEOPLE["gp"]
 

@@ -31,11 +31,11 @@ from bot.views.votes.explanation import explanation
 from storage.facts import AgendaItem, Conflict, Decision, ItemConflict
 from storage.facts.around_meetings import ViewShared
 from storage.facts.matters import Marked
-from tests.services.bodies.helpers.budgets import enters
-from tests.services.meeting_world import HELD, add, called, look
 from tests.services.running.helpers.rules_of_a_class import with_class
-from tests.services.world import ATTENDING, PEOPLE, SEATS, SIGNATORY, START
-from tests.type_graph import field_names, nested_classes
+from tests.support.services.bodies.budgets import enters
+from tests.support.services.meeting_world import HELD, add, called, look
+from tests.support.services.world import ATTENDING, PEOPLE, SEATS, SIGNATORY, START
+from tests.support.type_graph import field_names, nested_classes
 
 SECRET, WHY = "Zebra", "It names staff."
 MEMBER, OUTSIDER = PEOPLE["gp"], ATTENDING["finance"]

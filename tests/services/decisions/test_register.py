@@ -8,9 +8,9 @@ from bot.services.duties.home import HomeQuery, home_of
 from bot.services.read_models.register import MomentsQuery, RegisterQuery, moments, register
 from bot.services.votes.proxies import GiveProxy, give_proxy
 from storage.facts import Person
-from tests.services.alternates.helpers.alternates import nominate
-from tests.services.conflicts.helpers.conflicts import declare
-from tests.services.world import (
+from tests.support.services.alternates.alternates import nominate
+from tests.support.services.conflicts.conflicts import declare
+from tests.support.services.world import (
     ATTENDING,
     CHANNEL,
     COLLEAGUE,

@@ -10,8 +10,6 @@ from bot.rules.facts.record import Ruling
 from bot.text import words
 from bot.views.decisions.card import card
 from bot.views.decisions.money import commits
-from tests.services import meeting_world as m
-from tests.services.bodies.helpers.budgets import enters
 from tests.services.conflicts.helpers.matters import rule
 from tests.services.decisions.helpers import monthly_motions as monthly
 from tests.services.decisions.helpers.replacing import (
@@ -24,14 +22,16 @@ from tests.services.decisions.helpers.replacing import (
     render,
     reply,
 )
-from tests.services.decisions.helpers.spending import carry, carry_motion, finish, get_spent, start
-from tests.services.meetings.helpers import recorded_nominations as nominations
-from tests.services.meetings.helpers.following import signs
-from tests.services.past_meeting_world import set_up
-from tests.services.secrecy.months import accepted
-from tests.services.votes.helpers.urgent import URGENT
-from tests.services.world import SEATS, SECRETARY, refused
-from tests.services.write_up_world import answer, finish_meeting, record_hands, start_write_up
+from tests.support.services import meeting_world as m
+from tests.support.services.bodies.budgets import enters
+from tests.support.services.decisions.spending import carry, carry_motion, finish, get_spent, start
+from tests.support.services.meetings import recorded_nominations as nominations
+from tests.support.services.meetings.following import signs
+from tests.support.services.past_meeting_world import set_up
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.votes.urgent import URGENT
+from tests.support.services.world import SEATS, SECRETARY, refused
+from tests.support.services.write_up_world import answer, finish_meeting, record_hands, start_write_up
 
 
 async def retype(world, answers):

@@ -9,14 +9,14 @@ import pytest
 from bot.text import words
 from bot.views.components.blocks import get_options
 from bot.views.decisions.same_matter import render_question
-from tests.services import meeting_world as m
-from tests.services.bodies.helpers.budgets import enters
 from tests.services.decisions.helpers import monthly_motions as monthly
 from tests.services.decisions.helpers.replacing import BID, costing, read, render, reply
-from tests.services.decisions.helpers.spending import carry, finish, get_spent
-from tests.services.past_meeting_world import set_up
-from tests.services.secrecy.months import accepted
-from tests.services.world import SEATS
+from tests.support.services import meeting_world as m
+from tests.support.services.bodies.budgets import enters
+from tests.support.services.decisions.spending import carry, finish, get_spent
+from tests.support.services.past_meeting_world import set_up
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SEATS
 
 
 def get_element(asked):

@@ -11,10 +11,10 @@ import bot.terms
 from bot.cli.replay import PastQuery, history, replay
 from bot.cli.whatif import WhatIfQuery, read_changes, stored, whatif_decision
 from bot.rules.facts.record import Choice
-from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.decisions.helpers.settings_of_the_vote import governed
-from tests.services.meetings.helpers.following import carried
-from tests.services.world import SEATS
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.meetings.following import carried
+from tests.support.services.world import SEATS
 
 CLUSTER = (Path(bot.terms.__file__).parent / "cluster.yaml").read_text(encoding="utf-8")
 

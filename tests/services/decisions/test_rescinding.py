@@ -26,10 +26,10 @@ from bot.views.papers import books, codes
 from bot.views.papers.minute_results import list_results
 from bot.views.votes.decided import render_modal
 from bot.views.votes.vote_details import render_details
-from tests.services.bodies.helpers.budgets import enters
-from tests.services.cost_world import with_bands
 from tests.services.decisions.helpers.rescinding import RESCIND, move, rescind
-from tests.services.decisions.helpers.spending import (
+from tests.support.services.bodies.budgets import enters
+from tests.support.services.cost_world import with_bands
+from tests.support.services.decisions.spending import (
     ORDINARY,
     answer,
     ask_register,
@@ -42,11 +42,11 @@ from tests.services.decisions.helpers.spending import (
     say_spending,
     start,
 )
-from tests.services.meeting_world import LEAD, add, close, gathered, look, put
-from tests.services.meetings.helpers.following import ratifies, signs
-from tests.services.votes.helpers.urgent import URGENT
-from tests.services.world import CHANNEL, PEOPLE, SEATS, SIGNATORY, refused
-from tests.services.write_up_world import audit, enter_motion, get_result, start_write_up
+from tests.support.services.meeting_world import LEAD, add, close, gathered, look, put
+from tests.support.services.meetings.following import ratifies, signs
+from tests.support.services.votes.urgent import URGENT
+from tests.support.services.world import CHANNEL, PEOPLE, SEATS, SIGNATORY, refused
+from tests.support.services.write_up_world import audit, enter_motion, get_result, start_write_up
 
 TYPED = {**RESCIND, "decision_class": "ordinary", "can_ask": True}
 PLANNED = {"decision_class": "planned", "plan_line": "IMTP 4.2", "amount": "6000"}

@@ -7,11 +7,11 @@ import pytest
 from bot.rules.facts.record import Choice
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.votes.ballots import CastBallot, cast_ballot
-from tests.services.alternates.helpers.alternates import answer as answer_nomination
-from tests.services.alternates.helpers.alternates import nominate
-from tests.services.votes.helpers.proxies import answer as answer_proxy
-from tests.services.votes.helpers.proxies import give
-from tests.services.world import COLLEAGUE, OTHER, PEOPLE
+from tests.support.services.alternates.alternates import answer as answer_nomination
+from tests.support.services.alternates.alternates import nominate
+from tests.support.services.votes.proxies import answer as answer_proxy
+from tests.support.services.votes.proxies import give
+from tests.support.services.world import COLLEAGUE, OTHER, PEOPLE
 
 
 async def end(world, decision, how):

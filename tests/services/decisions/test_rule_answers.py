@@ -19,13 +19,13 @@ from bot.services.record.unchecked_rules import list_held_results, map_rule_conf
 from storage.facts import ItemState
 from storage.facts.stating import Verdict
 from tests.model.comparing import allows_spending
-from tests.rules.editing.editing import change
-from tests.services.cost_world import banded_terms, with_bands
-from tests.services.meeting_world import called, gathered, put
 from tests.services.meetings.helpers.record_outcome import AFTER, record
-from tests.services.world import FILL, PEOPLE, SEATS, SECRETARY, refused
-from tests.services.write_up_world import answer as confirm_record
-from tests.services.write_up_world import audit, enter_motion, get_result
+from tests.support.rules.editing.editing import change
+from tests.support.services.cost_world import banded_terms, with_bands
+from tests.support.services.meeting_world import called, gathered, put
+from tests.support.services.world import FILL, PEOPLE, SEATS, SECRETARY, refused
+from tests.support.services.write_up_world import answer as confirm_record
+from tests.support.services.write_up_world import audit, enter_motion, get_result
 
 HELD = ("undetermined", "confirmation")
 LEAD = PEOPLE["lead"]

@@ -38,9 +38,9 @@ from bot.views.decisions.card import card
 from bot.views.votes.receipts import render_own_vote
 from bot.views.votes.requests import render_request
 from storage.facts import DecisionState
-from tests.services.conflicts.helpers.conflicts import declare, rule
-from tests.services.reminded import goes_to
-from tests.services.world import DEADLINE, FILL, PEOPLE, SEATS, START, terms_data
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.reminded import goes_to
+from tests.support.services.world import DEADLINE, FILL, PEOPLE, SEATS, START, terms_data
 
 WAIT, TICK, HOUR = timedelta(minutes=5), timedelta(microseconds=1), timedelta(hours=1)
 TODAY, GP, SAY = "2026-11-24", PEOPLE["gp"], words()

@@ -19,17 +19,17 @@ from bot.text import words
 from bot.views.decisions.log_search import render_message, render_modal
 from storage.facts.decision_search import LogOutcome
 from storage.queries import decision_search
-from tests.databases import sqlite_url
-from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.decisions.helpers.rescinding import rescind
-from tests.services.decisions.helpers.spending import carry, start
 from tests.services.decisions.helpers.withdrawing_actions import LOCUM, correct
 from tests.services.imports.helpers.earlier import take
-from tests.services.meeting_world import attended, called, put
-from tests.services.meetings.helpers.following import carried
 from tests.services.meetings.helpers.record_outcome import record
-from tests.services.world import ATTENDING, CHANNEL, MEETING, PEOPLE, SEATS, SECRETARY, STRANGER, Query, World
-from tests.views.reading import buttons, read
+from tests.support.databases import sqlite_url
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.decisions.spending import carry, start
+from tests.support.services.meeting_world import attended, called, put
+from tests.support.services.meetings.following import carried
+from tests.support.services.world import ATTENDING, CHANNEL, MEETING, PEOPLE, SEATS, SECRETARY, STRANGER, Query, World
+from tests.support.views.reading import buttons, read
 
 CAFE = {"title": "Café at Tŷ Gwyn", "text": "That we hire the café from room 300.", "amount": "3600"}
 

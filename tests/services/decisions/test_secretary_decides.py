@@ -26,10 +26,10 @@ from bot.views.meetings.closing import money_lines
 from bot.views.meetings.items import item_title
 from bot.views.messages import render
 from bot.views.votes.urgent import urgent
-from tests.services.deciding import adopt
 from tests.services.matters.helpers.typed_again import REWORDED, answer_as, rule_lead_out_of_item
-from tests.services.meeting_world import look
-from tests.services.world import ATTENDING, FILL, PEOPLE, SECRETARY, SIGNATORY, refused, terms_data
+from tests.support.services.deciding import adopt
+from tests.support.services.meeting_world import look
+from tests.support.services.world import ATTENDING, FILL, PEOPLE, SECRETARY, SIGNATORY, refused, terms_data
 
 DECISION = {
     "channel": Channel.URGENT,

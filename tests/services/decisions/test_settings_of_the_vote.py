@@ -15,11 +15,11 @@ from bot.services.meetings.ratification import Ratified
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from storage.facts import DecisionState
-from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.decisions.helpers.closing import A_DAY_BEFORE
 from tests.services.decisions.helpers.settings_of_the_vote import governed
-from tests.services.meetings.helpers.following import carried, prompted, ratifies, signs
-from tests.services.world import DEADLINE, MEETING, PEOPLE, SEATS, START, refused, terms_data
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.meetings.following import carried, prompted, ratifies, signs
+from tests.support.services.world import DEADLINE, MEETING, PEOPLE, SEATS, START, refused, terms_data
 
 CERTAIN = {"when": "outcome-certain", "clause": "3.9"}
 ALL = {"when": "all-answered", "clause": "3.9"}

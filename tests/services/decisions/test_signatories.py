@@ -13,12 +13,12 @@ from bot.services.decisions.signature import Signed
 from bot.services.read_models.drafts import DraftsQuery, bodies_in_charge_of
 from bot.services.setup.activation import SubmitDraft, submit_draft
 from bot.services.setup.people import NameOfficers, name_officers
-from tests.services.bodies.founding import ready
 from tests.services.bodies.helpers.appointing import day, end, give, settled
 from tests.services.decisions.helpers.signatories import LEAD, OFFICE, asked, names
 from tests.services.duties.owing import owed
-from tests.services.meetings.helpers.following import carried, signs
-from tests.services.world import CHANNEL, COLLEAGUE, OTHER, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
+from tests.support.services.bodies.founding import ready
+from tests.support.services.meetings.following import carried, signs
+from tests.support.services.world import CHANNEL, COLLEAGUE, OTHER, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
 
 PLANNER, CLERK = "U71", "U72"
 URGENT = {"channel": Channel.URGENT, "reason": "The fridge has failed", "date": "", "time": ""}

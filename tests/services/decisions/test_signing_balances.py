@@ -11,12 +11,12 @@ from bot.services.record.overspending import OverspendingQuery, read_overspendin
 from bot.text import words
 from bot.views.corrections.overview import render_overview
 from bot.views.emails import write_text
-from tests.services.bodies.helpers.budgets import enters
-from tests.services.corrections.correcting import hold_meeting
-from tests.services.decisions.helpers.spending import carry, start
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import LEAD
-from tests.services.world import SECRETARY, SIGNATORY
+from tests.support.services.bodies.budgets import enters
+from tests.support.services.corrections.correcting import hold_meeting
+from tests.support.services.decisions.spending import carry, start
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import LEAD
+from tests.support.services.world import SECRETARY, SIGNATORY
 
 BUDGET, REQUEST = "Cluster money 2026/27", "signature-request"
 OTHER = {"title": "Minibus", "text": "That we hire a minibus."}

@@ -14,15 +14,15 @@ from bot.services.decisions.signature import Signed
 from bot.services.meetings.ratification import Ratified
 from bot.text import words
 from bot.views.decisions.rule import describe_majority, must
-from tests.rules.editing.editing import change, load, read
-from tests.services.corrections.correcting import save
-from tests.services.cost_world import banded_terms
-from tests.services.deciding import adopt
-from tests.services.meeting_world import gathered
-from tests.services.meetings.helpers.following import ratifies, signs
-from tests.services.secrecy.months import accepted
-from tests.services.world import DEADLINE, FILL, PEOPLE, SEATS, SECRETARY, Query
-from tests.services.write_up_world import audit, enter_motion, finish_meeting, get_result
+from tests.support.rules.editing.editing import change, load, read
+from tests.support.services.corrections.correcting import save
+from tests.support.services.cost_world import banded_terms
+from tests.support.services.deciding import adopt
+from tests.support.services.meeting_world import gathered
+from tests.support.services.meetings.following import ratifies, signs
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import DEADLINE, FILL, PEOPLE, SEATS, SECRETARY, Query
+from tests.support.services.write_up_world import audit, enter_motion, finish_meeting, get_result
 
 LEASE = {"decision_class": "business-taking-a-lease"}
 FREE = {**LEASE, "amount": "", "money": "none"}

@@ -40,9 +40,10 @@ from bot.views.papers.in_short import in_short
 from bot.views.papers.minute_money import build_spending_table
 from bot.views.votes import answers, committed, signing, statement_forms
 from storage.facts import ItemState
-from tests.services.bodies.helpers.budgets import enters, left
 from tests.services.conflicts.helpers.matters import EIGHT, declare, rule
-from tests.services.decisions.helpers.spending import (
+from tests.services.upgraded import mark_upgraded
+from tests.support.services.bodies.budgets import enters, left
+from tests.support.services.decisions.spending import (
     ORDINARY,
     answer,
     ask_register,
@@ -55,12 +56,11 @@ from tests.services.decisions.helpers.spending import (
     say_spending,
     start,
 )
-from tests.services.meeting_world import LEAD, add, attended, close, gathered, look, matters, put
-from tests.services.meetings.helpers.following import ratifies, signs
-from tests.services.upgraded import mark_upgraded
-from tests.services.votes.helpers.urgent import URGENT
-from tests.services.world import MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
-from tests.views.meetings.consoles import motion_step
+from tests.support.services.meeting_world import LEAD, add, attended, close, gathered, look, matters, put
+from tests.support.services.meetings.following import ratifies, signs
+from tests.support.services.votes.urgent import URGENT
+from tests.support.services.world import MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
+from tests.support.views.meetings.consoles import motion_step
 
 
 async def list_log(world, **days):

@@ -18,12 +18,12 @@ from bot.services.decisions.closing import check_early_close, close_and_announce
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState
-from tests.services.alternates.naming import answer, lodge, name
-from tests.services.participation.routes import Business
-from tests.services.reminded import goes_to
-from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, PEOPLE, SEATS, Query
-from tests.services.write_up_world import audit
+from tests.support.services.alternates.naming import answer, lodge, name
+from tests.support.services.participation.routes import Business
+from tests.support.services.reminded import goes_to
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import COLLEAGUE, PEOPLE, SEATS, Query
+from tests.support.services.write_up_world import audit
 
 HOUR = timedelta(hours=1)
 

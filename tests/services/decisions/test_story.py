@@ -10,11 +10,11 @@ from bot.services.duties.home import HomeQuery, home_of
 from bot.services.read_models.explanation import ExplainQuery, VerifyQuery, explain, verify
 from bot.services.read_models.register import RegisterQuery, register
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
-from tests.services.alternates.helpers.alternates import answer as answers_nomination
-from tests.services.alternates.helpers.alternates import nominate
-from tests.services.conflicts.helpers.conflicts import declare, rule
-from tests.services.meetings.helpers.following import prompted, ratifies, signs, state
-from tests.services.world import ATTENDING, CHANNEL, COLLEAGUE, DEADLINE, MEETING, PEOPLE, SIGNATORY, refused
+from tests.support.services.alternates.alternates import answer as answers_nomination
+from tests.support.services.alternates.alternates import nominate
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.meetings.following import prompted, ratifies, signs, state
+from tests.support.services.world import ATTENDING, CHANNEL, COLLEAGUE, DEADLINE, MEETING, PEOPLE, SIGNATORY, refused
 
 DAY_BEFORE = DEADLINE - timedelta(days=1)
 FOR = ("lead", "gp", "optometry", "nursing", "third-sector", "mental-health", "medicines")

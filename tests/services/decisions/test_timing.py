@@ -15,15 +15,15 @@ from bot.services.read_models.report import report, reports
 from bot.services.record.budgets import budgets_of
 from bot.services.registers.interests import interest_lines
 from storage.facts import ItemKind, ItemState
-from tests.services.bodies.helpers.budgets import enters
 from tests.services.conflicts.helpers.matters import VAN, lost_after_ruling
-from tests.services.decisions.helpers.spending import ask_register, begin_meeting, carry
-from tests.services.meeting_world import LEAD
-from tests.services.meetings.helpers.following import carried, prompted, signs
-from tests.services.reminded import london
-from tests.services.running.own_terms import where
-from tests.services.votes.helpers.recording import counted, objects, takes_down
-from tests.services.world import DEADLINE, PEOPLE, SEATS, SECRETARY, Query
+from tests.support.services.bodies.budgets import enters
+from tests.support.services.decisions.spending import ask_register, begin_meeting, carry
+from tests.support.services.meeting_world import LEAD
+from tests.support.services.meetings.following import carried, prompted, signs
+from tests.support.services.reminded import london
+from tests.support.services.running.own_terms import where
+from tests.support.services.votes.recording import counted, objects, takes_down
+from tests.support.services.world import DEADLINE, PEOPLE, SEATS, SECRETARY, Query
 
 HOUR = timedelta(hours=1)
 

@@ -12,8 +12,8 @@ from bot.text import words
 from bot.views.votes.explanation import explanation
 from tests.services.decisions.helpers.titles import list_problems
 from tests.services.minutes.stored_world import approve, hold_meeting, send
-from tests.services.world import PEOPLE, SECRETARY, refused
-from tests.services.write_up_world import audit
+from tests.support.services.world import PEOPLE, SECRETARY, refused
+from tests.support.services.write_up_world import audit
 
 LEAD, GP = PEOPLE["lead"], PEOPLE["gp"]
 

@@ -18,11 +18,11 @@ from bot.text import words
 from bot.views.duties.naming import format_due
 from bot.views.emails import write_text
 from storage.facts import Notices
-from tests.services.conflicts.helpers.conflicts import declare
-from tests.services.inbox import Inbox
-from tests.services.participation.routes import name_deputy
-from tests.services.reminded import A_SECOND, acted, goes_to, london
-from tests.services.world import CHANNEL, COLLEAGUE, PEOPLE, SEATS, SECRETARY, SIGNATORY
+from tests.support.services.conflicts.conflicts import declare
+from tests.support.services.inbox import Inbox
+from tests.support.services.participation.routes import name_deputy
+from tests.support.services.reminded import A_SECOND, acted, goes_to, london
+from tests.support.services.world import CHANNEL, COLLEAGUE, PEOPLE, SEATS, SECRETARY, SIGNATORY
 
 LEAD, LAST = PEOPLE["lead"], PEOPLE[SEATS[-1]]
 OPENS, LAST_CALL, CLOSES = london(11, 24, 12, 58), london(11, 25, 11), london(11, 25, 14)

@@ -25,9 +25,10 @@ from bot.services.decisions.proposal import OpenDecision
 from bot.services.decisions.proposals import Propose, propose
 from bot.services.read_models.documents import Document
 from bot.services.vote_changes import ChangeQuery, ChangeVote, change_vote, read_change_options
-from tests.services.agenda.helpers.uploads import download, list_titles, read_pages
 from tests.services.decisions.helpers.titles import list_problems
-from tests.services.decisions.helpers.vote_papers import (
+from tests.services.running.helpers.missed_quorums import all_of, due, where_missed
+from tests.support.services.agenda.uploads import download, list_titles, read_pages
+from tests.support.services.decisions.vote_papers import (
     ATTENDEE,
     DENTIST,
     GP,
@@ -38,10 +39,9 @@ from tests.services.decisions.helpers.vote_papers import (
     list_papers,
     list_readers,
 )
-from tests.services.inbox import Inbox
-from tests.services.running.helpers.missed_quorums import all_of, due, where_missed
-from tests.services.secrecy.months import accepted
-from tests.services.world import (
+from tests.support.services.inbox import Inbox
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import (
     COLLEAGUE,
     DEADLINE,
     GUEST,
@@ -52,8 +52,8 @@ from tests.services.world import (
     SIGNATORY,
     refused,
 )
-from tests.services.write_up_world import audit
-from tests.writers.uploaded import make_pdf
+from tests.support.services.write_up_world import audit
+from tests.support.writers.uploaded import make_pdf
 
 PLAN = CheckedFile(title="Plan", ending="pdf", data=make_pdf("Floor plan"), pages=1)
 

@@ -10,14 +10,14 @@ from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, e
 from bot.services.bodies.holders import SettlePlaces
 from bot.services.bodies.terms_versions import BringIntoForce, bring_into_force, version_due
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
-from tests.services.alternates.naming import answer, lodge, name
 from tests.services.bodies.helpers.versions import smaller
-from tests.services.conflicts.helpers.conflicts import declare, rule
-from tests.services.meeting_world import HELD, close, gathered, put
-from tests.services.meetings.helpers.following import carried, prompted, ratifies
 from tests.services.meetings.helpers.terms_of_the_day import changed, renamed
-from tests.services.votes.helpers.recording import takes_down
-from tests.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SEATS, SECRETARY, refused, terms_data
+from tests.support.services.alternates.naming import answer, lodge, name
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.meeting_world import HELD, close, gathered, put
+from tests.support.services.meetings.following import carried, prompted, ratifies
+from tests.support.services.votes.recording import takes_down
+from tests.support.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SEATS, SECRETARY, refused, terms_data
 
 
 async def seat(world, service, kind, place, **facts):

@@ -19,19 +19,19 @@ from bot.views.minutes.drafted import minutes
 from bot.views.votes.decided import render_modal
 from storage.facts import PresenceState
 from storage.facts.record_corrections import ChairChange
-from tests.services import planning
-from tests.services.alternates.helpers.alternate_confirmations import named
-from tests.services.conflicts.helpers.conflicts import declare
-from tests.services.corrections.correcting import confirm, correct, draft, list_told, never_there, was_there
 from tests.services.decisions.helpers.casting import gives
 from tests.services.decisions.helpers.casting_ends import closes_meeting, declines
 from tests.services.decisions.helpers.casting_interests import tie_with_unruled_interest
-from tests.services.meeting_world import SEVEN, close, here, look, matters, put
 from tests.services.meetings.helpers.chairing import presides, tied
-from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY
-from tests.services.write_up_world import finish_meeting, start_write_up
-from tests.views.reading import read
+from tests.support.services import planning
+from tests.support.services.alternates.alternate_confirmations import named
+from tests.support.services.conflicts.conflicts import declare
+from tests.support.services.corrections.correcting import confirm, correct, draft, list_told, never_there, was_there
+from tests.support.services.meeting_world import SEVEN, close, here, look, matters, put
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import COLLEAGUE, PEOPLE, SECRETARY
+from tests.support.services.write_up_world import finish_meeting, start_write_up
+from tests.support.views.reading import read
 
 ENGLISH = words()
 WAITS = "has the casting vote, but must wait for the ruling on an interest."

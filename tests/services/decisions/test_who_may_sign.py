@@ -7,16 +7,16 @@ from copy import deepcopy
 from bot.rules.facts.record import Ruling
 from bot.services.bodies.appointments import Appointed
 from bot.services.decisions.signature import Signed
-from tests.services.alternates.helpers.alternates import answer as answers_nomination
-from tests.services.alternates.helpers.alternates import nominate
 from tests.services.bodies.helpers.appointing import give
-from tests.services.conflicts.helpers.conflicts import declare, rule
-from tests.services.deciding import adopt
 from tests.services.decisions.helpers.signatories import LEAD, asked, names
-from tests.services.meeting_world import gathered, put
-from tests.services.meetings.helpers.following import carried, signs
 from tests.services.meetings.helpers.terms_of_the_day import changed
-from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused, terms_data
+from tests.support.services.alternates.alternates import answer as answers_nomination
+from tests.support.services.alternates.alternates import nominate
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.deciding import adopt
+from tests.support.services.meeting_world import gathered, put
+from tests.support.services.meetings.following import carried, signs
+from tests.support.services.world import COLLEAGUE, OTHER, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused, terms_data
 
 
 async def test_a_signatory_who_was_recused_as_an_alternate_does_not_sign_and_is_not_asked(either):

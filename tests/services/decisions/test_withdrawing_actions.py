@@ -34,15 +34,15 @@ from bot.views.votes.decided import render_modal
 from bot.views.votes.ratification import render_notice
 from storage.facts import ItemKind, ItemState
 from tests.services.bodies.helpers.appointing import give
-from tests.services.bodies.helpers.budgets import enters
-from tests.services.decisions.helpers.spending import get_spent
 from tests.services.decisions.helpers.withdrawing_actions import GP, LOCUM, WHY, correct
 from tests.services.duties.owing import owed
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import LEAD, look
 from tests.services.meetings.helpers.everybody_heard import sits
-from tests.services.meetings.helpers.following import carried, ratifies, signs
-from tests.services.world import (
+from tests.support.services.bodies.budgets import enters
+from tests.support.services.decisions.spending import get_spent
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import LEAD, look
+from tests.support.services.meetings.following import carried, ratifies, signs
+from tests.support.services.world import (
     CHANNEL,
     COLLEAGUE,
     MEETING,
@@ -53,7 +53,7 @@ from tests.services.world import (
     refused,
     terms_data,
 )
-from tests.views.reading import buttons, read
+from tests.support.views.reading import buttons, read
 
 
 async def withdraw(world, decision, by=LEAD, reason=WHY):

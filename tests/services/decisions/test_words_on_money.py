@@ -15,13 +15,13 @@ from bot.services.decisions.vote_reminders import Remind, remind
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.closing_checks import PAUSE, still_to_ask
 from bot.services.people.meeting_facts import ItemQuery
-from tests.services.alternates.helpers.acting_here import acts
-from tests.services.alternates.helpers.alternate_confirmations import answers
-from tests.services.conflicts.helpers.conflicts import declare, rule
-from tests.services.decisions.money_said import HIDDEN, WHY, problems, says
-from tests.services.meeting_world import LEAD, SEVEN, gathered, look, put
-from tests.services.meeting_world import close as close_at_the_meeting
-from tests.services.world import COLLEAGUE, DEADLINE, PEOPLE, SEATS, SECRETARY, refused
+from tests.support.services.alternates.acting_here import acts
+from tests.support.services.alternates.alternate_confirmations import answers
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.decisions.money_said import HIDDEN, WHY, problems, says
+from tests.support.services.meeting_world import LEAD, SEVEN, gathered, look, put
+from tests.support.services.meeting_world import close as close_at_the_meeting
+from tests.support.services.world import COLLEAGUE, DEADLINE, PEOPLE, SEATS, SECRETARY, refused
 
 
 async def takes_back(world, decision, by="dental", reason=""):

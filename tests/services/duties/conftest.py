@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from tests.databases import sqlite_url
-from tests.services.duties.helpers.confirming import FILL as PCPG_FILL
-from tests.services.duties.helpers.confirming import SEATS as PCPG_SEATS
 from tests.services.duties.owing import CCG, COUNCIL, FUNDS
-from tests.services.world import SECRETARY, World, terms_data
+from tests.support.databases import sqlite_url
+from tests.support.services.duties.confirming import FILL as PCPG_FILL
+from tests.support.services.duties.confirming import SEATS as PCPG_SEATS
+from tests.support.services.world import SECRETARY, World, terms_data
 
 PMG_FILL = {"approved_on": "2017-03-30", "authorised_officers": "Two directors", "monitoring": "Schedule 4"}
 PMG_SEATS = {"chief-operating-officer": "U01", "ccg-chief-finance-officer": CCG, "council-chief-executive": COUNCIL}

@@ -7,7 +7,7 @@ from datetime import UTC, date, datetime, timedelta
 from bot.services.duties.owed import owed_by
 from bot.services.interests.confirmation_rounds import AskYearly
 from storage.facts import Meeting
-from tests.services.world import PEOPLE, TEAM
+from tests.support.services.world import PEOPLE, TEAM
 
 LEAD, CHAIR, FUNDS, CCG, COUNCIL = PEOPLE["lead"], "U01", "U61", "U02", "U03"
 

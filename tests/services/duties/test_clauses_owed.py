@@ -16,10 +16,10 @@ from bot.services.bodies.appointments import Appoint, appoint
 from bot.services.duties.settled import DutySaidDone, SayDutyDone, say_duty_done
 from bot.services.interests.confirmation_rounds import AskYearly, ask_yearly
 from bot.services.interests.confirmations import ConfirmYearly, confirm_yearly
-from tests.databases import sqlite_url
-from tests.services.duties.helpers.confirming import SEATS as PCPG_SEATS
 from tests.services.duties.owing import CCG, CHAIR, COUNCIL, FUNDS, LEAD, end, owed
-from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY, START, World, terms_data
+from tests.support.databases import sqlite_url
+from tests.support.services.duties.confirming import SEATS as PCPG_SEATS
+from tests.support.services.world import COLLEAGUE, PEOPLE, SECRETARY, START, World, terms_data
 
 
 @dataclass(frozen=True, slots=True)

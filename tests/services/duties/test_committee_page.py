@@ -12,17 +12,17 @@ from bot.services.duties.lists import DutiesQuery, duties_of
 from bot.text import words
 from bot.views.duties.committees import render_page
 from bot.views.duties.pages import duties
-from tests.services import write_up_world as write_up
-from tests.services.alternates.helpers.alternates import answer as answer_nomination
-from tests.services.alternates.helpers.alternates import nominate
-from tests.services.alternates.naming import answer, name
-from tests.services.bodies.helpers import budgets
-from tests.services.deciding import adopt
-from tests.services.duties.helpers.years import carried
-from tests.services.meeting_world import gathered
-from tests.services.meetings.helpers.following import signs
-from tests.services.world import COLLEAGUE, FILL, MEETING, PEOPLE, SECRETARY, STRANGER, terms_data
-from tests.views.reading import buttons, read
+from tests.support.services import write_up_world as write_up
+from tests.support.services.alternates.alternates import answer as answer_nomination
+from tests.support.services.alternates.alternates import nominate
+from tests.support.services.alternates.naming import answer, name
+from tests.support.services.bodies import budgets
+from tests.support.services.deciding import adopt
+from tests.support.services.duties.years import carried
+from tests.support.services.meeting_world import gathered
+from tests.support.services.meetings.following import signs
+from tests.support.services.world import COLLEAGUE, FILL, MEETING, PEOPLE, SECRETARY, STRANGER, terms_data
+from tests.support.views.reading import buttons, read
 
 
 async def load_page(world, person, body=""):

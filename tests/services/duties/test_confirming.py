@@ -9,10 +9,10 @@ from bot.services.duties.home import HomeQuery, home_of
 from bot.services.interests.confirmation_rounds import AskYearly, ask_yearly, yearly_due
 from bot.services.interests.confirmations import ConfirmYearly, YearlyConfirmed, confirm_yearly
 from bot.services.interests.register import InterestsQuery, interests_of
-from tests.databases import postgres_url, sqlite_url
-from tests.services.duties.helpers.confirming import FILL, SEATS
-from tests.services.world import SECRETARY, STRANGER, World, refused, terms_data
-from tests.tiers import SERVICE_DATABASES
+from tests.support.databases import postgres_url, sqlite_url
+from tests.support.services.duties.confirming import FILL, SEATS
+from tests.support.services.world import SECRETARY, STRANGER, World, refused, terms_data
+from tests.support.tiers import SERVICE_DATABASES
 
 CHAIR, MEMBER = "U01", "U03"
 ASKED = datetime(2027, 10, 27, 8, 0, tzinfo=UTC)

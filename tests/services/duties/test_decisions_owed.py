@@ -11,12 +11,12 @@ from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.meetings.standing_down import StandDown, stand_down
-from tests.services.alternates.helpers.alternates import nominate
-from tests.services.conflicts.helpers.conflicts import declare
 from tests.services.duties.owing import named, owed
-from tests.services.meeting_world import HELD, called
-from tests.services.votes.helpers.proxies import answer, give
-from tests.services.world import COLLEAGUE, DEADLINE, MEETING, PEOPLE, SEATS, SIGNATORY
+from tests.support.services.alternates.alternates import nominate
+from tests.support.services.conflicts.conflicts import declare
+from tests.support.services.meeting_world import HELD, called
+from tests.support.services.votes.proxies import answer, give
+from tests.support.services.world import COLLEAGUE, DEADLINE, MEETING, PEOPLE, SEATS, SIGNATORY
 
 
 async def test_a_vote_is_owed_for_each_seat_until_it_is_cast_recused_closed_or_withdrawn(either):

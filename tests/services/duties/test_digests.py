@@ -9,8 +9,8 @@ import pytest
 from bot.services.reminders.digests import CarryOver, DigestQuery, carry_over, digest, digest_query
 from bot.services.reminders.reminders import LEAD, EnterReminders, enter_reminders
 from tests.services.duties.helpers.reminding import GP
-from tests.services.reminded import day, digests, entered, give, goes_to, jumps_to, lives_in, london, told
-from tests.services.world import PEOPLE
+from tests.support.services.reminded import day, digests, entered, give, goes_to, jumps_to, lives_in, london, told
+from tests.support.services.world import PEOPLE
 
 THURSDAY = day(10)
 EVE = (GP, "owner", day(9))

@@ -10,8 +10,8 @@ import pytest
 from bot.delivery.outbox import Delivery
 from bot.jobs import sweep
 from tests.services.duties.helpers.digests_redrawn import GP, MINUTE, MORNING
-from tests.services.reminded import A_DAY, digests, done, give, goes_to
-from tests.waiting import until
+from tests.support.services.reminded import A_DAY, digests, done, give, goes_to
+from tests.support.waiting import until
 
 
 class Screen:

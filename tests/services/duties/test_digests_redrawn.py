@@ -12,9 +12,9 @@ from bot.services.reminders.redrawn_digests import KEPT, OWED_KEPT
 from bot.services.reminders.reminders import digest_key
 from storage.queries.meetings import ACTIONS
 from tests.services.duties.helpers.digests_redrawn import GP, MINUTE, MORNING, sends
-from tests.services.reminded import A_DAY, A_SECOND, acted, day, done, entered, give, goes_to, london
-from tests.services.reminded import told as told_in
-from tests.services.world import MEETING, PEOPLE, SEATS, SECRETARY
+from tests.support.services.reminded import A_DAY, A_SECOND, acted, day, done, entered, give, goes_to, london
+from tests.support.services.reminded import told as told_in
+from tests.support.services.world import MEETING, PEOPLE, SEATS, SECRETARY
 
 DUE = day(10)
 

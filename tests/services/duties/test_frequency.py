@@ -12,11 +12,11 @@ from bot.text import words
 from bot.views.bodies.rules import list_rules
 from bot.views.meetings.dates import dates
 from storage.facts import MinutesState
-from tests.databases import sqlite_url
 from tests.services.duties.conftest import PCPG_FILL, PCPG_SEATS
 from tests.services.duties.helpers.owed_others import held
 from tests.services.duties.owing import end, meet, named, owed
-from tests.services.world import SECRETARY, World, terms_data
+from tests.support.databases import sqlite_url
+from tests.support.services.world import SECRETARY, World, terms_data
 
 
 @pytest.fixture

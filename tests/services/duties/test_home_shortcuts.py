@@ -11,13 +11,13 @@ from bot.services.meetings.beginning import Begin, begin
 from bot.services.record.matter_questions import list_reviewers
 from bot.services.record.similar_matters import find_occasion
 from storage.database.batch_reads import BatchReadConnection
-from tests.services.alternates.helpers.alternates import answer, nominate
-from tests.services.conflicts.helpers.conflicts import declare
 from tests.services.duties.helpers.home_shortcuts import GP, LEAD, load
-from tests.services.duties.helpers.years import busy, carried
-from tests.services.meeting_world import HELD, add, called
-from tests.services.votes.helpers.proxies import give
-from tests.services.world import COLLEAGUE, DEADLINE, PEOPLE, SEATS, SECRETARY, SIGNATORY, Query
+from tests.support.services.alternates.alternates import answer, nominate
+from tests.support.services.conflicts.conflicts import declare
+from tests.support.services.duties.years import busy, carried
+from tests.support.services.meeting_world import HELD, add, called
+from tests.support.services.votes.proxies import give
+from tests.support.services.world import COLLEAGUE, DEADLINE, PEOPLE, SEATS, SECRETARY, SIGNATORY, Query
 
 
 async def compare(world, person):

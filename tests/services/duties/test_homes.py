@@ -10,8 +10,8 @@ from bot.services.interests.confirmations import ConfirmYearly, confirm_yearly
 from bot.services.interests.declarations import DeclareInterest, declare_interest
 from bot.services.votes.my_votes import VotesQuery, my_votes
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
-from tests.services.alternates.helpers.alternates import nominate
-from tests.services.world import ATTENDING, COLLEAGUE, PEOPLE, SECRETARY, STRANGER
+from tests.support.services.alternates.alternates import nominate
+from tests.support.services.world import ATTENDING, COLLEAGUE, PEOPLE, SECRETARY, STRANGER
 
 
 async def place(world, person):

@@ -16,9 +16,9 @@ from bot.services.interests.declarations import (
     declare_interest,
 )
 from storage.facts import InterestEnd
-from tests.examples import each
 from tests.services.duties.helpers.interests import SHOP, declare, end, register
-from tests.services.world import ATTENDING, CHANNEL, COLLEAGUE, PEOPLE, SECRETARY, SIGNATORY, STRANGER, refused
+from tests.support.examples import each
+from tests.support.services.world import ATTENDING, CHANNEL, COLLEAGUE, PEOPLE, SECRETARY, SIGNATORY, STRANGER, refused
 
 
 async def nothing(world, who="gp"):

@@ -18,9 +18,9 @@ from storage.facts import DecisionState
 from storage.queries import everywhere
 from storage.queries import next_check as looking
 from storage.queries.next_check import MAX_PLAN_AHEAD
-from tests.databases import postgres_url
 from tests.services.duties.helpers.looking import planned
-from tests.services.world import DEADLINE, MEETING, SEATS, Query, World
+from tests.support.databases import postgres_url
+from tests.support.services.world import DEADLINE, MEETING, SEATS, Query, World
 
 DAY = timedelta(days=1)
 

@@ -14,8 +14,8 @@ from bot.text import words
 from bot.views.meetings.meeting import notice
 from storage.facts import PresenceState
 from tests.services.duties.owing import CHAIR, FUNDS, LEAD, end, meet, owed
-from tests.services.meeting_world import HELD, begun, called, here
-from tests.services.world import PEOPLE, SECRETARY
+from tests.support.services.meeting_world import HELD, begun, called, here
+from tests.support.services.world import PEOPLE, SECRETARY
 
 
 async def test_c54_items_are_called_for_and_c21_c322_apologies_are_covered(world):

@@ -7,9 +7,19 @@ from datetime import date
 
 import pytest
 
-from tests.services.deciding import adopt
-from tests.services.reminded import cancel_first_meeting, day, digests, done, entered, give, goes_to, jumps_to, london
-from tests.services.world import PEOPLE, SECRETARY, terms_data
+from tests.support.services.deciding import adopt
+from tests.support.services.reminded import (
+    cancel_first_meeting,
+    day,
+    digests,
+    done,
+    entered,
+    give,
+    goes_to,
+    jumps_to,
+    london,
+)
+from tests.support.services.world import PEOPLE, SECRETARY, terms_data
 
 GP = PEOPLE["gp"]
 

@@ -12,10 +12,10 @@ from bot.services.minutes.actions import AddAction, FinishAction, add_action, fi
 from bot.services.minutes.corrections import Correct, correct
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
 from storage.database.connection import DbConnection
-from tests.databases import sqlite_url
 from tests.services.duties.owing import owed
-from tests.services.meeting_world import HELD, attended, begun, called
-from tests.services.world import MEETING, PEOPLE, SECRETARY, START, World, refused
+from tests.support.databases import sqlite_url
+from tests.support.services.meeting_world import HELD, attended, begun, called
+from tests.support.services.world import MEETING, PEOPLE, SECRETARY, START, World, refused
 
 
 async def test_papers_are_owed_by_the_secretariat_until_the_agenda_is_set(either):

@@ -11,14 +11,14 @@ from bot.services.minutes.copies import CopyMinutes, ReleaseMinutes, copy_minute
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
 from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
 from storage.facts import MinutesState
-from tests.services.conflicts.helpers.item_conflicts import declare, item_of, rule
 from tests.services.decisions.helpers.casting import confirms, gives, tied
 from tests.services.duties.conftest import partners, planning
 from tests.services.duties.helpers.owed_others import held
 from tests.services.duties.owing import named, owed
-from tests.services.meeting_world import HELD, called
 from tests.services.minutes.stored_world import change
-from tests.services.world import COLLEAGUE, DEADLINE, PEOPLE, SECRETARY
+from tests.support.services.conflicts.item_conflicts import declare, item_of, rule
+from tests.support.services.meeting_world import HELD, called
+from tests.support.services.world import COLLEAGUE, DEADLINE, PEOPLE, SECRETARY
 
 __all__ = ["partners", "planning"]
 LEAD = PEOPLE["lead"]

@@ -19,12 +19,12 @@ from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, giv
 from storage import tables as t
 from storage.database.connection import Prepared
 from storage.store import open_store
-from tests.databases import postgres_url, sqlite_url
-from tests.services.conflicts.helpers.conflicts import declare
-from tests.services.deciding import adopt
 from tests.services.duties.helpers.reminding import GP, LEADING
 from tests.services.duties.owing import owed
-from tests.services.reminded import (
+from tests.support.databases import postgres_url, sqlite_url
+from tests.support.services.conflicts.conflicts import declare
+from tests.support.services.deciding import adopt
+from tests.support.services.reminded import (
     A_SECOND,
     acted,
     cancel_first_meeting,
@@ -38,7 +38,7 @@ from tests.services.reminded import (
     london,
     told,
 )
-from tests.services.world import DEADLINE, FILL, PEOPLE, SECRETARY, TEAM, World, terms_data
+from tests.support.services.world import DEADLINE, FILL, PEOPLE, SECRETARY, TEAM, World, terms_data
 
 EVE = (GP, "owner", day(15))
 WITH_OTHER_TASKS = {LEADING, PEOPLE["development-manager"]}

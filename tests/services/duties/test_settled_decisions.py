@@ -7,10 +7,10 @@ from datetime import timedelta
 from bot.jobs import sweep
 from bot.rules.facts.findings import Refusal
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
-from tests.services.duties.helpers.years import carried
 from tests.services.duties.owing import owed
-from tests.services.meetings.helpers.following import ratifies, signs
-from tests.services.world import MEETING, PEOPLE
+from tests.support.services.duties.years import carried
+from tests.support.services.meetings.following import ratifies, signs
+from tests.support.services.world import MEETING, PEOPLE
 
 
 async def unsettled(world):

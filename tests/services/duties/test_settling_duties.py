@@ -19,8 +19,8 @@ from bot.services.minutes.minutes import SendMinutes, send_minutes
 from tests.services.duties.helpers.settling_duties import say
 from tests.services.duties.owing import CCG, COUNCIL, FUNDS, owed
 from tests.services.duty_acts import PLAN, REVIEW, above
-from tests.services.meeting_world import begun
-from tests.services.world import CHANNEL, COLLEAGUE, PEOPLE, SECRETARY, START, refused
+from tests.support.services.meeting_world import begun
+from tests.support.services.world import CHANNEL, COLLEAGUE, PEOPLE, SECRETARY, START, refused
 
 LEAD = PEOPLE["lead"]
 YEAR = START + timedelta(days=130)

@@ -9,9 +9,9 @@ import pytest
 
 from bot.rules.facts.record import Choice
 from bot.services.decisions.vote_reminders import Remind, remind
-from tests.services.deciding import adopt
-from tests.services.planning import FILL, PCPG
-from tests.services.world import DEADLINE, terms_data
+from tests.support.services.deciding import adopt
+from tests.support.services.planning import FILL, PCPG
+from tests.support.services.world import DEADLINE, terms_data
 
 LEAD, PLANNING, PRIMARY = "county-director", "director-of-planning", "director-of-primary-care"
 """Of the Health Board."""

@@ -9,7 +9,7 @@ from types import CodeType
 from bot.services import duties
 from bot.services.duties import owed
 from bot.services.duties.duty import Duty, DutyFields
-from tests.type_graph import field_names
+from tests.support.type_graph import field_names
 
 
 def duty_builders():

@@ -11,7 +11,7 @@ from bot.services.alternates.nominations import (
 from bot.services.conflicts.on_decisions import DeclareConflict, declare_conflict
 from bot.services.interests.declarations import InterestDeclared
 from tests.services.duties.helpers.interests import declare, end, register
-from tests.services.world import COLLEAGUE, PEOPLE
+from tests.support.services.world import COLLEAGUE, PEOPLE
 
 NAMING = {"text": "That Rhydfelin Pharmacy’s back room be rented for the clinic for a year."}
 

@@ -15,12 +15,12 @@ from bot.services.duties import task_cache
 from bot.services.duties.lists import DutiesQuery, duties_of
 from bot.services.duties.owed import SOON, horizon, select_tasks, to_do
 from bot.services.reminders.reminders import owed_now
-from tests.services import reminded
 from tests.services.duties.helpers.home_shortcuts import GP, LEAD, load
-from tests.services.duties.helpers.years import busy, carried
-from tests.services.meeting_world import called
-from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, SIGNATORY, Query
-from tests.tiers import in_long_tier
+from tests.support.services import reminded
+from tests.support.services.duties.years import busy, carried
+from tests.support.services.meeting_world import called
+from tests.support.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, SIGNATORY, Query
+from tests.support.tiers import in_long_tier
 
 
 async def list_tasks(world, person):

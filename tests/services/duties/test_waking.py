@@ -13,8 +13,8 @@ from bot.services.decisions.form import zone_of
 from bot.services.decisions.vote_reminders import Remind, remind
 from storage import tables as t
 from storage.database.connection import Prepared
-from tests.services.reminded import lives_in
-from tests.services.world import PEOPLE, TEAM
+from tests.support.services.reminded import lives_in
+from tests.support.services.world import PEOPLE, TEAM
 
 GP, DENTAL = PEOPLE["gp"], PEOPLE["dental"]
 

@@ -21,12 +21,12 @@ from bot.services.votes.my_votes import VotesQuery, my_votes
 from storage import tables as t
 from storage.database.connection import DbConnection
 from storage.database.pipelined_reads import PipelinedConnection
-from tests.services.conflicts.helpers.conflicts import declare
-from tests.services.duties.helpers.years import busy, carried
 from tests.services.duties.owing import owed
-from tests.services.meeting_world import called
-from tests.services.world import DEADLINE, PEOPLE, SECRETARY, SIGNATORY, START, TEAM
-from tests.services.years import double_bodies, double_years
+from tests.support.services.conflicts.conflicts import declare
+from tests.support.services.duties.years import busy, carried
+from tests.support.services.meeting_world import called
+from tests.support.services.world import DEADLINE, PEOPLE, SECRETARY, SIGNATORY, START, TEAM
+from tests.support.services.years import double_bodies, double_years
 
 pytestmark = pytest.mark.e2e
 

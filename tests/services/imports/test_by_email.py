@@ -13,11 +13,11 @@ from bot.services.meetings.attendance import NoteActing, note_acting
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
 from bot.services.setup.drafts import DropDraft, drop_draft
 from storage.facts import PersonKind
-from tests.services.bodies.founding import ready
 from tests.services.imports.helpers.listed import pasted, take
 from tests.services.imports.helpers.rosters import FOLK, TERMS, person, read, society
-from tests.services.meeting_world import LEAD, begun
-from tests.services.world import COLLEAGUE, FILL, SECRETARY, Query, terms_data
+from tests.support.services.bodies.founding import ready
+from tests.support.services.meeting_world import LEAD, begun
+from tests.support.services.world import COLLEAGUE, FILL, SECRETARY, Query, terms_data
 
 ANN = "Ann Lee <ann@example.org>"
 NAMES_ANN = re.compile("Ann Lee|ann@")

@@ -29,8 +29,8 @@ from bot.views.papers.financial_log import financial_log as render_log
 from bot.views.papers.registers import registers as render_registers
 from bot.views.people.interests import entry
 from storage.facts import EVERYONE, Person, PersonKind
-from tests.services.world import SECRETARY, TEAM, Query
-from tests.traces import read_columns
+from tests.support.services.world import SECRETARY, TEAM, Query
+from tests.support.traces import read_columns
 
 DECISIONS = ["Decision", "Decided on", "Amount", "Reference"]
 BUDGETS = ["Budget", "Source", "First day", "Last day", "Amount", "Decided so far"]

@@ -33,8 +33,8 @@ from bot.views.papers.minute_actions import build_action_table
 from bot.views.papers.registers import registers as drawn_up
 from tests.services.duties.owing import owed
 from tests.services.imports.helpers.earlier import WORKBOOK, take
-from tests.services.meeting_world import HELD, gathered, look
-from tests.services.world import MEETING, PEOPLE, SECRETARY, Query
+from tests.support.services.meeting_world import HELD, gathered, look
+from tests.support.services.world import MEETING, PEOPLE, SECRETARY, Query
 
 
 async def test_the_same_workbook_sent_again_does_no_harm(world):

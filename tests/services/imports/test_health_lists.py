@@ -14,7 +14,7 @@ from bot.views.bodies.listed import listed
 from bot.views.components import form
 from tests.model.product import FILLS
 from tests.services.imports.helpers.ordinary_lists import IDS, PEOPLE, setup
-from tests.services.world import SECRETARY, terms_data
+from tests.support.services.world import SECRETARY, terms_data
 
 __all__ = ["setup"]
 

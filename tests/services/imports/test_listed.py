@@ -6,7 +6,7 @@ from bot.services.common.fields import FieldErrors
 from bot.services.setup.drafts import DraftSaved
 from bot.services.setup.listed import ListQuery, listed
 from tests.services.imports.helpers.listed import pasted, take
-from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY
+from tests.support.services.world import COLLEAGUE, PEOPLE, SECRETARY
 
 
 async def kept(world, draft):

@@ -6,8 +6,8 @@ import pytest
 
 from bot.imports.files import text_of
 from bot.text import words
-from tests.imports.workbooks import save
 from tests.services.imports.helpers.former_members import BOTH, LEAD, TERMS, outcome, read
+from tests.support.imports.workbooks import save
 
 HEADINGS = [
     *("Observers", "OBSERVERS:", "In attendance", "Also present", "Non-voting", "Non voting members", "Invitees"),

@@ -10,9 +10,9 @@ from bot.services.setup.drafts import DraftSaved
 from bot.services.setup.rule_changes import ChangeRule, change_rule
 from bot.text import words
 from bot.views.bodies.review import review
-from tests.rules.editing.editing import change, read, start_own
 from tests.services.imports.helpers.ordinary_lists import IDS, PEOPLE, list_notes, setup
-from tests.services.world import SECRETARY
+from tests.support.rules.editing.editing import change, read, start_own
+from tests.support.services.world import SECRETARY
 
 __all__ = ["setup"]
 

@@ -16,7 +16,7 @@ from tests.services.imports.helpers.ordinary_lists import (
     list_notes,
     setup,
 )
-from tests.services.world import terms_data
+from tests.support.services.world import terms_data
 
 __all__ = ["setup"]
 

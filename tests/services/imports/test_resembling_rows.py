@@ -10,7 +10,7 @@ from bot.services.imports.preview import PreviewQuery, preview_earlier
 from bot.services.imports.taking_in import TakeEarlier, take_earlier
 from bot.text import words
 from bot.views.bodies.erasing import instead
-from tests.services.world import SECRETARY
+from tests.support.services.world import SECRETARY
 
 HEADINGS = {
     "Decisions": ["Decision", "Date", "Reference"],

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.services.write_up_world import enter_motion, start_write_up
+from tests.support.services.write_up_world import enter_motion, start_write_up
 
 
 @pytest.mark.parametrize("text", ["No objections", "No objections to the kennels"])

@@ -15,13 +15,13 @@ from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from storage.facts import ItemState
 from tests.services.agenda.helpers.leftovers import extraordinary, matters_of, refused_once
-from tests.services.conflicts.helpers.item_conflicts import conflicts, declare, item_of, rule
 from tests.services.matters.helpers.namesakes import MOTION, TITLE
 from tests.services.matters.helpers.typed_again import list_asked, list_questions, load
 from tests.services.matters.questions import confirm_same
-from tests.services.meeting_world import HELD, LEAD, add, attended, called, close, gathered, here, matters, put
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE
-from tests.services.world import MEETING, PEOPLE, SEATS, SECRETARY
+from tests.support.services.conflicts.item_conflicts import conflicts, declare, item_of, rule
+from tests.support.services.meeting_world import HELD, LEAD, add, attended, called, close, gathered, here, matters, put
+from tests.support.services.world import MEETING, PEOPLE, SEATS, SECRETARY
 
 PAPER = "https://example.org/bid.pdf"
 NEXT = HELD + timedelta(days=6)

@@ -8,16 +8,16 @@ from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.common.visibility import WITHHELD
 from bot.services.decisions.matter_answers import AnswerMatterQuestion, answer_matter_question
 from bot.services.people.on_decision import SECRETARIAT
-from tests.services import meeting_world as m
-from tests.services.corrections.correcting import LEAD, draft, get_count
 from tests.services.corrections.helpers.slip_joins import start
-from tests.services.corrections.helpers.slips import never_put
 from tests.services.duties.owing import owed
-from tests.services.inbox import Inbox
-from tests.services.meetings.proxy_world import write
-from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, SECRETARY
-from tests.services.write_up_world import record_hands
+from tests.support.services import meeting_world as m
+from tests.support.services.corrections.correcting import LEAD, draft, get_count
+from tests.support.services.corrections.slips import never_put
+from tests.support.services.inbox import Inbox
+from tests.support.services.meetings.proxy_world import write
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import COLLEAGUE, SECRETARY
+from tests.support.services.write_up_world import record_hands
 
 ITEM, MOTION = "Equipment", "That we borrow a scanner"
 REPLACED = "This request has been replaced by a later message."

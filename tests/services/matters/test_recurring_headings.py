@@ -10,10 +10,10 @@ from bot.rules.facts.record import Ruling
 from bot.services.matters.resemblance import Wording
 from bot.services.meetings.beginning import Begin, begin
 from tests.services.agenda.helpers.pasted import paste
-from tests.services.conflicts.helpers.item_conflicts import declare, rule
-from tests.services.meeting_world import HELD, LEAD, attended, close, gathered, matters, put
-from tests.services.world import SEATS, SECRETARY, Query
-from tests.services.write_up_world import finish_meeting
+from tests.support.services.conflicts.item_conflicts import declare, rule
+from tests.support.services.meeting_world import HELD, LEAD, attended, close, gathered, matters, put
+from tests.support.services.world import SEATS, SECRETARY, Query
+from tests.support.services.write_up_world import finish_meeting
 
 FARM = {"text": "Support application 09/01119/F, Harringay Farm, Low Road"}
 PAYMENTS = {"text": "That the payments be approved.", "decision_class": "financial", "amount": "695.37"}

@@ -5,15 +5,15 @@ from __future__ import annotations
 from bot.services.people.meeting_facts import ItemQuery
 from bot.text import words
 from bot.views.messages import render
-from tests.services import meeting_world as m
-from tests.services.conflicts.helpers.item_conflicts import declare, rule
 from tests.services.decisions.helpers import replacing
 from tests.services.decisions.helpers.replacing import BID, costing, read, reply
-from tests.services.decisions.helpers.spending import carry, start
 from tests.services.matters.helpers.namesakes import MOTION, TITLE
 from tests.services.matters.questions import confirm_same
-from tests.services.secrecy.months import accepted
-from tests.services.world import SEATS, SECRETARY
+from tests.support.services import meeting_world as m
+from tests.support.services.conflicts.item_conflicts import declare, rule
+from tests.support.services.decisions.spending import carry, start
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SEATS, SECRETARY
 
 
 async def read_review(world):

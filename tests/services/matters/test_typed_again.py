@@ -26,7 +26,6 @@ from bot.views.votes.signing import signature_request
 from storage.facts import ItemState
 from tests.services.agenda.helpers.leftovers import extraordinary, matters_of, refused_once
 from tests.services.bodies.helpers.appointing import end
-from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.matters.helpers.typed_again import (
     LEASE,
     REWORDED,
@@ -36,12 +35,13 @@ from tests.services.matters.helpers.typed_again import (
     load,
     rule_lead_out_of_item,
 )
-from tests.services.meeting_world import HELD, LEAD, add, attended, called, close, gathered, matters, put
 from tests.services.meetings.helpers.meeting_others import CHIEF, not_agreed
-from tests.services.residents import residents
 from tests.services.votes.helpers.seconding import CHAIR, EAST, SOUTH, opened, proposes, seconds
-from tests.services.votes.helpers.urgent import URGENT, withdraws
-from tests.services.world import COLLEAGUE, DEADLINE, MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.meeting_world import HELD, LEAD, add, attended, called, close, gathered, matters, put
+from tests.support.services.residents import residents
+from tests.support.services.votes.urgent import URGENT, withdraws
+from tests.support.services.world import COLLEAGUE, DEADLINE, MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
 
 VAN = {"title": "Dental van", "text": "That we buy a dental van.", "amount": "6000"}
 REVISED = {"title": "The dental van (revised)", "text": "That one be bought from Bevan Motors.", "amount": "5000"}

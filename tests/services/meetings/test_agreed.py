@@ -15,15 +15,15 @@ from bot.text import words
 from bot.views.papers.documents import drawn
 from bot.views.papers.minutes import minutes
 from bot.writers import written
-from tests.services.alternates.naming import answer, lodge
 from tests.services.conflicts.helpers.recorded_interests import record
-from tests.services.corrections.correcting import correct, voted
-from tests.services.meeting_world import LEAD, gathered, look, matters, put
 from tests.services.meetings.helpers.agreed import remove_consensus
 from tests.services.meetings.helpers.secretary_closes import MEMBERS, SPENDING, adopt_with
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SECRETARY
-from tests.services.write_up_world import enter_motion, finish_meeting
+from tests.support.services.alternates.naming import answer, lodge
+from tests.support.services.corrections.correcting import correct, voted
+from tests.support.services.meeting_world import LEAD, gathered, look, matters, put
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SECRETARY
+from tests.support.services.write_up_world import enter_motion, finish_meeting
 
 
 @pytest.fixture

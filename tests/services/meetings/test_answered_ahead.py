@@ -13,10 +13,10 @@ from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.read_models.explanation import VerifyQuery, verify
 from storage.facts import ItemKind
-from tests.services.meeting_world import HELD, LEAD, called, look
 from tests.services.meetings.helpers.everybody_heard import sits
-from tests.services.meetings.helpers.following import carried, ratifies, state
-from tests.services.world import MEETING, SEATS, refused
+from tests.support.services.meeting_world import HELD, LEAD, called, look
+from tests.support.services.meetings.following import carried, ratifies, state
+from tests.support.services.world import MEETING, SEATS, refused
 
 
 async def first_meeting(world):

@@ -13,14 +13,14 @@ from bot.services.minutes.minutes import is_approval_unchecked
 from bot.services.people.at_meeting import load_meeting
 from bot.services.read_models.attendance import AttendanceQuery, attendance
 from bot.services.read_models.documents import Document, DocumentQuery, document
-from tests.services import meeting_world as m
-from tests.services.bodies.boards import ANN, BOB, CAT, DAN, EVE, MEMBERS, ask, make_board, sweep
-from tests.services.deciding import adopt
-from tests.services.inbox import Inbox
-from tests.services.past_meeting_world import read_minutes
-from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, FILL, PEOPLE, SEATS, SECRETARY, terms_data
-from tests.services.write_up_world import answer, audit, enter_motion, finish_meeting, get_result
+from tests.support.services import meeting_world as m
+from tests.support.services.bodies.boards import ANN, BOB, CAT, DAN, EVE, MEMBERS, ask, make_board, sweep
+from tests.support.services.deciding import adopt
+from tests.support.services.inbox import Inbox
+from tests.support.services.past_meeting_world import read_minutes
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import COLLEAGUE, FILL, PEOPLE, SEATS, SECRETARY, terms_data
+from tests.support.services.write_up_world import answer, audit, enter_motion, finish_meeting, get_result
 
 TRUSTEE = "role:trustee-1"
 

@@ -13,12 +13,22 @@ from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.text import words
 from storage.facts import ItemState, PresenceState
-from tests.services.conflicts.helpers.item_conflicts import rule
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import HELD, LEAD, agree, begun, called, gathered, here, look, matters, put
 from tests.services.meetings.helpers.before_meetings import declares, names
-from tests.services.votes.helpers.urgent import URGENT
-from tests.services.world import ATTENDING, COLLEAGUE, DEADLINE, MEETING, OTHER, PEOPLE, SEATS, SECRETARY, refused
+from tests.support.services.conflicts.item_conflicts import rule
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import HELD, LEAD, agree, begun, called, gathered, here, look, matters, put
+from tests.support.services.votes.urgent import URGENT
+from tests.support.services.world import (
+    ATTENDING,
+    COLLEAGUE,
+    DEADLINE,
+    MEETING,
+    OTHER,
+    PEOPLE,
+    SEATS,
+    SECRETARY,
+    refused,
+)
 
 DEVELOPMENT = PEOPLE["development-manager"]
 

@@ -10,8 +10,8 @@ from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
 from storage.facts import ItemState
-from tests.services.meeting_world import HELD, LEAD, SEVEN, attended, called, gathered, matters, put
-from tests.services.world import MEETING, refused
+from tests.support.services.meeting_world import HELD, LEAD, SEVEN, attended, called, gathered, matters, put
+from tests.support.services.world import MEETING, refused
 
 EARLY = "before-its-time"
 

@@ -15,12 +15,12 @@ from bot.services.people.meeting_facts import MeetingQuery
 from bot.text import words
 from bot.views.console.screen import render_console
 from storage.facts import PresenceState
-from tests.services.alternates.helpers.alternate_confirmations import named
-from tests.services.meeting_world import HELD, LEAD, SEVEN, called, close, gathered, here, look, put
 from tests.services.meetings.helpers.chairing import PLANNER, presides, tied
-from tests.services.meetings.helpers.following import carried, prompted, ratifies
-from tests.services.planning import CHAIR, VICE, planning_group
-from tests.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SECRETARY, refused
+from tests.support.services.alternates.alternate_confirmations import named
+from tests.support.services.meeting_world import HELD, LEAD, SEVEN, called, close, gathered, here, look, put
+from tests.support.services.meetings.following import carried, prompted, ratifies
+from tests.support.services.planning import CHAIR, VICE, planning_group
+from tests.support.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SECRETARY, refused
 
 
 async def test_the_casting_vote_is_theirs_who_presided_when_the_vote_was_closed(either):

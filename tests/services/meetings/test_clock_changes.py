@@ -11,8 +11,8 @@ from bot.services.common.fields import FieldErrors
 from bot.services.decisions.opening import Opened
 from bot.services.meetings.calling import CallingQuery, calling
 from bot.services.meetings.moving import MoveMeeting, MovingQuery, move_meeting, moving
-from tests.services.meeting_world import LEAD, call, called
-from tests.services.world import CHANNEL, COLLEAGUE, PEOPLE, terms_data
+from tests.support.services.meeting_world import LEAD, call, called
+from tests.support.services.world import CHANNEL, COLLEAGUE, PEOPLE, terms_data
 
 SPRING, AUTUMN = "2027-03-28", "2027-10-31"
 FIRST, SECOND = datetime(2027, 10, 31, 0, 30, tzinfo=UTC), datetime(2027, 10, 31, 1, 30, tzinfo=UTC)

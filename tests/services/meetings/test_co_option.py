@@ -15,13 +15,13 @@ from bot.services.people.missed import lapsed_by
 from bot.services.read_models import attendance as summary
 from bot.text import words
 from bot.views.papers.minute_attendance import list_attendance
-from tests.services import past_meeting_world as past
-from tests.services.deciding import adopt
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import HELD, LEAD, gathered, look, put
-from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, FILL, PEOPLE, SEATS, SECRETARY, terms_data
-from tests.services.write_up_world import LATER, answer, audit, enter_motion, finish_meeting, get_result
+from tests.support.services import past_meeting_world as past
+from tests.support.services.deciding import adopt
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import HELD, LEAD, gathered, look, put
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import COLLEAGUE, FILL, PEOPLE, SEATS, SECRETARY, terms_data
+from tests.support.services.write_up_world import LATER, answer, audit, enter_motion, finish_meeting, get_result
 
 VACANT = "dental"
 LIVE = timedelta(minutes=5)

@@ -11,11 +11,11 @@ import pytest
 from bot.rules.facts.record import Choice
 from bot.services.meetings.absences import ReportAbsence, report_absence
 from storage.facts.acting import FREE, NO_VOTE
-from tests.services.meeting_world import put
-from tests.services.meetings.proxy_world import DENTIST, GP, lodge, plan, start
-from tests.services.secrecy.months import accepted
-from tests.services.world import SECRETARY
-from tests.services.write_up_world import record_hands
+from tests.support.services.meeting_world import put
+from tests.support.services.meetings.proxy_world import DENTIST, GP, lodge, plan, start
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SECRETARY
+from tests.support.services.write_up_world import record_hands
 
 FOR, AGAINST, ABSTAIN, BLANK = Choice.FOR, Choice.AGAINST, Choice.ABSTAIN, ""
 PRESENT = 8

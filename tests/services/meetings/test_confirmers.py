@@ -24,17 +24,17 @@ from storage.facts import Step, StepKind
 from storage.facts.around_meetings import Denies
 from tests.model.counting import PMG_VOTERS
 from tests.model.life import Life
-from tests.services import past_meeting_world as past
-from tests.services import planning
-from tests.services.corrections.correcting import confirm, list_told, save
-from tests.services.deciding import PARTNERS, partners
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import HELD, LEAD, called, matters, put
 from tests.services.meetings.helpers.second_person import CARRIED, LIVE, WAITING, vote_between_meetings
-from tests.services.meetings.helpers.to_be_confirmed import HALF, call_next, casts, list_titles
-from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY, TEAM, refused
-from tests.services.write_up_world import (
+from tests.support.services import past_meeting_world as past
+from tests.support.services import planning
+from tests.support.services.corrections.correcting import confirm, list_told, save
+from tests.support.services.deciding import PARTNERS, partners
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import HELD, LEAD, called, matters, put
+from tests.support.services.meetings.to_be_confirmed import HALF, call_next, casts, list_titles
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import COLLEAGUE, PEOPLE, SECRETARY, TEAM, refused
+from tests.support.services.write_up_world import (
     LATER,
     MEMBERS,
     SPENDING,

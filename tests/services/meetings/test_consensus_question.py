@@ -17,9 +17,9 @@ from tests.model.life import DECLARED
 from tests.model.product import SECRETARY
 from tests.services.meetings.helpers.ratification_interests import records
 from tests.services.meetings.helpers.ratification_roll import audit, carry, convene, exported_terms
-from tests.services.meetings.helpers.roll import assert_verifies
 from tests.services.meetings.helpers.show_of_hands import MATTER, Motion, get_code
-from tests.services.world import SEATS
+from tests.support.services.meetings.roll import assert_verifies
+from tests.support.services.world import SEATS
 
 UNANSWERED, YES, NO = ConsensusReply
 

@@ -9,10 +9,10 @@ from bot.services.console.reading import read_console
 from bot.services.meetings.mistaken_hands import ClearHands, clear_hands
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, RecordHands, find_show_of_hands
-from tests.services.meeting_world import HELD, close, put
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SECRETARY, refused
-from tests.services.write_up_world import LATER, audit, start_write_up
+from tests.support.services.meeting_world import HELD, close, put
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SECRETARY, refused
+from tests.support.services.write_up_world import LATER, audit, start_write_up
 
 
 async def enter(world, motion, most):

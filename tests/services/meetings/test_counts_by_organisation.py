@@ -10,15 +10,15 @@ from bot.services.corrections.drafts import DraftChange, draft_change
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.views.meetings.count_form import render_count_form
 from storage.facts.record_corrections import HowDecided, ResultChange
-from tests.rules.bodies import pmg, record
-from tests.services.deciding import adopt
-from tests.services.duties.helpers.confirming import FILL as GROUP_FILL
-from tests.services.meeting_world import called, put
 from tests.services.meetings.helpers.everybody_heard import CHAIR, GROUP, sits
-from tests.services.meetings.helpers.to_be_confirmed import ENGLISH
-from tests.services.meetings.helpers.unnamed_counts import count, find_form, get_errors
-from tests.services.secrecy.months import accepted
-from tests.services.world import terms_data
+from tests.support.rules.bodies import pmg, record
+from tests.support.services.deciding import adopt
+from tests.support.services.duties.confirming import FILL as GROUP_FILL
+from tests.support.services.meeting_world import called, put
+from tests.support.services.meetings.to_be_confirmed import ENGLISH
+from tests.support.services.meetings.unnamed_counts import count, find_form, get_errors
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import terms_data
 
 
 async def test_a_count_of_people_is_accepted_only_if_it_gives_the_organisations_figures(world):

@@ -7,8 +7,8 @@ from datetime import UTC, date, datetime
 from bot.services.meetings.calling import CallMeeting, call_meeting
 from bot.services.meetings.dates import DatesQuery, dates_of
 from bot.services.reminders.calendars import CalendarQuery, calendar_of
-from tests.services.meetings.helpers.meetings import group
-from tests.services.world import CHANNEL, PEOPLE, SECRETARY, STRANGER
+from tests.support.services.meetings.meetings import group
+from tests.support.services.world import CHANNEL, PEOPLE, SECRETARY, STRANGER
 
 LEAD, VICE_CHAIR, MEMBER = PEOPLE["lead"], PEOPLE["gp"], PEOPLE["dental"]
 

@@ -23,13 +23,13 @@ from tests.services.agenda.helpers.referrals import AGREE, SPLIT, Partnership
 from tests.services.agenda.helpers.sub_items import find_next, list_deferred, read_items
 from tests.services.bodies.helpers.elections import read_minutes
 from tests.services.conflicts.helpers.heading_interests import PHARMACIST, plan, rule_out
-from tests.services.corrections.correcting import confirm, correct
-from tests.services.meeting_world import LEAD, close, put
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE
-from tests.services.meetings.proxy_world import add_under, count_hands, start, write
-from tests.services.secrecy.months import accepted
-from tests.services.world import SECRETARY
-from tests.services.write_up_world import record_hands
+from tests.support.services.corrections.correcting import confirm, correct
+from tests.support.services.meeting_world import LEAD, close, put
+from tests.support.services.meetings.proxy_world import add_under, count_hands, start, write
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SECRETARY
+from tests.support.services.write_up_world import record_hands
 
 PARTS = ["Minor ailments", "Flu clinics"]
 

@@ -10,13 +10,13 @@ from bot.services.common import crowds
 from bot.services.conflicts.on_items import RuleOnItem, rule_on_item
 from bot.services.console.commands import SetProgress, Stage, set_progress
 from bot.services.meetings.attendance import NoteOthers, note_others
-from tests.services.alternates.helpers.acting_here import acts
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import LEAD, SEVEN, agree, called, gathered, here, matters, put
 from tests.services.meetings.helpers.before_meetings import declares
-from tests.services.meetings.proxy_world import GP, OTHERS, instruct, plan, start
-from tests.services.secrecy.months import accepted
-from tests.services.world import CHANNEL, COLLEAGUE, PEOPLE, SEATS
+from tests.support.services.alternates.acting_here import acts
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import LEAD, SEVEN, agree, called, gathered, here, matters, put
+from tests.support.services.meetings.proxy_world import GP, OTHERS, instruct, plan, start
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import CHANNEL, COLLEAGUE, PEOPLE, SEATS
 
 PRESENT = sorted({LEAD, *(PEOPLE[seat] for seat in SEVEN)})
 LATE = next(seat for seat in SEATS if PEOPLE[seat] not in PRESENT)

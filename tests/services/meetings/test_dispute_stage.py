@@ -15,9 +15,9 @@ from bot.services.meetings.tabling import PutDecision, put_decision
 from tests.services.agenda.helpers.leftovers import matters_of, refused_once
 from tests.services.agenda.helpers.unfinished import call_ordinary, finish, start
 from tests.services.duties.owing import named, owed
-from tests.services.meeting_world import add, close, here, look
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, not_agreed
-from tests.services.world import MEETING, refused
+from tests.support.services.meeting_world import add, close, here, look
+from tests.support.services.world import MEETING, refused
 
 FACTS = {"title": "Pool", "text": "That we pay it.", "decision_class": "ordinary"}
 THIRD = MEETING.replace(year=2027, month=2, day=3)

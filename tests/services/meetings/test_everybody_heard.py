@@ -13,11 +13,11 @@ from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.record import rules_input
 from storage.facts.around_meetings import Denies
-from tests.services.deciding import adopt
-from tests.services.duties.helpers.confirming import FILL as GROUP_FILL
-from tests.services.meeting_world import LEAD, SEVEN, called, close, gathered, here, put
 from tests.services.meetings.helpers.everybody_heard import CHAIR, GROUP, gives_proxy, sits
-from tests.services.world import PEOPLE, SEATS, refused, terms_data
+from tests.support.services.deciding import adopt
+from tests.support.services.duties.confirming import FILL as GROUP_FILL
+from tests.support.services.meeting_world import LEAD, SEVEN, called, close, gathered, here, put
+from tests.support.services.world import PEOPLE, SEATS, refused, terms_data
 
 
 @pytest.mark.parametrize(("instruction", "agreed"), [(Choice.AGAINST, False), (Choice.FOR, True)])

@@ -10,10 +10,20 @@ from bot.services.decisions.signature import Signed
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.ratification import Ratified
-from tests.services.conflicts.helpers.conflicts import declare, rule
-from tests.services.meeting_world import HELD, LEAD, SEVEN, called
-from tests.services.meetings.helpers.following import carried, prompted, ratifies, signs, state
-from tests.services.world import ATTENDING, CHANNEL, DEADLINE, MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.meeting_world import HELD, LEAD, SEVEN, called
+from tests.support.services.meetings.following import carried, prompted, ratifies, signs, state
+from tests.support.services.world import (
+    ATTENDING,
+    CHANNEL,
+    DEADLINE,
+    MEETING,
+    PEOPLE,
+    SEATS,
+    SECRETARY,
+    SIGNATORY,
+    refused,
+)
 
 CARRIED = ("carried", frozenset({"signature", "ratification"}))
 

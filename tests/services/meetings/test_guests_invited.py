@@ -13,8 +13,8 @@ from bot.services.people.at_meeting import load_meeting, roles_at
 from bot.text import words
 from bot.views.meetings.meeting import presence
 from storage.facts import Person, PresenceState
-from tests.services.meeting_world import HELD, LEAD, begun, called, here, look, matters
-from tests.services.world import PEOPLE, TEAM, refused
+from tests.support.services.meeting_world import HELD, LEAD, begun, called, here, look, matters
+from tests.support.services.world import PEOPLE, TEAM, refused
 
 VISITOR, OTHER_VISITOR = "U61", "U62"
 ANN = "Ann Lee, Age Cymru"

@@ -24,10 +24,10 @@ from bot.views.decisions.card import history
 from bot.views.decisions.wording import when_closed
 from bot.views.papers.head import list_time_and_venue
 from tests.services.duties.owing import named, owed
-from tests.services.meeting_world import HELD, LEAD, attended, called, gathered, look, matters, put
-from tests.services.meetings.helpers.following import carried, ratifies
 from tests.services.upgraded import mark_upgraded
-from tests.services.world import CHANNEL, MEETING, PEOPLE, SECRETARY
+from tests.support.services.meeting_world import HELD, LEAD, attended, called, gathered, look, matters, put
+from tests.support.services.meetings.following import carried, ratifies
+from tests.support.services.world import CHANNEL, MEETING, PEOPLE, SECRETARY
 
 DAY, HOUR = timedelta(days=1), timedelta(hours=1)
 SPENDING = {"decision_class": "financial", "amount": "8000", "consensus": "agreed"}

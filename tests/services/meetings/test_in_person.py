@@ -25,12 +25,12 @@ from bot.views.meetings.who_is_there import quorum_line
 from bot.views.messages import AT_MEETINGS
 from bot.views.papers.documents import drawn
 from storage.facts import PresenceState
-from tests.rules.proof.helpers.in_person import RULES, SLOTS
-from tests.rules.proof.small import RICH, body, every, record, rich
-from tests.services.deciding import adopt
-from tests.services.meeting_world import HELD, LEAD, SEVEN, called, here, look
 from tests.services.meetings.helpers.in_person import needing
-from tests.services.world import FILL, PEOPLE, SECRETARY
+from tests.support.rules.proof.in_person import RULES, SLOTS
+from tests.support.rules.proof.small import RICH, body, every, record, rich
+from tests.support.services.deciding import adopt
+from tests.support.services.meeting_world import HELD, LEAD, SEVEN, called, here, look
+from tests.support.services.world import FILL, PEOPLE, SECRETARY
 
 CHAIR = {"office": "chair", "in_person": True}
 

@@ -11,16 +11,16 @@ from bot.services.meetings.moving import MoveMeeting, move_meeting
 from bot.services.meetings.officer_cover import RecordAbsence, record_absence
 from bot.services.meetings.recorded_apologies import RecordApologies, record_apologies
 from storage.facts import PresenceState
-from tests.outside.post_room import open_post_room, text_of
-from tests.services.alternates.naming import COLLEAGUE, answer, end, lodge, name
-from tests.services.deciding import adopt
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import HELD, LEAD, called, here
 from tests.services.meetings.helpers.in_person import needing
 from tests.services.meetings.helpers.meeting_others import CHIEF, FINANCE, partners
-from tests.services.meetings.helpers.roll import name_deputy
-from tests.services.reminded import A_SECOND, jumps_to, lives_in, london
-from tests.services.world import PEOPLE, SEATS, SECRETARY
+from tests.support.outside.post_room import open_post_room, text_of
+from tests.support.services.alternates.naming import COLLEAGUE, answer, end, lodge, name
+from tests.support.services.deciding import adopt
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import HELD, LEAD, called, here
+from tests.support.services.meetings.roll import name_deputy
+from tests.support.services.reminded import A_SECOND, jumps_to, lives_in, london
+from tests.support.services.world import PEOPLE, SEATS, SECRETARY
 
 SEAT = SEATS[5]
 MEMBER = PEOPLE[SEAT]

@@ -38,8 +38,8 @@ from bot.services.minutes.witnessing import WitnessRecord, witness_record
 from bot.services.votes.show_of_hands import HandsEntered, RecordHands
 from storage.facts import ItemState, Person, PresenceState, ReceivedBy
 from tests.services.bodies.helpers.authority import EVERYBODY, probe
-from tests.services.meeting_world import HELD, LEAD, called, gathered, look, matters, put
-from tests.services.world import ATTENDING, COLLEAGUE, MEETING, PEOPLE, SECRETARY, TEAM
+from tests.support.services.meeting_world import HELD, LEAD, called, gathered, look, matters, put
+from tests.support.services.world import ATTENDING, COLLEAGUE, MEETING, PEOPLE, SECRETARY, TEAM
 
 AT_MEETINGS = {act for act, row in PERMISSIONS.items() if isinstance(row.when, Phase)}
 RUNNING = frozenset({LEAD, SECRETARY})

@@ -13,10 +13,22 @@ from bot.services.meetings.calling import CallMeeting, call_meeting
 from bot.services.meetings.moving import MoveMeeting, move_meeting
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from storage.facts import ItemState
-from tests.services.meeting_world import HELD, LEAD, SEVEN, add, attended, called, close, gathered, here, matters, put
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, partners
-from tests.services.votes.helpers.recording import takes_down
-from tests.services.world import OTHER, SECRETARY, refused
+from tests.support.services.meeting_world import (
+    HELD,
+    LEAD,
+    SEVEN,
+    add,
+    attended,
+    called,
+    close,
+    gathered,
+    here,
+    matters,
+    put,
+)
+from tests.support.services.votes.recording import takes_down
+from tests.support.services.world import OTHER, SECRETARY, refused
 
 
 async def extraordinary(world):

@@ -11,9 +11,9 @@ from bot.services.meetings.calling import CallMeeting, call_meeting
 from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
 from storage.facts import ItemKind, ItemState, PresenceState
-from tests.services.meeting_world import HELD, LEAD, SEVEN, add, agree, call, called, here, look, put
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, not_agreed, partners
-from tests.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SECRETARY, refused
+from tests.support.services.meeting_world import HELD, LEAD, SEVEN, add, agree, call, called, here, look, put
+from tests.support.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SECRETARY, refused
 
 
 async def named(world, meeting, person, seat="medicines", scope="meeting"):
@@ -84,7 +84,7 @@ async def test_where_the_terms_name_nobody_whoever_calls_meetings_sets_the_agend
 
 async def test_items_that_come_after_the_day_in_the_terms_are_late(world):
     """PCPG 5: two weeks before the meeting."""
-    from tests.services.meetings.helpers.meetings import CHAIR, VICE_CHAIR, group
+    from tests.support.services.meetings.meetings import CHAIR, VICE_CHAIR, group
 
     meeting = await group(world)
     members = await world.look(lambda tx: tx.holders(world.body).values())
@@ -98,7 +98,7 @@ async def test_items_that_come_after_the_day_in_the_terms_are_late(world):
 
 
 async def test_items_from_those_who_compile_the_agenda_are_late_only_once_it_is_agreed(world):
-    from tests.services.meetings.helpers.meetings import CHAIR, VICE_CHAIR, group
+    from tests.support.services.meetings.meetings import CHAIR, VICE_CHAIR, group
 
     meeting = await group(world)
     world.now = MEETING.replace(day=1)

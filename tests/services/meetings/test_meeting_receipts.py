@@ -23,17 +23,17 @@ from storage.facts import OutboxMessage
 from storage.queries import outbox
 from tests.bench.corrections import start_large_meeting
 from tests.model.product import enter_hands
-from tests.services.alternates.helpers.acting_here import acts
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import HELD, LEAD, attended, close, gathered, matters, put
-from tests.services.meetings import proxy_world
-from tests.services.meetings.helpers.meeting_run import begun_again
 from tests.services.meetings.helpers.write_up_messages import list_objections
 from tests.services.minutes.helpers.later_results import VETO
-from tests.services.running.own_terms import where
-from tests.services.secrecy.months import accepted
-from tests.services.world import CHANNEL, COLLEAGUE, MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY, TEAM, Query
-from tests.services.write_up_world import MEMBERS, SPENDING, enter_motion, finish_meeting
+from tests.support.services.alternates.acting_here import acts
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import HELD, LEAD, attended, close, gathered, matters, put
+from tests.support.services.meetings import proxy_world
+from tests.support.services.meetings.meeting_run import begun_again
+from tests.support.services.running.own_terms import where
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import CHANNEL, COLLEAGUE, MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY, TEAM, Query
+from tests.support.services.write_up_world import MEMBERS, SPENDING, enter_motion, finish_meeting
 
 RECEIPT, REQUEST = "write-up-receipt", "signature-request"
 HOLD, SECOND = timedelta(hours=2), timedelta(seconds=1)

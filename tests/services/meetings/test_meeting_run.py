@@ -8,9 +8,21 @@ from bot.services.meetings.running import CloseMeeting, SettleItem, close_meetin
 from bot.services.minutes.actions import AddAction, add_action
 from bot.services.minutes.minutes import SendMinutes, send_minutes
 from storage.facts import ItemState
-from tests.services.meeting_world import HELD, LEAD, SEVEN, agree, call, called, close, gathered, look, matters, put
-from tests.services.meetings.helpers.meeting_run import begun_again, replayed
-from tests.services.world import CHANNEL, PEOPLE, SECRETARY, refused
+from tests.support.services.meeting_world import (
+    HELD,
+    LEAD,
+    SEVEN,
+    agree,
+    call,
+    called,
+    close,
+    gathered,
+    look,
+    matters,
+    put,
+)
+from tests.support.services.meetings.meeting_run import begun_again, replayed
+from tests.support.services.world import CHANNEL, PEOPLE, SECRETARY, refused
 
 
 async def test_a_decision_is_voted_on_by_those_there_and_closed_by_whoever_presides(either):
@@ -81,7 +93,7 @@ async def test_one_vote_at_a_time_and_none_left_open_behind(world):
 async def test_a_conflict_takes_the_member_out_of_the_quorum_of_that_decision(world):
     from bot.rules.facts.record import Ruling
     from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
-    from tests.services.conflicts.helpers.conflicts import declare
+    from tests.support.services.conflicts.conflicts import declare
 
     meeting = await gathered(world, SEVEN[:5])
     decision = (await put(world, meeting)).decision
@@ -99,7 +111,7 @@ async def test_a_second_call_is_a_meeting_of_its_own(world):
 
 
 async def test_whoever_presides_rules_on_a_conflict_at_the_meeting(world):
-    from tests.services.conflicts.helpers.conflicts import declare
+    from tests.support.services.conflicts.conflicts import declare
 
     meeting = await gathered(world)
     await world.do(preside, Preside, LEAD, meeting=meeting, seat="gp")

@@ -21,11 +21,11 @@ from bot.views.meetings.meeting import panel
 from bot.views.votes import explanation as pages
 from bot.views.votes.signing import signature_request
 from storage.facts import ItemState, MinutesState, PresenceState
-from tests.services.meeting_world import LEAD, SEVEN, attended, close, gathered, here, look, matters, put
 from tests.services.meetings.helpers.meeting_told import SAY, end, minuted
-from tests.services.world import CHANNEL, MEETING, PEOPLE, SECRETARY, refused
-from tests.views.meetings.consoles import motion_step
-from tests.views.reading import read
+from tests.support.services.meeting_world import LEAD, SEVEN, attended, close, gathered, here, look, matters, put
+from tests.support.services.world import CHANNEL, MEETING, PEOPLE, SECRETARY, refused
+from tests.support.views.meetings.consoles import motion_step
+from tests.support.views.reading import read
 
 MONEY = {"decision_class": "financial", "amount": "2400", "text": "Buy a dressings fridge for £2,400."}
 

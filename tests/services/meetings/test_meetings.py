@@ -9,9 +9,9 @@ from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.calling import CallingQuery, calling
 from bot.services.meetings.standing_down import StandDown, stand_down
 from storage.facts import SittingState
-from tests.services.meeting_world import HELD, LEAD, agree, begun, call, called, look
-from tests.services.meetings.helpers.meetings import CHAIR, VICE_CHAIR, group
-from tests.services.world import MEETING, PEOPLE, SECRETARY, refused, terms_data
+from tests.support.services.meeting_world import HELD, LEAD, agree, begun, call, called, look
+from tests.support.services.meetings.meetings import CHAIR, VICE_CHAIR, group
+from tests.support.services.world import MEETING, PEOPLE, SECRETARY, refused, terms_data
 
 
 async def test_calling_a_meeting_gives_notice_to_the_channel_every_member_and_the_secretariat(either):

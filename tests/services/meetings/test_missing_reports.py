@@ -9,9 +9,9 @@ from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.calling import CallingQuery, calling
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from tests.services.duties.owing import named, owed
-from tests.services.meeting_world import HELD, look
 from tests.services.meetings.helpers.meeting_others import CHIEF, partners
-from tests.services.world import MEETING
+from tests.support.services.meeting_world import HELD, look
+from tests.support.services.world import MEETING
 
 
 async def reported(world):

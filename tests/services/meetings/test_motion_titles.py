@@ -16,12 +16,12 @@ from bot.views.decisions.log_search import render_modal
 from bot.views.minutes.drafted import over
 from bot.views.papers import first_minutes
 from bot.views.papers.documents import drawn
-from tests.services.corrections.correcting import TEN, confirm, save
-from tests.services.meeting_world import gathered, look, matters, put
-from tests.services.secrecy.months import accepted
-from tests.services.world import ATTENDING, SECRETARY, Query
-from tests.services.write_up_world import SPENDING, answer, audit, enter_motion, finish_meeting, start_write_up
-from tests.views.reading import read
+from tests.support.services.corrections.correcting import TEN, confirm, save
+from tests.support.services.meeting_world import gathered, look, matters, put
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import ATTENDING, SECRETARY, Query
+from tests.support.services.write_up_world import SPENDING, answer, audit, enter_motion, finish_meeting, start_write_up
+from tests.support.views.reading import read
 
 ITEM, WORDING = "Application for six houses", "That the council objects to the application"
 

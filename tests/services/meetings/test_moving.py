@@ -12,10 +12,10 @@ from bot.services.common.fields import FieldErrors
 from bot.services.meetings.moving import MoveMeeting, MovingQuery, move_meeting, moving
 from bot.services.meetings.standing_down import StandDown, stand_down
 from storage.facts import PresenceState
-from tests.services.meeting_world import HELD, LEAD, agree, begun, called, here, look, matters
-from tests.services.meetings.helpers.meetings import CHAIR, VICE_CHAIR, group
-from tests.services.meetings.helpers.moving import move
-from tests.services.world import COLLEAGUE, MEETING, PEOPLE, SECRETARY, refused
+from tests.support.services.meeting_world import HELD, LEAD, agree, begun, called, here, look, matters
+from tests.support.services.meetings.meetings import CHAIR, VICE_CHAIR, group
+from tests.support.services.meetings.moving import move
+from tests.support.services.world import COLLEAGUE, MEETING, PEOPLE, SECRETARY, refused
 
 LATER = datetime(2026, 12, 7, 15, 30, tzinfo=UTC)
 

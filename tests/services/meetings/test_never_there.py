@@ -12,13 +12,13 @@ from bot.services.meetings.beginning import Begin, begin
 from bot.services.people.stays import load_attendance
 from bot.services.read_models.explanation import VerifyQuery, verify
 from storage.facts import PresenceState
-from tests.services.alternates.helpers.acting_here import acts
-from tests.services.alternates.helpers.alternate_confirmations import named
 from tests.services.conflicts.denying import hands
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import HELD, LEAD, called, close, gathered, here, look, matters, put
 from tests.services.meetings.helpers.everybody_heard import gives_proxy, sits
-from tests.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
+from tests.support.services.alternates.acting_here import acts
+from tests.support.services.alternates.alternate_confirmations import named
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import HELD, LEAD, called, close, gathered, here, look, matters, put
+from tests.support.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
 
 TENTH = SEATS[9]
 

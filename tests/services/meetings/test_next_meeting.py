@@ -7,11 +7,11 @@ from datetime import timedelta
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.read_models.meetings import MeetingsQuery, meetings_meant
-from tests.services.meeting_world import HELD, LEAD, SEVEN, called
-from tests.services.meetings.helpers.following import carried, ratifies
-from tests.services.meetings.helpers.moving import move
 from tests.services.meetings.helpers.next_meeting import drawn
-from tests.services.world import CHANNEL, MEETING, PEOPLE
+from tests.support.services.meeting_world import HELD, LEAD, SEVEN, called
+from tests.support.services.meetings.following import carried, ratifies
+from tests.support.services.meetings.moving import move
+from tests.support.services.world import CHANNEL, MEETING, PEOPLE
 
 
 async def test_a_result_is_drawn_anew_when_a_meeting_is_called_moved_or_stood_down(either):

@@ -21,17 +21,17 @@ from bot.views.notifications import guard_notification
 from storage.facts import Act, OutboxMessage, PresenceState
 from tests.services.agenda.helpers.next_agenda import agree_agenda
 from tests.services.duties.owing import owed
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import HELD, called, here
-from tests.services.meetings.helpers.following import carried, prompted, ratifies
 from tests.services.meetings.helpers.meeting_others import COUNCIL, FINANCE, partners
 from tests.services.meetings.helpers.ratification_interests import item_of
 from tests.services.meetings.helpers.ratification_roll import give_proxies
-from tests.services.meetings.helpers.roll import name_deputy, rule_out
-from tests.services.meetings.proxy_world import GP, instruct, plan
-from tests.services.reminded import jumps_to, london
-from tests.services.world import MEETING, PEOPLE, SEATS, SECRETARY, TEAM
-from tests.views.reading import buttons, read
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import HELD, called, here
+from tests.support.services.meetings.following import carried, prompted, ratifies
+from tests.support.services.meetings.proxy_world import GP, instruct, plan
+from tests.support.services.meetings.roll import name_deputy, rule_out
+from tests.support.services.reminded import jumps_to, london
+from tests.support.services.world import MEETING, PEOPLE, SEATS, SECRETARY, TEAM
+from tests.support.views.reading import buttons, read
 
 LEAD = PEOPLE["lead"]
 KINDS = ("ratification-notice", "ratification-prompt")

@@ -19,15 +19,15 @@ from bot.views.console.business import list_preset
 from bot.views.meetings.who_is_there import presence
 from storage.facts import PresenceState
 from storage.facts.record_corrections import AttendanceChange
-from tests.services.alternates import naming
-from tests.services.corrections.correcting import confirm, correct
-from tests.services.meeting_world import HELD, LEAD, add, called, here, look, matters
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, partners
 from tests.services.meetings.helpers.one_line_each import close, open_form, read_minutes
-from tests.services.participation.routes import Business
-from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, OTHER, SEATS, SECRETARY
-from tests.services.write_up_world import audit
+from tests.support.services.alternates import naming
+from tests.support.services.corrections.correcting import confirm, correct
+from tests.support.services.meeting_world import HELD, LEAD, add, called, here, look, matters
+from tests.support.services.participation.routes import Business
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import COLLEAGUE, OTHER, SEATS, SECRETARY
+from tests.support.services.write_up_world import audit
 
 EXECUTIVE, S151 = "council-chief-executive", "council-s151-officer"
 OTHERS = ("chief-operating-officer", "ccg-chief-finance-officer")

@@ -23,10 +23,10 @@ from bot.views.votes.receipts import render_own_vote
 from storage.facts import ItemKind, ItemState
 from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.services.conflicts.helpers.recorded_interests import record
-from tests.services.corrections.correcting import confirm, correct, get_count, voted, was_there
-from tests.services.meeting_world import HELD, LEAD, look
-from tests.services.meetings.helpers import recorded_nominations as nominations
-from tests.services.meetings.proxy_world import (
+from tests.support.services.corrections.correcting import confirm, correct, get_count, voted, was_there
+from tests.support.services.meeting_world import HELD, LEAD, look
+from tests.support.services.meetings import recorded_nominations as nominations
+from tests.support.services.meetings.proxy_world import (
     DENTIST,
     GP,
     OTHERS,
@@ -41,9 +41,9 @@ from tests.services.meetings.proxy_world import (
     start,
     write,
 )
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SECRETARY
-from tests.services.write_up_world import audit, finish_meeting, get_result
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SECRETARY
+from tests.support.services.write_up_world import audit, finish_meeting, get_result
 
 A_VOTE = re.compile(r"show of hands|\d+ for,|For \(|[Yy]our vote|\d+ votes|Voted|\d+ of 12 (members )?in favour")
 

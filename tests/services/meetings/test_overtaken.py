@@ -13,12 +13,12 @@ from bot.services.console.overtaken import MotionNoted, PutOrNote, put_or_note
 from bot.services.meetings.tabling import PutDecision, put_decision
 from bot.text import words
 from bot.views.console.overtaken import write_overtaken_note
-from tests.services import meeting_world as m
-from tests.services.bodies.helpers.budgets import enters
 from tests.services.decisions.helpers.replacing import STOCK, costing, leave_waiting, read
-from tests.services.decisions.helpers.spending import carry, carry_motion, get_spent
-from tests.services.secrecy.months import accepted
-from tests.services.world import SEATS, SECRETARY, refused
+from tests.support.services import meeting_world as m
+from tests.support.services.bodies.budgets import enters
+from tests.support.services.decisions.spending import carry, carry_motion, get_spent
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SEATS, SECRETARY, refused
 
 
 async def choose(world, item, decision, **changes):

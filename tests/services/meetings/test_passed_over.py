@@ -8,10 +8,10 @@ import pytest
 
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from storage.facts import ItemKind, ItemState
-from tests.services.meeting_world import LEAD, look
 from tests.services.meetings.helpers.everybody_heard import sits
-from tests.services.meetings.helpers.following import carried, prompted, ratifies
-from tests.services.world import MEETING, refused
+from tests.support.services.meeting_world import LEAD, look
+from tests.support.services.meetings.following import carried, prompted, ratifies
+from tests.support.services.world import MEETING, refused
 
 
 async def closed(world, *, taken):

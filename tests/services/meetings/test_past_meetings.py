@@ -17,18 +17,18 @@ from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes
 from bot.text import words
 from bot.views.decisions.result import result
-from tests.services.deciding import TALKS
 from tests.services.duties.owing import named, owed
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import HELD, LEAD, agree, called, look, matters
-from tests.services.meetings.helpers.past_meetings import (
+from tests.support.services.deciding import TALKS
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import HELD, LEAD, agree, called, look, matters
+from tests.support.services.meetings.past_meetings import (
     approve,
     carry_vote,
     get_minutes_state,
     hold_earlier_meeting,
     record_ratification,
 )
-from tests.services.past_meeting_world import (
+from tests.support.services.past_meeting_world import (
     answer,
     enter,
     list_agenda,
@@ -38,9 +38,9 @@ from tests.services.past_meeting_world import (
     start,
     write_up,
 )
-from tests.services.secrecy.months import accepted
-from tests.services.world import CHANNEL, PEOPLE, SECRETARY, SIGNATORY, refused
-from tests.services.write_up_world import (
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import CHANNEL, PEOPLE, SECRETARY, SIGNATORY, refused
+from tests.support.services.write_up_world import (
     LATER,
     MEMBERS,
     SPENDING,
@@ -50,7 +50,7 @@ from tests.services.write_up_world import (
     get_result,
     start_write_up,
 )
-from tests.views.reading import buttons, read
+from tests.support.views.reading import buttons, read
 
 WAITING, CARRIED = ("undetermined", "confirmation"), ("carried",)
 SHORT = {"notice_date": "2026-11-26"}

@@ -15,10 +15,9 @@ from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.text import words
 from bot.views.meetings import edit_agenda, pages
 from storage.facts import ItemState
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import LEAD, called, here, look
-from tests.services.meetings.helpers.roll import rule_out
-from tests.services.meetings.proxy_world import (
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import LEAD, called, here, look
+from tests.support.services.meetings.proxy_world import (
     DENTIST,
     NURSE,
     OTHERS,
@@ -37,9 +36,10 @@ from tests.services.meetings.proxy_world import (
     start,
     write,
 )
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SECRETARY
-from tests.services.write_up_world import audit, finish_meeting, get_result
+from tests.support.services.meetings.roll import rule_out
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SECRETARY
+from tests.support.services.write_up_world import audit, finish_meeting, get_result
 
 
 async def test_renaming_several_items_sends_one_message_with_the_titles_that_were_voted_on(world):

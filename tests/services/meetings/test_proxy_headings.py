@@ -18,9 +18,9 @@ from bot.services.people.proxy_items import match_to_agenda
 from bot.services.read_models.proxy_votes import ProxyVotesQuery, read_proxy_votes_form
 from bot.text import words
 from bot.views.meetings.proxy_votes import BLANK, ask_votes, render_recording_form
-from tests.services.corrections.correcting import LEAD, confirm, correct, get_count, voted
-from tests.services.inbox import Inbox
-from tests.services.meetings.proxy_world import (
+from tests.support.services.corrections.correcting import LEAD, confirm, correct, get_count, voted
+from tests.support.services.inbox import Inbox
+from tests.support.services.meetings.proxy_world import (
     DENTIST,
     OTHERS,
     SIGNATURE,
@@ -39,9 +39,9 @@ from tests.services.meetings.proxy_world import (
     start,
     write,
 )
-from tests.services.secrecy.months import accepted
-from tests.services.world import SECRETARY
-from tests.services.write_up_world import answer, audit, finish_meeting, get_result
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SECRETARY
+from tests.support.services.write_up_world import answer, audit, finish_meeting, get_result
 
 
 @pytest.mark.parametrize("late", [timedelta(), timedelta(days=3)])

@@ -15,11 +15,11 @@ from bot.services.read_models.away import AwayQuery, read_away_options
 from bot.text import words
 from bot.views.people.away import render_form
 from storage.facts import PresenceState
-from tests.services.alternates.naming import answer, lodge
-from tests.services.meeting_world import HELD, LEAD, called, here
 from tests.services.meetings.helpers.proxy_holder_apologies import GIVER, HOLDER, read_message
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE
+from tests.support.services.alternates.naming import answer, lodge
+from tests.support.services.meeting_world import HELD, LEAD, called, here
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE
 
 
 async def give_proxy(world, instruction=None):

@@ -16,10 +16,10 @@ from bot.services.votes.show_of_hands import HandsQuery, find_show_of_hands
 from bot.text import words
 from bot.views.messages import render
 from storage.facts import PresenceState
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import LEAD, close, here
-from tests.services.meetings.helpers.proxy_holders import HOLDER, put_one_vote_short
-from tests.services.world import PEOPLE, refused
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import LEAD, close, here
+from tests.support.services.meetings.proxy_holders import HOLDER, put_one_vote_short
+from tests.support.services.world import PEOPLE, refused
 
 
 async def cast(world, decision, choice=Choice.FOR):

@@ -36,11 +36,11 @@ from bot.views.console.business import render_not_quorate
 from bot.views.meetings.proxy_votes import render_recording_form
 from storage.facts import ReceivedBy
 from storage.facts.around_meetings import Denies
-from tests.services.alternates.naming import answer as accept
-from tests.services.alternates.naming import lodge as give_for_period
-from tests.services.deciding import adopt
-from tests.services.meeting_world import HELD, LEAD, close, here, list_receipted, look, put
-from tests.services.meetings.proxy_world import (
+from tests.support.services.alternates.naming import answer as accept
+from tests.support.services.alternates.naming import lodge as give_for_period
+from tests.support.services.deciding import adopt
+from tests.support.services.meeting_world import HELD, LEAD, close, here, list_receipted, look, put
+from tests.support.services.meetings.proxy_world import (
     DENTIST,
     GP,
     NURSE,
@@ -59,9 +59,9 @@ from tests.services.meetings.proxy_world import (
     plan_ratification,
     start,
 )
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SECRETARY, refused, terms_data
-from tests.services.write_up_world import answer, audit, get_result
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SECRETARY, refused, terms_data
+from tests.support.services.write_up_world import answer, audit, get_result
 
 
 async def test_a_proxy_against_prevents_a_consensus_on_its_own_item_even_if_the_holder_never_answers(either, tmp_path):

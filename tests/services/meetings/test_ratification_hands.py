@@ -11,13 +11,13 @@ from bot.services.meetings.ratification import AskedToRatify, Ratify, find_ratif
 from bot.services.meetings.ratification_hands import add_hands, list_hands
 from bot.services.record.ratification_votes import MeetingAsked
 from bot.services.votes.show_of_hands import HandsEntered
-from tests.rules.bodies import pcpg
 from tests.services.conflicts.denying import says
-from tests.services.meeting_world import LEAD
 from tests.services.meetings.helpers.ratification_interests import records
 from tests.services.meetings.helpers.ratification_roll import audit, carry, convene, exported_terms, give_proxies
-from tests.services.meetings.helpers.roll import assert_verifies
-from tests.services.world import SEATS
+from tests.support.rules.bodies import pcpg
+from tests.support.services.meeting_world import LEAD
+from tests.support.services.meetings.roll import assert_verifies
+from tests.support.services.world import SEATS
 
 VOTE_FIELDS = ("voted", "against", "abstained", "not_voting", "proxy_votes", "unused_proxies")
 

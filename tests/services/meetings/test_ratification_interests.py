@@ -13,10 +13,10 @@ from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.ratification import Ratified
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from storage.facts import ItemKind, ItemState
-from tests.services.conflicts.helpers.item_conflicts import declare, rule
-from tests.services.meeting_world import LEAD, SEVEN, here
 from tests.services.meetings.helpers.ratification_interests import item_of, records
-from tests.services.world import MEETING, PEOPLE, refused
+from tests.support.services.conflicts.item_conflicts import declare, rule
+from tests.support.services.meeting_world import LEAD, SEVEN, here
+from tests.support.services.world import MEETING, PEOPLE, refused
 
 SIX = ("lead", *SEVEN[:5])
 

@@ -30,16 +30,16 @@ from bot.views.console.screen import render_console
 from bot.views.decisions.tallies import ratified_how
 from bot.views.votes import decision_forms
 from storage.facts import ItemState
-from tests.services.alternates.naming import meeting as next_meeting
-from tests.services.deciding import adopt
-from tests.services.meeting_world import LEAD
 from tests.services.meetings.helpers.agreed import remove_consensus
 from tests.services.meetings.helpers.everybody_heard import sits
 from tests.services.meetings.helpers.ratification_interests import item_of, records
 from tests.services.meetings.helpers.ratification_roll import audit, carry, convene, exported_terms, give_proxies
-from tests.services.meetings.helpers.roll import EN, assert_verifies, hand_over, name_deputy, rule_out, seat_deputy
 from tests.services.meetings.helpers.secretary_closes import adopt_with
-from tests.services.world import COLLEAGUE, FILL, MEETING, OTHER, PEOPLE, SEATS, SECRETARY, refused, terms_data
+from tests.support.services.alternates.naming import meeting as next_meeting
+from tests.support.services.deciding import adopt
+from tests.support.services.meeting_world import LEAD
+from tests.support.services.meetings.roll import EN, assert_verifies, hand_over, name_deputy, rule_out, seat_deputy
+from tests.support.services.world import COLLEAGUE, FILL, MEETING, OTHER, PEOPLE, SEATS, SECRETARY, refused, terms_data
 
 
 @pytest.mark.parametrize(

@@ -24,18 +24,18 @@ from bot.views.meetings.meeting import state_of
 from bot.views.papers.minutes import minutes
 from bot.views.votes.decided import render_modal
 from bot.views.votes.outcome_form import describe_errors, read_deputies, read_present, render_form
-from tests.services.alternates.naming import answer, lodge
 from tests.services.decisions.helpers.following_up import LEAD, show
 from tests.services.duties.owing import named, owed
-from tests.services.meetings.helpers.following import carried, prompted, state
 from tests.services.meetings.helpers.ratification_interests import item_of
 from tests.services.meetings.helpers.ratification_roll import carry, convene, give_proxies
 from tests.services.meetings.helpers.record_outcome import AFTER, record
-from tests.services.meetings.helpers.roll import assert_verifies, name_deputy, rule_out
-from tests.services.reminded import A_SECOND, goes_to, london
-from tests.services.world import CHANNEL, COLLEAGUE, MEETING, PEOPLE, SEATS, SECRETARY
-from tests.services.write_up_world import audit
-from tests.views.reading import buttons, read
+from tests.support.services.alternates.naming import answer, lodge
+from tests.support.services.meetings.following import carried, prompted, state
+from tests.support.services.meetings.roll import assert_verifies, name_deputy, rule_out
+from tests.support.services.reminded import A_SECOND, goes_to, london
+from tests.support.services.world import CHANNEL, COLLEAGUE, MEETING, PEOPLE, SEATS, SECRETARY
+from tests.support.services.write_up_world import audit
+from tests.support.views.reading import buttons, read
 
 
 async def test_a_refusal_keeps_the_votes_that_were_entered_and_must_agree_with_them(world):

@@ -19,9 +19,9 @@ from bot.services.record.confirmation_requests import map_other_entries
 from bot.services.record.ratification_meetings import passed_over
 from bot.text import words
 from bot.views.decisions.result import result as result_card
-from tests.services.meeting_world import LEAD, attended, begun, close, gathered, look, put
-from tests.services.meetings.helpers.following import carried, ratifies
-from tests.services.meetings.helpers.recorded_nominations import (
+from tests.support.services.meeting_world import LEAD, attended, begun, close, gathered, look, put
+from tests.support.services.meetings.following import carried, ratifies
+from tests.support.services.meetings.recorded_nominations import (
     SEATS,
     answer,
     chaired_by_the_gp,
@@ -29,8 +29,8 @@ from tests.services.meetings.helpers.recorded_nominations import (
     record,
     without_the_lead,
 )
-from tests.services.world import MEETING, PEOPLE, SECRETARY, refused
-from tests.services.write_up_world import audit
+from tests.support.services.world import MEETING, PEOPLE, SECRETARY, refused
+from tests.support.services.write_up_world import audit
 
 
 @pytest.mark.parametrize(("sent", "result"), [(True, "carried"), (False, "inquorate")])

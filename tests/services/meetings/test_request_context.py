@@ -6,10 +6,10 @@ from datetime import UTC, datetime
 
 import pytest
 
-from tests.services.bodies.helpers.budgets import carried, enters
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import LEAD, matters
-from tests.services.write_up_world import enter_motion, finish_meeting, start_write_up
+from tests.support.services.bodies.budgets import carried, enters
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import LEAD, matters
+from tests.support.services.write_up_world import enter_motion, finish_meeting, start_write_up
 
 STOCK = {"title": "", "text": "That the recommendations be approved.", "decision_class": "financial"}
 

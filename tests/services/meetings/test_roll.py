@@ -23,16 +23,16 @@ from bot.views.decisions.conflicts import declared_line
 from bot.views.meetings import before_vote
 from bot.views.meetings.items import declared_on, item_line
 from storage.facts import ItemState
-from tests.services.alternates.naming import answer, appoint, lodge
-from tests.services.deciding import adopt
 from tests.services.duties.conftest import PMG_FILL
-from tests.services.duties.helpers.confirming import FILL as GROUP_FILL
-from tests.services.meeting_world import HELD, LEAD, SEVEN, add, called, close, here, look, matters, put
 from tests.services.meetings.helpers.everybody_heard import CHAIR, GROUP, gives_proxy, sits
-from tests.services.meetings.helpers.roll import EN, assert_verifies, hand_over, name_deputy, rule_out, seat_deputy
-from tests.services.world import COLLEAGUE, FILL, OTHER, PEOPLE, SEATS, SECRETARY, refused, terms_data
-from tests.views.meetings.consoles import read_screen
-from tests.waiting import LoopLimit
+from tests.support.services.alternates.naming import answer, appoint, lodge
+from tests.support.services.deciding import adopt
+from tests.support.services.duties.confirming import FILL as GROUP_FILL
+from tests.support.services.meeting_world import HELD, LEAD, SEVEN, add, called, close, here, look, matters, put
+from tests.support.services.meetings.roll import EN, assert_verifies, hand_over, name_deputy, rule_out, seat_deputy
+from tests.support.services.world import COLLEAGUE, FILL, OTHER, PEOPLE, SEATS, SECRETARY, refused, terms_data
+from tests.support.views.meetings.consoles import read_screen
+from tests.support.waiting import LoopLimit
 
 VICE = GROUP["county-director"]
 

@@ -27,21 +27,21 @@ from tests.model.counting import PMG_OFFICERS, PMG_VOTERS
 from tests.model.life import Life
 from tests.model.product import enter_hands, read_confirmers
 from tests.model.reference import SECRETARY as CLERK
-from tests.services import past_meeting_world as past
-from tests.services import planning
-from tests.services.corrections.correcting import draft, never_there
-from tests.services.meeting_world import HELD, LEAD, called, close, look, matters, put
-from tests.services.meetings.helpers.past_meetings import (
+from tests.services.meetings.helpers.second_person import CARRIED, LIVE, WAITING, vote_between_meetings
+from tests.support.services import past_meeting_world as past
+from tests.support.services import planning
+from tests.support.services.corrections.correcting import draft, never_there
+from tests.support.services.meeting_world import HELD, LEAD, called, close, look, matters, put
+from tests.support.services.meetings.past_meetings import (
     approve,
     get_minutes_state,
     hold_earlier_meeting,
     record_ratification,
 )
-from tests.services.meetings.helpers.second_person import CARRIED, LIVE, WAITING, vote_between_meetings
-from tests.services.meetings.helpers.to_be_confirmed import show
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SEATS, SECRETARY, refused, terms_data
-from tests.services.write_up_world import (
+from tests.support.services.meetings.to_be_confirmed import show
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SEATS, SECRETARY, refused, terms_data
+from tests.support.services.write_up_world import (
     LATER,
     MEMBERS,
     SPENDING,
@@ -52,7 +52,7 @@ from tests.services.write_up_world import (
     record_hands,
     start_write_up,
 )
-from tests.views.reading import read
+from tests.support.views.reading import read
 
 ORDINARY_SPENDING = {"decision_class": "ordinary", "amount": "£30,000"}
 

@@ -13,11 +13,11 @@ from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.meetings.show_of_hands import record_show_of_hands
 from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, RecordHands, find_show_of_hands
 from storage.facts import PresenceState
-from tests.services.meeting_world import HELD, LEAD, close, gathered, here, matters, put
 from tests.services.meetings.helpers.secretary_closes import MEMBERS, SPENDING, adopt_with
 from tests.services.minutes.stored_world import change
-from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY, refused
+from tests.support.services.meeting_world import HELD, LEAD, close, gathered, here, matters, put
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import COLLEAGUE, PEOPLE, SECRETARY, refused
 
 LIVE, LAST_MOMENT, LATER = timedelta(minutes=5), timedelta(hours=18, seconds=-1), timedelta(hours=18, seconds=1)
 

@@ -16,9 +16,9 @@ from bot.text import words
 from bot.views.meetings import forms
 from bot.views.messages import AT_MEETINGS
 from bot.views.papers.minutes import minutes
-from tests.services.deciding import adopt
-from tests.services.meeting_world import LEAD, call, called, look
-from tests.services.world import PEOPLE, SECRETARY, refused, terms_data
+from tests.support.services.deciding import adopt
+from tests.support.services.meeting_world import LEAD, call, called, look
+from tests.support.services.world import PEOPLE, SECRETARY, refused, terms_data
 
 SOON, HELD = "2026-11-26", datetime(2026, 11, 26, 14, tzinfo=UTC)
 SEVEN = tuple(PEOPLE[seat] for seat in ("lead", "gp", "pharmacy", "dental", "optometry", "nursing", "ahp"))

@@ -6,13 +6,13 @@ import pytest
 
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from tests.services.agenda.helpers.uploads import download, upload
-from tests.services.decisions.helpers.vote_papers import list_papers
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import LEAD, called, close, matters, put
-from tests.services.meetings.proxy_world import OTHERS, start, write
-from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, GUEST, SIGNATORY
+from tests.support.services.agenda.uploads import download, upload
+from tests.support.services.decisions.vote_papers import list_papers
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import LEAD, called, close, matters, put
+from tests.support.services.meetings.proxy_world import OTHERS, start, write
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import COLLEAGUE, GUEST, SIGNATORY
 
 
 @pytest.mark.parametrize("is_confidential", [False, True])

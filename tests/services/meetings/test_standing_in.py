@@ -7,11 +7,11 @@ from bot.services.meetings.beginning import Begin, Preside, begin, preside
 from bot.views.meetings.meeting import presence
 from bot.views.meetings.pages import agenda
 from storage.facts import PresenceState
-from tests.services.meeting_world import HELD, LEAD, SEVEN, attended, begun, called, close, here, look, put
-from tests.services.meetings.helpers.following import carried, ratifies
-from tests.services.world import COLLEAGUE, MEETING, PEOPLE, SECRETARY, refused
-from tests.views import reading
-from tests.views.every import SAY
+from tests.support.services.meeting_world import HELD, LEAD, SEVEN, attended, begun, called, close, here, look, put
+from tests.support.services.meetings.following import carried, ratifies
+from tests.support.services.world import COLLEAGUE, MEETING, PEOPLE, SECRETARY, refused
+from tests.support.views import reading
+from tests.support.views.every import SAY
 
 GP = PEOPLE["gp"]
 MEMBERS = ("pharmacy", "dental", "optometry", "nursing", "ahp")

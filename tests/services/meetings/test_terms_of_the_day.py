@@ -22,11 +22,11 @@ from storage.facts import OfferState
 from storage.facts.around_meetings import Denies
 from tests.services.bodies.helpers.versions import smaller
 from tests.services.conflicts.denying import says
-from tests.services.meeting_world import HELD, LEAD, SEVEN, attended, called, close, gathered, look, put
-from tests.services.meetings.helpers.following import carried, ratifies
 from tests.services.meetings.helpers.terms_of_the_day import KEPT, changed, renamed
-from tests.services.votes.helpers.recording import takes_down
-from tests.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SEATS, SECRETARY, refused, terms_data
+from tests.support.services.meeting_world import HELD, LEAD, SEVEN, attended, called, close, gathered, look, put
+from tests.support.services.meetings.following import carried, ratifies
+from tests.support.services.votes.recording import takes_down
+from tests.support.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SEATS, SECRETARY, refused, terms_data
 
 
 def two_are_enough():

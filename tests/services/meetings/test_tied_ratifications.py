@@ -18,16 +18,16 @@ from bot.services.minutes.write_up_answers import answer_write_up
 from bot.services.record.ratification_votes import on_record
 from bot.services.record.rules_input import load_facts
 from storage.facts.record_corrections import ChairChange
-from tests.services.alternates.naming import meeting as next_meeting
-from tests.services.conflicts.helpers.item_conflicts import declare
-from tests.services.corrections.correcting import LEAD, confirm, correct, draft, list_told, voted
-from tests.services.deciding import adopt, casting_terms
-from tests.services.meeting_world import call
 from tests.services.meetings.helpers.ratification_roll import convene, give_proxies
-from tests.services.meetings.helpers.roll import hand_over, name_deputy, seat_deputy
-from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY
-from tests.services.write_up_world import audit, finish_meeting, get_result
+from tests.support.services.alternates.naming import meeting as next_meeting
+from tests.support.services.conflicts.item_conflicts import declare
+from tests.support.services.corrections.correcting import LEAD, confirm, correct, draft, list_told, voted
+from tests.support.services.deciding import adopt, casting_terms
+from tests.support.services.meeting_world import call
+from tests.support.services.meetings.roll import hand_over, name_deputy, seat_deputy
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY
+from tests.support.services.write_up_world import audit, finish_meeting, get_result
 
 FOR, AGAINST, NOT_USED, UNANSWERED = CastingReply
 GP, FOUR = PEOPLE["gp"], tuple(SEATS[4:8])

@@ -27,11 +27,12 @@ from tests.model.counting import PMG_VOTERS
 from tests.model.life import Life
 from tests.model.product import enter_hands
 from tests.model.reference import SECRETARY as CLERK
-from tests.services.alternates.naming import appoint
 from tests.services.duties.owing import named, owed
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import LEAD, called, close, look, matters, put
-from tests.services.meetings.helpers.to_be_confirmed import (
+from tests.services.minutes.stored_world import change
+from tests.support.services.alternates.naming import appoint
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import LEAD, called, close, look, matters, put
+from tests.support.services.meetings.to_be_confirmed import (
     CARRIED,
     ENGLISH,
     HALF,
@@ -45,10 +46,9 @@ from tests.services.meetings.helpers.to_be_confirmed import (
     list_titles,
     show,
 )
-from tests.services.minutes.stored_world import change
-from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY, TEAM, refused
-from tests.services.write_up_world import (
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import COLLEAGUE, PEOPLE, SECRETARY, TEAM, refused
+from tests.support.services.write_up_world import (
     MEMBERS,
     SPENDING,
     answer,
@@ -59,7 +59,7 @@ from tests.services.write_up_world import (
     record_hands,
     start_write_up,
 )
-from tests.views.reading import buttons, read
+from tests.support.views.reading import buttons, read
 
 
 async def asked(world):

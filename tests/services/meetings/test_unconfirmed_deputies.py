@@ -23,21 +23,21 @@ from bot.views.decisions.result import result as result_card
 from bot.views.meetings.alternate_confirmations import noted
 from bot.views.minutes.write_up_requests import render_refused
 from storage.facts import ItemKind, ItemState
-from tests.services.alternates.helpers.acting_here import acts
-from tests.services.alternates.helpers.alternate_confirmations import answers, asked
-from tests.services.alternates.naming import meeting as next_meeting
-from tests.services.corrections.correcting import confirm, correct, never_there, voted
-from tests.services.deciding import adopt, casting_terms
-from tests.services.meeting_world import LEAD, gathered, look
 from tests.services.meetings.helpers.everybody_heard import sits
 from tests.services.meetings.helpers.ratification_interests import item_of, records
 from tests.services.meetings.helpers.ratification_roll import convene
-from tests.services.meetings.helpers.recorded_nominations import read_minutes
-from tests.services.meetings.helpers.roll import assert_verifies, name_deputy
 from tests.services.meetings.helpers.unconfirmed_deputies import ALSO_AWAY, AWAY, close, meet
-from tests.services.secrecy.months import accepted
-from tests.services.world import MEETING, OTHER, PEOPLE, SEATS, SECRETARY
-from tests.services.write_up_world import audit, get_result
+from tests.support.services.alternates.acting_here import acts
+from tests.support.services.alternates.alternate_confirmations import answers, asked
+from tests.support.services.alternates.naming import meeting as next_meeting
+from tests.support.services.corrections.correcting import confirm, correct, never_there, voted
+from tests.support.services.deciding import adopt, casting_terms
+from tests.support.services.meeting_world import LEAD, gathered, look
+from tests.support.services.meetings.recorded_nominations import read_minutes
+from tests.support.services.meetings.roll import assert_verifies, name_deputy
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import MEETING, OTHER, PEOPLE, SEATS, SECRETARY
+from tests.support.services.write_up_world import audit, get_result
 
 WAITING, RATIFIED, REFUSED = ("carried", "ratification", "signature"), ("carried", "signature"), ("not-ratified",)
 

@@ -12,9 +12,9 @@ from bot.services.read_models.meeting_to_run import find_meetings_to_run
 from bot.services.read_models.meetings import MeetingsQuery, meetings_meant
 from bot.services.read_models.proxy_votes import CommitteeQuery, find_meeting_to_lodge_for
 from storage.facts import PresenceState
-from tests.services.meeting_world import called, here
 from tests.services.meetings.helpers.ratification_roll import convene
-from tests.services.world import CHANNEL, MEETING, SECRETARY, refused
+from tests.support.services.meeting_world import called, here
+from tests.support.services.world import CHANNEL, MEETING, SECRETARY, refused
 
 
 async def leave_open(world, hours):

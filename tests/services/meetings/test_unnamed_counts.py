@@ -18,8 +18,8 @@ from bot.services.votes.show_of_hands import ConsensusReply
 from bot.views.meetings.count_form import render_count_form
 from bot.views.votes.decided import render_sections
 from storage.facts.around_meetings import Denies
-from tests.services.meeting_world import close, here, look, matters
-from tests.services.meetings.helpers.to_be_confirmed import (
+from tests.support.services.meeting_world import close, here, look, matters
+from tests.support.services.meetings.to_be_confirmed import (
     CARRIED,
     ENGLISH,
     LIVE,
@@ -31,11 +31,19 @@ from tests.services.meetings.helpers.to_be_confirmed import (
     declare,
     list_titles,
 )
-from tests.services.meetings.helpers.unnamed_counts import count, find_form, get_errors, get_minute, put_motion
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SECRETARY, refused
-from tests.services.write_up_world import MEMBERS, SPENDING, answer, audit, finish_meeting, get_result, start_write_up
-from tests.views.reading import read
+from tests.support.services.meetings.unnamed_counts import count, find_form, get_errors, get_minute, put_motion
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SECRETARY, refused
+from tests.support.services.write_up_world import (
+    MEMBERS,
+    SPENDING,
+    answer,
+    audit,
+    finish_meeting,
+    get_result,
+    start_write_up,
+)
+from tests.support.views.reading import read
 
 LEAD = PEOPLE["lead"]
 

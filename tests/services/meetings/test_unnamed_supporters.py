@@ -16,14 +16,14 @@ from bot.text import words
 from bot.views.corrections.wording import describe_change
 from bot.views.papers.minutes import minutes
 from storage.facts.record_corrections import SupportChange
-from tests.services import meeting_world as m
-from tests.services.corrections.correcting import correct, draft
-from tests.services.deciding import adopt
-from tests.services.running.own_terms import verified, where
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SECRETARY
-from tests.services.write_up_world import finish_meeting
-from tests.tiers import SERVICE_DATABASES
+from tests.support.services import meeting_world as m
+from tests.support.services.corrections.correcting import correct, draft
+from tests.support.services.deciding import adopt
+from tests.support.services.running.own_terms import verified, where
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SECRETARY
+from tests.support.services.write_up_world import finish_meeting
+from tests.support.tiers import SERVICE_DATABASES
 
 world = pytest.fixture(verified, params=SERVICE_DATABASES, name="world")
 TWO = {"count": "for", "at_least": 2}

@@ -20,12 +20,12 @@ from bot.views.decisions.status import describe_status
 from bot.views.papers import books
 from bot.views.papers.codes import classify_permission
 from bot.views.papers.minutes import minutes
-from tests.services import meeting_world as m
-from tests.services.corrections.correcting import confirm, hold_meeting, list_told, save
-from tests.services.cost_world import with_bands
-from tests.services.secrecy.months import accepted
-from tests.services.world import SEATS, SECRETARY, SIGNATORY, refused
-from tests.services.write_up_world import audit, enter_motion, finish_meeting, get_result
+from tests.support.services import meeting_world as m
+from tests.support.services.corrections.correcting import confirm, hold_meeting, list_told, save
+from tests.support.services.cost_world import with_bands
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SEATS, SECRETARY, SIGNATORY, refused
+from tests.support.services.write_up_world import audit, enter_motion, finish_meeting, get_result
 
 SCALES = {"title": "Scales", "text": "That medical scales be bought."}
 UNSTATED = {**SCALES, "decision_class": "financial", "amount": "not stated"}

@@ -14,11 +14,11 @@ from bot.text import words
 from bot.views.meetings import moving as views
 from bot.views.meetings import pages
 from bot.views.messages import AT_MEETINGS
-from tests.services.meeting_world import HELD, LEAD, begun, called, look
-from tests.services.meetings.helpers.moving import move
-from tests.services.meetings.helpers.venue import change_venue
-from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY, refused
-from tests.views.reading import buttons
+from tests.support.services.meeting_world import HELD, LEAD, begun, called, look
+from tests.support.services.meetings.moving import move
+from tests.support.services.meetings.venue import change_venue
+from tests.support.services.world import COLLEAGUE, PEOPLE, SECRETARY, refused
+from tests.support.views.reading import buttons
 
 SAME = {"date": "2026-12-03", "time": "14:00"}
 

@@ -9,15 +9,15 @@ from bot.text import words
 from bot.views.console.business import render_end
 from bot.views.meetings.closing import money_lines
 from bot.views.minutes.write_ups import render_receipt
-from tests.services.alternates.helpers.acting_here import acts
-from tests.services.alternates.helpers.alternate_confirmations import answers
-from tests.services.meeting_world import LEAD, add, gathered, look
 from tests.services.meetings.helpers.one_line_each import open_form, read_minutes
 from tests.services.meetings.helpers.ratification_interests import records
 from tests.services.meetings.helpers.unconfirmed_deputies import AWAY, close, meet
-from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, PEOPLE, SEATS
-from tests.services.write_up_world import SPENDING, enter_motion
+from tests.support.services.alternates.acting_here import acts
+from tests.support.services.alternates.alternate_confirmations import answers
+from tests.support.services.meeting_world import LEAD, add, gathered, look
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import COLLEAGUE, PEOPLE, SEATS
+from tests.support.services.write_up_world import SPENDING, enter_motion
 
 
 async def read_last_screen(world, meeting):

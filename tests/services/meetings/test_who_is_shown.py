@@ -21,13 +21,13 @@ from bot.views.console.screen import render_console
 from bot.views.votes.explanation import explanation
 from tests.model.life import Life
 from tests.model.reference import NO_PART
-from tests.services.meeting_world import HELD, LEAD, SEVEN, called, matters
 from tests.services.meetings.helpers.show_of_hands import COUNCIL, MATTER, Motion
-from tests.services.registers.a_year import tree
 from tests.services.registers.written import lines
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SECRETARY
-from tests.views.reading import read
+from tests.support.services.meeting_world import HELD, LEAD, SEVEN, called, matters
+from tests.support.services.registers.a_year import tree
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SECRETARY
+from tests.support.views.reading import read
 
 
 def read_screen(life, person):

@@ -10,11 +10,11 @@ from bot.services.meetings.beginning import Begin, Preside, begin, preside
 from bot.services.meetings.everybody import NobodyDeclares, NoteEverybody, nobody_declares, note_everybody
 from bot.services.meetings.running import SettleItem, TakeItem, settle_item, take_item
 from storage.facts import ItemKind, ItemState, PresenceState
-from tests.services.alternates.helpers.alternate_confirmations import named
-from tests.services.meeting_world import HELD, LEAD, SEVEN, called, close, gathered, here, look, matters, put
 from tests.services.meetings.helpers.before_meetings import declares, names
-from tests.services.meetings.helpers.meeting_run import begun_again, replayed
-from tests.services.world import ATTENDING, COLLEAGUE, PEOPLE, SEATS, SECRETARY, refused
+from tests.support.services.alternates.alternate_confirmations import named
+from tests.support.services.meeting_world import HELD, LEAD, SEVEN, called, close, gathered, here, look, matters, put
+from tests.support.services.meetings.meeting_run import begun_again, replayed
+from tests.support.services.world import ATTENDING, COLLEAGUE, PEOPLE, SEATS, SECRETARY, refused
 
 
 async def test_presence_without_a_vote_counts_to_the_quorum(world):

@@ -17,9 +17,6 @@ from bot.text import words
 from bot.views.messages import render
 from storage.facts import Act
 from storage.facts.around_meetings import Denies
-from tests.outside.post_room import open_post_room, text_of
-from tests.services.deciding import TALKS
-from tests.services.meeting_world import LEAD, matters, put
 from tests.services.meetings.helpers.write_up_messages import (
     HOLD,
     PER_MOTION,
@@ -30,9 +27,12 @@ from tests.services.meetings.helpers.write_up_messages import (
     list_objections,
     text,
 )
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SECRETARY, TEAM
-from tests.services.write_up_world import (
+from tests.support.outside.post_room import open_post_room, text_of
+from tests.support.services.deciding import TALKS
+from tests.support.services.meeting_world import LEAD, matters, put
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SECRETARY, TEAM
+from tests.support.services.write_up_world import (
     MEMBERS,
     SPENDING,
     answer,

@@ -13,10 +13,10 @@ from bot.services.minutes.corrections import AmendNotes, amend_notes
 from bot.services.record.owing_votes import owing
 from bot.services.record.rules_input import load_facts
 from bot.services.votes.show_of_hands import HandsQuery, find_show_of_hands
-from tests.services.alternates.naming import answer, lodge
-from tests.services.meeting_world import HELD, SEVEN, called, gathered, put
 from tests.services.meetings.helpers.everybody_heard import sits
-from tests.services.world import PEOPLE, SECRETARY
+from tests.support.services.alternates.naming import answer, lodge
+from tests.support.services.meeting_world import HELD, SEVEN, called, gathered, put
+from tests.support.services.world import PEOPLE, SECRETARY
 
 SECOND = timedelta(seconds=1)
 

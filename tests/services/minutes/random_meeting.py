@@ -22,10 +22,10 @@ from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.services.minutes.actions import AddAction, add_action
 from storage.facts import ItemKind, ItemState, PresenceState
-from tests.services.deciding import with_casting_vote
-from tests.services.meeting_world import HELD, LEAD, called, close, here, look, put
-from tests.services.world import ATTENDING, COLLEAGUE, PEOPLE, SEATS, SECRETARY
-from tests.waiting import LoopLimit
+from tests.support.services.deciding import with_casting_vote
+from tests.support.services.meeting_world import HELD, LEAD, called, close, here, look, put
+from tests.support.services.world import ATTENDING, COLLEAGUE, PEOPLE, SEATS, SECRETARY
+from tests.support.waiting import LoopLimit
 
 BUDGET = 100_000
 SECRET = "Okapi"

@@ -19,8 +19,8 @@ from bot.services.minutes.minutes import ApproveMinutes, MinutesApproved, Minute
 from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
 from bot.views.papers.documents import drawn
-from tests.services.meeting_world import LEAD, SEVEN, attended, close, gathered, matters, put
-from tests.services.world import MEETING, PEOPLE, SECRETARY
+from tests.support.services.meeting_world import LEAD, SEVEN, attended, close, gathered, matters, put
+from tests.support.services.world import MEETING, PEOPLE, SECRETARY
 
 GP, DENTIST, NURSE = PEOPLE["gp"], PEOPLE["dental"], PEOPLE["nursing"]
 OPEN_NOTE, DISPUTE_NOTE, STAFFING_NOTE = "The hall is free.", "Hafan Care wants more.", "Two posts will go."

@@ -8,9 +8,9 @@ from bot.services.meetings.apologies import ShareView, share_view
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
 from bot.services.minutes.actions import AddAction, add_action
-from tests.services.meeting_world import HELD, add, here, look
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, partners
-from tests.services.world import SECRETARY
+from tests.support.services.meeting_world import HELD, add, here, look
+from tests.support.services.world import SECRETARY
 
 OVERSPEND = "Home care overspend"
 

@@ -36,8 +36,6 @@ from bot.views.minutes import drafted
 from bot.views.minutes.actions import action_given
 from bot.views.papers.documents import drawn
 from tests.services.duties.owing import named, owed
-from tests.services.meeting_world import LEAD, gathered, look, matters
-from tests.services.minutes.helpers.action_log import add, change
 from tests.services.minutes.stored_world import (
     DENTIST,
     GP,
@@ -50,8 +48,10 @@ from tests.services.minutes.stored_world import (
     send,
     text,
 )
-from tests.services.world import SECRETARY, TEAM, refused
-from tests.traces import read_columns
+from tests.support.services.meeting_world import LEAD, gathered, look, matters
+from tests.support.services.minutes.action_log import add, change
+from tests.support.services.world import SECRETARY, TEAM, refused
+from tests.support.traces import read_columns
 
 
 async def remove(world, action, by=SECRETARY):

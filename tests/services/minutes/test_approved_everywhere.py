@@ -25,14 +25,14 @@ from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
 from bot.views.papers.documents import drawn
 from storage.store import open_store
-from tests.databases import sqlite_url
-from tests.services.meeting_world import HELD, LEAD, SEVEN, attended, called, close, matters, put
-from tests.services.minutes.helpers.copying import copies, copying
 from tests.services.minutes.helpers.letters import carried as deliver_emails
 from tests.services.minutes.random_meeting import succeed
-from tests.services.minutes.smtp_server import open_post_box
 from tests.services.minutes.stored_world import NURSE, approve, send
-from tests.services.world import SEATS, SECRETARY, World, terms_data
+from tests.support.databases import sqlite_url
+from tests.support.services.meeting_world import HELD, LEAD, SEVEN, attended, called, close, matters, put
+from tests.support.services.minutes.copying import copies, copying
+from tests.support.services.minutes.smtp_server import open_post_box
+from tests.support.services.world import SEATS, SECRETARY, World, terms_data
 
 APPROVED_BALANCE = "£106,250 left"
 """£180,000, less £6,000 agreed between meetings and £67,750 agreed at the meeting."""

@@ -7,11 +7,11 @@ import pytest
 from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
 from bot.views.papers.documents import drawn
-from tests.services.bodies.helpers.budgets import enters
-from tests.services.meeting_world import HELD
-from tests.services.world import SECRETARY
-from tests.services.write_up_world import SPENDING, enter_motion, finish_meeting, start_write_up
-from tests.views.papers.reading import lines
+from tests.support.services.bodies.budgets import enters
+from tests.support.services.meeting_world import HELD
+from tests.support.services.world import SECRETARY
+from tests.support.services.write_up_world import SPENDING, enter_motion, finish_meeting, start_write_up
+from tests.support.views.papers.reading import lines
 
 
 @pytest.mark.parametrize("days", [0, 1])

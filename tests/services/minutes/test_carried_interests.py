@@ -12,8 +12,8 @@ from bot.text import words
 from bot.views.papers.minutes import minutes
 from storage.facts import ItemState
 from tests.services.conflicts.helpers.recorded_interests import DENTIST, NATURE, OTHERS, record, start
-from tests.services.meeting_world import LEAD, attended, look
-from tests.services.world import MEETING, SEATS
+from tests.support.services.meeting_world import LEAD, attended, look
+from tests.support.services.world import MEETING, SEATS
 
 
 async def read_minutes(world, meeting):

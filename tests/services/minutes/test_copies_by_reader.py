@@ -26,11 +26,11 @@ from bot.views.papers.documents import drawn
 from bot.views.papers.file_form import asking
 from bot.views.papers.minutes import minutes
 from storage.facts import PresenceState
-from tests.services.meeting_world import HELD, LEAD, attended, begun, here, look, matters, put
 from tests.services.minutes.random_meeting import succeed
-from tests.services.world import ATTENDING, COLLEAGUE, PEOPLE, SECRETARY
-from tests.views.papers.reading import lines
-from tests.views.reading import read
+from tests.support.services.meeting_world import HELD, LEAD, attended, begun, here, look, matters, put
+from tests.support.services.world import ATTENDING, COLLEAGUE, PEOPLE, SECRETARY
+from tests.support.views.papers.reading import lines
+from tests.support.views.reading import read
 
 EN = words("en")
 

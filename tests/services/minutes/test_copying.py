@@ -11,11 +11,11 @@ from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_mi
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meetings import MeetingsQuery, list_minutes_to_copy, named_meeting
 from storage.facts import MinutesState
-from tests.services.duties.helpers.confirming import FILL, SEATS
 from tests.services.duties.owing import owed
-from tests.services.meeting_world import LEAD, attended, gathered, look
-from tests.services.minutes.helpers.copying import CHAIR, MET, PARTNER, closed, copies, copying
-from tests.services.world import MEETING, OTHER, SECRETARY, refused, terms_data
+from tests.support.services.duties.confirming import FILL, SEATS
+from tests.support.services.meeting_world import LEAD, attended, gathered, look
+from tests.support.services.minutes.copying import CHAIR, MET, PARTNER, closed, copies, copying
+from tests.support.services.world import MEETING, OTHER, SECRETARY, refused, terms_data
 
 
 async def test_who_has_a_copy_since_when_and_how_is_kept(either):

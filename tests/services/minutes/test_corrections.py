@@ -11,8 +11,8 @@ from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.corrections import AnswerCorrection, Correct, answer_correction, correct
 from bot.services.minutes.minutes import SendMinutes, send_minutes
 from bot.services.read_models.issuing import IssueFile, issue_file
-from tests.services.meeting_world import LEAD, gathered, look, matters
-from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY, STRANGER, refused
+from tests.support.services.meeting_world import LEAD, gathered, look, matters
+from tests.support.services.world import COLLEAGUE, PEOPLE, SECRETARY, STRANGER, refused
 
 
 @pytest.fixture

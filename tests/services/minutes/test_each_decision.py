@@ -10,11 +10,11 @@ from bot.views.decisions.presence import so_far
 from bot.views.decisions.wording import quorum_so_far
 from bot.views.minutes.drafted import minutes
 from storage.facts import PresenceState
-from tests.services.meeting_world import LEAD, SEVEN, close, gathered, here, look, put
 from tests.services.meetings.helpers.chairing import presides, tied
 from tests.services.minutes.helpers.each_decision import shown
-from tests.services.planning import CHAIR, VICE, planning_group
-from tests.views.meetings.consoles import read_screen
+from tests.support.services.meeting_world import LEAD, SEVEN, close, gathered, here, look, put
+from tests.support.services.planning import CHAIR, VICE, planning_group
+from tests.support.views.meetings.consoles import read_screen
 
 SAY = words()
 

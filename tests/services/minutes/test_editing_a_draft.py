@@ -4,9 +4,9 @@ from bot.handlers.core.stored_minutes import amend_and_store
 from bot.services.minutes.corrections import AmendNotes, NotesAmended, amended
 from bot.services.minutes.stored import find_stored
 from bot.services.people.at_meeting import load_meeting
-from tests.services.meeting_world import matters
 from tests.services.minutes.stored_world import GP, OPEN_NOTE, approve, hold_meeting, send, text
-from tests.services.world import PEOPLE, SECRETARY, refused
+from tests.support.services.meeting_world import matters
+from tests.support.services.world import PEOPLE, SECRETARY, refused
 
 
 async def test_an_edit_is_listed_sent_to_members_and_approved(world):

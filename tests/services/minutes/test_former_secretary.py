@@ -11,10 +11,10 @@ from bot.services.read_models.meeting import meeting_brief
 from bot.text import words
 from bot.views.messages import AT_MEETINGS
 from tests.services.bodies.helpers.appointing import end, give
-from tests.services.meeting_world import LEAD, gathered
-from tests.services.meetings.helpers.following import carried
-from tests.services.world import OTHER, SECRETARY, SIGNATORY
-from tests.views.reading import buttons
+from tests.support.services.meeting_world import LEAD, gathered
+from tests.support.services.meetings.following import carried
+from tests.support.services.world import OTHER, SECRETARY, SIGNATORY
+from tests.support.views.reading import buttons
 
 
 async def delivered(world):

@@ -11,13 +11,13 @@ from bot.services.meetings.alternate_confirmations import AnswerSending
 from bot.services.own_minutes import UseOwnMinutes
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.left_out import read_contents
-from tests.services.alternates.helpers.acting_here import acts
-from tests.services.meeting_world import SEVEN, close, gathered, put
 from tests.services.meetings.helpers.meeting_told import end
 from tests.services.minutes.stored_world import Held, approve, send, text
-from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY
-from tests.writers.uploaded import make_word
+from tests.support.services.alternates.acting_here import acts
+from tests.support.services.meeting_world import SEVEN, close, gathered, put
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import COLLEAGUE, PEOPLE, SECRETARY
+from tests.support.writers.uploaded import make_word
 
 SENT, NOT_SENT, NO_VOTE = {"sent": True}, {"sent": False}, {"sent": True, "attends": True}
 

@@ -18,20 +18,20 @@ from bot.views.messages import render
 from bot.views.papers.documents import drawn
 from bot.views.papers.in_short import in_short
 from storage.facts.record_corrections import HowDecided, ResultChange
-from tests.services.corrections.correcting import TEN, confirm, correct, hold_meeting, never_there
 from tests.services.corrections.helpers.next_meeting import start_next
-from tests.services.deciding import TALKS
 from tests.services.decisions.helpers.rescinding import rescind
-from tests.services.decisions.helpers.spending import carry
-from tests.services.meeting_world import HELD, LEAD, attended, called, gathered, look
-from tests.services.meetings.helpers.following import ratifies
 from tests.services.meetings.helpers.write_up_messages import RECEIPT, deliver, find, text
 from tests.services.minutes.helpers.later_results import VETO
 from tests.services.minutes.stored_world import begin_next_meeting
-from tests.services.running.own_terms import at, where
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SECRETARY, SIGNATORY
-from tests.services.write_up_world import LATER, MEMBERS, SPENDING, enter_motion, finish_meeting
+from tests.support.services.corrections.correcting import TEN, confirm, correct, hold_meeting, never_there
+from tests.support.services.deciding import TALKS
+from tests.support.services.decisions.spending import carry
+from tests.support.services.meeting_world import HELD, LEAD, attended, called, gathered, look
+from tests.support.services.meetings.following import ratifies
+from tests.support.services.running.own_terms import at, where
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SECRETARY, SIGNATORY
+from tests.support.services.write_up_world import LATER, MEMBERS, SPENDING, enter_motion, finish_meeting
 
 EN, GP = words("en"), PEOPLE["gp"]
 FINAL = "Carried and final"

@@ -21,11 +21,11 @@ from bot.services.read_models.meetings import named_meeting
 from bot.text import words
 from bot.views.messages import render
 from bot.views.minutes import copy_forms
-from tests.services.meeting_world import look
-from tests.services.minutes.helpers.copying import closed, copies, copying
 from tests.services.minutes.helpers.letters import carried, sent
-from tests.services.minutes.smtp_server import HANG_UP, open_post_box
-from tests.services.world import OTHER, SECRETARY
+from tests.support.services.meeting_world import look
+from tests.support.services.minutes.copying import closed, copies, copying
+from tests.support.services.minutes.smtp_server import HANG_UP, open_post_box
+from tests.support.services.world import OTHER, SECRETARY
 
 DIRECTOR = "finance@council.example"
 

@@ -26,11 +26,11 @@ from bot.views.minutes.drafted import minutes
 from bot.views.minutes.notes import notes, show_other_item
 from bot.web.slack_http import MAX_BYTES
 from bot.writers import plain, written
-from tests.services.meeting_world import LEAD, gathered, look, matters
 from tests.services.minutes.stored_world import hold_meeting, read, send
 from tests.services.proof.helpers.erasing import SAID, erased, everything
-from tests.services.secrecy.months import accepted
-from tests.services.world import ATTENDING, SECRETARY
+from tests.support.services.meeting_world import LEAD, gathered, look, matters
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import ATTENDING, SECRETARY
 
 WORDS = [f"w{number:05}" for number in range(2857)]
 LONG = " ".join(WORDS) + "!!"

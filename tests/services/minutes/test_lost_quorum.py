@@ -13,9 +13,9 @@ from bot.services.meetings.running import CloseMeeting, SettleItem, TakeItem, cl
 from bot.text import words
 from bot.views.papers.minutes import minutes
 from storage.facts import ItemState
-from tests.services.meeting_world import LEAD, SEVEN, gathered, look, matters
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE
+from tests.support.services.meeting_world import LEAD, SEVEN, gathered, look, matters
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE
 
 REASON = "The meeting was not quorate for this item, because of the interests declared (5 could take part, 6 required)."
 

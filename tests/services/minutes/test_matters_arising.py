@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from bot.services.meetings.running import TakeItem, take_item
-from tests.services.meeting_world import LEAD
 from tests.services.minutes.stored_world import begin_next_meeting, hold_meeting, send
-from tests.views.meetings.consoles import read_screen
+from tests.support.services.meeting_world import LEAD
+from tests.support.views.meetings.consoles import read_screen
 
 
 async def test_a_confidential_action_is_not_shown_during_part_one(world):

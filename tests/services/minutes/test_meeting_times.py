@@ -16,10 +16,10 @@ from bot.views.meetings.times import read_changed_times, read_changed_venue, ren
 from bot.views.papers import first_minutes
 from bot.views.papers.minutes import minutes
 from storage.facts import PresenceState
-from tests.services.meeting_world import HELD, LEAD, attended, called, here, look
 from tests.services.minutes import stored_world
-from tests.services.world import SECRETARY
-from tests.views.papers.reading import lines
+from tests.support.services.meeting_world import HELD, LEAD, attended, called, here, look
+from tests.support.services.world import SECRETARY
+from tests.support.views.papers.reading import lines
 
 DAY = "Date: Thursday 3 December 2026, "
 TWO_DAYS = 48 * 60

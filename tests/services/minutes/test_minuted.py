@@ -5,9 +5,9 @@ from __future__ import annotations
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.services.minutes.actions import AddAction, FinishAction, add_action, finish_action
 from storage.facts import ItemState, PresenceState
-from tests.services.meeting_world import LEAD, gathered, here, look, matters
-from tests.services.meetings.helpers.meeting_run import begun_again
-from tests.services.world import MEETING, PEOPLE
+from tests.support.services.meeting_world import LEAD, gathered, here, look, matters
+from tests.support.services.meetings.meeting_run import begun_again
+from tests.support.services.world import MEETING, PEOPLE
 
 
 async def settle(world, meeting):

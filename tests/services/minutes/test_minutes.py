@@ -8,9 +8,9 @@ from bot.services.minutes.actions import AddAction, FinishAction, add_action, fi
 from bot.services.minutes.corrections import Correct, correct
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
 from storage.facts import ItemKind, ItemState, MinutesState
-from tests.services.meeting_world import LEAD, attended, begun, gathered, look
-from tests.services.meetings.helpers.meeting_run import begun_again
-from tests.services.world import MEETING, PEOPLE, SECRETARY, refused
+from tests.support.services.meeting_world import LEAD, attended, begun, gathered, look
+from tests.support.services.meetings.meeting_run import begun_again
+from tests.support.services.world import MEETING, PEOPLE, SECRETARY, refused
 
 
 async def test_minutes_are_sent_corrected_and_approved_at_the_next_meeting(either):

@@ -6,8 +6,8 @@ import pytest
 
 from bot.services.common.visibility import Readers
 from tests.services.minutes import stored_world as stored
-from tests.services.world import SECRETARY
-from tests.views.papers.reading import lines
+from tests.support.services.world import SECRETARY
+from tests.support.views.papers.reading import lines
 
 
 async def read_next(world, held, **reader):

@@ -11,8 +11,8 @@ from bot.services.minutes.minutes import SendMinutes, send_minutes
 from bot.text import words
 from bot.views.minutes.drafted import minutes
 from bot.views.minutes.notes import note_fields, untranslated
-from tests.services.meeting_world import LEAD, gathered, look
-from tests.services.world import SECRETARY
+from tests.support.services.meeting_world import LEAD, gathered, look
+from tests.support.services.world import SECRETARY
 
 ENGLISH, WELSH = (
     "The members discussed the budget for the year.",

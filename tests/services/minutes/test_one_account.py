@@ -15,11 +15,11 @@ from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
 from bot.views.minutes.drafted import minutes_blocks, over
 from bot.views.papers.documents import drawn, file_name
-from tests.services.meeting_world import LEAD, look
 from tests.services.minutes.random_meeting import BUDGET, SECRET, Player, succeed
-from tests.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY
-from tests.views.papers.reading import lines
-from tests.views.reading import read
+from tests.support.services.meeting_world import LEAD, look
+from tests.support.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY
+from tests.support.views.papers.reading import lines
+from tests.support.views.reading import read
 
 EN = words("en")
 SEEDS = [*range(3), *(pytest.param(seed, marks=pytest.mark.long) for seed in range(3, 40))]

@@ -12,8 +12,8 @@ from bot.services.meetings.running import CloseMeeting, SettleItem, TakeItem, cl
 from bot.text import words
 from bot.views.papers.minutes import minutes, note
 from storage.facts import ItemState, PresenceState
-from tests.services.agenda.helpers.editing import DECLARATIONS, OTHER, WELCOME, agenda
-from tests.services.meeting_world import (
+from tests.support.services.agenda.editing import DECLARATIONS, OTHER, WELCOME, agenda
+from tests.support.services.meeting_world import (
     HELD,
     LEAD,
     SEVEN,
@@ -27,8 +27,8 @@ from tests.services.meeting_world import (
     look,
     put,
 )
-from tests.services.world import SECRETARY
-from tests.views.papers.reading import lines
+from tests.support.services.world import SECRETARY
+from tests.support.views.papers.reading import lines
 
 TITLES = ("Budget", "Roads", "Parks")
 EXPLANATION = "Items are minuted in the order in which they were taken"

@@ -18,7 +18,7 @@ from bot.views.papers.documents import drawn
 from tests.model.product import find_hands
 from tests.services.meetings.helpers.show_of_hands import Motion
 from tests.services.minutes.helpers.one_status import close, load, read
-from tests.views.reading import read as read_blocks
+from tests.support.views.reading import read as read_blocks
 
 BY_ORGANISATION = "Votes were counted by organisation."
 SPLIT = "members of the same organisation voted differently."

@@ -53,10 +53,6 @@ from bot.views.messages import render
 from bot.views.minutes import drafted, own_file
 from storage.facts import PresenceState
 from storage.facts.record_corrections import AttendanceChange
-from tests.services.corrections import correcting
-from tests.services.meeting_world import LEAD, attended, called, look, matters
-from tests.services.minutes.helpers.action_log import change as change_action
-from tests.services.minutes.helpers.copying import closed, copies, copying
 from tests.services.minutes.helpers.letters import carried
 from tests.services.minutes.helpers.own_minutes import (
     PDF,
@@ -68,7 +64,6 @@ from tests.services.minutes.helpers.own_minutes import (
     tick,
     upload,
 )
-from tests.services.minutes.smtp_server import open_post_box
 from tests.services.minutes.stored_world import (
     DENTIST,
     DISPUTE_NOTE,
@@ -84,11 +79,16 @@ from tests.services.minutes.stored_world import (
     send,
     text,
 )
-from tests.services.secrecy.months import accepted
-from tests.services.world import GUEST, SECRETARY, refused
-from tests.services.write_up_world import enter_motion
-from tests.views.papers.reading import lines
-from tests.views.reading import read
+from tests.support.services.corrections import correcting
+from tests.support.services.meeting_world import LEAD, attended, called, look, matters
+from tests.support.services.minutes.action_log import change as change_action
+from tests.support.services.minutes.copying import closed, copies, copying
+from tests.support.services.minutes.smtp_server import open_post_box
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import GUEST, SECRETARY, refused
+from tests.support.services.write_up_world import enter_motion
+from tests.support.views.papers.reading import lines
+from tests.support.views.reading import read
 
 QUESTION = "minutes-file-question"
 

@@ -26,10 +26,10 @@ from bot.views.components.shortened import fit_in_modal
 from bot.views.papers.minute_notes import lay_out_notes
 from bot.writers import plain, written
 from tests.services.minutes import stored_world as stored
-from tests.services.secrecy.months import accepted
-from tests.services.world import SECRETARY
-from tests.views.papers.reading import lines
-from tests.writers.examples import paper
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SECRETARY
+from tests.support.views.papers.reading import lines
+from tests.support.writers.examples import paper
 
 PASTED = "\uf0b7\tThe gate sticks\n\uf0b7\tFence is down\x0bPosts too\n\nPayee\tNet\tVAT\nOak <Ltd>\t90\t18\nBryn\t\t35\n\n2156\tHuw\tRees"
 CLEANED = "• The gate sticks\n• Fence is down\n  Posts too\n\nPayee\tNet\tVAT\nOak <Ltd>\t90\t18\nBryn\t\t35\n\n2156\tHuw\tRees"

@@ -16,16 +16,16 @@ from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
 from bot.views.papers.documents import drawn
 from storage.facts.record_corrections import HowDecided, RecordedChange, ResultChange
-from tests.services.corrections import correcting
-from tests.services.corrections.correcting import LEAD, correct, draft, hold_meeting, voted
-from tests.services.meeting_world import close, gathered, matters, put
 from tests.services.meetings.helpers.show_of_hands import Motion
 from tests.services.minutes import stored_world as stored
 from tests.services.minutes.helpers import one_status as life
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SEATS, SECRETARY, terms_data
-from tests.services.write_up_world import audit, finish_meeting
-from tests.views.papers.reading import lines
+from tests.support.services.corrections import correcting
+from tests.support.services.corrections.correcting import LEAD, correct, draft, hold_meeting, voted
+from tests.support.services.meeting_world import close, gathered, matters, put
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SEATS, SECRETARY, terms_data
+from tests.support.services.write_up_world import audit, finish_meeting
+from tests.support.views.papers.reading import lines
 
 RECORDED = "This was a recorded vote. For: "
 

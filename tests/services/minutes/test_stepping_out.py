@@ -14,8 +14,8 @@ from bot.services.people.stays import load_attendance
 from bot.text import words
 from bot.views.papers.minutes import minutes
 from storage.facts import ItemKind, ItemState
-from tests.services.meeting_world import LEAD, add, gathered, look
-from tests.services.secrecy.months import accepted
+from tests.support.services.meeting_world import LEAD, add, gathered, look
+from tests.support.services.secrecy.months import accepted
 
 
 @pytest.mark.parametrize(

@@ -29,9 +29,7 @@ from bot.views.minutes.drafted import minutes_blocks
 from bot.views.papers import minutes as layout
 from bot.views.papers.stored_minutes import current_minutes
 from storage.queries.log import _COMMIT_TEXT
-from tests.services.bodies.helpers.budgets import YEAR
 from tests.services.conflicts.denying import by_the_secretary, says
-from tests.services.meeting_world import LEAD, gathered, look, matters, put
 from tests.services.minutes.stored_world import (
     DENTIST,
     DISPUTE_NOTE,
@@ -52,7 +50,9 @@ from tests.services.minutes.stored_world import (
     text,
 )
 from tests.services.registers.helpers.publication import start as start_publishing
-from tests.services.world import CHANNEL, SEATS, SECRETARY, refused
+from tests.support.services.bodies.budgets import YEAR
+from tests.support.services.meeting_world import LEAD, gathered, look, matters, put
+from tests.support.services.world import CHANNEL, SEATS, SECRETARY, refused
 
 ERASED = "[Erased: by request]"
 

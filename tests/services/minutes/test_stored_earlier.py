@@ -16,7 +16,6 @@ from bot.services.read_models.issuing import IssueFile, issue_file
 from bot.text import words
 from bot.views.papers import first_minutes
 from storage.facts import MinutesState
-from tests.services.meeting_world import look
 from tests.services.minutes.stored_world import (
     DISPUTE_NOTE,
     NURSE,
@@ -30,9 +29,10 @@ from tests.services.minutes.stored_world import (
     send,
     text,
 )
-from tests.services.world import SECRETARY
 from tests.storage.released.kept import EACH, opened
 from tests.storage.released.story import Told
+from tests.support.services.meeting_world import look
+from tests.support.services.world import SECRETARY
 
 pytestmark = pytest.mark.real_codes
 

@@ -10,12 +10,12 @@ from bot.services.meetings.running import CloseMeeting, SettleItem, close_meetin
 from bot.text import words
 from bot.views.minutes.drafted import minutes
 from storage.facts import ItemState, PresenceState
-from tests.services.alternates.helpers.alternate_confirmations import named
-from tests.services.conflicts.helpers.conflicts import declare, rule
-from tests.services.meeting_world import LEAD, SEVEN, close, gathered, here, look, matters, put
 from tests.services.meetings.helpers.chairing import presides
-from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY
-from tests.views.reading import read
+from tests.support.services.alternates.alternate_confirmations import named
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.meeting_world import LEAD, SEVEN, close, gathered, here, look, matters, put
+from tests.support.services.world import COLLEAGUE, PEOPLE, SECRETARY
+from tests.support.views.reading import read
 
 MEMBER = PEOPLE["gp"]
 

@@ -10,9 +10,9 @@ from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import words
 from bot.views.papers.minutes import minutes
 from bot.views.votes.explanation import explanation
-from tests.services.meeting_world import HELD, add, close, here, look, put
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, partners
-from tests.views.reading import read
+from tests.support.services.meeting_world import HELD, add, close, here, look, put
+from tests.support.views.reading import read
 
 
 @pytest.mark.parametrize(

@@ -7,11 +7,11 @@ import pytest
 from bot.rules.parsing.motion_titles import MotionTitle
 from bot.text import own, words
 from bot.views.minutes.drafted import over
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import look
-from tests.services.world import PEOPLE
-from tests.services.write_up_world import enter_motion, finish_meeting, start_write_up
-from tests.views.reading import read
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import look
+from tests.support.services.world import PEOPLE
+from tests.support.services.write_up_world import enter_motion, finish_meeting, start_write_up
+from tests.support.views.reading import read
 
 UNDERSPEND = "That the underspend on counselling is moved to the falls prevention project for this financial year"
 REFUSAL = f"That the bid for {'a minibus and ' * 20}a trailer be refused"

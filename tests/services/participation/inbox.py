@@ -7,8 +7,8 @@ from bot.text import words
 from bot.views.messages import render
 from storage.facts import OutboxMessage
 from tests.services.duties.owing import owed
-from tests.services.world import TEAM
-from tests.views.reading import buttons, read
+from tests.support.services.world import TEAM
+from tests.support.views.reading import buttons, read
 
 REQUESTS, ANSWERS = ("conflict-ruling", "item-ruling"), ("conflict-ruled", "item-ruled")
 

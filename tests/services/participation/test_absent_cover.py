@@ -11,14 +11,14 @@ from bot.text import words
 from bot.views.people.away import render_form
 from storage.facts import PresenceState
 from tests.services.alternates.helpers.what_deputies_get import read_home
-from tests.services.alternates.naming import answer, lodge
-from tests.services.meeting_world import called, here
 from tests.services.meetings.helpers.proxy_holder_apologies import GIVER, HOLDER, read_message
 from tests.services.participation.helpers.absent_cover import give_proxy
-from tests.services.participation.helpers.deputies import go_away, record, register, told
 from tests.services.participation.inbox import Inbox
 from tests.services.votes.helpers.proxy_votes import choose
-from tests.services.world import COLLEAGUE, PEOPLE
+from tests.support.services.alternates.naming import answer, lodge
+from tests.support.services.meeting_world import called, here
+from tests.support.services.participation.deputies import go_away, record, register, told
+from tests.support.services.world import COLLEAGUE, PEOPLE
 
 
 async def report(world, target="period", **facts):

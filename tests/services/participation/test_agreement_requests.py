@@ -5,11 +5,11 @@ from __future__ import annotations
 import pytest
 
 from bot.services.meetings.standing_down import StandDown, stand_down
-from tests.services.meeting_world import DEVELOPMENT_MANAGER, LEAD, add, agree, called
 from tests.services.participation.helpers.changed_roles import GP, find_offered
 from tests.services.participation.helpers.leaving import resign, seat_person
 from tests.services.participation.inbox import Inbox
-from tests.services.world import OTHER, terms_data
+from tests.support.services.meeting_world import DEVELOPMENT_MANAGER, LEAD, add, agree, called
+from tests.support.services.world import OTHER, terms_data
 
 AGREE = "Agree agenda"
 

@@ -9,14 +9,14 @@ from bot.services.bodies.appointments import EndAppointment, end_appointment
 from bot.services.deadlines.cover_periods import update_cover
 from bot.services.decisions.proposals import DeclineProposal, decline
 from bot.services.people.presiding import list_vote_chairs
-from tests.services.alternates.naming import answer, name
-from tests.services.meeting_world import LEAD
 from tests.services.participation.helpers.away_chair import GP, list_warnings, sweep
-from tests.services.participation.helpers.deputies import record
 from tests.services.participation.inbox import Inbox, find_task_owners
-from tests.services.participation.routes import Business, close_awaiting_ruling, name_deputy
 from tests.services.votes.helpers.proposals import owed, proposes
-from tests.services.world import COLLEAGUE, SECRETARY, refused, terms_data
+from tests.support.services.alternates.naming import answer, name
+from tests.support.services.meeting_world import LEAD
+from tests.support.services.participation.deputies import record
+from tests.support.services.participation.routes import Business, close_awaiting_ruling, name_deputy
+from tests.support.services.world import COLLEAGUE, SECRETARY, refused, terms_data
 
 NOW, LATER = {"last": "2026-12-31"}, {"first": "2026-11-26", "last": "2026-12-31"}
 

@@ -16,14 +16,14 @@ from bot.services.votes.show_of_hands import HandsEntered
 from bot.text import words
 from bot.views.votes.receipts import render_own_vote
 from bot.views.votes.requests import render_request
-from tests.services import meeting_world as m
-from tests.services.conflicts.helpers.conflicts import declare, rule
-from tests.services.deciding import adopt, casting_terms
 from tests.services.decisions.helpers.casting import gives
 from tests.services.meetings.helpers.ratification_roll import carry, convene
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SEATS, terms_data
-from tests.views.reading import read
+from tests.support.services import meeting_world as m
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.deciding import adopt, casting_terms
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SEATS, terms_data
+from tests.support.views.reading import read
 
 LEAD, WARNING = PEOPLE["lead"], "your vote is not counted for or against"
 

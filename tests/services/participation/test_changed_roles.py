@@ -8,10 +8,10 @@ from bot.services.bodies.appointments import Appoint
 from bot.services.bodies.handovers import AnswerHandover, answer_handover, change_places
 from bot.services.decisions.proposals import DeclineProposal, Propose, decline, propose
 from tests.services.duties.owing import named, owed
-from tests.services.meeting_world import LEAD
 from tests.services.participation.helpers.changed_roles import GP, find_offered
 from tests.services.participation.helpers.leaving import resign, seat_person
-from tests.services.world import COLLEAGUE, OTHER, SECRETARY
+from tests.support.services.meeting_world import LEAD
+from tests.support.services.world import COLLEAGUE, OTHER, SECRETARY
 
 
 async def ask_to_appoint(world, place):

@@ -9,11 +9,11 @@ import pytest
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.meetings.coming_back import ComeBack, come_back
 from bot.views.decisions.readers import can_change_vote
-from tests.services.alternates.naming import answer, appoint, end, name
-from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.participation.helpers.declared_in_error import assert_verifies
-from tests.services.participation.helpers.deputies import MEMBER, go_away, register, remove
-from tests.services.world import COLLEAGUE, OTHER, refused, terms_data
+from tests.support.services.alternates.naming import answer, appoint, end, name
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.participation.deputies import MEMBER, go_away, register, remove
+from tests.support.services.world import COLLEAGUE, OTHER, refused, terms_data
 
 
 async def cover_a_vote(world):

@@ -17,12 +17,12 @@ from bot.text import words
 from bot.views.decisions.conflicts import on_matters
 from bot.views.minutes.drafted import minutes_blocks
 from storage.facts import InError, ItemState
-from tests.services.meeting_world import LEAD, look, put
 from tests.services.participation.helpers.declared_in_error import assert_verifies
 from tests.services.participation.inbox import ANSWERS, Inbox, find_task_owners
-from tests.services.participation.routes import ROUTES, Business, close_awaiting_ruling, end_role, set_up
-from tests.services.world import DEADLINE, PEOPLE, SEATS, SECRETARY, refused, terms_data
-from tests.views.reading import read
+from tests.support.services.meeting_world import LEAD, look, put
+from tests.support.services.participation.routes import ROUTES, Business, close_awaiting_ruling, end_role, set_up
+from tests.support.services.world import DEADLINE, PEOPLE, SEATS, SECRETARY, refused, terms_data
+from tests.support.views.reading import read
 
 GP = PEOPLE["gp"]
 

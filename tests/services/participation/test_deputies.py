@@ -19,10 +19,11 @@ from bot.services.record.roll import list_mandates
 from bot.text import words
 from bot.views.votes.receipts import deputy_voted
 from storage.facts import Mandate, MandateKind, OfferState
-from tests.services.alternates.naming import answer, end, lodge, name
-from tests.services.conflicts.helpers.conflicts import declare, rule
-from tests.services.meeting_world import HELD, LEAD, SEVEN, called, here, put
-from tests.services.participation.helpers.deputies import (
+from tests.services.votes.helpers.proxy_votes import choose
+from tests.support.services.alternates.naming import answer, end, lodge, name
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.meeting_world import HELD, LEAD, SEVEN, called, here, put
+from tests.support.services.participation.deputies import (
     MEMBER,
     WITH_DEPUTY,
     go_away,
@@ -32,8 +33,18 @@ from tests.services.participation.helpers.deputies import (
     start,
     told,
 )
-from tests.services.votes.helpers.proxy_votes import choose
-from tests.services.world import COLLEAGUE, DEADLINE, OTHER, PEOPLE, SECRETARY, START, TEAM, Query, refused, terms_data
+from tests.support.services.world import (
+    COLLEAGUE,
+    DEADLINE,
+    OTHER,
+    PEOPLE,
+    SECRETARY,
+    START,
+    TEAM,
+    Query,
+    refused,
+    terms_data,
+)
 
 
 async def adopt_with(world, **ballots):

@@ -31,12 +31,12 @@ from bot.views.votes.ended import ballot_void
 from bot.views.votes.explanation import explanation
 from bot.views.votes.requests import reminder
 from storage.facts import PresenceState, ReceivedBy
-from tests.services.alternates.naming import answer, name
-from tests.services.meeting_world import SEVEN, called, here, put
 from tests.services.meetings.helpers.ratification_roll import carry
-from tests.services.participation.helpers.deputies import start
 from tests.services.participation.helpers.deputy_limit import read
-from tests.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SEATS, SECRETARY, refused, terms_data
+from tests.support.services.alternates.naming import answer, name
+from tests.support.services.meeting_world import SEVEN, called, here, put
+from tests.support.services.participation.deputies import start
+from tests.support.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SEATS, SECRETARY, refused, terms_data
 
 FIRST, SECOND = "pharmacy", "gp"
 """The order in which these members name deputies. It is neither alphabetical nor that of the terms."""

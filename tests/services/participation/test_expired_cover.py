@@ -13,12 +13,12 @@ from bot.services.meetings.moving import MoveMeeting, move_meeting
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.views.emails import describe_news
-from tests.services.alternates.naming import answer, end, name
-from tests.services.meeting_world import HELD, LEAD, SEVEN, called
-from tests.services.participation.helpers.deputies import MEMBER, go_away, register, remove, start
 from tests.services.participation.helpers.leaving import resign
 from tests.services.participation.inbox import Inbox
-from tests.services.world import COLLEAGUE, OTHER, refused
+from tests.support.services.alternates.naming import answer, end, name
+from tests.support.services.meeting_world import HELD, LEAD, SEVEN, called
+from tests.support.services.participation.deputies import MEMBER, go_away, register, remove, start
+from tests.support.services.world import COLLEAGUE, OTHER, refused
 
 LAST_DAY, MIDNIGHT, SECOND = "2026-11-26", datetime(2026, 11, 27, tzinfo=UTC), timedelta(seconds=1)
 KINDS = ("mandate-offer", "mandate-answered", "mandate-ended")

@@ -30,12 +30,12 @@ from bot.views.decisions.presence import count_turnout
 from bot.views.messages import render
 from bot.views.votes.objection import render_objection
 from storage.facts import PersonKind, ReceivedBy
-from tests.services.alternates.naming import answer, lodge, name
-from tests.services.meeting_world import HELD, LEAD, attended, called, look, matters, put
 from tests.services.minutes.stored_world import change, hold_meeting
 from tests.services.participation.helpers.leaving import resign, seat_person
-from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SEATS, SECRETARY, refused
+from tests.support.services.alternates.naming import answer, lodge, name
+from tests.support.services.meeting_world import HELD, LEAD, attended, called, look, matters, put
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import COLLEAGUE, OTHER, PEOPLE, SEATS, SECRETARY, refused
 
 DENTIST, GP = PEOPLE["dental"], PEOPLE["gp"]
 EIGHT = [seat for seat in SEATS if seat not in ("dental", "gp")][:8]

@@ -12,8 +12,8 @@ from tests.services.participation.helpers.declared_in_error import assert_verifi
 from tests.services.participation.helpers.leaving import seat_person
 from tests.services.votes.helpers.one_vote import acts
 from tests.services.votes.helpers.proxy_votes import give
-from tests.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY, refused
-from tests.views.reading import read
+from tests.support.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY, refused
+from tests.support.views.reading import read
 
 GP = PEOPLE["gp"]
 OTHERS = [seat for seat in SEATS if seat not in ("lead", "gp")]

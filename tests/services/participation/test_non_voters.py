@@ -4,8 +4,8 @@ import pytest
 
 from bot.text import words
 from bot.views.decisions.card import card
-from tests.services.participation.routes import name_deputy
-from tests.services.world import ATTENDING, COLLEAGUE, PEOPLE, SECRETARY, terms_data
+from tests.support.services.participation.routes import name_deputy
+from tests.support.services.world import ATTENDING, COLLEAGUE, PEOPLE, SECRETARY, terms_data
 
 
 @pytest.mark.parametrize("votes", [False, True])

@@ -18,9 +18,9 @@ from bot.services.meetings.running import CloseMeeting, SettleItem, close_meetin
 from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.text import words
 from storage.facts import ItemState, PresenceState
-from tests.services.meeting_world import LEAD, here
 from tests.services.participation.inbox import Inbox, find_task_owners, list_ruling_tasks
-from tests.services.participation.routes import (
+from tests.support.services.meeting_world import LEAD, here
+from tests.support.services.participation.routes import (
     ROUTES,
     Business,
     close_awaiting_ruling,
@@ -29,7 +29,7 @@ from tests.services.participation.routes import (
     set_up,
     start,
 )
-from tests.services.world import COLLEAGUE, DEADLINE, MEETING, PEOPLE, SEATS, SECRETARY, refused
+from tests.support.services.world import COLLEAGUE, DEADLINE, MEETING, PEOPLE, SEATS, SECRETARY, refused
 
 GP = PEOPLE["gp"]
 

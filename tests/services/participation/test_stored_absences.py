@@ -15,17 +15,17 @@ from bot.text import words
 from bot.views.messages import render
 from storage.facts import PresenceState
 from tests.services.alternates.helpers.what_deputies_get import read_home
-from tests.services.meeting_world import LEAD, called, here
 from tests.services.meetings.helpers.proxy_holder_apologies import GIVER, HOLDER
 from tests.services.participation.helpers.absent_cover import give_proxy
 from tests.services.participation.helpers.away_chair import GP, list_warnings, sweep
-from tests.services.participation.helpers.deputies import MEMBER, go_away, record, register, told
 from tests.services.participation.helpers.leaving import resign, seat_person
 from tests.services.participation.helpers.uncovered_absence import find_back_buttons, list_offers
 from tests.services.participation.inbox import find_task_owners
-from tests.services.participation.routes import Business, close_awaiting_ruling
 from tests.services.votes.helpers.proposals import proposes
-from tests.services.world import COLLEAGUE, SECRETARY, Query, refused
+from tests.support.services.meeting_world import LEAD, called, here
+from tests.support.services.participation.deputies import MEMBER, go_away, record, register, told
+from tests.support.services.participation.routes import Business, close_awaiting_ruling
+from tests.support.services.world import COLLEAGUE, SECRETARY, Query, refused
 
 
 async def report(world, member=LEAD, **span):

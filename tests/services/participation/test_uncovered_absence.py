@@ -5,9 +5,9 @@ from __future__ import annotations
 from bot.services.meetings.coming_back import EndUncoveredAbsence, end_uncovered_absence
 from bot.text import words
 from bot.views.messages import render
-from tests.services.meeting_world import LEAD
-from tests.services.participation.helpers.deputies import MEMBER, record, register
 from tests.services.participation.helpers.uncovered_absence import find_back_buttons, list_offers
+from tests.support.services.meeting_world import LEAD
+from tests.support.services.participation.deputies import MEMBER, record, register
 
 
 async def test_home_and_the_list_have_the_button_of_the_message_until_it_is_used(world):

@@ -10,11 +10,11 @@ from bot.services.record.rules_input import load_facts
 from bot.text import words
 from bot.views.decisions.presence import so_far
 from bot.views.decisions.readers import can_vote, what_you_can_do
-from tests.services.alternates.naming import answer, name
-from tests.services.meeting_world import SEVEN, called, put
-from tests.services.participation.helpers.deputies import WITH_DEPUTY, start
 from tests.services.participation.helpers.deputy_limit import read
-from tests.services.world import COLLEAGUE, PEOPLE, refused, terms_data
+from tests.support.services.alternates.naming import answer, name
+from tests.support.services.meeting_world import SEVEN, called, put
+from tests.support.services.participation.deputies import WITH_DEPUTY, start
+from tests.support.services.world import COLLEAGUE, PEOPLE, refused, terms_data
 
 MEMBER = PEOPLE["dental"]
 

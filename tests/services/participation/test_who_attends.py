@@ -11,9 +11,9 @@ from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.stays import find_attenders, load_attendance
 from storage.facts import PresenceState
-from tests.services.meeting_world import LEAD, called, here, look
-from tests.services.participation.routes import start
-from tests.services.world import OTHER, PEOPLE, SEATS, SECRETARY
+from tests.support.services.meeting_world import LEAD, called, here, look
+from tests.support.services.participation.routes import start
+from tests.support.services.world import OTHER, PEOPLE, SEATS, SECRETARY
 
 
 async def send_apologies(world, *, is_replaced):

@@ -10,10 +10,10 @@ from bot.services.meetings.ratification import PromptRatification, Ratified, Rat
 from bot.services.meetings.ratification_outcomes import RatifiableQuery, list_decisions_to_ratify
 from bot.services.people.presiding import in_the_chair
 from storage.facts import PresenceState
-from tests.services.meeting_world import LEAD, here
-from tests.services.participation.routes import carry, name_deputy, start
-from tests.services.planning import CHAIR, VICE, call_planning_meeting
-from tests.services.world import COLLEAGUE, MEETING, OTHER, SEATS, SECRETARY
+from tests.support.services.meeting_world import LEAD, here
+from tests.support.services.participation.routes import carry, name_deputy, start
+from tests.support.services.planning import CHAIR, VICE, call_planning_meeting
+from tests.support.services.world import COLLEAGUE, MEETING, OTHER, SEATS, SECRETARY
 
 TICKS = {
     CHAIR: "director-of-public-health",

@@ -15,10 +15,10 @@ from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
 from bot.services.deadlines.cover_periods import update_cover
 from bot.services.meetings.beginning import Preside, preside
 from storage.facts import PresenceState
-from tests.services.meeting_world import LEAD, here, put
 from tests.services.participation.inbox import Inbox, find_task_owners
-from tests.services.participation.routes import ROUTES, name_deputy, set_up, start
-from tests.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY, Query
+from tests.support.services.meeting_world import LEAD, here, put
+from tests.support.services.participation.routes import ROUTES, name_deputy, set_up, start
+from tests.support.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY, Query
 
 GP, DENTIST = PEOPLE["gp"], PEOPLE["dental"]
 BETWEEN_MEETINGS = ("remote", "item", "ratification")

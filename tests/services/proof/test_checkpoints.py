@@ -8,7 +8,7 @@ from storage.database.connection import DbConnection
 from storage.proof.phrases import WORDS
 from storage.queries.audit import root
 from tests.services.proof.helpers.checkpoints import latest, log
-from tests.services.world import SEATS
+from tests.support.services.world import SEATS
 
 
 async def test_a_checkpoint_is_taken_when_a_vote_opens_and_when_it_closes_and_stands_for_the_whole_log(world):

@@ -16,8 +16,8 @@ from bot.services.interests.declarations import DeclareInterest, declare_interes
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.read_models.issuing import IssueFile, issue_file
 from tests.services.proof.helpers.erasing import GONE, SAID, erased, everything, told
-from tests.services.registers.a_year import tree
-from tests.services.world import DEADLINE, PEOPLE, SECRETARY
+from tests.support.services.registers.a_year import tree
+from tests.support.services.world import DEADLINE, PEOPLE, SECRETARY
 
 
 async def test_words_are_gone_from_everything_that_is_kept_and_the_log_still_holds(either, tmp_path):

@@ -23,11 +23,11 @@ from bot.text import words
 from bot.views.bodies.erasing import describe_place, describe_remains
 from storage.database import journal, sqlite_file
 from storage.proof.erasing import OF_TEAM, TYPED
-from tests.services.logged import find_free_text
-from tests.services.meeting_world import LEAD, called
 from tests.services.proof.helpers.erasing import GONE, SAID, erased, told
-from tests.services.world import DEADLINE, PEOPLE, SEATS, SECRETARY, TEAM
-from tests.traces import find_traces
+from tests.support.services.logged import find_free_text
+from tests.support.services.meeting_world import LEAD, called
+from tests.support.services.world import DEADLINE, PEOPLE, SEATS, SECRETARY, TEAM
+from tests.support.traces import find_traces
 
 LEAVER, NAME = PEOPLE["dental"], "Huw Bevan"
 

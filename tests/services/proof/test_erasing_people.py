@@ -9,8 +9,8 @@ import pytest
 from bot.evidence.bundle import Export, export
 from bot.services.bodies.appointments import EndAppointment, end_appointment
 from bot.services.bodies.erasure import Erase, preview_erasure
-from tests.databases import new_database
-from tests.services.personal_text import (
+from tests.support.databases import new_database
+from tests.support.services.personal_text import (
     ABOUT_TOMOS,
     BUSINESS,
     ILLNESS,
@@ -21,10 +21,10 @@ from tests.services.personal_text import (
     record_about_tomos,
     record_illness,
 )
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SECRETARY, TEAM, World
-from tests.services.write_up_world import audit
-from tests.traces import find_traces, read_columns
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SECRETARY, TEAM, World
+from tests.support.services.write_up_world import audit
+from tests.support.traces import find_traces, read_columns
 
 
 @pytest.fixture(params=["sqlite", pytest.param("postgresql", marks=pytest.mark.postgres)])

@@ -13,9 +13,9 @@ from storage.queries.coverage import CHECKED_SEPARATELY, WORKING_COLUMNS, WORKIN
 from storage.queries.fingerprints import Layout
 from storage.tables import METADATA
 from tests.services.decisions.helpers.explaining import problems, tamper
-from tests.services.world import PEOPLE, SECRETARY, TEAM, World
-from tests.storage.raw import count, execute
 from tests.storage.released import kept
+from tests.support.services.world import PEOPLE, SECRETARY, TEAM, World
+from tests.support.storage.raw import count, execute
 
 pytestmark = pytest.mark.real_codes
 

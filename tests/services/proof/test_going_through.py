@@ -7,7 +7,7 @@ import pytest
 from storage.proof import going_through
 from storage.proof.going_through import GoingThrough
 from storage.queries import log
-from tests.services.world import SEATS
+from tests.support.services.world import SEATS
 
 
 @pytest.mark.parametrize("page", [1, 2, 7, 1_000])

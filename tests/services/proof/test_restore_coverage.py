@@ -1,6 +1,6 @@
 """A restore reports the loss of every type of audit event, unless that type is excused.
 
-These tests read the types from the source. `tests/services/logged.py` checks each event that a service test logs.
+These tests read the types from the source. `tests/support/services/logged.py` checks each event that a service test logs.
 """
 
 from __future__ import annotations
@@ -14,8 +14,8 @@ import pytest
 
 from bot.services.restore.lost_events import ANNOUNCED, EXCUSED, TO_REDO, list_changed_decisions, list_redo_lines
 from bot.text import words
-from tests.commands import ROOT
-from tests.lost_events import ADVICE, is_accounted_for
+from tests.support.commands import ROOT
+from tests.support.lost_events import ADVICE, is_accounted_for
 
 EVENT_TYPE = re.compile(r"(clock|record|setup|slack|sweep|system|terminal):[a-z-]+:[a-z*-]+")
 

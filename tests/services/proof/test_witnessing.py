@@ -11,10 +11,10 @@ from bot.views.decisions.result import result
 from bot.views.messages import AT_MEETINGS
 from bot.views.minutes.drafted import render_verification_code
 from bot.views.votes.explanation import explanation
-from tests.services.meeting_world import LEAD, gathered
 from tests.services.proof.helpers.checkpoints import latest, log
-from tests.services.world import PEOPLE, SEATS, SECRETARY, refused
-from tests.views.reading import buttons, read
+from tests.support.services.meeting_world import LEAD, gathered
+from tests.support.services.world import PEOPLE, SEATS, SECRETARY, refused
+from tests.support.views.reading import buttons, read
 
 
 async def asked(world, meeting, person):

@@ -7,7 +7,7 @@ import tempfile
 from pathlib import Path
 
 from tests.services.registers.written import PLAYS, TREES, played, written
-from tests.services.settled import settled
+from tests.support.services.settled import settled
 
 
 async def main() -> None:

@@ -3,9 +3,9 @@
 import pytest
 
 from bot.services.read_models.documents import Document, DocumentQuery, document
-from tests.services.bodies.boards import elect, start, sweep
-from tests.services.world import PEOPLE, SECRETARY
-from tests.services.write_up_world import finish_meeting
+from tests.support.services.bodies.boards import elect, start, sweep
+from tests.support.services.world import PEOPLE, SECRETARY
+from tests.support.services.write_up_world import finish_meeting
 
 
 @pytest.mark.parametrize("absent", ["gp", "lead"])

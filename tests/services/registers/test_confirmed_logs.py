@@ -26,14 +26,14 @@ from bot.text import words
 from bot.views.papers.financial_log import financial_log as render_log
 from bot.writers import workbook, written
 from storage.facts.record_corrections import HowDecided, ResultChange
-from tests.services.budget_years import enter_years, move, read_log
-from tests.services.corrections.correcting import LEAD, TEN, confirm, correct, never_there, save, voted
-from tests.services.deciding import adopt
-from tests.services.meeting_world import attended, called, gathered
-from tests.services.registers.a_year import rows, tree
-from tests.services.secrecy.months import accepted
-from tests.services.world import FILL, PEOPLE, SEATS, SECRETARY, SIGNATORY, terms_data
-from tests.services.write_up_world import SPENDING, answer, enter_motion, finish_meeting, start_write_up
+from tests.support.services.budget_years import enter_years, move, read_log
+from tests.support.services.corrections.correcting import LEAD, TEN, confirm, correct, never_there, save, voted
+from tests.support.services.deciding import adopt
+from tests.support.services.meeting_world import attended, called, gathered
+from tests.support.services.registers.a_year import rows, tree
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import FILL, PEOPLE, SEATS, SECRETARY, SIGNATORY, terms_data
+from tests.support.services.write_up_world import SPENDING, answer, enter_motion, finish_meeting, start_write_up
 
 FIRST, SECOND = "cluster-2026-1", "cluster-2026-2"
 MAY = datetime(2027, 5, 10, 9, tzinfo=UTC)

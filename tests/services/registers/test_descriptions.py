@@ -9,11 +9,11 @@ from bot.services.registers.financial_log import FinancialLog, MeetingLog
 from bot.text import words
 from bot.views.papers.financial_log import financial_log
 from storage.facts.record_corrections import HowDecided, ResultChange
-from tests.services.corrections.correcting import confirm, correct, hold_meeting
 from tests.services.decisions.helpers.how_reached import read_logs
 from tests.services.meetings.helpers.meeting_others import partners
-from tests.services.secrecy.months import accepted
-from tests.services.world import World
+from tests.support.services.corrections.correcting import confirm, correct, hold_meeting
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import World
 
 
 async def test_the_decision_log_names_a_motion_that_was_never_put(world):

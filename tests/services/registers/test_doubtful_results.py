@@ -14,10 +14,10 @@ from bot.services.registers.doubtful_results import Doubt, DoubtfulResultsQuery,
 from storage.facts import Step, StepKind
 from tests.model.counting import PCPG
 from tests.model.replay import replay
-from tests.services.meeting_world import LEAD
 from tests.services.meetings.helpers.ratification_roll import carry, convene
-from tests.services.meetings.helpers.roll import assert_verifies
-from tests.services.world import FILL, SEATS, Query, terms_data
+from tests.support.services.meeting_world import LEAD
+from tests.support.services.meetings.roll import assert_verifies
+from tests.support.services.world import FILL, SEATS, Query, terms_data
 
 VAN = "Dental van"
 START_VOTE = ["start_vote", "d1", VAN, "financial", 6000, False]

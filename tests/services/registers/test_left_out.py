@@ -17,10 +17,10 @@ from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
 from bot.views.papers.documents import DOCUMENTS, drawn, file_name
 from bot.writers import written
-from tests.services.meeting_world import LEAD
-from tests.services.registers.a_year import REASON, SECRET, asked, autumn, rows, tree
 from tests.services.registers.written import played
-from tests.services.world import ATTENDING, PEOPLE, SECRETARY, STRANGER
+from tests.support.services.meeting_world import LEAD
+from tests.support.services.registers.a_year import REASON, SECRET, asked, autumn, rows, tree
+from tests.support.services.world import ATTENDING, PEOPLE, SECRETARY, STRANGER
 
 IDS = re.compile(r"(?<!Person )\bU\d\d\b")
 SUMS = re.compile(

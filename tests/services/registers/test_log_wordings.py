@@ -17,11 +17,11 @@ from bot.views.decisions.log_search import render_modal
 from bot.views.papers import site_pages
 from bot.views.papers.documents import drawn
 from bot.writers import tables, workbook
-from tests.services.corrections.correcting import TEN
-from tests.services.meeting_world import gathered, matters
-from tests.services.secrecy.months import accepted
-from tests.services.world import ATTENDING, SECRETARY, Query
-from tests.services.write_up_world import SPENDING, enter_motion, finish_meeting
+from tests.support.services.corrections.correcting import TEN
+from tests.support.services.meeting_world import gathered, matters
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import ATTENDING, SECRETARY, Query
+from tests.support.services.write_up_world import SPENDING, enter_motion, finish_meeting
 
 WORDING = "That we pay Hafan Care for mornings only"
 

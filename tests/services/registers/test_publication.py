@@ -32,10 +32,10 @@ from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.services.registers.published import preview_site
 from bot.text import words
 from bot.views.papers.documents import drawn
-from tests.services.meeting_world import LEAD, gathered, matters
-from tests.services.meetings.helpers.following import carried
 from tests.services.registers.helpers.publication import deliver, start
-from tests.services.world import PEOPLE, SECRETARY, Query, refused
+from tests.support.services.meeting_world import LEAD, gathered, matters
+from tests.support.services.meetings.following import carried
+from tests.support.services.world import PEOPLE, SECRETARY, Query, refused
 
 GP, NATURE, WEEK = PEOPLE["gp"], "My daughter is a service user", timedelta(days=7)
 WITHHELD, PENDING = "Declared, details withheld", "Declared, not yet published"

@@ -15,12 +15,12 @@ from bot.services.record.rules_input import load_facts
 from bot.services.registers.asked import Asked
 from bot.services.registers.decisions import decision_lines
 from storage.database.connection import DbConnection
-from tests.services.meeting_world import LEAD, SEVEN
-from tests.services.registers.a_year import rows, tree
 from tests.services.registers.written import played
-from tests.services.votes.helpers.urgent import withdraws
-from tests.services.world import DEADLINE, MEETING, PEOPLE, SEATS, SIGNATORY
-from tests.services.years import double_years
+from tests.support.services.meeting_world import LEAD, SEVEN
+from tests.support.services.registers.a_year import rows, tree
+from tests.support.services.votes.urgent import withdraws
+from tests.support.services.world import DEADLINE, MEETING, PEOPLE, SEATS, SIGNATORY
+from tests.support.services.years import double_years
 
 OF_A_MEETING = 40
 """A report says of each meeting since the last one whether it had a quorum; there are few."""

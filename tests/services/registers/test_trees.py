@@ -8,8 +8,8 @@ import openpyxl
 import pytest
 
 from bot.writers import workbook
-from tests.services.registers.a_year import tree
 from tests.services.registers.written import PLAYS, TREES, played, written
+from tests.support.services.registers.a_year import tree
 
 
 @pytest.mark.parametrize("name", PLAYS)

@@ -6,9 +6,9 @@ from bot.doctor.cover import check_cover
 from bot.rules.facts.record import Choice
 from bot.services.votes import ballots
 from storage.facts import ProxyVote
-from tests.services.alternates.naming import answer, end, lodge, name
-from tests.services.meeting_world import gathered, put
-from tests.services.world import COLLEAGUE, PEOPLE, TEAM, Query
+from tests.support.services.alternates.naming import answer, end, lodge, name
+from tests.support.services.meeting_world import gathered, put
+from tests.support.services.world import COLLEAGUE, PEOPLE, TEAM, Query
 
 
 async def list_problems(world):

@@ -10,8 +10,8 @@ from typing import TYPE_CHECKING
 from bot.papers import Book, Bullets, Heading, Para
 from bot.services.bodies.parent_naming import NameParent, name_parent
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from tests.services.meeting_world import LEAD, gathered
-from tests.services.registers.a_year import autumn, tree
+from tests.support.services.meeting_world import LEAD, gathered
+from tests.support.services.registers.a_year import autumn, tree
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

@@ -11,12 +11,12 @@ from bot.services.decision_corrections import CorrectDecision, correct_decision
 from bot.services.decisions.proposal import OpenDecision
 from bot.services.decisions.signature import Sign, sign
 from bot.services.votes.ballots import BallotCast
-from tests.services.deciding import TALKS
 from tests.services.running.helpers.around_votes import DAY, LEAD, PLAIN, TICK, VETO, carried, says_money
-from tests.services.running.own_terms import at, read, stored, verified, where
-from tests.services.votes.helpers.recording import takes_down
-from tests.services.world import DEADLINE, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
-from tests.tiers import SERVICE_DATABASES
+from tests.support.services.deciding import TALKS
+from tests.support.services.running.own_terms import at, read, stored, verified, where
+from tests.support.services.votes.recording import takes_down
+from tests.support.services.world import DEADLINE, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
+from tests.support.tiers import SERVICE_DATABASES
 
 world = pytest.fixture(verified, params=SERVICE_DATABASES, name="world")
 DISCUSSED = {"discussion": {"clause": "8", "for_days": 2}, "open_for": {"at_least_days": 3}}

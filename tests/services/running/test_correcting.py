@@ -12,7 +12,7 @@ from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.proposal import OpenDecision
 from bot.services.read_models.register import RegisterQuery, register
 from storage.facts import DecisionState
-from tests.services.world import CHANNEL, DEADLINE, PEOPLE, refused
+from tests.support.services.world import CHANNEL, DEADLINE, PEOPLE, refused
 
 LEAD, GP = PEOPLE["lead"], PEOPLE["gp"]
 

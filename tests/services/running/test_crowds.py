@@ -16,8 +16,8 @@ from bot.text import words
 from bot.views.decisions.card import card
 from bot.views.messages import RENDER
 from bot.views.votes.explanation import explanation
-from tests.databases import new_database
-from tests.services.world import CHANNEL, DEADLINE, FILL, MEETING, PEOPLE, SECRETARY, World, terms_data
+from tests.support.databases import new_database
+from tests.support.services.world import CHANNEL, DEADLINE, FILL, MEETING, PEOPLE, SECRETARY, World, terms_data
 
 LARGEST_PAGE = 60_000
 

@@ -17,11 +17,11 @@ from bot.services.record.restored import DEADLINE_MOVED, AcceptLoss, Freeze, Los
 from bot.services.restore.acceptance import accept_loss
 from bot.services.votes.calling import CallVote, VoteCalled, call_vote
 from storage.facts import DecisionState
-from tests.services.deciding import TALKS
 from tests.services.running.helpers.around_votes import DAY, LEAD, PLAIN, TICK, VETO, carried, says_money
-from tests.services.running.own_terms import at, read, stored, verified, where
-from tests.services.world import DEADLINE, PEOPLE, SEATS, SIGNATORY
-from tests.tiers import SERVICE_DATABASES
+from tests.support.services.deciding import TALKS
+from tests.support.services.running.own_terms import at, read, stored, verified, where
+from tests.support.services.world import DEADLINE, PEOPLE, SEATS, SIGNATORY
+from tests.support.tiers import SERVICE_DATABASES
 
 world = pytest.fixture(verified, params=SERVICE_DATABASES, name="world")
 THURSDAY = datetime(2026, 12, 3, 10, tzinfo=UTC)

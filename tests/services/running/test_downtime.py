@@ -8,9 +8,9 @@ import pytest
 from bot import jobs
 from bot.services.bodies.known_people import RememberPerson, remember_person
 from storage.facts import Person, PersonKind
-from tests.services.inbox import Inbox
-from tests.services.meetings.helpers.roll import assert_verifies
-from tests.services.world import CHANNEL, DEADLINE, PEOPLE, SEATS, START, TEAM
+from tests.support.services.inbox import Inbox
+from tests.support.services.meetings.roll import assert_verifies
+from tests.support.services.world import CHANNEL, DEADLINE, PEOPLE, SEATS, START, TEAM
 
 QUARTER, MINUTE = timedelta(days=1), timedelta(minutes=1)
 DISCONNECTED = jobs.JobContext(AsyncMock(return_value=False))

@@ -16,8 +16,8 @@ from bot.services.restore.acceptance import accept_loss
 from bot.web.file_downloads import FileRoutes
 from storage.database.failures import FrozenError
 from tests.services.minutes.helpers.letters import carried, sent
-from tests.services.minutes.smtp_server import open_post_box
-from tests.services.world import SECRETARY, TEAM, Query
+from tests.support.services.minutes.smtp_server import open_post_box
+from tests.support.services.world import SECRETARY, TEAM, Query
 
 SECRET = "s" * 30
 

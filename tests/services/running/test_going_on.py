@@ -12,13 +12,13 @@ from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.beginning import Begin, Preside, begin, preside
 from bot.services.meetings.ratification import Ratified, Ratify, ratify
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from tests.databases import new_database
-from tests.services.corrections.correcting import confirm, correct, never_there
-from tests.services.deciding import adopt
-from tests.services.meeting_world import LEAD, SEVEN, add, attended, close, gathered, matters, put
 from tests.services.running.helpers.going_on import THREE, leave
-from tests.services.world import FILL, MEETING, PEOPLE, SEATS, World, terms_data
-from tests.services.write_up_world import audit
+from tests.support.databases import new_database
+from tests.support.services.corrections.correcting import confirm, correct, never_there
+from tests.support.services.deciding import adopt
+from tests.support.services.meeting_world import LEAD, SEVEN, add, attended, close, gathered, matters, put
+from tests.support.services.world import FILL, MEETING, PEOPLE, SEATS, World, terms_data
+from tests.support.services.write_up_world import audit
 
 
 @pytest.fixture

@@ -12,9 +12,9 @@ from bot.text import words
 from bot.views.decisions.card import card
 from bot.views.messages import RENDER
 from storage.facts import DecisionState
-from tests.databases import new_database
 from tests.services.running.helpers.missed_quorums import all_of, due, where_missed
-from tests.services.world import DEADLINE, PEOPLE, World
+from tests.support.databases import new_database
+from tests.support.services.world import DEADLINE, PEOPLE, World
 
 WEEK = timedelta(days=7)
 QUORUM = 6

@@ -20,15 +20,15 @@ from bot.services.petitions.meeting_requests import AskForMeeting, ask_for_meeti
 from bot.text import words
 from bot.views.papers.minutes import minutes
 from storage.facts import ItemState
-from tests.docs.helpers.phrases import committee
-from tests.services import meeting_world as m
 from tests.services.duties.owing import owed
 from tests.services.running.helpers.around_votes import DAY, PLAIN, VETO, carried
 from tests.services.running.helpers.motions import wrong
-from tests.services.running.own_terms import at, read, stored, verified, where
-from tests.services.world import DEADLINE, PEOPLE, SEATS, terms_data
-from tests.tiers import SERVICE_DATABASES
-from tests.views.meetings.consoles import motion_step
+from tests.support.docs.phrases import committee
+from tests.support.services import meeting_world as m
+from tests.support.services.running.own_terms import at, read, stored, verified, where
+from tests.support.services.world import DEADLINE, PEOPLE, SEATS, terms_data
+from tests.support.tiers import SERVICE_DATABASES
+from tests.support.views.meetings.consoles import motion_step
 
 world = pytest.fixture(verified, params=SERVICE_DATABASES, name="world")
 TWO = {"seconded": {"clause": "7", "rule": {"count": "for", "at_least": 2}}}

@@ -17,8 +17,8 @@ from bot.services.bodies.practice import (
     end_practice,
     try_vote,
 )
-from tests.services.planning import planning_group
-from tests.services.world import ATTENDING, CHANNEL, GUEST, PEOPLE, SEATS, TEAM, refused
+from tests.support.services.planning import planning_group
+from tests.support.services.world import ATTENDING, CHANNEL, GUEST, PEOPLE, SEATS, TEAM, refused
 
 LEAD, GP, DENTAL = PEOPLE["lead"], PEOPLE["gp"], PEOPLE["dental"]
 

@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 from bot.rules.facts.record import Choice
 from bot.services.decisions.reminding import RemindedNow, RemindNow, remind_now
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
-from tests.services.world import ATTENDING, DEADLINE, PEOPLE, SEATS, SECRETARY, refused
+from tests.support.services.world import ATTENDING, DEADLINE, PEOPLE, SEATS, SECRETARY, refused
 
 LEAD, GP = PEOPLE["lead"], PEOPLE["gp"]
 EVENING = datetime(2026, 11, 26, 22, 30, tzinfo=UTC)

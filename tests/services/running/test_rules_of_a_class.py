@@ -9,9 +9,9 @@ from bot.rules.facts.record import Choice
 from bot.services.common.fields import FieldErrors
 from bot.services.votes.recorded_votes import RecordVote, VoteRecorded, record_vote
 from storage.facts import ReceivedBy
-from tests.databases import new_database
 from tests.services.running.helpers.rules_of_a_class import with_class
-from tests.services.world import PEOPLE, SECRETARY, World
+from tests.support.databases import new_database
+from tests.support.services.world import PEOPLE, SECRETARY, World
 
 SOME = ("lead", "gp", "dental")
 

@@ -12,7 +12,7 @@ from bot.services.record.frozen import text_digest
 from bot.text import words
 from bot.views.decisions.register import register as drawn_register
 from bot.views.messages import render
-from tests.services.world import CHANNEL, PEOPLE
+from tests.support.services.world import CHANNEL, PEOPLE
 
 WELSH = {
     "elsewhere": "cy",

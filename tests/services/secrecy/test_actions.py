@@ -18,9 +18,9 @@ from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_mi
 from bot.services.reminders.calendar_entries import entries_of
 from bot.services.reminders.reminders import recipients
 from tests.services.duties.owing import named, owed
-from tests.services.meeting_world import LEAD, attended, gathered, look, matters
-from tests.services.secrecy.months import OWNER, WHY, do
-from tests.services.world import MEETING, SECRETARY
+from tests.support.services.meeting_world import LEAD, attended, gathered, look, matters
+from tests.support.services.secrecy.months import OWNER, WHY, do
+from tests.support.services.world import MEETING, SECRETARY
 
 
 @pytest.fixture

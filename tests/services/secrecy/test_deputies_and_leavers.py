@@ -20,8 +20,6 @@ from bot.services.read_models.meetings import MeetingsQuery, minutes_meant
 from bot.services.votes.my_votes import VotesQuery, my_votes
 from bot.views.decisions.readers import is_vote_changeable
 from storage.facts import PresenceState
-from tests.services.conflicts.helpers.conflicts import declare, rule
-from tests.services.meeting_world import HELD, LEAD, add, called, gathered, matters, put
 from tests.services.minutes.stored_world import (
     DISPUTE_NOTE,
     OPEN_NOTE,
@@ -41,8 +39,10 @@ from tests.services.secrecy.helpers.deputies_and_leavers import (
     reads_item,
     reads_vote,
 )
-from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, DEADLINE, OTHER, PEOPLE, SEATS
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.meeting_world import HELD, LEAD, add, called, gathered, matters, put
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import COLLEAGUE, DEADLINE, OTHER, PEOPLE, SEATS
 
 AUGUST = {"scope": "period", "first": "2027-08-02", "last": "2027-08-06"}
 each_ruling = pytest.mark.parametrize(

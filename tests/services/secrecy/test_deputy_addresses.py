@@ -30,10 +30,8 @@ from bot.services.web.deputy_addresses import (
 )
 from bot.text import words
 from bot.views.messages import render
-from tests.services.meeting_world import LEAD, gathered, put
 from tests.services.minutes.stored_world import change
 from tests.services.participation.helpers.leaving import seat_person
-from tests.services.participation.routes import Business, carry, name_deputy, start
 from tests.services.secrecy.helpers.deputies_and_leavers import (
     DENTIST,
     SECRET,
@@ -43,8 +41,10 @@ from tests.services.secrecy.helpers.deputies_and_leavers import (
     reads_vote,
 )
 from tests.services.secrecy.helpers.deputy_addresses import check, enter
-from tests.services.secrecy.months import accepted
-from tests.services.world import OTHER, SEATS, SECRETARY, Query
+from tests.support.services.meeting_world import LEAD, gathered, put
+from tests.support.services.participation.routes import Business, carry, name_deputy, start
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import OTHER, SEATS, SECRETARY, Query
 
 
 async def list_task_owners(world):

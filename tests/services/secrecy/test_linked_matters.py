@@ -7,11 +7,11 @@ import pytest
 from bot.rules.facts.record import Ruling
 from bot.services.conflicts.items_ahead import ItemsQuery, items_to_declare_on
 from bot.services.decisions.matter_interests import join_matters
-from tests.services.conflicts.helpers.conflicts import declare, rule
-from tests.services.meeting_world import add, called, matters
 from tests.services.minutes.stored_world import DISPUTE_NOTE, STAFFING_NOTE, change, hold_meeting, send, text
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.meeting_world import add, called, matters
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE
 
 DENTIST, SECRET = PEOPLE["dental"], {"title": "Okapi tender for wound care", "confidential": "A tender"}
 each_ruling = pytest.mark.parametrize(

@@ -8,13 +8,13 @@ from bot.delivery import outbox
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.decisions.objections import ObjectToVote, WithdrawObjection, object_to_vote, withdraw_objection
 from bot.services.decisions.signature import Sign, sign
-from tests.outside.post_room import open_post_room
-from tests.services.deciding import TALKS
-from tests.services.meeting_world import LEAD, gathered, matters
-from tests.services.running.own_terms import where
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SIGNATORY
-from tests.services.write_up_world import MEMBERS, SPENDING, enter_motion
+from tests.support.outside.post_room import open_post_room
+from tests.support.services.deciding import TALKS
+from tests.support.services.meeting_world import LEAD, gathered, matters
+from tests.support.services.running.own_terms import where
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SIGNATORY
+from tests.support.services.write_up_world import MEMBERS, SPENDING, enter_motion
 
 PLACEHOLDER = "This message was removed when its subject was made confidential."
 

@@ -9,8 +9,8 @@ from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
 from bot.views.papers.documents import drawn
 from tests.services.participation.helpers.leaving import resign
-from tests.services.secrecy.outsiders import as_text
-from tests.services.world import ATTENDING, PEOPLE, SEATS
+from tests.support.services.secrecy.outsiders import as_text
+from tests.support.services.world import ATTENDING, PEOPLE, SEATS
 
 
 @pytest.mark.parametrize(

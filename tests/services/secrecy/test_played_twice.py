@@ -9,10 +9,10 @@ import pytest
 
 from bot.services.record import totals
 from storage.queries import scope
-from tests.services.secrecy.helpers.played_twice import ZEBRA
-from tests.services.secrecy.months import WHY, Secrets, play_cluster, play_planning_group
-from tests.services.secrecy.outsiders import ID_PREFIX, Outsiders
-from tests.services.settled import settled
+from tests.support.services.secrecy.months import WHY, Secrets, play_cluster, play_planning_group
+from tests.support.services.secrecy.outsiders import ID_PREFIX, Outsiders
+from tests.support.services.secrecy.played_twice import ZEBRA
+from tests.support.services.settled import settled
 
 OKAPI = Secrets(word="Okapis", pounds=904, optional_cost="", actions=0)
 

@@ -6,12 +6,12 @@ from bot.services.common.visibility import Readers
 from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
 from bot.views.papers.documents import drawn
-from tests.services.meeting_world import put
-from tests.services.meetings.helpers.unnamed_counts import count
-from tests.services.meetings.proxy_world import instruct, plan, start
-from tests.services.secrecy.months import accepted
-from tests.services.secrecy.outsiders import as_text
-from tests.services.world import SECRETARY
+from tests.support.services.meeting_world import put
+from tests.support.services.meetings.proxy_world import instruct, plan, start
+from tests.support.services.meetings.unnamed_counts import count
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.secrecy.outsiders import as_text
+from tests.support.services.world import SECRETARY
 
 
 async def test_the_public_cannot_subtract_the_hands_to_find_a_proxy_vote(world):

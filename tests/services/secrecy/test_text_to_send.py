@@ -8,11 +8,11 @@ from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.stored_minutes import send_and_store
 from bot.services.minutes.corrections import AmendNotes, amend_notes
 from bot.services.minutes.minutes import SendMinutes
-from tests.services.meeting_world import look
-from tests.services.minutes.helpers.copying import closed
-from tests.services.secrecy.months import do
-from tests.services.secrecy.outsiders import RecordingSlack, as_text
-from tests.services.world import SECRETARY
+from tests.support.services.meeting_world import look
+from tests.support.services.minutes.copying import closed
+from tests.support.services.secrecy.months import do
+from tests.support.services.secrecy.outsiders import RecordingSlack, as_text
+from tests.support.services.world import SECRETARY
 
 
 async def test_before_approval_it_is_the_note_of_decisions_without_the_discussion(world):

@@ -13,12 +13,12 @@ from bot.text import words
 from bot.views.bodies.budgets import budgets
 from bot.views.decisions.card import card
 from bot.views.decisions.funding import list_balances, paid_from
-from tests.services.bodies.helpers.budgets import enters
-from tests.services.decisions.helpers.spending import answer, carry, finish, refuse_ratification, start
-from tests.services.meeting_world import LEAD
-from tests.services.meetings.helpers.following import signs
-from tests.services.registers.a_year import rows, tree
-from tests.services.world import ATTENDING, PEOPLE, SEATS
+from tests.support.services.bodies.budgets import enters
+from tests.support.services.decisions.spending import answer, carry, finish, refuse_ratification, start
+from tests.support.services.meeting_world import LEAD
+from tests.support.services.meetings.following import signs
+from tests.support.services.registers.a_year import rows, tree
+from tests.support.services.world import ATTENDING, PEOPLE, SEATS
 
 WHY = "It names staff."
 MEMBER, ATTENDEE = PEOPLE["gp"], ATTENDING["finance"]

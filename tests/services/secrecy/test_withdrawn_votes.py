@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
-from tests.services.alternates.naming import answer, name
 from tests.services.participation.helpers.leaving import resign
-from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, PEOPLE
+from tests.support.services.alternates.naming import answer, name
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import COLLEAGUE, PEOPLE
 
 
 async def withdraw(world, vote):

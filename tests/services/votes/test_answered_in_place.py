@@ -7,9 +7,9 @@ from datetime import timedelta
 import pytest
 
 from storage import tables as t
-from tests.faults.slack_requests import rows
-from tests.services.votes.helpers.redrawing import delivered
-from tests.services.world import PEOPLE, Query
+from tests.support.faults.slack_requests import rows
+from tests.support.services.votes.redrawing import delivered
+from tests.support.services.world import PEOPLE, Query
 
 GP, DENTAL = PEOPLE["gp"], PEOPLE["dental"]
 

@@ -14,13 +14,13 @@ from bot.text import words
 from bot.views.decisions import wording
 from bot.views.decisions.result import result
 from bot.views.votes.further_buttons import acts_after
-from tests.services.alternates.naming import appoint
 from tests.services.duties.conftest import PMG_FILL, PMG_SEATS
 from tests.services.duties.owing import CCG, COUNCIL
-from tests.services.meeting_world import HELD, called, close, matters, put
-from tests.services.participation.routes import end_role
-from tests.services.planning import CHAIR, PCPG, planning_group
-from tests.services.world import COLLEAGUE, SECRETARY, refused, terms_data
+from tests.support.services.alternates.naming import appoint
+from tests.support.services.meeting_world import HELD, called, close, matters, put
+from tests.support.services.participation.routes import end_role
+from tests.support.services.planning import CHAIR, PCPG, planning_group
+from tests.support.services.world import COLLEAGUE, SECRETARY, refused, terms_data
 
 COUNTY = PCPG["county-director"]
 TOGETHER = {"consensus": "agreed", "title": "One team", "text": "That we work as one team."}

@@ -17,11 +17,11 @@ from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, giv
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from bot.services.votes.recorded_votes import RecordVote, record_vote
 from storage.facts import ReceivedBy
-from tests.services.conflicts.helpers.conflicts import declare, rule
-from tests.services.meeting_world import close, gathered, put
-from tests.services.meetings.helpers.following import ratifies
-from tests.services.votes.helpers.urgent import withdraws
-from tests.services.world import CHANNEL, DEADLINE, MEETING, PEOPLE, SEATS, SECRETARY, START, Query, refused
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.meeting_world import close, gathered, put
+from tests.support.services.meetings.following import ratifies
+from tests.support.services.votes.urgent import withdraws
+from tests.support.services.world import CHANNEL, DEADLINE, MEETING, PEOPLE, SEATS, SECRETARY, START, Query, refused
 
 LATER = START + timedelta(days=3)
 FRESH_DEADLINE = DEADLINE + timedelta(days=3)

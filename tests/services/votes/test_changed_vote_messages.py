@@ -6,9 +6,9 @@ from datetime import timedelta
 
 from bot.delivery import outbox
 from bot.rules.facts.record import Choice
-from tests.outside.post_room import open_post_room
-from tests.services.votes.helpers.redrawing import delivered, redrawn
-from tests.services.world import PEOPLE
+from tests.support.outside.post_room import open_post_room
+from tests.support.services.votes.redrawing import delivered, redrawn
+from tests.support.services.world import PEOPLE
 
 
 async def test_a_receipt_that_is_being_sent_is_redrawn(either):

@@ -8,10 +8,10 @@ from bot.services.votes.comments import AddComment, Commented, add_comment
 from bot.text import words
 from bot.views.decisions.comments import offer_comment, render_form
 from bot.views.emails import write_text
-from tests.services.conflicts.helpers.conflicts import declare, rule
-from tests.services.inbox import Inbox
 from tests.services.proof.helpers.erasing import erased, everything
-from tests.services.world import ATTENDING, PEOPLE, SECRETARY, refused
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.inbox import Inbox
+from tests.support.services.world import ATTENDING, PEOPLE, SECRETARY, refused
 
 WORDS = "Mrs Probert can’t get there by bus."
 GP, DENTAL, LEAD = PEOPLE["gp"], PEOPLE["dental"], PEOPLE["lead"]

@@ -19,9 +19,9 @@ from bot.services.votes.consensus import (
 )
 from bot.services.votes.my_votes import MeantQuery
 from storage.facts import Said
-from tests.services.conflicts.helpers.conflicts import declare, rule
-from tests.services.deciding import TALKS, seeking_agreement
-from tests.services.world import ATTENDING, DEADLINE, PEOPLE, SECRETARY, refused
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.deciding import TALKS, seeking_agreement
+from tests.support.services.world import ATTENDING, DEADLINE, PEOPLE, SECRETARY, refused
 
 SIX = ("lead", "gp", "pharmacy", "optometry", "nursing", "ahp")
 

@@ -24,8 +24,8 @@ from storage.facts import (
     StepKind,
 )
 from storage.facts.around_meetings import Sending
-from tests.services.meetings.helpers.following import carried
-from tests.services.world import DEADLINE, OTHER, PEOPLE, SECRETARY, TEAM
+from tests.support.services.meetings.following import carried
+from tests.support.services.world import DEADLINE, OTHER, PEOPLE, SECRETARY, TEAM
 
 WHO = OTHER
 """Of no seat; in each row they have one thing to do with the decision."""

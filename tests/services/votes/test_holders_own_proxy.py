@@ -11,12 +11,22 @@ from bot.services.conflicts.received import RecordVoteInterest, record_vote_inte
 from bot.services.read_models.away import AwayQuery, read_away_options
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
-from tests.services.alternates import naming
-from tests.services.meeting_world import LEAD
-from tests.services.meetings.proxy_world import DENTIST, GP, NURSE, OTHERS, count_hands, instruct, lodge, plan, start
-from tests.services.secrecy.months import accepted
-from tests.services.world import SECRETARY
-from tests.services.write_up_world import audit
+from tests.support.services.alternates import naming
+from tests.support.services.meeting_world import LEAD
+from tests.support.services.meetings.proxy_world import (
+    DENTIST,
+    GP,
+    NURSE,
+    OTHERS,
+    count_hands,
+    instruct,
+    lodge,
+    plan,
+    start,
+)
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SECRETARY
+from tests.support.services.write_up_world import audit
 
 SEVEN = ("lead", *OTHERS[:6])
 

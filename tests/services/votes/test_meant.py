@@ -6,8 +6,8 @@ import pytest
 
 from bot.rules.facts.findings import Waiting
 from bot.services.votes.my_votes import MeantQuery, meant, meant_here
-from tests.services.votes.helpers.urgent import withdraws
-from tests.services.world import CHANNEL, DEADLINE, PEOPLE, refused
+from tests.support.services.votes.urgent import withdraws
+from tests.support.services.world import CHANNEL, DEADLINE, PEOPLE, refused
 
 GP = PEOPLE["gp"]
 

@@ -16,8 +16,8 @@ from bot.services.petitions.meeting_requests import (
     wanted,
     where_to_ask,
 )
-from tests.services.residents import CHANNEL, RESIDENTS, residents
-from tests.services.world import PEOPLE, STRANGER, refused
+from tests.support.services.residents import CHANNEL, RESIDENTS, residents
+from tests.support.services.world import PEOPLE, STRANGER, refused
 
 CHAIR, NORTH, SOUTH, EAST, WEST = (RESIDENTS[seat] for seat in ("chair", "north", "south", "east", "west"))
 FORM = {"kind": "special", "date": "2026-12-22", "time": "19:00", "matters": "The roof"}

@@ -21,7 +21,7 @@ from bot.views.decisions.result import choices
 from bot.views.papers.documents import drawn
 from bot.views.votes.decided import render_modal
 from tests.services.decisions.helpers.settings_of_the_vote import governed
-from tests.services.world import PEOPLE, SEATS, SECRETARY, terms_data
+from tests.support.services.world import PEOPLE, SEATS, SECRETARY, terms_data
 
 ENGLISH = words("en")
 

@@ -14,8 +14,8 @@ from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.services.votes.proxies import GiveProxy, give_proxy
 from tests.services.votes.helpers.one_vote import acts, moves, seated
 from tests.services.votes.helpers.proxy_votes import choose, give
-from tests.services.votes.helpers.recording import objects, takes_down
-from tests.services.world import COLLEAGUE, PEOPLE, refused
+from tests.support.services.votes.recording import objects, takes_down
+from tests.support.services.world import COLLEAGUE, PEOPLE, refused
 
 
 async def voters(world, decision):

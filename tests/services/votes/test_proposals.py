@@ -13,9 +13,9 @@ from bot.services.decisions.proposals import (
     withdraw_proposal,
 )
 from bot.services.proposal_starting import start_proposal
-from tests.services.planning import PCPG, planning_group
 from tests.services.votes.helpers.proposals import GP, LEAD, owed, proposes
-from tests.services.world import ATTENDING, SECRETARY, refused
+from tests.support.services.planning import PCPG, planning_group
+from tests.support.services.world import ATTENDING, SECRETARY, refused
 
 
 async def test_whoever_may_open_it_takes_it_up_and_the_member_hears_of_it(either):

@@ -10,8 +10,8 @@ from bot.services.votes.proxies import (
     revoke_proxy,
 )
 from storage.facts import OfferState
-from tests.services.votes.helpers.proxies import answer, give
-from tests.services.world import ATTENDING, COLLEAGUE, DEADLINE, PEOPLE, SECRETARY, SIGNATORY, refused
+from tests.support.services.votes.proxies import answer, give
+from tests.support.services.world import ATTENDING, COLLEAGUE, DEADLINE, PEOPLE, SECRETARY, SIGNATORY, refused
 
 SIX = ("lead", "gp", "pharmacy", "optometry", "nursing", "ahp")
 

@@ -11,12 +11,12 @@ from bot.services.votes.proxies import GiveProxy, RevokeProxy, give_proxy, revok
 from bot.services.votes.proxy_votes import ProxyVoteCast
 from bot.text import words
 from bot.views.votes.vote_details import render_details
-from tests.services import meeting_world as meetings
-from tests.services.alternates.naming import answer as answer_mandate
-from tests.services.alternates.naming import lodge
 from tests.services.bodies.helpers.appointing import end as end_place
 from tests.services.votes.helpers.proxy_votes import choose, give
-from tests.services.world import DEADLINE, FILL, PEOPLE, refused, terms_data
+from tests.support.services import meeting_world as meetings
+from tests.support.services.alternates.naming import answer as answer_mandate
+from tests.support.services.alternates.naming import lodge
+from tests.support.services.world import DEADLINE, FILL, PEOPLE, refused, terms_data
 
 SIX = ("lead", "gp", "pharmacy", "optometry", "nursing", "ahp")
 

@@ -7,12 +7,12 @@ from bot.services.common.fields import FieldErrors
 from bot.services.decisions.objections import Objected
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.votes.recorded_votes import VoteRecorded
-from tests.services.alternates.helpers.alternates import answer as answers_nomination
-from tests.services.alternates.helpers.alternates import nominate
-from tests.services.conflicts.helpers.conflicts import declare, rule
-from tests.services.deciding import seeking_agreement
-from tests.services.votes.helpers.recording import EVIDENCE, counted, objects, takes_down
-from tests.services.world import CHANNEL, COLLEAGUE, PEOPLE, SECRETARY, refused
+from tests.support.services.alternates.alternates import answer as answers_nomination
+from tests.support.services.alternates.alternates import nominate
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.deciding import seeking_agreement
+from tests.support.services.votes.recording import EVIDENCE, counted, objects, takes_down
+from tests.support.services.world import CHANNEL, COLLEAGUE, PEOPLE, SECRETARY, refused
 
 
 async def test_a_vote_taken_down_counts_is_posted_at_once_and_brings_its_member_a_receipt(either):

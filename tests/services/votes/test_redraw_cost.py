@@ -8,7 +8,7 @@ import pytest
 
 from bot.rules.facts.record import Choice
 from bot.services.read_models.register import BriefQuery, brief
-from tests.services.world import CHANNEL, PEOPLE
+from tests.support.services.world import CHANNEL, PEOPLE
 
 VOTERS = ("gp", "dental", "pharmacy")
 

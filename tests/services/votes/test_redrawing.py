@@ -20,11 +20,11 @@ from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, giv
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from storage import tables as t
 from storage.facts import Said
-from tests.faults.slack_requests import rows
-from tests.services.deciding import seeking_agreement
-from tests.services.meeting_world import DEVELOPMENT_MANAGER, HELD, LEAD, add, agree, called, gathered
-from tests.services.votes.helpers.redrawing import MINUTE, delivered, redrawn
-from tests.services.world import DEADLINE, PEOPLE, SECRETARY
+from tests.support.faults.slack_requests import rows
+from tests.support.services.deciding import seeking_agreement
+from tests.support.services.meeting_world import DEVELOPMENT_MANAGER, HELD, LEAD, add, agree, called, gathered
+from tests.support.services.votes.redrawing import MINUTE, delivered, redrawn
+from tests.support.services.world import DEADLINE, PEOPLE, SECRETARY
 
 
 async def reminded(world):

@@ -13,18 +13,29 @@ from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.everybody import NoteEverybody, note_everybody
 from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.read_models.explanation import VerifyQuery, verify
-from tests.services.alternates.helpers.acting_here import acts
-from tests.services.alternates.helpers.alternate_confirmations import answers
-from tests.services.alternates.naming import answer, lodge, name
 from tests.services.conflicts.helpers.heading_interests import declare
 from tests.services.corrections.helpers.waiting_ties import cast as give_casting
-from tests.services.deciding import adopt, casting_terms
-from tests.services.meeting_world import LEAD, SEVEN, attended, called, close, gathered, here, look, matters, put
-from tests.services.meetings.proxy_world import start
 from tests.services.running.helpers.going_on import THREE, leave
-from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, FILL, OTHER, PEOPLE, SECRETARY, Query, refused, terms_data
-from tests.services.write_up_world import audit, enter_motion, get_result
+from tests.support.services.alternates.acting_here import acts
+from tests.support.services.alternates.alternate_confirmations import answers
+from tests.support.services.alternates.naming import answer, lodge, name
+from tests.support.services.deciding import adopt, casting_terms
+from tests.support.services.meeting_world import (
+    LEAD,
+    SEVEN,
+    attended,
+    called,
+    close,
+    gathered,
+    here,
+    look,
+    matters,
+    put,
+)
+from tests.support.services.meetings.proxy_world import start
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import COLLEAGUE, FILL, OTHER, PEOPLE, SECRETARY, Query, refused, terms_data
+from tests.support.services.write_up_world import audit, enter_motion, get_result
 
 BOTH, OTHERS = SEVEN[0], SEVEN[1:6]
 MEMBER = PEOPLE[BOTH]

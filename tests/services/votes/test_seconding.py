@@ -11,10 +11,10 @@ from bot.services.decisions.opening import Opened
 from bot.services.decisions.proposal import OpenDecision
 from bot.services.petitions.joining import Joined
 from bot.services.votes.seconding import ToBeSeconded
-from tests.services.alternates.naming import appoint
-from tests.services.residents import CHANNEL, RESIDENTS, residents
 from tests.services.votes.helpers.seconding import ADVISER, CHAIR, EAST, NORTH, SOUTH, opened, proposes, seconds
-from tests.services.world import SECRETARY, refused
+from tests.support.services.alternates.naming import appoint
+from tests.support.services.residents import CHANNEL, RESIDENTS, residents
+from tests.support.services.world import SECRETARY, refused
 
 LONDON = ZoneInfo("Europe/London")
 

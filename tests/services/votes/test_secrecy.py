@@ -7,12 +7,12 @@ from bot.services.duties.home import HomeQuery, home_of
 from bot.services.read_models.explanation import ExplainQuery, explain
 from bot.services.read_models.register import RegisterQuery, register
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
-from tests.services.alternates.helpers.alternates import answer as answers_nomination
-from tests.services.alternates.helpers.alternates import nominate
-from tests.services.conflicts.helpers.conflicts import declare, rule
 from tests.services.decisions.helpers.settings_of_the_vote import governed
-from tests.services.settled import settled
-from tests.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY, SIGNATORY, World
+from tests.support.services.alternates.alternates import answer as answers_nomination
+from tests.support.services.alternates.alternates import nominate
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.settled import settled
+from tests.support.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY, SIGNATORY, World
 
 READERS = (None, *PEOPLE.values(), COLLEAGUE, SECRETARY, SIGNATORY, "U99")
 

@@ -11,8 +11,8 @@ from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, giv
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from storage import tables as t
 from storage.database.connection import Prepared
-from tests.services.votes.helpers.recording import takes_down
-from tests.services.world import PEOPLE, TEAM, Query
+from tests.support.services.votes.recording import takes_down
+from tests.support.services.world import PEOPLE, TEAM, Query
 
 TELLING = {
     "slack:ballot:cast": "choice",

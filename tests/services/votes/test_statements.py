@@ -11,9 +11,9 @@ from bot.services.votes.statements import (
     state_position,
 )
 from storage.facts import Said
-from tests.services.conflicts.helpers.conflicts import declare, rule
-from tests.services.deciding import PARTNERS, partners
-from tests.services.world import ATTENDING, COLLEAGUE, PEOPLE, refused
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.deciding import PARTNERS, partners
+from tests.support.services.world import ATTENDING, COLLEAGUE, PEOPLE, refused
 
 CFO, CHIEF = PARTNERS["ccg-chief-finance-officer"], PARTNERS["council-chief-executive"]
 

@@ -12,11 +12,11 @@ from bot.services.petitions.stopping import AskToStop, StopAsked, ask_to_stop
 from bot.text import words
 from bot.views.votes.further_buttons import acts
 from storage.facts import DecisionState
-from tests.services.participation.routes import name_deputy
-from tests.services.residents import CHANNEL, residents
 from tests.services.votes.helpers.seconding import opened, proposes, seconds
 from tests.services.votes.helpers.stopping import ADVISER, CHAIR, EAST, NORTH, SOUTH, WEST, a_vote, asks, state
-from tests.services.world import COLLEAGUE, PEOPLE, refused, terms_data
+from tests.support.services.participation.routes import name_deputy
+from tests.support.services.residents import CHANNEL, residents
+from tests.support.services.world import COLLEAGUE, PEOPLE, refused, terms_data
 
 
 async def test_two_and_an_adviser_are_too_few_and_the_third_member_stops_it(either):

@@ -21,17 +21,17 @@ from bot.views.papers import minute_attendance
 from bot.views.people.members import members as render_members
 from storage.facts import PresenceState
 from storage.facts.record_corrections import AttendanceChange
-from tests.services import planning
-from tests.services.alternates.naming import answer, lodge
-from tests.services.conflicts.helpers.conflicts import declare, rule
-from tests.services.corrections.correcting import confirm, correct, never_there
-from tests.services.deciding import adopt
 from tests.services.decisions.helpers.casting import gives
-from tests.services.meeting_world import HELD, LEAD, SEVEN, called, close, look, put
-from tests.services.planning import PCPG
-from tests.services.votes.helpers.urgent import URGENT
-from tests.services.world import FILL, PEOPLE, SECRETARY, Query, terms_data
-from tests.services.write_up_world import audit, enter_motion, finish_meeting
+from tests.support.services import planning
+from tests.support.services.alternates.naming import answer, lodge
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.corrections.correcting import confirm, correct, never_there
+from tests.support.services.deciding import adopt
+from tests.support.services.meeting_world import HELD, LEAD, SEVEN, called, close, look, put
+from tests.support.services.planning import PCPG
+from tests.support.services.votes.urgent import URGENT
+from tests.support.services.world import FILL, PEOPLE, SECRETARY, Query, terms_data
+from tests.support.services.write_up_world import audit, enter_motion, finish_meeting
 
 SPONSOR, HEALTH = "executive-sponsor", "director-of-public-health"
 BOTH = PCPG[HEALTH]

@@ -7,7 +7,7 @@ import pytest
 from bot.compat.extension import ExtendQuery, extend
 from bot.services.votes.my_votes import MeantQuery, meant
 from bot.services.votes.typed_votes import Nudged, TypedWords, find_signature, is_like_a_vote, nudge
-from tests.services.world import ATTENDING, CHANNEL, PEOPLE, SECRETARY, STRANGER, refused
+from tests.support.services.world import ATTENDING, CHANNEL, PEOPLE, SECRETARY, STRANGER, refused
 
 CARD = "1764000000.000100"
 

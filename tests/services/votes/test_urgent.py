@@ -8,10 +8,10 @@ from bot.services.decisions.opening import Withdrawn
 from bot.services.read_models.register import BodiesQuery, bodies_to_open_in
 from bot.services.votes.my_votes import MeantQuery, VotesQuery, meant, my_votes
 from bot.services.votes.statements import ShareViews, share_views
-from tests.services.meetings.helpers.following import signs
-from tests.services.votes.helpers.recording import takes_down
-from tests.services.votes.helpers.urgent import URGENT, withdraws
-from tests.services.world import CHANNEL, DEADLINE, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
+from tests.support.services.meetings.following import signs
+from tests.support.services.votes.recording import takes_down
+from tests.support.services.votes.urgent import URGENT, withdraws
+from tests.support.services.world import CHANNEL, DEADLINE, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
 
 
 async def test_an_urgent_decision_about_money_is_told_to_all_members_and_put_to_the_signatory_at_once(either):

@@ -7,7 +7,7 @@ import pytest
 
 from bot.rules.facts.record import Capacity, Choice
 from bot.services.votes.ballots import BallotCast, CastBallot, cast_ballot
-from tests.services.world import (
+from tests.support.services.world import (
     ATTENDING,
     CHANNEL,
     COLLEAGUE,

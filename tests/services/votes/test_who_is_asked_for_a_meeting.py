@@ -13,8 +13,8 @@ from bot.services.petitions.single_requests import DeclineRequest, ask_chair_for
 from bot.text import words
 from bot.views.votes.meeting_requests import render_request
 from tests.services.minutes.stored_world import change
-from tests.services.world import OTHER, PEOPLE, SECRETARY, refused
-from tests.views.reading import buttons
+from tests.support.services.world import OTHER, PEOPLE, SECRETARY, refused
+from tests.support.views.reading import buttons
 
 GP, LEAD = PEOPLE["gp"], PEOPLE["lead"]
 

@@ -14,11 +14,11 @@ from storage import migrations
 from storage.database import server_connection
 from storage.database.failures import NotStoredError
 from storage.store import open_store
-from tests.databases import postgres_url
-from tests.storage.acting import BallotIn, Cast, Do, act, cast, found_body, open_decision
 from tests.storage.database.helpers.postgres import KILL_OTHERS
 from tests.storage.database.proxy import DatabaseProxy
-from tests.storage.raw import count, execute
+from tests.support.databases import postgres_url
+from tests.support.storage.acting import BallotIn, Cast, Do, act, cast, found_body, open_decision
+from tests.support.storage.raw import count, execute
 
 pytestmark = pytest.mark.postgres
 

@@ -11,9 +11,9 @@ from psycopg import errors
 
 from storage.database import postgres
 from storage.store import open_store
-from tests.databases import postgres_url
-from tests.storage.acting import SEATS, BallotIn, Cast, Do, act, ballot, cast, found_body, open_decision
-from tests.storage.raw import count, execute
+from tests.support.databases import postgres_url
+from tests.support.storage.acting import SEATS, BallotIn, Cast, Do, act, ballot, cast, found_body, open_decision
+from tests.support.storage.raw import count, execute
 
 pytestmark = pytest.mark.postgres
 

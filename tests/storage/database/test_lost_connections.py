@@ -8,9 +8,9 @@ import psycopg
 import pytest
 
 from storage.database.failures import NotStoredError
-from tests.storage.acting import DECISION, BallotIn, Cast, Do, act, cast
 from tests.storage.database.helpers.postgres import KILL_OTHERS, url, voting
-from tests.storage.raw import count, execute
+from tests.support.storage.acting import DECISION, BallotIn, Cast, Do, act, cast
+from tests.support.storage.raw import count, execute
 
 pytestmark = pytest.mark.postgres
 

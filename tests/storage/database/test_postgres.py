@@ -12,10 +12,10 @@ from storage.database import postgres
 from storage.database.connection import Prepared
 from storage.database.failures import ForgetfulError, NotStoredError
 from storage.store import open_store
-from tests.storage.acting import DECISION, BallotIn, Cast, Do, act, cast, found_body, open_decision
 from tests.storage.database.helpers.postgres import KILL_OTHERS, url, voting
-from tests.storage.raw import count, execute
-from tests.waiting import TIMEOUT_SECONDS
+from tests.support.storage.acting import DECISION, BallotIn, Cast, Do, act, cast, found_body, open_decision
+from tests.support.storage.raw import count, execute
+from tests.support.waiting import TIMEOUT_SECONDS
 
 __all__ = ["url", "voting"]
 

@@ -11,10 +11,10 @@ from storage.database import sqlite as sqlite_module
 from storage.database.failures import ForgetfulError, NotStoredError
 from storage.database.sqlite_file import may_lose_pages
 from storage.store import open_store
-from tests.databases import sqlite_url
-from tests.storage.acting import BallotIn, Cast, Do, act, cast, found_body, open_decision
-from tests.storage.raw import count, execute
-from tests.waiting import until
+from tests.support.databases import sqlite_url
+from tests.support.storage.acting import BallotIn, Cast, Do, act, cast, found_body, open_decision
+from tests.support.storage.raw import count, execute
+from tests.support.waiting import until
 
 
 async def test_work_that_breaks_the_connection_does_not_end_the_writer(tmp_path):

@@ -5,8 +5,8 @@ from datetime import timedelta
 import pytest
 
 from storage.store import open_store
-from tests.databases import sqlite_url
-from tests.storage.acting import FAR, Do, act, found_body
+from tests.support.databases import sqlite_url
+from tests.support.storage.acting import FAR, Do, act, found_body
 
 MOMENT = timedelta(milliseconds=1)
 

@@ -7,8 +7,8 @@ from dataclasses import dataclass
 
 from storage.facts import Act
 from storage.queries.audit import verify_chain
-from tests.storage.acting import TEAM, act
-from tests.storage.raw import REFUSED
+from tests.support.storage.acting import TEAM, act
+from tests.support.storage.raw import REFUSED
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -8,7 +8,7 @@ from alembic.script import ScriptDirectory
 from sqlalchemy import text
 
 from storage.migrations import config
-from tests.databases import postgres_url, sqlite_url
+from tests.support.databases import postgres_url, sqlite_url
 
 LATER = '''
 """Later: decisions have a colour, and conflicts a longer kind."""

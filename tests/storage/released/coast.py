@@ -7,12 +7,12 @@ from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from storage.facts import ItemState
-from tests.services.meeting_world import LEAD, agree, called, close, put
-from tests.services.meetings.helpers.roll import seat_deputy
-from tests.services.meetings.proxy_world import SPENDING
-from tests.services.past_meeting_world import start
-from tests.services.world import PEOPLE, SEATS, SECRETARY, World
 from tests.storage.released.moor import map_items, rule_out
+from tests.support.services.meeting_world import LEAD, agree, called, close, put
+from tests.support.services.meetings.proxy_world import SPENDING
+from tests.support.services.meetings.roll import seat_deputy
+from tests.support.services.past_meeting_world import start
+from tests.support.services.world import PEOPLE, SEATS, SECRETARY, World
 
 RATIFIED = "A hearing loop for the hub"
 GRANTS, INHALERS, WALKS = "Grants", "Inhaler reviews", "Walking group"

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.terms.reading import read_terms_data
-from tests.services.bodies.boards import ANN, BOB, CAT, DAN, elect
-from tests.services.meeting_world import called
-from tests.services.world import SECRETARY
-from tests.services.write_up_world import enter_motion, finish_meeting
+from tests.support.services.bodies.boards import ANN, BOB, CAT, DAN, elect
+from tests.support.services.meeting_world import called
+from tests.support.services.world import SECRETARY
+from tests.support.services.write_up_world import enter_motion, finish_meeting
 
 SEATS = {"chair": ANN, "vice-chair": BOB, "councillor-1": CAT, "councillor-2": DAN}
 

@@ -38,10 +38,10 @@ from bot.services.setup.blanks import FillBlanks, fill_blanks
 from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
 from bot.services.setup.people import NameOfficers, SeatPeople, name_officers, seat_people
 from storage.facts import Person
-from tests.services.duties.helpers.confirming import FILL as GROUP_FILL
-from tests.services.planning import CHAIR, PCPG
-from tests.services.residents import RESIDENTS, residents
-from tests.services.world import COLLEAGUE, FILL, OTHER, PEOPLE, SECRETARY, START, TEAM, terms_data
+from tests.support.services.duties.confirming import FILL as GROUP_FILL
+from tests.support.services.planning import CHAIR, PCPG
+from tests.support.services.residents import RESIDENTS, residents
+from tests.support.services.world import COLLEAGUE, FILL, OTHER, PEOPLE, SECRETARY, START, TEAM, terms_data
 
 EARLIER = datetime(2025, 12, 10, 9, 0, tzinfo=UTC)
 """Just under a year before the other dates, so that the yearly confirmations are open when the story ends."""

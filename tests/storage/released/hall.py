@@ -11,10 +11,10 @@ from bot.services.web.sign_in import SignIn, sign_in
 from bot.services.web.slack_accounts import IssueCode, LinkAccount, issue_link_code, issue_web_code, link_account
 from storage.facts import Person
 from storage.facts.addresses import CodePurpose
-from tests.services.bodies.helpers.approving_interviews import CHAIR, SEATS, activate, agree
-from tests.services.bodies.interviewed import submit_hall
-from tests.services.meeting_world import add, called
-from tests.services.world import SECRETARY, TEAM, Query, World
+from tests.support.services.bodies.approving_interviews import CHAIR, SEATS, activate, agree
+from tests.support.services.bodies.interviewed import submit_hall
+from tests.support.services.meeting_world import add, called
+from tests.support.services.world import SECRETARY, TEAM, Query, World
 
 PAPER = b"%PDF-1.7 The rota"
 

@@ -11,16 +11,16 @@ from bot.services.meetings.absences import ReportAbsence, report_absence
 from bot.services.votes.comments import AddComment, add_comment
 from storage.facts.record_corrections import HowDecided, ResultChange
 from storage.facts.stating import Verdict
-from tests.services.budget_years import enter_years, move
-from tests.services.corrections.correcting import correct, get_count
-from tests.services.cost_world import banded_terms
-from tests.services.meeting_world import LEAD, called, matters
-from tests.services.meetings.helpers.past_meetings import record_ratification
-from tests.services.meetings.helpers.unnamed_counts import count, put_motion
-from tests.services.meetings.proxy_world import instruct
-from tests.services.past_meeting_world import answer, list_entry_ids, start
-from tests.services.world import PEOPLE, SEATS, SECRETARY
-from tests.services.write_up_world import finish_meeting, get_result
+from tests.support.services.budget_years import enter_years, move
+from tests.support.services.corrections.correcting import correct, get_count
+from tests.support.services.cost_world import banded_terms
+from tests.support.services.meeting_world import LEAD, called, matters
+from tests.support.services.meetings.past_meetings import record_ratification
+from tests.support.services.meetings.proxy_world import instruct
+from tests.support.services.meetings.unnamed_counts import count, put_motion
+from tests.support.services.past_meeting_world import answer, list_entry_ids, start
+from tests.support.services.world import PEOPLE, SEATS, SECRETARY
+from tests.support.services.write_up_world import finish_meeting, get_result
 
 LANDLORD = {"id": "landlord", "words": "Building work needs the landlord’s consent.", "clause": "9"}
 

@@ -9,7 +9,7 @@ from pathlib import Path
 import psycopg
 
 from storage.store import open_store
-from tests.databases import copy_of, postgres_url, run_folder
+from tests.support.databases import copy_of, postgres_url, run_folder
 
 HERE = Path(__file__).parent
 SQLITE, POSTGRES = "sqlite.db.gz", "postgresql.sql.gz"

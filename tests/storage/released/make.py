@@ -12,10 +12,10 @@ from pathlib import Path
 from alembic.script import ScriptDirectory
 
 from storage.migrations import config
-from tests.databases import new_database, run_folder
-from tests.postgres import programs
 from tests.storage.released.kept import HERE, POSTGRES, SQLITE
 from tests.storage.released.story import Told, play
+from tests.support.databases import new_database, run_folder
+from tests.support.postgres import programs
 
 DUMP = ("--no-owner", "--no-privileges", "--inserts", "--rows-per-insert=50")
 NOT_SQL = ("\\", "SET transaction_timeout")

@@ -22,11 +22,11 @@ from bot.services.minutes.minutes import SendMinutes, send_minutes
 from bot.services.minutes.witnessing import WitnessRecord, witness_record
 from storage.facts import ItemState, PresenceState
 from storage.facts.around_meetings import Denies
-from tests.services.meeting_world import LEAD, agree, attended, called, close, here, look, matters, put
-from tests.services.meetings.helpers.following import ratifies
-from tests.services.minutes.helpers.copying import copying
-from tests.services.planning import CHAIR, PCPG
-from tests.services.world import OTHER, PEOPLE, SECRETARY, terms_data
+from tests.support.services.meeting_world import LEAD, agree, attended, called, close, here, look, matters, put
+from tests.support.services.meetings.following import ratifies
+from tests.support.services.minutes.copying import copying
+from tests.support.services.planning import CHAIR, PCPG
+from tests.support.services.world import OTHER, PEOPLE, SECRETARY, terms_data
 
 PARTNERS_MET = datetime(2026, 12, 1, 9, 30, tzinfo=UTC)
 GROUP_SITS = datetime(2026, 12, 4, 10, 0, tzinfo=UTC)

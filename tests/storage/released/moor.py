@@ -8,11 +8,11 @@ from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_o
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from storage.facts import ItemState
-from tests.services.meeting_world import LEAD, agree, called, close, matters, put
-from tests.services.meetings.helpers import recorded_nominations as nominations
-from tests.services.meetings.proxy_world import SPENDING, lodge
-from tests.services.votes.helpers.recording import objects, takes_down
-from tests.services.world import PEOPLE, SEATS, SECRETARY, World
+from tests.support.services.meeting_world import LEAD, agree, called, close, matters, put
+from tests.support.services.meetings import recorded_nominations as nominations
+from tests.support.services.meetings.proxy_world import SPENDING, lodge
+from tests.support.services.votes.recording import objects, takes_down
+from tests.support.services.world import PEOPLE, SEATS, SECRETARY, World
 
 TO_RATIFY, OBJECTED_TO = "A defibrillator for the hub", "A quarterly newsletter"
 PREMISES, ROOF = "Premises", "Roof repairs"

@@ -11,7 +11,7 @@ from bot.services.read_models.asking import AskFile, ask_file
 from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.services.read_models.letterheads import KeepLetterhead, keep_letterhead
 from bot.writers.word_base import empty
-from tests.services.world import SECRETARY
+from tests.support.services.world import SECRETARY
 
 
 def letterhead():

@@ -13,10 +13,6 @@ from bot.rules.facts.findings import Refusal
 from bot.services.bodies.practice import BeginPractice, begin_practice
 from bot.services.common.fields import FieldErrors
 from bot.services.decisions.signature import Sign, sign
-from tests.services.agenda.helpers.guests import Slack
-from tests.services.meeting_world import HELD
-from tests.services.reminded import goes_to
-from tests.services.world import CHANNEL, DEADLINE, PEOPLE, SIGNATORY, World
 from tests.storage.released import (
     coast,
     council,
@@ -30,6 +26,10 @@ from tests.storage.released import (
     voting,
     workspaces,
 )
+from tests.support.services.agenda.guests import Slack
+from tests.support.services.meeting_world import HELD
+from tests.support.services.reminded import goes_to
+from tests.support.services.world import CHANNEL, DEADLINE, PEOPLE, SIGNATORY, World
 
 TOMORROW = datetime(2026, 11, 25, 9, 0, tzinfo=UTC)
 

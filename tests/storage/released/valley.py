@@ -61,12 +61,12 @@ from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.services.votes.proxies import RevokeProxy, revoke_proxy
 from bot.services.votes.typed_votes import TypedWords, nudge
 from storage.facts.decisions import Notices
-from tests.services.conflicts.helpers.conflicts import declare, rule
-from tests.services.deciding import casting_terms
-from tests.services.meeting_world import LEAD, add, agree, attended, close, matters, put
-from tests.services.votes.helpers.recording import takes_down
-from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, STRANGER, World
 from tests.storage.released.voting import LATER, ORDINARY, proxy
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.deciding import casting_terms
+from tests.support.services.meeting_world import LEAD, add, agree, attended, close, matters, put
+from tests.support.services.votes.recording import takes_down
+from tests.support.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, STRANGER, World
 
 FIRST_MEETING = datetime(2026, 12, 2, 10, 0, tzinfo=UTC)
 SECOND_MEETING = datetime(2026, 12, 4, 9, 0, tzinfo=UTC)

@@ -14,10 +14,10 @@ from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, giv
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from bot.services.votes.statements import ShareViews, share_views
 from storage.facts import Said
-from tests.services.conflicts.helpers.conflicts import declare
-from tests.services.deciding import seeking_agreement
-from tests.services.votes.helpers.recording import takes_down
-from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SIGNATORY
+from tests.support.services.conflicts.conflicts import declare
+from tests.support.services.deciding import seeking_agreement
+from tests.support.services.votes.recording import takes_down
+from tests.support.services.world import COLLEAGUE, OTHER, PEOPLE, SIGNATORY
 
 ORDINARY = {"decision_class": "ordinary", "amount": ""}
 LATER = {"date": "2026-12-18", "time": "17:00"}

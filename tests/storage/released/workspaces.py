@@ -9,7 +9,7 @@ from slack_sdk.oauth.installation_store import Installation
 from bot.oauth.accounts import Accounts
 from bot.oauth.sdk_stores import KeptInstallations, KeptStates
 from bot.oauth.vault import Vault
-from tests.services.world import SECRETARY, TEAM
+from tests.support.services.world import SECRETARY, TEAM
 
 KEY, TOKEN, REFRESH_TOKEN = "sample-key-of-the-released-databases", "sample-token", "sample-refresh-token"
 UNINSTALLED_TEAM = "T2"

@@ -9,15 +9,15 @@ from typing import TYPE_CHECKING
 import pytest
 from playwright.async_api import expect
 
-from tests.browsers import NARROW
-from tests.stories.browser.helpers.accessibility import RUN_AXE
-from tests.stories.workspace import CHANNEL
-from tests.stories.years import YEAR
+from tests.support.browsers import NARROW
+from tests.support.stories.browser.accessibility import RUN_AXE
+from tests.support.stories.workspace import CHANNEL
+from tests.support.stories.years import YEAR
 
 if TYPE_CHECKING:
     from playwright.async_api import Locator
 
-    from tests.stories.window import Window
+    from tests.support.stories.window import Window
 
 pytestmark = pytest.mark.browser
 REF = f"cluster-{YEAR}-1"

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from tests.stories.acts import OPEN, Step, play
-from tests.stories.meetings.earlier_actions import count_closed, reach_matters_arising
+from tests.support.stories.meetings.earlier_actions import count_closed, reach_matters_arising
 
 pytestmark = pytest.mark.browser
 SECRETARY = "Mair Hopkin"

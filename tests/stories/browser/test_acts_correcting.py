@@ -7,9 +7,9 @@ from datetime import datetime
 import pytest
 
 from tests.stories.acts import MESSAGES, OPEN, Step, play
-from tests.stories.console import Console
-from tests.stories.meetings import running
-from tests.stories.workspace import CHANNEL
+from tests.support.stories.console import Console
+from tests.support.stories.meetings import running
+from tests.support.stories.workspace import CHANNEL
 
 pytestmark = pytest.mark.browser
 LEAD, GP, SECRETARY = "Carys Llewellyn", "Dr Rhodri Pugh", "Mair Hopkin"

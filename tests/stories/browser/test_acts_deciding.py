@@ -8,12 +8,12 @@ import pytest
 
 from bot.services.bodies.adoption import AdoptBody, Adopted, adopt_body
 from storage.facts import Act
-from tests.services.deciding import casting_terms
 from tests.stories.acts import HOME, MESSAGES, OPEN, Step, play
 from tests.stories.deciding.helpers.rescinding import carry_the_clinic
 from tests.stories.deciding.talks import GENERAL, SEATS, TEAM
 from tests.stories.meetings.recorded_tie import record_casting_vote, start_meeting
-from tests.stories.years import YEAR
+from tests.support.services.deciding import casting_terms
+from tests.support.stories.years import YEAR
 
 pytestmark = pytest.mark.browser
 LEAD, GP, DENTIST, SECRETARY, SIGNATORY = (

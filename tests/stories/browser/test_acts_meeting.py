@@ -8,10 +8,10 @@ import pytest
 
 from tests.stories.acts import HOME, MESSAGES, OPEN, Step, play
 from tests.stories.browser.helpers.acts_meeting import DEPUTY, GP, LEAD, SECRETARY
-from tests.stories.console import Console
 from tests.stories.meetings.helpers.late_show_of_hands import record_without_closing, start_late
-from tests.stories.meetings.running import called, day
-from tests.stories.workspace import CHANNEL
+from tests.support.stories.console import Console
+from tests.support.stories.meetings.running import called, day
+from tests.support.stories.workspace import CHANNEL
 
 pytestmark = pytest.mark.browser
 OPTICIAN, STAND_IN = "Siân Maddocks", "Dr Ffion Morris"

@@ -8,7 +8,7 @@ import pytest
 from playwright.async_api import expect
 
 from tests.stories.acts import HOME, MESSAGES, OPEN, Step, play
-from tests.stories.years import YEAR
+from tests.support.stories.years import YEAR
 
 pytestmark = pytest.mark.browser
 LEAD, PHARMACIST, OPTICIAN, STAND_IN, CARRIER, SECRETARY = (

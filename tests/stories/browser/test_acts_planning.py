@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 import pytest
 
 from tests.stories.acts import HOME, MESSAGES, OPEN, Step, play
-from tests.stories.years import YEAR
+from tests.support.stories.years import YEAR
 
 pytestmark = pytest.mark.browser
 CHAIR, VICE, PLANNER = "Dr Kwame Boateng", "Gwenllian Parry", "Simon Castell"

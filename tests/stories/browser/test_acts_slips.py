@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 import pytest
 
 from tests.stories.acts import OPEN, Step, play
-from tests.stories.meetings import running
+from tests.support.stories.meetings import running
 
 pytestmark = pytest.mark.browser
 

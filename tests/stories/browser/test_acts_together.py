@@ -9,8 +9,8 @@ import yaml
 
 from bot.cli.adopt import adopt, read_bodies
 from bot.services.bodies.adoption import Adopted
-from tests.services.residents import SEATS, TERMS
 from tests.stories.acts import MESSAGES, OPEN, Step, play
+from tests.support.services.residents import SEATS, TERMS
 
 pytestmark = pytest.mark.browser
 CHAIR, NORTH, SOUTH, EAST = "Carys Llewellyn", "Huw Bevan", "Siân Maddocks", "Margaret Osei"

@@ -9,11 +9,11 @@ import pytest
 
 from bot.services.bodies.terms_versions import NewVersion, add_version
 from bot.terms.reading import read_terms_data
-from tests.services.world import FILL, Query
 from tests.stories.acts import OPEN, Step, play
-from tests.stories.hall import make_runner
-from tests.stories.meetings import running
-from tests.stories.workspace import CHANNEL
+from tests.support.services.world import FILL, Query
+from tests.support.stories.hall import make_runner
+from tests.support.stories.meetings import running
+from tests.support.stories.workspace import CHANNEL
 
 pytestmark = pytest.mark.browser
 

@@ -12,8 +12,8 @@ from bot.services.bodies.adoption import AdoptBody, Adopted, adopt_body
 from bot.terms.reading import read_terms_data
 from storage.facts import Act
 from tests.stories.steps import MESSAGES
-from tests.stories.window import PICTURES
-from tests.waiting import LONG_TIMEOUT_SECONDS
+from tests.support.stories.window import PICTURES
+from tests.support.waiting import LONG_TIMEOUT_SECONDS
 
 pytestmark = pytest.mark.browser
 GENERAL = "C0GENERAL"

@@ -6,8 +6,8 @@ import pytest
 from playwright.async_api import expect
 
 from tests.stories.deciding.talks import GENERAL, opens, talks
-from tests.stories.window import PICTURES
-from tests.stories.years import YEAR
+from tests.support.stories.window import PICTURES
+from tests.support.stories.years import YEAR
 
 pytestmark = pytest.mark.browser
 MESSAGES = "Quorate – Messages"

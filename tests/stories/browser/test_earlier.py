@@ -12,7 +12,7 @@ from playwright.async_api import expect
 from bot.text import words
 from bot.views.papers.earlier import empty_workbook
 from bot.writers.workbook import write
-from tests.stories.window import PICTURES
+from tests.support.stories.window import PICTURES
 
 pytestmark = pytest.mark.browser
 EXCEL = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from playwright.async_api import expect
 
-from tests.browsers import TIMEOUT_SECONDS, WIDE
+from tests.support.browsers import TIMEOUT_SECONDS, WIDE
 
 pytestmark = pytest.mark.browser
 

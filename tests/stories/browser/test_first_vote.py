@@ -5,7 +5,6 @@ from __future__ import annotations
 import pytest
 from playwright.async_api import expect
 
-from tests.browsers import NARROW
 from tests.stories.steps import (
     MESSAGES,
     REF,
@@ -18,8 +17,9 @@ from tests.stories.steps import (
     turn_outsiders_away,
     vote_and_change,
 )
-from tests.stories.window import PICTURES
-from tests.stories.years import YEAR
+from tests.support.browsers import NARROW
+from tests.support.stories.window import PICTURES
+from tests.support.stories.years import YEAR
 
 pytestmark = pytest.mark.browser
 

@@ -8,7 +8,7 @@ import pytest
 from playwright.async_api import expect
 
 from tests.stories.steps import MESSAGES
-from tests.stories.window import PICTURES
+from tests.support.stories.window import PICTURES
 
 pytestmark = pytest.mark.browser
 

@@ -6,8 +6,8 @@ import pytest
 from playwright.async_api import expect
 
 from tests.stories.steps import MESSAGES
-from tests.stories.window import PICTURES
-from tests.writers.letterheads import letterhead as made
+from tests.support.stories.window import PICTURES
+from tests.support.writers.letterheads import letterhead as made
 
 pytestmark = pytest.mark.browser
 WORD = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"

@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 import pytest
 from playwright.async_api import expect
 
-from tests.browsers import NARROW
+from tests.support.browsers import NARROW
 
 pytestmark = pytest.mark.browser
 

@@ -8,10 +8,10 @@ import pytest
 
 from bot.cli import adopt
 from bot.terms.reading import read_terms_data
-from tests.databases import sqlite_url
 from tests.stories.acts import OPEN, Step, play
-from tests.stories.sent_forms import each_sent_twice
-from tests.stories.workspace import open_workspace
+from tests.support.databases import sqlite_url
+from tests.support.stories.sent_forms import each_sent_twice
+from tests.support.stories.workspace import open_workspace
 
 CHAIR, VICE, PLANNER = "Dr Kwame Boateng", "Gwenllian Parry", "Simon Castell"
 THERE = (VICE, PLANNER, "Robert Ashdown", "Carys Llewellyn", "Dewi Samuel", "Mostyn", "Eady")

@@ -10,11 +10,11 @@ from playwright.async_api import expect
 from bot.handlers.meetings import own_minutes
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from storage.facts import Act
-from tests.outside.pages import run
-from tests.stories.meetings.running import LEAD, SECRETARY, console
-from tests.stories.papers.helpers.own_minutes import hold_meeting, start_next_meeting
-from tests.stories.window import PICTURES
-from tests.writers.uploaded import make_pdf
+from tests.support.outside.pages import run
+from tests.support.stories.meetings.running import LEAD, SECRETARY, console
+from tests.support.stories.papers.own_minutes import hold_meeting, start_next_meeting
+from tests.support.stories.window import PICTURES
+from tests.support.writers.uploaded import make_pdf
 
 pytestmark = pytest.mark.browser
 

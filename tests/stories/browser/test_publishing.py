@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from playwright.async_api import expect
 
-from tests.stories.window import PICTURES
+from tests.support.stories.window import PICTURES
 
 pytestmark = pytest.mark.browser
 

@@ -7,7 +7,7 @@ import pytest
 from bot.services.record.restored import Freeze, freeze
 from storage.facts import Act
 from tests.stories.steps import MESSAGES
-from tests.stories.window import PICTURES
+from tests.support.stories.window import PICTURES
 
 pytestmark = pytest.mark.browser
 

@@ -5,12 +5,20 @@ from __future__ import annotations
 import pytest
 from playwright.async_api import expect
 
-from tests.services.bodies.interviewed import LEFT, hall, send
-from tests.stories.body_set_up import GENERAL
-from tests.stories.forms import list_fields
-from tests.stories.hall import CHAIR, REQUEST, SECRETARY, ask_chair, call_meeting_now, make_runner, read_document
 from tests.stories.steps import MESSAGES
-from tests.waiting import LoopLimit
+from tests.support.services.bodies.interviewed import LEFT, hall, send
+from tests.support.stories.body_set_up import GENERAL
+from tests.support.stories.forms import list_fields
+from tests.support.stories.hall import (
+    CHAIR,
+    REQUEST,
+    SECRETARY,
+    ask_chair,
+    call_meeting_now,
+    make_runner,
+    read_document,
+)
+from tests.support.waiting import LoopLimit
 
 pytestmark = pytest.mark.browser
 

@@ -14,10 +14,10 @@ from bot.rules.facts.record import Capacity, Channel, Choice, Ruling
 from bot.services.record.status_facts import read_outcome
 from bot.services.record.urgency import is_urgent
 from storage.facts import Act, OfferState, SittingState
-from tests.databases import sqlite_url
 from tests.stories.browser.visitor import SUBJECTS, Visitor
-from tests.stories.workspace import open_workspace
-from tests.tiers import in_long_tier
+from tests.support.databases import sqlite_url
+from tests.support.stories.workspace import open_workspace
+from tests.support.tiers import in_long_tier
 
 pytestmark = pytest.mark.browser
 

@@ -6,8 +6,8 @@ import pytest
 from playwright.async_api import expect
 
 from tests.stories.steps import MESSAGES
-from tests.stories.window import PICTURES
-from tests.writers.uploaded import make_word
+from tests.support.stories.window import PICTURES
+from tests.support.writers.uploaded import make_word
 
 pytestmark = pytest.mark.browser
 

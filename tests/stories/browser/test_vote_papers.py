@@ -10,9 +10,9 @@ from playwright.async_api import expect
 
 from bot.handlers.decisions import vote_papers
 from tests.stories.steps import MESSAGES
-from tests.stories.workspace import CHANNEL
-from tests.stories.years import YEAR
-from tests.writers.uploaded import make_word
+from tests.support.stories.workspace import CHANNEL
+from tests.support.stories.years import YEAR
+from tests.support.writers.uploaded import make_word
 
 pytestmark = pytest.mark.browser
 FIRST, SECOND = (f"cluster-{YEAR}-{number}" for number in (1, 2))

@@ -7,7 +7,7 @@ import asyncio
 import pytest
 
 from tests.stories.acts import MESSAGES, OPEN, Step, play
-from tests.waiting import LONG_TIMEOUT_SECONDS
+from tests.support.waiting import LONG_TIMEOUT_SECONDS
 
 pytestmark = pytest.mark.browser
 SECRETARY, LEAD = "Mair Hopkin", "Carys Llewellyn"

@@ -6,8 +6,8 @@ import re
 
 from playwright.async_api import Locator, expect
 
-from tests.stories.window import Window
-from tests.waiting import LoopLimit
+from tests.support.stories.window import Window
+from tests.support.waiting import LoopLimit
 
 COST = "1,800"
 SUBJECTS = (

@@ -8,8 +8,8 @@ import pytest
 
 from bot.services.bodies.adoption import AdoptBody, Adopted, adopt_body
 from storage.facts import Act
-from tests.services.deciding import casting_terms
-from tests.stories.workspace import open_prepared_workspace
+from tests.support.services.deciding import casting_terms
+from tests.support.stories.workspace import open_prepared_workspace
 
 GENERAL = "C0GENERAL"
 TEAM = "T0QUORATE"

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from tests.stories.workspace import CHANNEL
-from tests.views.reading import buttons
+from tests.support.stories.workspace import CHANNEL
+from tests.support.views.reading import buttons
 
 
 async def test_no_decision_is_offered_on_which_the_command_would_be_refused(demo):

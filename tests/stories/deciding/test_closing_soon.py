@@ -3,7 +3,7 @@
 from datetime import datetime, timedelta
 
 from tests.stories.deciding.talks import workspace
-from tests.stories.workspace import CHANNEL, shown
+from tests.support.stories.workspace import CHANNEL, shown
 
 __all__ = ["workspace"]
 

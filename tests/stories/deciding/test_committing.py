@@ -6,9 +6,9 @@ from datetime import datetime
 
 import pytest
 
-from tests.stories.forms import list_fields, wait_for_confirmation
-from tests.stories.meetings.running import THERE, begun, console
-from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
+from tests.support.stories.forms import list_fields, wait_for_confirmation
+from tests.support.stories.meetings.running import THERE, begun, console
+from tests.support.stories.workspace import CHANNEL, open_prepared_workspace, shown
 
 NAMED = "You mentioned “£3,000”. Does this involve spending?"
 

@@ -8,11 +8,11 @@ import pytest
 
 from bot.services.bodies.terms_versions import NewVersion, add_version
 from storage.facts import Act
-from tests.services.cost_world import banded_terms
-from tests.services.world import FILL, Query
-from tests.stories.forms import list_fields
-from tests.stories.meetings.running import begun, called, console, day
-from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
+from tests.support.services.cost_world import banded_terms
+from tests.support.services.world import FILL, Query
+from tests.support.stories.forms import list_fields
+from tests.support.stories.meetings.running import begun, called, console, day
+from tests.support.stories.workspace import CHANNEL, open_prepared_workspace, shown
 
 LEAD = "U0LEAD"
 WRONG = {"lots": "Enter an amount like", "-5": "isn’t negative", "€500": "in pounds", "500 dollars": "in pounds"}

@@ -5,10 +5,10 @@ from __future__ import annotations
 from datetime import datetime, timedelta
 
 from tests.stories.deciding.talks import GENERAL, SEATS, answered, general_card, opens, page, talks, workspace
-from tests.stories.forms import read_page, wait_for_confirmation
-from tests.stories.workspace import CHANNEL
-from tests.stories.workspace import shown as as_shown
-from tests.stories.years import YEAR
+from tests.support.stories.forms import read_page, wait_for_confirmation
+from tests.support.stories.workspace import CHANNEL
+from tests.support.stories.workspace import shown as as_shown
+from tests.support.stories.years import YEAR
 
 __all__ = ["workspace"]
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from tests.clauses.room import Room
-from tests.stories.meetings.running import THERE, workspace
-from tests.stories.workspace import CHANNEL
+from tests.support.stories.meetings.running import THERE, workspace
+from tests.support.stories.workspace import CHANNEL
 
 __all__ = ["workspace"]
 

@@ -6,10 +6,10 @@ import pytest
 
 from bot.services.decisions.budgets import EnterBudget, enter_budget
 from tests.clauses.room import Room
-from tests.stories.forms import read_store
-from tests.stories.hall import make_runner
-from tests.stories.meetings.running import workspace
-from tests.stories.workspace import CHANNEL
+from tests.support.stories.forms import read_store
+from tests.support.stories.hall import make_runner
+from tests.support.stories.meetings.running import workspace
+from tests.support.stories.workspace import CHANNEL
 
 __all__ = ["workspace"]
 LOCUM = {"title": "Locum cover", "text": "That we hire a locum.", "reason": "The GP is ill."}

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from tests.stories.deciding.talks import opens, page, workspace
-from tests.stories.workspace import CHANNEL, shown
-from tests.stories.years import YEAR
+from tests.support.stories.workspace import CHANNEL, shown
+from tests.support.stories.years import YEAR
 
 __all__ = ["workspace"]
 

@@ -8,8 +8,8 @@ from bot.services.bodies.appointments import Appoint, appoint
 from bot.services.duties.lists import DutiesQuery, duties_to_say
 from bot.views.components.blocks import actions, button
 from storage.facts import Act
-from tests.stories.workspace import CHANNEL
-from tests.views.reading import buttons
+from tests.support.stories.workspace import CHANNEL
+from tests.support.views.reading import buttons
 
 LEAD, SUCCESSOR = "U0LEAD", "U0ALTERNATE1"
 

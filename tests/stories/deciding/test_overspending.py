@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from tests.clauses.room import Room
-from tests.stories.meetings.running import workspace
-from tests.stories.workspace import CHANNEL
+from tests.support.stories.meetings.running import workspace
+from tests.support.stories.workspace import CHANNEL
 
 __all__ = ["workspace"]
 

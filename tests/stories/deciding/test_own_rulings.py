@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 
 from bot.terms import reading
-from tests.databases import sqlite_url
-from tests.stories.forms import wait_for_confirmation
-from tests.stories.workspace import open_workspace
+from tests.support.databases import sqlite_url
+from tests.support.stories.forms import wait_for_confirmation
+from tests.support.stories.workspace import open_workspace
 
 
 @pytest.fixture

@@ -9,8 +9,8 @@ import pytest
 from bot.handlers.core import vote_rate
 from bot.handlers.votes import own_vote
 from tests.stories.deciding.talks import workspace
-from tests.stories.workspace import CHANNEL, shown
-from tests.views.reading import read
+from tests.support.stories.workspace import CHANNEL, shown
+from tests.support.views.reading import read
 
 HUW, LEAD = "U0DENTAL", "U0LEAD"
 

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from tests.services.deciding import casting_terms
 from tests.stories.deciding.talks import GENERAL, general_card, opens, page, talks, workspace
+from tests.support.services.deciding import casting_terms
 
 __all__ = ["workspace"]
 

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from tests.stories.deciding.helpers.rescinding import carry_the_clinic
-from tests.stories.meetings.running import GP, LEAD, THERE, console
-from tests.stories.workspace import CHANNEL, shown
-from tests.stories.years import YEAR
+from tests.support.stories.meetings.running import GP, LEAD, THERE, console
+from tests.support.stories.workspace import CHANNEL, shown
+from tests.support.stories.years import YEAR
 
 REF = f"cluster-{YEAR}-1"
 

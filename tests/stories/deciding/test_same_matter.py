@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 
 from tests.clauses.room import Room
-from tests.stories.deciding.helpers.same_matter import QUESTION, answer
-from tests.stories.meetings.running import THERE, begun, called, day, workspace
-from tests.stories.workspace import CHANNEL
+from tests.support.stories.deciding.same_matter import QUESTION, answer
+from tests.support.stories.meetings.running import THERE, begun, called, day, workspace
+from tests.support.stories.workspace import CHANNEL
 
 __all__ = ["workspace"]
 VAN = {"title": "Dental van", "text": "That we borrow a dental van."}

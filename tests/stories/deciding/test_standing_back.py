@@ -12,15 +12,15 @@ import pytest
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.slack_simulator import SlackSimulator
 from storage.facts import PersonKind
-from tests.outside.phone import HUW, Phone
-from tests.services.reminded import jumps_to
-from tests.services.world import SEATS, TEAM
 from tests.storage.released.kept import upgraded
 from tests.storage.released.story import Told
-from tests.stories.console import Console
-from tests.stories.forms import find_option, read_page, read_store, submit, wait_for_confirmation
-from tests.stories.workspace import CHANNEL, open_prepared_workspace, open_workspace, shown, text_of
-from tests.stories.years import YEAR
+from tests.support.outside.phone import HUW, Phone
+from tests.support.services.reminded import jumps_to
+from tests.support.services.world import SEATS, TEAM
+from tests.support.stories.console import Console
+from tests.support.stories.forms import find_option, read_page, read_store, submit, wait_for_confirmation
+from tests.support.stories.workspace import CHANNEL, open_prepared_workspace, open_workspace, shown, text_of
+from tests.support.stories.years import YEAR
 
 TITLE = "Frailty reviews in the practices"
 LEAD, SECRETARY = "U0LEAD", "U0SECRETARY"

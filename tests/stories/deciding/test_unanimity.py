@@ -6,7 +6,7 @@ from datetime import datetime
 
 from tests.clauses.pmg.not_agreed import CCG, CHAIR, COUNCIL, begun, closed, voted
 from tests.clauses.room import Room
-from tests.views.reading import read
+from tests.support.views.reading import read
 
 
 async def test_a_motion_is_carried_only_if_both_partners_agree(demo):

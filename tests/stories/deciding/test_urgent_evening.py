@@ -11,12 +11,12 @@ from bot.services.bodies.appointments import Appoint, appoint
 from bot.services.people.by_email import store_invitee
 from bot.services.reminders.notices import ChooseNotices, choose_notices
 from storage.facts import Notices
-from tests.outside.helpers.reach import act
-from tests.outside.phone import HUW, Phone
-from tests.services.world import Query
-from tests.stories.forms import read_store
 from tests.stories.helpers.new_decision import find_decision
-from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
+from tests.support.outside.phone import HUW, Phone
+from tests.support.outside.reach import act
+from tests.support.services.world import Query
+from tests.support.stories.forms import read_store
+from tests.support.stories.workspace import CHANNEL, open_prepared_workspace, shown
 
 LEAD, GP, SECRETARY, SIGNATORY, ANN = "U0LEAD", "U0GP", "U0SECRETARY", "U0SIGNATORY", "ann@example.org"
 TITLE, LONDON = "Standby generator", ZoneInfo("Europe/London")

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime, timedelta
 
 from tests.clauses.room import Room
-from tests.stories.workspace import CHANNEL
+from tests.support.stories.workspace import CHANNEL
 
 TITLE = "Cover for the flooded surgery"
 IN_FAVOUR = ("LEAD", "GP", "DENTAL", "NURSING", "AHP", "PHARMACY", "OPTOMETRY")

@@ -8,7 +8,7 @@ import pytest
 from bot.rules.facts.record import Choice
 from storage.facts import Act
 from tests.stories.reminders import REQUEST, open_vote_from_digest
-from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
+from tests.support.stories.workspace import CHANNEL, open_prepared_workspace, shown
 
 MEMBER, DEPUTY, HOLDER, CHAIR = "U0OPTOMETRY", "U0ALTERNATE1", "U0DEVELOPMENTMANAGER", "U0LEAD"
 

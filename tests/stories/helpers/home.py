@@ -1,6 +1,6 @@
 from __future__ import annotations
 
-from tests.views.reading import read
+from tests.support.views.reading import read
 
 
 async def press_row(workspace, user, words):

@@ -4,9 +4,9 @@ from datetime import datetime
 
 import pytest
 
-from tests.stories.forms import read_store
-from tests.stories.workspace import CHANNEL, open_prepared_workspace
-from tests.views.reading import buttons
+from tests.support.stories.forms import read_store
+from tests.support.stories.workspace import CHANNEL, open_prepared_workspace
+from tests.support.views.reading import buttons
 
 LEAD, MEMBER = "U0LEAD", "U0GP"
 

@@ -1,9 +1,9 @@
 from __future__ import annotations
 
-from tests.stories.console import Console
-from tests.stories.one_status import LEAD, SECRETARY, Story
-from tests.stories.workspace import CHANNEL, shown
-from tests.stories.years import YEAR
+from tests.support.stories.console import Console
+from tests.support.stories.one_status import LEAD, SECRETARY, Story
+from tests.support.stories.workspace import CHANNEL, shown
+from tests.support.stories.years import YEAR
 
 CLINIC, SECOND, THIRD = (f"cluster-{YEAR}-{number}" for number in (1, 2, 3))
 YET_TO_VOTE = ("U0PHARMACY", "U0OPTOMETRY", "U0AHP", "U0THIRDSECTOR", "U0MENTALHEALTH")

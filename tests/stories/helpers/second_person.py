@@ -1,9 +1,9 @@
 from __future__ import annotations
 
-from tests.stories.body_set_up import shown
-from tests.stories.forms import list_fields, submit
-from tests.stories.hall import CHAIR, read_document
-from tests.waiting import LoopLimit
+from tests.support.stories.body_set_up import shown
+from tests.support.stories.forms import list_fields, submit
+from tests.support.stories.hall import CHAIR, read_document
+from tests.support.waiting import LoopLimit
 
 
 async def answer_examples(workspace, judge=read_document):

@@ -1,14 +1,14 @@
 from __future__ import annotations
 
-from tests.stories.body_set_up import GENERAL, send_for_activation
-from tests.stories.forms import list_fields, submit
-from tests.stories.your_rules import (
+from tests.support.stories.body_set_up import GENERAL, send_for_activation
+from tests.support.stories.forms import list_fields, submit
+from tests.support.stories.your_rules import (
     CHAIR,
     USER,
     get_form,
     read_terms,
 )
-from tests.waiting import LoopLimit
+from tests.support.waiting import LoopLimit
 
 
 async def start(workspace, source, details=None):

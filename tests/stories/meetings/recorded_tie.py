@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tests.stories.meetings.running import SECRETARY, console
+from tests.support.stories.meetings.running import SECRETARY, console
 
 CHAIR, PCPG = "U0DIRECTOROFPUBLICHEALTH", "C0PCPG"
 

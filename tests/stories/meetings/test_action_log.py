@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from tests.stories.forms import read_store
-from tests.stories.meetings.earlier_actions import count_closed, reach_matters_arising
-from tests.stories.meetings.running import SECRETARY, workspace
+from tests.support.stories.forms import read_store
+from tests.support.stories.meetings.earlier_actions import count_closed, reach_matters_arising
+from tests.support.stories.meetings.running import SECRETARY, workspace
 
 __all__ = ["workspace"]
 

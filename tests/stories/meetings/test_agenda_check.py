@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from tests.outside.helpers.rendering import show
-from tests.stories.agenda_check import is_agenda_check
-from tests.stories.console import Console
 from tests.stories.meetings.helpers.agenda_check import find_row, paste
 from tests.stories.meetings.helpers.long_agenda import open_screen
-from tests.stories.meetings.running import CHANNEL, LEAD, SECRETARY, THERE, called, day, workspace
+from tests.support.outside.rendering import show
+from tests.support.stories.agenda_check import is_agenda_check
+from tests.support.stories.console import Console
+from tests.support.stories.meetings.running import CHANNEL, LEAD, SECRETARY, THERE, called, day, workspace
 
 __all__ = ["workspace"]
 

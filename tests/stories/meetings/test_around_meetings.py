@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from datetime import datetime, timedelta
 
-from tests.stories.meetings.running import GP, LEAD, SECRETARY, called, console, day, words, workspace
-from tests.stories.workspace import CHANNEL
+from tests.support.stories.meetings.running import GP, LEAD, SECRETARY, called, console, day, words, workspace
+from tests.support.stories.workspace import CHANNEL
 
 __all__ = ["workspace"]
 CHAIR, PMG = "U0COUNCILCHIEFEXECUTIVE", "C0PMG"

@@ -7,11 +7,11 @@ import pytest
 from bot.delivery import outbox, rate_limit
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from storage.facts import Act
-from tests.stories.forms import read_store
-from tests.stories.meetings.brisk import MEMBERS, open_brisk_meeting
-from tests.stories.meetings.running import GP, LEAD, called, workspace
-from tests.stories.workspace import CHANNEL, shown
-from tests.tiers import in_long_tier
+from tests.support.stories.forms import read_store
+from tests.support.stories.meetings.brisk import MEMBERS, open_brisk_meeting
+from tests.support.stories.meetings.running import GP, LEAD, called, workspace
+from tests.support.stories.workspace import CHANNEL, shown
+from tests.support.tiers import in_long_tier
 
 __all__ = ["workspace"]
 pytestmark = pytest.mark.paced

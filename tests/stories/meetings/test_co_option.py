@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from bot.services.meetings.attendance import guest_key
-from tests.stories.meetings.running import GUEST, SECRETARY, THERE, called, console, day, workspace
-from tests.stories.workspace import CHANNEL
+from tests.support.stories.meetings.running import GUEST, SECRETARY, THERE, called, console, day, workspace
+from tests.support.stories.workspace import CHANNEL
 
 __all__ = ["workspace"]
 

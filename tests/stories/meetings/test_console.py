@@ -12,12 +12,12 @@ from bot.services.meetings import closing_checks
 from bot.services.people.stays import load_attendance
 from bot.terms.reading import read_terms_data
 from bot.views.components.blocks import button
-from tests.databases import sqlite_url
-from tests.stories.forms import read_store, wait_for_confirmation
-from tests.stories.meetings.helpers.console import MOTION, at_start, chair, list_motions, read_item, secretary
-from tests.stories.meetings.running import GP, LEAD, SECRETARY, console, day, workspace
-from tests.stories.workspace import CHANNEL, open_workspace
-from tests.waiting import LoopLimit
+from tests.support.databases import sqlite_url
+from tests.support.stories.forms import read_store, wait_for_confirmation
+from tests.support.stories.meetings.console import MOTION, at_start, chair, list_motions, read_item, secretary
+from tests.support.stories.meetings.running import GP, LEAD, SECRETARY, console, day, workspace
+from tests.support.stories.workspace import CHANNEL, open_workspace
+from tests.support.waiting import LoopLimit
 
 __all__ = ["chair", "secretary", "workspace"]
 

@@ -7,8 +7,8 @@ from datetime import timedelta
 
 from tests.stories.meetings.helpers.correcting import confirm, write_up
 from tests.stories.meetings.helpers.late_show_of_hands import start_late
-from tests.stories.meetings.running import GP, LEAD, console, workspace
-from tests.stories.workspace import shown
+from tests.support.stories.meetings.running import GP, LEAD, console, workspace
+from tests.support.stories.workspace import shown
 
 __all__ = ["workspace"]
 

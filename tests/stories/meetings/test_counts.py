@@ -5,8 +5,8 @@ from __future__ import annotations
 from datetime import timedelta
 
 from tests.stories.meetings.helpers.late_show_of_hands import MOTION, record_without_closing, start_late
-from tests.stories.meetings.running import GP, workspace
-from tests.stories.workspace import shown
+from tests.support.stories.meetings.running import GP, workspace
+from tests.support.stories.workspace import shown
 
 __all__ = ["workspace"]
 

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import json
 
-from tests.stories.agenda_check import submit_and_accept
 from tests.stories.meetings.helpers.edit_agenda import choose, find_row, list_choices, list_rows, open_editor
-from tests.stories.meetings.running import CHANNEL, GP, LEAD, MANAGER, SECRETARY, called, words, workspace
-from tests.views.reading import controls
+from tests.support.stories.agenda_check import submit_and_accept
+from tests.support.stories.meetings.running import CHANNEL, GP, LEAD, MANAGER, SECRETARY, called, words, workspace
+from tests.support.views.reading import controls
 
 __all__ = ["workspace"]
 

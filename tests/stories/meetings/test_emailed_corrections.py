@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from tests.outside.phone import HUW
 from tests.stories.meetings.helpers.correcting import confirm, write_up
-from tests.stories.workspace import open_prepared_workspace, text_of
+from tests.support.outside.phone import HUW
+from tests.support.stories.workspace import open_prepared_workspace, text_of
 
 
 async def test_a_member_without_slack_is_emailed_a_corrected_result(tmp_path):

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from tests.stories.forms import read_page
-from tests.stories.meetings.running import LEAD, THERE, begun, console, day, workspace
-from tests.stories.workspace import CHANNEL
-from tests.stories.your_rules import USER, approve_change, change_rule
+from tests.support.stories.forms import read_page
+from tests.support.stories.meetings.running import LEAD, THERE, begun, console, day, workspace
+from tests.support.stories.workspace import CHANNEL
+from tests.support.stories.your_rules import USER, approve_change, change_rule
 
 __all__ = ["workspace"]
 RULE = "The landlord must agree"

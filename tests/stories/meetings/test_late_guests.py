@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tests.stories.meetings.running import SECRETARY, begun, console, workspace
+from tests.support.stories.meetings.running import SECRETARY, begun, console, workspace
 
 __all__ = ["workspace"]
 

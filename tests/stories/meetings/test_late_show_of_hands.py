@@ -12,8 +12,8 @@ from tests.stories.meetings.helpers.late_show_of_hands import (
     record_without_closing,
     start_late,
 )
-from tests.stories.meetings.running import GP, LEAD, console, day, workspace
-from tests.stories.workspace import shown
+from tests.support.stories.meetings.running import GP, LEAD, console, day, workspace
+from tests.support.stories.workspace import shown
 
 __all__ = ["workspace"]
 

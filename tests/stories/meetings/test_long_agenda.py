@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from bot.services.common.fields import ITEM_TITLE_LIMIT
-from tests.outside.helpers.rendering import show
-from tests.stories.console import Console
 from tests.stories.meetings.helpers.long_agenda import open_screen
-from tests.stories.meetings.running import CHANNEL, GP, LEAD, MANAGER, SECRETARY, THERE, day, workspace
-from tests.stories.workspace import shown
+from tests.support.outside.rendering import show
+from tests.support.stories.console import Console
+from tests.support.stories.meetings.running import CHANNEL, GP, LEAD, MANAGER, SECRETARY, THERE, day, workspace
+from tests.support.stories.workspace import shown
 
 __all__ = ["workspace"]
 

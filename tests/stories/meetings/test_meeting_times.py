@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from tests.stories.meetings.running import SECRETARY, THERE, begun, called, console, day, workspace
-from tests.waiting import LoopLimit
+from tests.support.stories.meetings.running import SECRETARY, THERE, begun, called, console, day, workspace
+from tests.support.waiting import LoopLimit
 
 __all__ = ["workspace"]
 

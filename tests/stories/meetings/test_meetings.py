@@ -5,8 +5,8 @@ from __future__ import annotations
 from datetime import timedelta
 
 from bot.terms.bank_holidays import bank_holidays
-from tests.stories.forms import read_store
-from tests.stories.meetings.running import (
+from tests.support.stories.forms import read_store
+from tests.support.stories.meetings.running import (
     GP,
     LEAD,
     MANAGER,
@@ -20,7 +20,7 @@ from tests.stories.meetings.running import (
     words,
     workspace,
 )
-from tests.stories.workspace import CHANNEL
+from tests.support.stories.workspace import CHANNEL
 
 __all__ = ["workspace"]
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from datetime import timedelta
 
 from tests.stories.meetings.helpers.late_show_of_hands import MOTION, start_late
-from tests.stories.meetings.running import GP, LEAD, SECRETARY, console, workspace
-from tests.stories.workspace import CHANNEL
+from tests.support.stories.meetings.running import GP, LEAD, SECRETARY, console, workspace
+from tests.support.stories.workspace import CHANNEL
 
 __all__ = ["workspace"]
 

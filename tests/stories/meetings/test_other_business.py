@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from tests.stories.meetings.running import LEAD, MANAGER, SECRETARY, THERE, called, console, day, workspace
-from tests.stories.workspace import CHANNEL
+from tests.support.stories.meetings.running import LEAD, MANAGER, SECRETARY, THERE, called, console, day, workspace
+from tests.support.stories.workspace import CHANNEL
 
 __all__ = ["workspace"]
 

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from tests.stories.meetings.running import GP, SECRETARY, begun, called, console, day, workspace
-from tests.stories.sent_forms import each_sent_twice
+from tests.support.stories.meetings.running import GP, SECRETARY, begun, called, console, day, workspace
+from tests.support.stories.sent_forms import each_sent_twice
 
 __all__ = ["workspace"]
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from tests.stories.meetings.running import LEAD, SECRETARY, console, day, workspace
-from tests.stories.workspace import CHANNEL, shown
+from tests.support.stories.meetings.running import LEAD, SECRETARY, console, day, workspace
+from tests.support.stories.workspace import CHANNEL, shown
 
 __all__ = ["workspace"]
 

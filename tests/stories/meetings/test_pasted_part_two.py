@@ -9,7 +9,7 @@ from bot.services.common.roles import Role
 from bot.services.meetings.agenda_check import AgendaCheck
 from tests.stories.meetings.helpers.agenda_check import find_row, paste
 from tests.stories.meetings.helpers.long_agenda import open_screen
-from tests.stories.meetings.running import CHANNEL, GP, LEAD, SECRETARY, called, day, workspace
+from tests.support.stories.meetings.running import CHANNEL, GP, LEAD, SECRETARY, called, day, workspace
 
 __all__ = ["workspace"]
 

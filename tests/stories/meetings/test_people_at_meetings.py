@@ -5,8 +5,8 @@ from __future__ import annotations
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate
 from storage.facts import Act
-from tests.stories.forms import read_store
-from tests.stories.meetings.running import (
+from tests.support.stories.forms import read_store
+from tests.support.stories.meetings.running import (
     GP,
     GUEST,
     LEAD,
@@ -20,7 +20,7 @@ from tests.stories.meetings.running import (
     words,
     workspace,
 )
-from tests.stories.workspace import CHANNEL
+from tests.support.stories.workspace import CHANNEL
 
 __all__ = ["workspace"]
 

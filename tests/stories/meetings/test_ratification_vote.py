@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from tests.stories.forms import read_store
-from tests.stories.meetings.helpers.console import at_start
-from tests.stories.meetings.running import GP, console, workspace
+from tests.support.stories.forms import read_store
+from tests.support.stories.meetings.console import at_start
+from tests.support.stories.meetings.running import GP, console, workspace
 
 __all__ = ["workspace"]
 

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from tests.stories.meetings.recorded_tie import CHAIR, PCPG, record_casting_vote, start_meeting
-from tests.stories.meetings.running import workspace
-from tests.stories.workspace import shown
-from tests.stories.years import YEAR
+from tests.support.stories.meetings.running import workspace
+from tests.support.stories.workspace import shown
+from tests.support.stories.years import YEAR
 
 __all__ = ["workspace"]
 

@@ -6,8 +6,8 @@ import pytest
 
 from bot.views.components import form
 from bot.views.components.blocks import button
-from tests.stories.forms import read_store
-from tests.stories.meetings.running import GP, SECRETARY, begun, console, workspace
+from tests.support.stories.forms import read_store
+from tests.support.stories.meetings.running import GP, SECRETARY, begun, console, workspace
 
 __all__ = ["workspace"]
 

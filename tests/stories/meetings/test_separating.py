@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from tests.stories.meetings.helpers.agenda_check import paste
-from tests.stories.meetings.running import called, workspace
+from tests.support.stories.meetings.running import called, workspace
 
 __all__ = ["workspace"]
 

@@ -6,7 +6,7 @@ import pytest
 
 from tests.stories.meetings.helpers.agenda_check import find_row, paste
 from tests.stories.meetings.helpers.long_agenda import open_screen
-from tests.stories.meetings.running import LEAD, workspace
+from tests.support.stories.meetings.running import LEAD, workspace
 
 __all__ = ["workspace"]
 ACTIONS = {"Fridge": "Replace the vaccine fridge.", "Locum": "Pay for a locum."}

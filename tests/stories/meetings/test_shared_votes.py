@@ -3,7 +3,7 @@
 from copy import deepcopy
 
 from tests.stories.meetings.recorded_tie import start_meeting
-from tests.stories.meetings.running import workspace
+from tests.support.stories.meetings.running import workspace
 
 __all__ = ["workspace"]
 

@@ -7,11 +7,11 @@ from datetime import datetime, timedelta
 import pytest
 
 from bot.views.components.blocks import button
-from tests.services.deciding import casting_terms
 from tests.stories.deciding.talks import GENERAL, SEATS, opens, talks, workspace
-from tests.stories.forms import read_store
-from tests.stories.meetings.running import LEAD, SECRETARY, console
-from tests.stories.workspace import shown
+from tests.support.services.deciding import casting_terms
+from tests.support.stories.forms import read_store
+from tests.support.stories.meetings.running import LEAD, SECRETARY, console
+from tests.support.stories.workspace import shown
 
 __all__ = ["workspace"]
 

@@ -1,7 +1,7 @@
 """The partnership's two Chairs take turns (clause 1.1), and its minutes say whom each member represents."""
 
-from tests.stories.console import Console
-from tests.stories.one_status import SECRETARY, with_story
+from tests.support.stories.console import Console
+from tests.support.stories.one_status import SECRETARY, with_story
 
 PMG, PMG_CHAIR = "C0PMG", "U0CHIEFOPERATINGOFFICER"
 

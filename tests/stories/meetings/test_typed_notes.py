@@ -6,11 +6,11 @@ import asyncio
 
 import pytest
 
-from tests.holding import hold_deliveries
-from tests.stories.forms import read_store
-from tests.stories.meetings.helpers.console import MOTION, at_start, chair, list_motions, read_item, secretary
-from tests.stories.meetings.running import GP, LEAD, SECRETARY, console, workspace
-from tests.stories.workspace import CHANNEL
+from tests.support.holding import hold_deliveries
+from tests.support.stories.forms import read_store
+from tests.support.stories.meetings.console import MOTION, at_start, chair, list_motions, read_item, secretary
+from tests.support.stories.meetings.running import GP, LEAD, SECRETARY, console, workspace
+from tests.support.stories.workspace import CHANNEL
 
 __all__ = ["chair", "secretary", "workspace"]
 

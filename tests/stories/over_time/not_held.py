@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tests.views.reading import read
+from tests.support.views.reading import read
 
 
 async def mark_meetings_not_held(workspace, user):

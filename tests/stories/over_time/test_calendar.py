@@ -8,9 +8,9 @@ from pathlib import Path
 import aiohttp
 import pytest
 
-from tests.stories.over_time.helpers.calendar import link, summaries
-from tests.stories.workspace import CHANNEL, open_prepared_workspace
-from tests.stories.years import YEAR
+from tests.support.stories.over_time.calendar import link, summaries
+from tests.support.stories.workspace import CHANNEL, open_prepared_workspace
+from tests.support.stories.years import YEAR
 
 LEAD, GP, PCPG_CHAIR, NOBODY = "U0LEAD", "U0GP", "U0DIRECTOROFPUBLICHEALTH", "U0GUEST"
 

@@ -3,8 +3,8 @@ from datetime import date, datetime
 import pytest
 
 from bot.cli.demo import meeting_day
-from tests.databases import sqlite_url
-from tests.stories.workspace import open_workspace, shown
+from tests.support.databases import sqlite_url
+from tests.support.stories.workspace import open_workspace, shown
 
 
 @pytest.mark.parametrize(

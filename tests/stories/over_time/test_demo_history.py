@@ -11,10 +11,10 @@ import pytest
 from bot.cli.records import verify
 from bot.services.duties.lists import DutiesQuery, duties_of
 from storage.facts import Act
-from tests.databases import sqlite_url
-from tests.guided_vote import call
-from tests.stories.workspace import CHANNEL, open_workspace, shown
-from tests.tiers import in_long_tier
+from tests.support.databases import sqlite_url
+from tests.support.guided_vote import call
+from tests.support.stories.workspace import CHANNEL, open_workspace, shown
+from tests.support.tiers import in_long_tier
 
 pytestmark = pytest.mark.e2e
 

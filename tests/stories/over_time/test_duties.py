@@ -7,8 +7,8 @@ from datetime import timedelta
 import pytest
 
 from tests.stories.over_time.not_held import mark_meetings_not_held
-from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
-from tests.views.reading import read
+from tests.support.stories.workspace import CHANNEL, open_prepared_workspace, shown
+from tests.support.views.reading import read
 
 YEAR = timedelta(days=360)
 

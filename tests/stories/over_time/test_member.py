@@ -14,7 +14,7 @@ from bot.delivery import rate_limit
 from tests.clauses.cluster.held import NINE, seats
 from tests.clauses.room import Room
 from tests.stories.over_time.not_held import mark_meetings_not_held
-from tests.stories.workspace import open_prepared_workspace, shown
+from tests.support.stories.workspace import open_prepared_workspace, shown
 
 MEMBER = "AHP"
 MAX_MESSAGES = {MEMBER: 46, "LEAD": 100, "SECRETARY": 100}

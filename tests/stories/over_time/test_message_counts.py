@@ -18,10 +18,10 @@ from bot.cli.demo import Demo
 from bot.delivery.outbox import Delivery
 from tests.simulation.checked_steps import CheckedSteps, open_checked_workspace
 from tests.simulation.repeatable import run_repeatably
-from tests.stories.console import Console
-from tests.stories.one_status import LEAD, SECRETARY, SIGNATORY
-from tests.stories.workspace import CHANNEL, shown
-from tests.stories.years import YEAR
+from tests.support.stories.console import Console
+from tests.support.stories.one_status import LEAD, SECRETARY, SIGNATORY
+from tests.support.stories.workspace import CHANNEL, shown
+from tests.support.stories.years import YEAR
 
 PROMPT, LATE = "U0GP", "U0OPTOMETRY"
 """One member votes on the card at once, and the other from their latest message, shortly before the close."""

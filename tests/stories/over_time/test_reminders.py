@@ -6,8 +6,8 @@ from datetime import date, datetime, timedelta
 
 import pytest
 
-from tests.services.reminded import digests as planned
-from tests.stories.workspace import open_prepared_workspace
+from tests.support.services.reminded import digests as planned
+from tests.support.stories.workspace import open_prepared_workspace
 
 LEAD, SECRETARY = "U0LEAD", "U0SECRETARY"
 REPORT = "Send the monthly pooled fund report"

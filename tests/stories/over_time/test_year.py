@@ -13,8 +13,8 @@ import pytest
 import structlog
 
 from tests.stories.over_time.helpers.year import played
-from tests.stories.workspace import open_prepared_workspace
-from tests.stories.years import START
+from tests.support.stories.workspace import open_prepared_workspace
+from tests.support.stories.years import START
 
 MORNING, EVENING = time(8), time(20)
 BY_THE_CLOCK = {"somebody-owes-it", "its-time-came"}

@@ -15,9 +15,9 @@ from bot.text import words
 from bot.views.papers.documents import drawn
 from storage.facts import Act
 from tests.stories.meetings.helpers.edit_agenda import choose, open_editor
-from tests.stories.meetings.running import GUEST, SECRETARY, called, console, workspace
-from tests.stories.workspace import CHANNEL
-from tests.views.papers.reading import lines
+from tests.support.stories.meetings.running import GUEST, SECRETARY, called, console, workspace
+from tests.support.stories.workspace import CHANNEL
+from tests.support.views.papers.reading import lines
 
 __all__ = ["workspace"]
 

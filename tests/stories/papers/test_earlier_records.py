@@ -5,11 +5,11 @@ from __future__ import annotations
 import asyncio
 
 from bot.handlers.bodies import earlier as handlers
-from tests.imports.workbooks import save
-from tests.stories.body_set_up import workspace
 from tests.stories.papers.helpers.earlier_records import HEAD
-from tests.stories.workspace import CHANNEL
-from tests.views.reading import read
+from tests.support.imports.workbooks import save
+from tests.support.stories.body_set_up import workspace
+from tests.support.stories.workspace import CHANNEL
+from tests.support.views.reading import read
 
 __all__ = ["workspace"]
 

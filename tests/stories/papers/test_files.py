@@ -12,7 +12,7 @@ from playwright.async_api import expect
 
 from bot.evidence.verifier.main import verify
 from tests.stories.steps import MESSAGES
-from tests.stories.workspace import shown
+from tests.support.stories.workspace import shown
 
 LEAD, PHARMACY, NOBODY = "U0LEAD", "U0PHARMACY", "U0ALTERNATE2"
 

@@ -11,8 +11,8 @@ import pytest
 from bot.delivery.slack_client import can_read_files
 from bot.text import words
 from bot.views.bodies.letterheads import asking
-from tests.stories.workspace import CHANNEL, open_prepared_workspace
-from tests.writers.letterheads import letterhead as made
+from tests.support.stories.workspace import CHANNEL, open_prepared_workspace
+from tests.support.writers.letterheads import letterhead as made
 
 SECRETARY = "U0SECRETARY"
 

@@ -6,8 +6,8 @@ from types import SimpleNamespace
 
 from bot.text import words
 from bot.views.bodies.setup import people
-from tests.stories.body_set_up import GENERAL, send_for_activation, set_up, shown, workspace
 from tests.stories.papers.helpers.list_in_a_file import workbook
+from tests.support.stories.body_set_up import GENERAL, send_for_activation, set_up, shown, workspace
 
 __all__ = ["workspace"]
 

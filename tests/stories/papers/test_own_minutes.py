@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from bot.handlers.meetings import own_minutes
 from bot.writers.uploads import MAX_BYTES
-from tests.stories.meetings.running import SECRETARY, workspace
-from tests.stories.papers.helpers.own_minutes import WORD, hold_meeting, start_next_meeting, submit
-from tests.writers.uploaded import make_pdf
+from tests.support.stories.meetings.running import SECRETARY, workspace
+from tests.support.stories.papers.own_minutes import WORD, hold_meeting, start_next_meeting, submit
+from tests.support.writers.uploaded import make_pdf
 
 __all__ = ["workspace"]
 MEMBER = "U0PHARMACY"

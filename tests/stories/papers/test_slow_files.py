@@ -9,13 +9,13 @@ import pytest
 from bot.handlers.bodies import earlier, founding, letterheads
 from bot.handlers.core import uploaded_files
 from bot.handlers.decisions import vote_papers
-from tests.imports.workbooks import save
-from tests.stories.body_set_up import set_up
 from tests.stories.papers.helpers.earlier_records import HEAD
 from tests.stories.papers.helpers.list_in_a_file import workbook
-from tests.stories.workspace import CHANNEL, open_prepared_workspace
-from tests.writers.letterheads import letterhead
-from tests.writers.uploaded import make_word
+from tests.support.imports.workbooks import save
+from tests.support.stories.body_set_up import set_up
+from tests.support.stories.workspace import CHANNEL, open_prepared_workspace
+from tests.support.writers.letterheads import letterhead
+from tests.support.writers.uploaded import make_word
 
 pytestmark = pytest.mark.e2e
 SECRETARY = "U0SECRETARY"

@@ -8,9 +8,9 @@ import aiohttp
 import pytest
 
 from bot.handlers.meetings import papers
-from tests.stories.papers.helpers.uploaded_papers import MEMBER, SECRETARY, open_form, submit, wait_for
-from tests.stories.workspace import CHANNEL, open_prepared_workspace
-from tests.writers.uploaded import make_filled_form, make_pdf, make_picture, make_word
+from tests.support.stories.papers.uploaded_papers import MEMBER, SECRETARY, open_form, submit, wait_for
+from tests.support.stories.workspace import CHANNEL, open_prepared_workspace
+from tests.support.writers.uploaded import make_filled_form, make_pdf, make_picture, make_word
 
 WORD = make_word()
 

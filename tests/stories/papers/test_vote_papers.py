@@ -9,12 +9,12 @@ import pytest
 from bot.handlers.decisions import vote_papers
 from bot.rules.facts.record import Choice
 from bot.services.votes.ballots import CastBallot, cast_ballot
-from tests.outside.helpers.reach import act
-from tests.outside.phone import Phone
-from tests.stories.forms import read_store
-from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
-from tests.stories.years import YEAR
-from tests.writers.uploaded import make_word
+from tests.support.outside.phone import Phone
+from tests.support.outside.reach import act
+from tests.support.stories.forms import read_store
+from tests.support.stories.workspace import CHANNEL, open_prepared_workspace, shown
+from tests.support.stories.years import YEAR
+from tests.support.writers.uploaded import make_word
 
 LEAD, GP, SECRETARY, SIGNATORY = "U0LEAD", "U0GP", "U0SECRETARY", "U0SIGNATORY"
 WORD = make_word()

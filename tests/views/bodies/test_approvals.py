@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from bot.slack_simulator.blocks.surfaces import check_message, check_view
-from tests.views.bodies.approvals import messages, views
-from tests.views.helpers.safe import HOSTILE, _no_harm
+from tests.support.views.bodies.approvals import messages, views
+from tests.support.views.safe import HOSTILE, _no_harm
 
 
 @pytest.mark.e2e

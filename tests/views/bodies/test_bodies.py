@@ -15,11 +15,11 @@ from bot.views.bodies.setup import first_days
 from bot.views.messages import RENDER
 from bot.views.people import contacts, members
 from storage.facts import PlaceKind
-from tests.views import briefs as b
-from tests.views.bodies.helpers.bodies import messages, views
-from tests.views.body_briefs import SAY, brief, membership
-from tests.views.helpers.safe import HOSTILE, _no_harm
-from tests.views.reading import buttons, read
+from tests.support.views import briefs as b
+from tests.support.views.bodies.bodies import messages, views
+from tests.support.views.body_briefs import SAY, brief, membership
+from tests.support.views.reading import buttons, read
+from tests.support.views.safe import HOSTILE, _no_harm
 
 
 @pytest.mark.e2e

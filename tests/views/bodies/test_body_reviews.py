@@ -10,9 +10,9 @@ from bot.compat.setup import submitted
 from bot.services.read_models.drafts import remarks_on
 from bot.views.bodies.review import is_looking, review
 from bot.views.messages import RENDER
-from tests.views.bodies.helpers.bodies import told
-from tests.views.body_briefs import SAY, brief
-from tests.views.reading import buttons, read
+from tests.support.views.bodies.bodies import told
+from tests.support.views.body_briefs import SAY, brief
+from tests.support.views.reading import buttons, read
 
 NO_SIGNATORY = "No signatory yet. Spending can’t be signed off until you add one."
 

@@ -8,8 +8,8 @@ from bot.rules.terms.reading import read_terms
 from bot.services.imports.reading import read_roster
 from bot.text import words
 from bot.views.bodies.listed import listed
-from tests.services.world import FILL, terms_data
-from tests.views.bodies.helpers.listed import FOLK, LIST
+from tests.support.services.world import FILL, terms_data
+from tests.support.views.bodies.listed import FOLK, LIST
 
 TERMS = read_terms(terms_data(), FILL)
 

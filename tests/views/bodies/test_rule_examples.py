@@ -6,7 +6,7 @@ import pytest
 
 from bot.text import words
 from bot.views.bodies.rule_examples import render_examples
-from tests.rules.editing.editing import change, read, start_own
+from tests.support.rules.editing.editing import change, read, start_own
 
 
 @pytest.mark.parametrize(("tie", "is_said"), [("only-vote", True), ("casting", False)])

@@ -18,7 +18,7 @@ from bot.text import words
 from bot.views.bodies.rule_forms import render_form
 from bot.views.bodies.rule_topics import compare_topics
 from bot.views.bodies.rules import list_rules
-from tests.services.world import FILL, terms_data
+from tests.support.services.world import FILL, terms_data
 
 RULES = Path(__file__).parents[2] / "rules"
 PUBLISHED = sorted(path for path in (RULES / "published").glob("*.yaml") if not path.stem.endswith("-cases"))

@@ -8,8 +8,8 @@ import pytest
 
 from bot.views.bodies import setup as founding
 from bot.views.bodies.your_rules import render_page
-from tests.views.body_briefs import DATA, SAY, brief
-from tests.views.reading import buttons, read
+from tests.support.views.body_briefs import DATA, SAY, brief
+from tests.support.views.reading import buttons, read
 
 
 def test_a_number_that_the_terms_work_out_is_filled_in_to_be_confirmed():

@@ -14,9 +14,9 @@ from bot.text import words
 from bot.views.bodies.conditions import Describer
 from bot.views.bodies.rules import list_rules
 from bot.views.bodies.written_terms import _place, written_terms
-from tests.rules.editing import editing
-from tests.services.world import FILL, terms_data
-from tests.views.reading import read
+from tests.support.rules.editing import editing
+from tests.support.services.world import FILL, terms_data
+from tests.support.views.reading import read
 
 
 def brief_of(terms):

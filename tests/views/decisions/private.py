@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.text import words
 from bot.views.messages import RENDER
-from tests.views.reading import buttons, read
+from tests.support.views.reading import buttons, read
 
 SAY = words()
 

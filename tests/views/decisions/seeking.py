@@ -9,8 +9,8 @@ from bot.slack_simulator.blocks.surfaces import check_message
 from bot.text import words
 from bot.views.messages import RENDER
 from storage.facts import Said
-from tests.views import briefs as b
-from tests.views.reading import buttons
+from tests.support.views import briefs as b
+from tests.support.views.reading import buttons
 
 SAY = words()
 TIED = Outcome(

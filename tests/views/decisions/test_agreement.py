@@ -10,10 +10,10 @@ from bot.views.decisions.card import card
 from bot.views.decisions.result import result
 from bot.views.duties.buttons import duty_buttons
 from bot.views.votes import explanation as pages
-from tests.views import briefs as b
+from tests.support.views import briefs as b
+from tests.support.views.duty_briefs import waiting
+from tests.support.views.reading import buttons, read
 from tests.views.decisions.seeking import SAY, message, own_terms, seeking
-from tests.views.duty_briefs import waiting
-from tests.views.reading import buttons, read
 
 
 def test_the_card_asks_for_agreement_first_and_details_show_each_concern():

@@ -14,9 +14,9 @@ from bot.views.decisions.turnout import MAX_DOTS, render_dots
 from bot.views.decisions.vote_blocks import render_vote
 from bot.views.messages import RENDER
 from storage.facts import DecisionState
-from tests.views import briefs as b
-from tests.views.reading import buttons, controls, read
-from tests.views.vote_briefs import NAMES, in_state
+from tests.support.views import briefs as b
+from tests.support.views.reading import buttons, controls, read
+from tests.support.views.vote_briefs import NAMES, in_state
 
 SAY = words().at(b.OPENED)
 VOTE_BY = "Vote by Tue 1 Dec, 5pm · £12,500"

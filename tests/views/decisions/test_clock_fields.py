@@ -10,9 +10,9 @@ from bot.text import words
 from bot.views.components.clock_fields import WHICH, which_of
 from bot.views.decisions import opening_form
 from bot.views.meetings import forms as meeting_forms
+from tests.support.views.meetings.meeting_briefs import calling
+from tests.support.views.reading import read
 from tests.views.decisions.helpers.forms import _opening
-from tests.views.meetings.meeting_briefs import calling
-from tests.views.reading import read
 
 SAY = words()
 TWICE = parse_deadline("2027-10-31", "01:30", "Europe/London")

@@ -20,10 +20,10 @@ from bot.views.votes.further_buttons import acts, acts_after
 from bot.views.votes.my_votes import my_votes
 from bot.views.votes.objection import render_objection
 from storage.facts import Said, StepKind
-from tests.views import briefs as b
+from tests.support.views import briefs as b
+from tests.support.views.reading import buttons, read
 from tests.views.decisions.private import as_read
 from tests.views.decisions.seeking import SAY, TIED, message, own_terms, seeking
-from tests.views.reading import buttons, read
 
 
 def test_what_is_typed_after_the_close_is_answered_with_nothing():

@@ -14,8 +14,8 @@ from bot.views.decisions.card import card
 from bot.views.decisions.plain import explanation_lines
 from bot.views.votes import explanation as pages
 from bot.views.votes import ruling_request as asking
-from tests.views import briefs as b
-from tests.views.reading import read
+from tests.support.views import briefs as b
+from tests.support.views.reading import read
 
 SAY = words()
 MANY = Finding(code="many-recused", clause="3.2.7", facts={"recused": 5, "in_post": 12})

@@ -10,10 +10,10 @@ from bot.views.components.clauses import clause_text
 from bot.views.decisions.plain import explanation_lines
 from bot.views.votes import explanation as pages
 from bot.views.votes.decided import render_readings
-from tests.services.world import FILL, terms_data
-from tests.views import briefs as b
+from tests.support.services.world import FILL, terms_data
+from tests.support.views import briefs as b
+from tests.support.views.reading import read
 from tests.views.decisions.helpers.result import SAY, carried
-from tests.views.reading import read
 
 
 def test_the_terminal_says_who_signed_by_name():

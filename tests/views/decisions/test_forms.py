@@ -15,10 +15,10 @@ from bot.text import words
 from bot.views.components.form import MORE
 from bot.views.decisions import opening_form
 from bot.views.votes import decision_forms
-from tests.views import briefs as b
-from tests.views import every
+from tests.support.views import briefs as b
+from tests.support.views import every
+from tests.support.views.reading import read
 from tests.views.decisions.helpers.forms import SAY, _opening
-from tests.views.reading import read
 
 
 def _field(view, name):

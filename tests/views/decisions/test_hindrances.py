@@ -23,11 +23,11 @@ from bot.views.people import members
 from bot.views.votes import explanation as pages
 from bot.views.votes.objection import render_objection
 from storage.facts import DecisionState, PlaceKind
-from tests.views import briefs as b
-from tests.views.body_briefs import membership
-from tests.views.every import line
-from tests.views.meetings import meeting_briefs as meetings
-from tests.views.reading import buttons, read
+from tests.support.views import briefs as b
+from tests.support.views.body_briefs import membership
+from tests.support.views.every import line
+from tests.support.views.meetings import meeting_briefs as meetings
+from tests.support.views.reading import buttons, read
 
 SAY = words()
 IT = "“Wound-care clinic” (£12,500)"

@@ -17,9 +17,9 @@ from bot.views.duties.naming import duty_name
 from bot.views.messages import RENDER
 from bot.views.votes import explanation as pages
 from storage.facts import DecisionState
-from tests.views import briefs as b
-from tests.views.duty_briefs import waiting
-from tests.views.reading import buttons, read
+from tests.support.views import briefs as b
+from tests.support.views.duty_briefs import waiting
+from tests.support.views.reading import buttons, read
 
 SAY = words()
 NEEDED = Finding(code="ruling-needed", clause="3.2.7", facts={"seats": ("dental",)})

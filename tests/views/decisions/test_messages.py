@@ -10,10 +10,10 @@ from bot.rules.facts.record import Ruling
 from bot.views.messages import AT_MEETINGS, RENDER, RENDER_EXPIRED, render
 from bot.views.votes import explanation as pages
 from storage.facts import DecisionState, Person
-from tests.views import briefs as b
+from tests.support.views import briefs as b
+from tests.support.views.reading import buttons, read
 from tests.views.decisions.helpers.messages import VOTING
 from tests.views.decisions.private import SAY, as_read
-from tests.views.reading import buttons, read
 
 TEXT = f"> {b.TEXT}"
 

@@ -19,9 +19,9 @@ from bot.views.meetings import before_vote
 from bot.views.messages import RENDER
 from bot.views.votes import explanation as pages
 from bot.views.votes import statement_forms
-from tests.rules.bodies import REMOTE, cluster, first, record
-from tests.views import briefs as b
-from tests.views.reading import buttons, read
+from tests.support.rules.bodies import REMOTE, cluster, first, record
+from tests.support.views import briefs as b
+from tests.support.views.reading import buttons, read
 
 SAY = words()
 WHY = "The hub charges rent."

@@ -7,8 +7,8 @@ import pytest
 from bot.rules.facts.record import Choice
 from bot.text import words
 from bot.views.messages import RENDER, render
-from tests.views import briefs as b
-from tests.views.every import data
+from tests.support.views import briefs as b
+from tests.support.views.every import data
 
 OPENLY = {"casting-given"}
 """What everybody in the channel is told."""

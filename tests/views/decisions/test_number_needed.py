@@ -10,7 +10,7 @@ from bot.rules.facts.findings import Result
 from bot.text import words
 from bot.views.decisions.buttons import offer_cover
 from bot.views.decisions.number_needed import describe_need, explain_need
-from tests.views import briefs as b
+from tests.support.views import briefs as b
 
 SAY, TERMS = words(), b.opened().terms
 ORDINARY, FINANCIAL = TERMS.classes["ordinary"], TERMS.classes["financial"]

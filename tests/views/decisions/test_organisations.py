@@ -12,8 +12,8 @@ from bot.views.decisions.card import card
 from bot.views.decisions.presence import silent
 from bot.views.messages import render
 from bot.views.votes import explanation as pages
-from tests.views import briefs as b
-from tests.views.reading import read
+from tests.support.views import briefs as b
+from tests.support.views.reading import read
 
 SAY = words()
 

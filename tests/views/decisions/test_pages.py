@@ -5,10 +5,10 @@ from __future__ import annotations
 from bot.slack_simulator.blocks.surfaces import check_message
 from bot.views.decisions.register import register
 from storage.facts import DecisionState
-from tests.views import briefs as b
-from tests.views import every
+from tests.support.views import briefs as b
+from tests.support.views import every
+from tests.support.views.reading import buttons, read
 from tests.views.decisions.helpers.forms import SAY
-from tests.views.reading import buttons, read
 
 
 def test_the_register_gives_each_decision_its_state_and_a_button():

@@ -17,7 +17,7 @@ from bot.services.registers.financial_log import LogLine
 from bot.text import words
 from bot.views.papers.financial_log import _describe_status
 from storage.facts import DecisionState
-from tests.views import briefs
+from tests.support.views import briefs
 from tests.views.decisions.helpers.status import OBJECTED, outcome
 
 HOLDS = tuple(field.name for field in fields(Conditions) if field.name != "is_spending")

@@ -10,8 +10,8 @@ from bot.rules.facts.findings import Finding, Result, Waiting
 from bot.text import words
 from bot.views.decisions.wording import following
 from bot.views.messages import RENDER
-from tests.views import briefs as b
-from tests.views.reading import buttons, read
+from tests.support.views import briefs as b
+from tests.support.views.reading import buttons, read
 
 SAY = words()
 ASKED = {"meeting": "M0", "by": "U0LEAD", "how": "proxied", "held_at": "2026-12-10T14:00:00+00:00", "answer": ""}

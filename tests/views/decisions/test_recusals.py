@@ -11,8 +11,8 @@ from bot.text import words
 from bot.views.messages import RENDER
 from bot.views.votes import explanation as pages
 from storage.facts import Person
-from tests.views import briefs as b
-from tests.views.reading import buttons, read
+from tests.support.views import briefs as b
+from tests.support.views.reading import buttons, read
 
 SAY = words()
 UNTIL = "Tuesday 1 December 2026 at 17:00 GMT"

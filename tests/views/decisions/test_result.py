@@ -18,9 +18,9 @@ from bot.views.decisions.result import choices, result, told_once
 from bot.views.decisions.wording import following
 from bot.views.messages import RENDER
 from bot.views.votes import explanation as pages
-from tests.views import briefs as b
+from tests.support.views import briefs as b
+from tests.support.views.reading import buttons, read
 from tests.views.decisions.helpers.result import SAY, carried
-from tests.views.reading import buttons, read
 
 
 def explained(brief):

@@ -18,8 +18,8 @@ from bot.views.decisions import opening_form
 from bot.views.decisions.card import card
 from bot.views.votes import explanation as pages
 from bot.views.votes.receipts import receipt
-from tests.views import briefs as b
-from tests.views.reading import buttons, read
+from tests.support.views import briefs as b
+from tests.support.views.reading import buttons, read
 
 SAY = words()
 VOTES = {"gp": Choice.FOR, "lead": Choice.AGAINST}

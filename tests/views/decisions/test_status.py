@@ -14,8 +14,8 @@ from bot.services.record.disputes import Dispute
 from bot.text import words
 from bot.views.decisions.status import describe_status, name_status
 from storage.facts import DecisionState
+from tests.support.views.every import line
 from tests.views.decisions.helpers.status import OBJECTED, outcome
-from tests.views.every import line
 
 SIGN, RATIFY = Waiting.SIGNATURE, Waiting.RATIFICATION
 VETO = (Finding(code="veto"),)

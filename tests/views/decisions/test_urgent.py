@@ -9,9 +9,9 @@ import pytest
 from bot.rules.facts.findings import Outcome, Result, Waiting
 from bot.rules.facts.record import Channel
 from bot.views.messages import RENDER
-from tests.views import briefs as b
+from tests.support.views import briefs as b
+from tests.support.views.reading import read
 from tests.views.decisions.seeking import SAY, message
-from tests.views.reading import read
 
 SIGNS = Outcome(result=Result.CARRIED, waiting_for=frozenset({Waiting.SIGNATURE}))
 

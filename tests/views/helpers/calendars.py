@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 
 from bot.services.reminders.calendar_entries import Entry, EntryKind
 from bot.services.reminders.calendars import CalendarBrief
-from tests.views import briefs as b
+from tests.support.views import briefs as b
 
 NOW = datetime(2026, 11, 24, 9, tzinfo=UTC)
 HELD = datetime(2026, 12, 3, 14, tzinfo=UTC)

@@ -1,6 +1,6 @@
 from __future__ import annotations
 
-from tests.views import (
+from tests.support.views import (
     acting_briefs,
     action_briefs,
     away_briefs,
@@ -12,9 +12,9 @@ from tests.views import (
     interest_briefs,
     result_briefs,
 )
-from tests.views.bodies.helpers import bodies as bodies_helpers
-from tests.views.meetings import consoles
-from tests.views.meetings.helpers import meetings as meetings_helpers
+from tests.support.views.bodies import bodies as bodies_helpers
+from tests.support.views.meetings import consoles
+from tests.support.views.meetings import meetings as meetings_helpers
 
 SPEAKING = (
     *(every, bodies_helpers, meetings_helpers, acting_briefs, action_briefs, away_briefs, body_briefs),

@@ -11,8 +11,8 @@ from bot.text import words
 from bot.views.messages import AT_MEETINGS
 from bot.views.minutes.drafted import minutes_blocks
 from storage.facts.around_meetings import Sending
-from tests.views.meetings.meeting_briefs import HELD, brief, closed
-from tests.views.reading import buttons, read
+from tests.support.views.meetings.meeting_briefs import HELD, brief, closed
+from tests.support.views.reading import buttons, read
 
 SAY, CYMRAEG = words(), words("cy")
 ASKED = Sending(

@@ -18,13 +18,13 @@ from bot.views.messages import AT_MEETINGS
 from bot.views.minutes import copy_forms as copying
 from bot.views.minutes import drafted as minutes
 from storage.facts import ItemState, PresenceState
-from tests.views.helpers.safe import HOSTILE, _no_harm
-from tests.views.meetings.around_briefs import copies, items_with_recusal, move, with_around
-from tests.views.meetings.consoles import motion_step, screen
-from tests.views.meetings.helpers.around_meetings import CYMRAEG, DATA, SAY, messages, views
-from tests.views.meetings.helpers.meetings import NO
-from tests.views.meetings.meeting_briefs import brief, called, closed, presences, reader
-from tests.views.reading import buttons, read
+from tests.support.views.meetings.around_briefs import copies, items_with_recusal, move, with_around
+from tests.support.views.meetings.around_meetings import CYMRAEG, DATA, SAY, messages, views
+from tests.support.views.meetings.consoles import motion_step, screen
+from tests.support.views.meetings.meeting_briefs import brief, called, closed, presences, reader
+from tests.support.views.meetings.meetings import NO
+from tests.support.views.reading import buttons, read
+from tests.support.views.safe import HOSTILE, _no_harm
 
 
 def apologies_of(who):

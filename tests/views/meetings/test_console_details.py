@@ -6,8 +6,8 @@ from dataclasses import replace
 
 from bot.services.console.steps import Stage
 from bot.views.meetings import pages
-from tests.views.meetings.consoles import screen
-from tests.views.meetings.meeting_briefs import HELD, SAY, brief, closed
+from tests.support.views.meetings.consoles import screen
+from tests.support.views.meetings.meeting_briefs import HELD, SAY, brief, closed
 
 
 def test_a_presenter_is_mentioned_and_the_quorum_is_bold():

@@ -15,10 +15,10 @@ from bot.slack_simulator.blocks.surfaces import check_message, check_view
 from bot.text import words
 from bot.views.components import home_pages
 from bot.views.meetings.dates import dates
-from tests.rules import bodies
-from tests.views import briefs as b
-from tests.views.meetings import meeting_briefs
-from tests.views.reading import buttons
+from tests.support.rules import bodies
+from tests.support.views import briefs as b
+from tests.support.views.meetings import meeting_briefs
+from tests.support.views.reading import buttons
 
 SAY = words()
 FREE = Finding(code="no-notice-named", clause="5", met=True, facts={"kind": "ordinary", "held": "2027-02-11"})

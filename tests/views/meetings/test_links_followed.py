@@ -13,7 +13,7 @@ from bot.text.marks import elements
 from bot.views.components.from_paper import _render_section
 from bot.views.messages import AT_MEETINGS
 from bot.views.papers.runs import typed as render_typed
-from tests.views.meetings.meeting_briefs import DATA, SAY, called
+from tests.support.views.meetings.meeting_briefs import DATA, SAY, called
 
 TEAMS = "https://teams.example.org/l/meetup-join/" + "19%3ameeting_" * 40
 PAPERS = [f"https://example.org/sites/papers/{'x' * 250}{at}" for at in range(6)]

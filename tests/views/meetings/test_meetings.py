@@ -16,10 +16,8 @@ from bot.views.minutes import drafted as minutes
 from bot.views.minutes.notes import note_fields
 from bot.views.votes import decision_forms
 from storage.facts import ItemState, MinutesState
-from tests.views import briefs as b
-from tests.views.helpers.safe import HOSTILE, _no_harm
-from tests.views.meetings.helpers.meetings import messages, views
-from tests.views.meetings.meeting_briefs import (
+from tests.support.views import briefs as b
+from tests.support.views.meetings.meeting_briefs import (
     DATA,
     SAY,
     brief,
@@ -29,7 +27,9 @@ from tests.views.meetings.meeting_briefs import (
     item,
     reader,
 )
-from tests.views.reading import buttons, read
+from tests.support.views.meetings.meetings import messages, views
+from tests.support.views.reading import buttons, read
+from tests.support.views.safe import HOSTILE, _no_harm
 
 
 @pytest.mark.e2e

@@ -18,12 +18,12 @@ from bot.views.messages import AT_MEETINGS
 from bot.views.minutes import drafted as minutes
 from bot.views.minutes import notes as minutes_acts
 from storage.facts import ItemKind, MinutesState
-from tests.views import briefs as b
-from tests.views.duty_briefs import REVIEW
-from tests.views.helpers.safe import HOSTILE, _no_harm
-from tests.views.meetings import meeting_briefs as at
-from tests.views.meetings.consoles import motion_step
-from tests.views.reading import buttons, read
+from tests.support.views import briefs as b
+from tests.support.views.duty_briefs import REVIEW
+from tests.support.views.meetings import meeting_briefs as at
+from tests.support.views.meetings.consoles import motion_step
+from tests.support.views.reading import buttons, read
+from tests.support.views.safe import HOSTILE, _no_harm
 
 SAY = words()
 

@@ -12,10 +12,10 @@ from bot.text import words
 from bot.views.meetings import forms, pages
 from bot.views.messages import AT_MEETINGS
 from storage.facts import MinutesState
-from tests.views.meetings.around_briefs import with_around
-from tests.views.meetings.consoles import screen
-from tests.views.meetings.meeting_briefs import DATA, HELD, TERMS, brief, called, calling, closed, reader
-from tests.views.reading import buttons, controls, read
+from tests.support.views.meetings.around_briefs import with_around
+from tests.support.views.meetings.consoles import screen
+from tests.support.views.meetings.meeting_briefs import DATA, HELD, TERMS, brief, called, calling, closed, reader
+from tests.support.views.reading import buttons, controls, read
 
 SAY = words().at(HELD)
 INVITATION = "You’re invited to suggest agenda items."

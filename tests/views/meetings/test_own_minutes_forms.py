@@ -8,7 +8,7 @@ import pytest
 
 from bot.text import words
 from bot.views.minutes import own_file
-from tests.views.meetings.own_minutes_briefs import PRIVATE, with_file
+from tests.support.views.meetings.own_minutes_briefs import PRIVATE, with_file
 
 
 def test_a_confidential_item_is_cited_by_the_number_on_the_agenda():

@@ -11,8 +11,8 @@ from bot.views.meetings import pages as meeting_pages
 from bot.views.messages import AT_MEETINGS
 from bot.views.minutes import drafted as minutes
 from storage.facts import PresenceState
-from tests.views.meetings.meeting_briefs import SAY, THERE, brief, called, closed, quorum, reader
-from tests.views.reading import buttons, read
+from tests.support.views.meetings.meeting_briefs import SAY, THERE, brief, called, closed, quorum, reader
+from tests.support.views.reading import buttons, read
 
 
 def test_no_colon_follows_a_question_in_a_notification():

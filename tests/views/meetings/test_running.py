@@ -16,10 +16,21 @@ from bot.views.meetings.attendance import attendance
 from bot.views.meetings.items import item_line
 from bot.views.messages import AT_MEETINGS
 from storage.facts import ItemKind, ItemState
-from tests.views import briefs as b
-from tests.views.meetings.consoles import screen
-from tests.views.meetings.meeting_briefs import HELD, HOLDERS, NAMES, SAY, TERMS, THERE, brief, called, item, reader
-from tests.views.reading import buttons, read
+from tests.support.views import briefs as b
+from tests.support.views.meetings.consoles import screen
+from tests.support.views.meetings.meeting_briefs import (
+    HELD,
+    HOLDERS,
+    NAMES,
+    SAY,
+    TERMS,
+    THERE,
+    brief,
+    called,
+    item,
+    reader,
+)
+from tests.support.views.reading import buttons, read
 
 
 def test_who_is_here_is_one_list_by_name_in_the_order_of_the_terms_with_those_noted_ticked():

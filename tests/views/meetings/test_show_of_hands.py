@@ -25,12 +25,12 @@ from bot.views.messages import RENDER
 from bot.views.papers.notice import notice
 from bot.views.votes import decided
 from bot.views.votes.objection import render_objection
-from tests.databases import new_database
-from tests.services.alternates.naming import answer, lodge
-from tests.services.meeting_world import HELD, LEAD, attended, called, close, gathered, here, put
-from tests.services.running.own_terms import where
-from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY, World, refused
-from tests.views.reading import buttons, read
+from tests.support.databases import new_database
+from tests.support.services.alternates.naming import answer, lodge
+from tests.support.services.meeting_world import HELD, LEAD, attended, called, close, gathered, here, put
+from tests.support.services.running.own_terms import where
+from tests.support.services.world import COLLEAGUE, PEOPLE, SECRETARY, World, refused
+from tests.support.views.reading import buttons, read
 
 GP, PHARMACY, DENTAL = (PEOPLE[seat] for seat in ("gp", "pharmacy", "dental"))
 

@@ -10,9 +10,9 @@ from bot.slack_simulator.blocks.surfaces import check_message
 from bot.text import words
 from bot.views.messages import AT_MEETINGS, render
 from storage.facts import PresenceState
-from tests.views.meetings.around_briefs import with_around
-from tests.views.meetings.meeting_briefs import SAY, called, closed, presences, reader
-from tests.views.reading import buttons, read
+from tests.support.views.meetings.around_briefs import with_around
+from tests.support.views.meetings.meeting_briefs import SAY, called, closed, presences, reader
+from tests.support.views.reading import buttons, read
 
 TOMORROW = AT_MEETINGS["meeting-tomorrow"]
 

@@ -14,9 +14,9 @@ from bot.views.meetings import pages as meeting_pages
 from bot.views.meetings.who_is_there import quorum_line
 from bot.views.messages import AT_MEETINGS
 from storage.facts import PresenceState
-from tests.views.meetings.consoles import screen
-from tests.views.meetings.meeting_briefs import HOLDERS, SAY, brief, called, presences, reader
-from tests.views.reading import buttons, read
+from tests.support.views.meetings.consoles import screen
+from tests.support.views.meetings.meeting_briefs import HOLDERS, SAY, brief, called, presences, reader
+from tests.support.views.reading import buttons, read
 
 SAID = {
     None: {"away.open", "meeting.come"},

@@ -9,7 +9,7 @@ import pytest
 from bot.papers.kept import said_in
 from bot.text import words
 from bot.views.papers.minutes_note import build_note
-from tests.views.meetings import meeting_briefs
+from tests.support.views.meetings import meeting_briefs
 
 
 @pytest.mark.parametrize("is_known", [False, True])

@@ -17,8 +17,8 @@ from bot.text import words
 from bot.views.papers import agenda, minutes
 from bot.views.papers.documents import file_name
 from storage.facts import ItemKind, ItemState, MinutesState, SittingState
-from tests.views.meetings import meeting_briefs as at
-from tests.views.papers.reading import headings, lines, said
+from tests.support.views.meetings import meeting_briefs as at
+from tests.support.views.papers.reading import headings, lines, said
 
 EN, CY = words("en"), words("cy")
 

@@ -14,10 +14,10 @@ from bot.views.minutes.drafted import over
 from bot.views.papers.minutes import minutes, note
 from bot.views.votes.decided import render_modal
 from storage.facts import InError, ItemState, MinutesState, SittingState
-from tests.views import briefs
-from tests.views.meetings import meeting_briefs as at
-from tests.views.papers.reading import lines
-from tests.views.reading import read
+from tests.support.views import briefs
+from tests.support.views.meetings import meeting_briefs as at
+from tests.support.views.papers.reading import lines
+from tests.support.views.reading import read
 
 EN = words("en")
 

@@ -17,7 +17,7 @@ from bot.views.papers import agenda, first_minutes, minutes
 from bot.views.papers.approval import mark_approved
 from bot.writers import pdf, word
 from storage.facts import ItemState, MinutesState
-from tests.views.meetings import meeting_briefs as at
+from tests.support.views.meetings import meeting_briefs as at
 
 EN = words("en")
 WELSH_LINE = "Mae’r ddogfen hon ar gael yn Gymraeg hefyd."

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from tests.views import briefs as b
+from tests.support.views import briefs as b
+from tests.support.views.votes.together import to_second
 from tests.views.decisions.private import as_read
-from tests.views.votes.together import to_second
 
 ROOF = to_second("Mend the roof")
 

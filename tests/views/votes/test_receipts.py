@@ -9,10 +9,10 @@ import pytest
 from bot.rules.facts.record import Ruling
 from bot.text import words
 from bot.views.votes.receipts import receipt, render_own_vote
-from tests.views import briefs as b
+from tests.support.views import briefs as b
+from tests.support.views.reading import buttons, read
 from tests.views.decisions.helpers.messages import VOTING
 from tests.views.decisions.private import as_read
-from tests.views.reading import buttons, read
 
 CAST = {"ballot": "7Q3F-2K", "seat": "dental", "capacity": "self", "choice": "for", "replaced": None, "stands": True}
 NOW = words().at(b.OPENED)

@@ -13,10 +13,10 @@ from bot.services.common.codes import CODES as SERVICES
 from bot.services.people.seated import Seated
 from bot.text import words
 from bot.views.votes import refused
-from tests.views import briefs as b
+from tests.support.views import briefs as b
+from tests.support.views.reading import buttons, read
 from tests.views.decisions.helpers.messages import VOTING
 from tests.views.decisions.private import as_read
-from tests.views.reading import buttons, read
 
 NAMES = {b.person("gp").id: "Ffion Morris", b.person("dental").id: "Anita Desai"}
 BALLOT = (Choice.FOR, "7Q3F-2K")

@@ -12,8 +12,8 @@ from bot.rules.forecast.standing import Numbers
 from bot.rules.forecast.standing import Ruling as Pending
 from bot.text import words
 from bot.views.messages import RENDER
-from tests.views import briefs as b
-from tests.views.reading import buttons, read
+from tests.support.views import briefs as b
+from tests.support.views.reading import buttons, read
 
 SAY = words()
 

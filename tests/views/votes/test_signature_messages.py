@@ -9,9 +9,9 @@ import pytest
 from bot.rules.facts.record import Channel
 from bot.views.messages import RENDER
 from bot.views.votes import explanation as pages
-from tests.views import briefs as b
+from tests.support.views import briefs as b
+from tests.support.views.reading import buttons, read
 from tests.views.decisions.private import SAY, as_read
-from tests.views.reading import buttons, read
 
 TITLE, REF = "Wound-care clinic", "cluster-2026-3"
 AFTER = {"meeting": b.MEETING.id, "held_at": b.MEETING.held_at.isoformat()}

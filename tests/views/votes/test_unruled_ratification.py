@@ -13,10 +13,10 @@ from bot.views.decisions.result import result
 from bot.views.messages import RENDER
 from bot.views.minutes.drafted import minutes_blocks
 from storage.facts import ItemKind
-from tests.views import briefs as b
-from tests.views.meetings.meeting_briefs import brief as meeting
-from tests.views.meetings.meeting_briefs import item
-from tests.views.reading import buttons, read
+from tests.support.views import briefs as b
+from tests.support.views.meetings.meeting_briefs import brief as meeting
+from tests.support.views.meetings.meeting_briefs import item
+from tests.support.views.reading import buttons, read
 
 SAY = words()
 NEEDED = Finding(code="ruling-needed", clause="3.2.7", met=False, facts={"seats": ("dental",)})

@@ -10,9 +10,9 @@ from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Choice, Ruling
 from bot.text import words
 from bot.views.votes.vote_details import render_details
-from tests.views import briefs as b
-from tests.views.reading import buttons, controls, read
-from tests.views.vote_briefs import NAMES, VOTER, in_state
+from tests.support.views import briefs as b
+from tests.support.views.reading import buttons, controls, read
+from tests.support.views.vote_briefs import NAMES, VOTER, in_state
 
 SAY = words().at(b.OPENED)
 VOTING = ["vote.for", "vote.against", "vote.abstain"]

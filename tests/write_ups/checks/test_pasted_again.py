@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.tiers import in_long_tier
+from tests.support.tiers import in_long_tier
 from tests.write_ups.checks.pasted_again import compare
 from tests.write_ups.stories import make_story
 

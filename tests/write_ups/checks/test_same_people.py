@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.tiers import in_long_tier
+from tests.support.tiers import in_long_tier
 from tests.write_ups.checks.same_people import compare
 from tests.write_ups.people.expected import count_hands
 from tests.write_ups.people.rooms import CLUSTER_LEADS, SECRETARY, Room, make_room

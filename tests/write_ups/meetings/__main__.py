@@ -12,7 +12,7 @@ from pathlib import Path
 import structlog
 
 from bot.writers import pdf
-from tests.databases import run_folder
+from tests.support.databases import run_folder
 from tests.write_ups.meetings.events import Label
 from tests.write_ups.meetings.playing import play
 from tests.write_ups.meetings.record import list_differences

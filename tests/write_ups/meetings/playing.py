@@ -34,8 +34,8 @@ from bot.slack_simulator.workspace.state import Channel, Person
 from bot.text import words
 from bot.views.papers.documents import drawn
 from storage.facts import Act
-from tests.databases import sqlite_url
-from tests.stories.workspace import Workspace, open_workspace
+from tests.support.databases import sqlite_url
+from tests.support.stories.workspace import Workspace, open_workspace
 from tests.write_ups.meetings.events import Event
 from tests.write_ups.meetings.record import Record, read_sections, read_sheets
 from tests.write_ups.meetings.secretary import Secretary

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from bot.services.record.matter_links import FIELD_PREFIX
-from tests.stories.console import Console
+from tests.support.stories.console import Console
 
 MENUS = frozenset(
     {"static_select", "multi_static_select", "users_select", "multi_users_select", "datepicker", "timepicker"}

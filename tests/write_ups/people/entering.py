@@ -49,9 +49,9 @@ from storage.facts import ItemKind, ItemState
 from tests.model.counting import ABSTAIN, AGAINST, CLUSTER, COMMITTEES, FOR, PCPG, PMG
 from tests.model.database import Database
 from tests.model.product import FILLS, START, add_person
-from tests.services.world import terms_data
-from tests.views.reading import read
-from tests.waiting import LoopLimit
+from tests.support.services.world import terms_data
+from tests.support.views.reading import read
+from tests.support.waiting import LoopLimit
 from tests.write_ups.people.expected import count_hands
 from tests.write_ups.people.rooms import (
     ATTENDEE,

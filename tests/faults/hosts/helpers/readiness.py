@@ -4,7 +4,7 @@ from contextlib import asynccontextmanager
 
 from bot.app import Quorate
 from bot.settings import Settings
-from tests.commands import SECRET
+from tests.support.commands import SECRET
 
 
 @asynccontextmanager

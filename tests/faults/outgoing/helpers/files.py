@@ -9,7 +9,7 @@ import pytest
 from bot.delivery import retries, uploading
 from storage.facts import Act, Meeting
 from tests.faults.outbox_harness import PEOPLE, post_office
-from tests.services.world import Query
+from tests.support.services.world import Query
 
 READER = PEOPLE[0]
 ASKED = {"document": "agenda", "about": "", "on": "", "since": "", "until": "", "forms": "word", "tongue": "mine"}

@@ -1,7 +1,7 @@
 from hypothesis import strategies as st
 
 from bot.rules.facts.record import Alternate, Ballot, Capacity, Channel, Choice, Proxy, Record
-from tests.rules.bodies import FOR, cluster, pcpg, pmg
+from tests.support.rules.bodies import FOR, cluster, pcpg, pmg
 
 BODIES = st.sampled_from([cluster, pcpg, pmg])
 CHOICES = st.sampled_from(list(Choice))

@@ -1,12 +1,12 @@
 from bot.rules.engine.decide import decide
-from tests.rules.bodies import (
+from tests.support.rules.bodies import (
     AGAINST,
     FOR,
     finding,
     record,
     votes,
 )
-from tests.rules.proof.small import body, ready
+from tests.support.rules.proof.small import body, ready
 
 NO_SUM = {"base": 0, "share": "", "exact": "", "of": ""}
 THREE_TO_ONE = votes(s1=FOR, s2=FOR, s3=FOR, s4=AGAINST)

@@ -4,7 +4,7 @@ from functools import cache
 from zoneinfo import ZoneInfo
 
 from bot.terms.bank_holidays import bank_holidays
-from tests.rules.proof.small import body, ready
+from tests.support.rules.proof.small import body, ready
 
 LONDON = ZoneInfo("Europe/London")
 FIRST, LAST = date(2020, 1, 1), date(2045, 12, 31)

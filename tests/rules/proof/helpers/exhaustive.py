@@ -1,6 +1,6 @@
 from bot.rules.engine.decide import decide
-from tests.rules.proof.brute import reckon
-from tests.rules.proof.small import (
+from tests.support.rules.proof.brute import reckon
+from tests.support.rules.proof.small import (
     plain,
     ready,
     record,

@@ -1,9 +1,9 @@
 from __future__ import annotations
 
 from bot.rules.terms.reading import TermsError, read_terms
-from tests.rules.proof.primitives import FRANCHISES, MAJORITIES, QUORUMS
-from tests.rules.proof.small import body
-from tests.rules.proof.ties import TIES
+from tests.support.rules.proof.primitives import FRANCHISES, MAJORITIES, QUORUMS
+from tests.support.rules.proof.small import body
+from tests.support.rules.proof.ties import TIES
 
 
 def chance_terms(draw):

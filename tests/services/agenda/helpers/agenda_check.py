@@ -7,7 +7,7 @@ from bot.services.read_models.agenda_check import describe_check
 from bot.views.components.blocks import get_options
 from bot.views.meetings.agenda_check import add_check
 from tests.services.agenda.helpers.pasted import EN
-from tests.services.world import SECRETARY
+from tests.support.services.world import SECRETARY
 
 FINAL = ["1. Apologies", "2. Declarations of interest", "3. Flu clinics", "4. Physio", "5. AOB"]
 KEPT, LEFT_OFF = "Not in my list: keep it", "Not in my list: leave it off"

@@ -2,8 +2,8 @@ from __future__ import annotations
 
 from bot.services.meetings.calling import CallMeeting, call_meeting
 from storage.facts import ItemKind, ItemState
-from tests.services.meeting_world import HELD, add, look
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, not_agreed, partners
+from tests.support.services.meeting_world import HELD, add, look
 
 EXTRA = "2026-12-07"
 

@@ -1,7 +1,7 @@
 from __future__ import annotations
 
 from storage.facts import ItemKind, ItemState
-from tests.services.meeting_world import DEVELOPMENT_MANAGER, LEAD, agree, look
+from tests.support.services.meeting_world import DEVELOPMENT_MANAGER, LEAD, agree, look
 
 
 async def get_first_meeting(world):

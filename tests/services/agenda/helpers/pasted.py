@@ -9,8 +9,8 @@ from bot.services.meetings.running import CloseMeeting, SettleItem, close_meetin
 from bot.text import plainly, words
 from bot.views.meetings.items import numbered_title
 from storage.facts import ItemState
-from tests.services.meeting_world import HELD, LEAD, called, look
-from tests.services.world import SECRETARY
+from tests.support.services.meeting_world import HELD, LEAD, called, look
+from tests.support.services.world import SECRETARY
 
 EN = words("en")
 WELCOME, DECLARATIONS, OTHER = "Welcome and apologies", "Declarations of interest", "Any other business"

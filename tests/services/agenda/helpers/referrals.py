@@ -6,10 +6,10 @@ from bot.services.meetings.running import SettleItem, settle_item
 from storage.facts import ItemState
 from tests.services.agenda.helpers.unfinished import AGAINST, FOR, call_ordinary, finish, list_business, start
 from tests.services.duties.owing import named, owed
-from tests.services.meeting_world import HELD, add, close, put
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, partners
-from tests.services.secrecy.months import accepted
-from tests.services.world import MEETING
+from tests.support.services.meeting_world import HELD, add, close, put
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import MEETING
 
 AGREE, SPLIT, REFUSE = (FOR, FOR), (FOR, AGAINST), (AGAINST, AGAINST)
 

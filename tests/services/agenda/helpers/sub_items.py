@@ -5,8 +5,8 @@ from datetime import timedelta
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.meetings.agenda_editing import EditItem, edit_item
 from storage.facts import ItemState
-from tests.services.meeting_world import HELD
-from tests.services.world import SECRETARY
+from tests.support.services.meeting_world import HELD
+from tests.support.services.world import SECRETARY
 
 NUMBERED = "3. Staff\n3.1 Pay\n3.2 Grievance\n4. Hall\n4.1 Roof"
 LETTERED = "3. Staff\na) Pay\nb) Grievance\n4. Hall\na) Roof"

@@ -6,8 +6,8 @@ from bot.services.meetings.calling import CallMeeting, call_meeting
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from storage.facts import ItemKind
 from tests.services.agenda.helpers.next_agenda import list_items
-from tests.services.meeting_world import close, here, put
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE
+from tests.support.services.meeting_world import close, here, put
 
 FOR, AGAINST = Choice.FOR, Choice.AGAINST
 

@@ -6,9 +6,9 @@ from bot.services.alternates.returns import (
     answer_return,
     ask_to_return,
 )
-from tests.services.alternates.naming import answer, meeting, name
 from tests.services.mandate_acts import sit
-from tests.services.world import COLLEAGUE, PEOPLE
+from tests.support.services.alternates.naming import answer, meeting, name
+from tests.support.services.world import COLLEAGUE, PEOPLE
 
 
 async def at_the_meeting(world, **more):

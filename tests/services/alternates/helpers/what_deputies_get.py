@@ -3,8 +3,8 @@ from __future__ import annotations
 from bot.services.duties.home import HomeQuery, home_of
 from bot.text import words
 from bot.views.duties.home import home
-from tests.services.world import COLLEAGUE
-from tests.views.reading import read
+from tests.support.services.world import COLLEAGUE
+from tests.support.views.reading import read
 
 
 async def read_home(world, person=COLLEAGUE):

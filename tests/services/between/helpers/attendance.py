@@ -5,7 +5,7 @@ from datetime import timedelta
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from storage.facts import PresenceState
-from tests.services.meeting_world import HELD, LEAD, attended, called, here
+from tests.support.services.meeting_world import HELD, LEAD, attended, called, here
 
 
 async def met(world, number, *, away=(), seats=("pharmacy", "dental", "optometry", "nursing", "ahp")):

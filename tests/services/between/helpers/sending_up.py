@@ -5,10 +5,10 @@ from datetime import timedelta
 import pytest
 
 from bot.services.duties.sending_up import SendUp, send_up
-from tests.services.duties.helpers.confirming import FILL as GROUP_FILL
-from tests.services.meeting_world import called
-from tests.services.planning import CHAIR, PCPG
-from tests.services.world import COLLEAGUE, PEOPLE, START, terms_data
+from tests.support.services.duties.confirming import FILL as GROUP_FILL
+from tests.support.services.meeting_world import called
+from tests.support.services.planning import CHAIR, PCPG
+from tests.support.services.world import COLLEAGUE, PEOPLE, START, terms_data
 
 LEAD = PEOPLE["lead"]
 UPDATE = "programme-update:2027-02-10"

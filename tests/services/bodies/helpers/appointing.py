@@ -10,7 +10,7 @@ from bot.services.bodies.appointments import (
     settle,
 )
 from bot.services.bodies.holders import SettlePlaces, places_due
-from tests.services.world import OTHER, SECRETARY
+from tests.support.services.world import OTHER, SECRETARY
 
 AGREED = "The meeting of 10 November, minute 3"
 

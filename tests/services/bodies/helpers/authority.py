@@ -2,7 +2,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.services.world import (
+from tests.support.services.world import (
     ATTENDING,
     COLLEAGUE,
     GUEST,

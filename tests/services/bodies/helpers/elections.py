@@ -6,16 +6,16 @@ from bot.papers.kept import said_in
 from bot.services.bodies.appointments import EndAppointment, end_appointment
 from bot.text import words
 from bot.views.papers.minutes import minutes
-from tests.services import meeting_world as m
-from tests.services.bodies.boards import (
+from tests.support.services import meeting_world as m
+from tests.support.services.bodies.boards import (
     ANN,
     BOB,
     CAT,
     DAN,
     EVE,
 )
-from tests.services.world import SECRETARY
-from tests.services.write_up_world import enter_motion
+from tests.support.services.world import SECRETARY
+from tests.support.services.write_up_world import enter_motion
 
 FIVE = {"chair": ANN, "vice-chair": BOB, "councillor-1": CAT, "councillor-2": DAN, "councillor-3": EVE}
 

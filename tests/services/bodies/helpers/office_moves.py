@@ -2,7 +2,7 @@ from __future__ import annotations
 
 from bot.services.people.places import as_written
 from bot.terms.reading import read_terms_data
-from tests.services.bodies.boards import (
+from tests.support.services.bodies.boards import (
     ANN,
     BOB,
     CAT,
@@ -11,7 +11,7 @@ from tests.services.bodies.boards import (
     MEMBERS,
     read_seats,
 )
-from tests.services.deciding import adopt
+from tests.support.services.deciding import adopt
 
 CHAIR, VICE = "office:chair", "office:vice-chair"
 HOMES = ("parish", "museum", "trust", "boaters", "wildlife")

@@ -4,7 +4,7 @@ from bot.services.common.fields import FieldErrors
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
 from bot.services.setup.blanks import FillBlanks, fill_blanks
 from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
-from tests.services.world import PEOPLE, SECRETARY, terms_data
+from tests.support.services.world import PEOPLE, SECRETARY, terms_data
 
 
 def smaller():

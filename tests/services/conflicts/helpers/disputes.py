@@ -1,7 +1,7 @@
 from __future__ import annotations
 
 from bot.rules.facts.record import Choice
-from tests.services.votes.helpers.recording import takes_down
+from tests.support.services.votes.recording import takes_down
 
 
 async def closed(world, taken, own=(), *, choice=Choice.FOR, against=(), **changes):

@@ -2,9 +2,9 @@ from __future__ import annotations
 
 from bot.rules.facts.record import Ruling
 from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
-from tests.services.meeting_world import LEAD, called, matters
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE
+from tests.support.services.meeting_world import LEAD, called, matters
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE
 
 PHARMACIST = PEOPLE["pharmacy"]
 INTEREST = {"kind": "financial", "nature": "Owns a bidder"}

@@ -1,8 +1,8 @@
 from __future__ import annotations
 
 from bot.rules.facts.record import Choice
-from tests.services.conflicts.helpers.conflicts import declare
-from tests.services.world import SEATS
+from tests.support.services.conflicts.conflicts import declare
+from tests.support.services.world import SEATS
 
 OTHERS = tuple(seat for seat in SEATS if seat != "dental")
 

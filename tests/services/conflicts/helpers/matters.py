@@ -8,8 +8,8 @@ from bot.services.alternates.mandates import NameAlternate, name_alternate
 from bot.services.bodies.appointments import Appoint, appoint
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
 from bot.services.read_models.explanation import VerifyQuery, verify
-from tests.services.meeting_world import LEAD
-from tests.services.world import COLLEAGUE, DEADLINE, OTHER, PEOPLE
+from tests.support.services.meeting_world import LEAD
+from tests.support.services.world import COLLEAGUE, DEADLINE, OTHER, PEOPLE
 
 EIGHT = ("lead", "gp", "pharmacy", "optometry", "nursing", "ahp", "third-sector", "mental-health")
 THREE = ("medicines", "senior-manager", "development-manager")

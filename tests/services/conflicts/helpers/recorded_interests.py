@@ -2,8 +2,8 @@ from __future__ import annotations
 
 from bot.rules.facts.record import Ruling
 from bot.services.conflicts.recording import RecordInterest, record_interest
-from tests.services.meeting_world import gathered, matters
-from tests.services.world import PEOPLE, SEATS, SECRETARY
+from tests.support.services.meeting_world import gathered, matters
+from tests.support.services.world import PEOPLE, SEATS, SECRETARY
 
 DENTIST, GP = PEOPLE["dental"], PEOPLE["gp"]
 OTHERS = [seat for seat in SEATS if seat != "dental"]

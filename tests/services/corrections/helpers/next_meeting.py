@@ -6,14 +6,14 @@ from bot.handlers.core.stored_minutes import approve_and_store
 from bot.services.corrections.settling import SettleDoubt, settle_doubt
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, send_minutes
-from tests.services.corrections.correcting import (
+from tests.support.services.corrections.correcting import (
     LEAD,
     TEN,
     read,
 )
-from tests.services.meeting_world import HELD, attended, called
-from tests.services.secrecy.months import accepted
-from tests.services.world import SECRETARY
+from tests.support.services.meeting_world import HELD, attended, called
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SECRETARY
 
 
 async def start_next(world, earlier, seats=TEN, send=send_minutes):

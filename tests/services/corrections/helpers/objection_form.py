@@ -5,18 +5,18 @@ from bot.services.meetings.show_of_hands import record_show_of_hands
 from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, RecordHands, find_show_of_hands
 from bot.text import words
 from bot.views.votes.objection import render_objection
-from tests.services.corrections.correcting import (
+from tests.support.services.corrections.correcting import (
     TEN,
     confirm,
     read,
     save,
 )
-from tests.services.meeting_world import gathered
-from tests.services.meetings.helpers.unnamed_counts import count, put_motion
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SEATS, SECRETARY
-from tests.services.write_up_world import SPENDING, finish_meeting
-from tests.views.reading import read as read_blocks
+from tests.support.services.meeting_world import gathered
+from tests.support.services.meetings.unnamed_counts import count, put_motion
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SEATS, SECRETARY
+from tests.support.services.write_up_world import SPENDING, finish_meeting
+from tests.support.views.reading import read as read_blocks
 
 GP, DENTAL = PEOPLE["gp"], PEOPLE["dental"]
 ABSENT, SILENT, WITHDRAW = "I was absent", "I was present but did not vote", "I withdraw my objection"

@@ -5,9 +5,9 @@ from datetime import timedelta
 from bot.rules.facts.record import Ruling
 from bot.services.conflicts.recording import RecordInterest, record_interest
 from bot.services.corrections.interest_changes import ChangeRecordedInterest, change_recorded_interest
-from tests.services.meetings.proxy_world import OTHERS, plan, start
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SECRETARY
+from tests.support.services.meetings.proxy_world import OTHERS, plan, start
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SECRETARY
 
 SEAT = OTHERS[1]
 INTEREST = {"person": PEOPLE[SEAT], "kind": "financial", "nature": "Owns the van"}

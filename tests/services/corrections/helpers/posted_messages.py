@@ -2,11 +2,11 @@ from __future__ import annotations
 
 from bot.services.agenda.agenda import AgreeAgenda, agree_agenda
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from tests.services.corrections.correcting import LEAD
 from tests.services.meetings.helpers.ratification_interests import records
 from tests.services.meetings.helpers.ratification_roll import carry, convene
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SEATS
+from tests.support.services.corrections.correcting import LEAD
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SEATS
 
 THREE = ("gp", *[seat for seat in SEATS if seat not in ("lead", "gp", "dental")][:2])
 """With these against, 9 of 12 are in favour, which is just the 75% that spending needs."""

@@ -1,10 +1,10 @@
 from __future__ import annotations
 
 from storage.facts.record_corrections import HowDecided, ResultChange
-from tests.services.corrections.correcting import LEAD, draft
 from tests.services.meetings.helpers.ratification_interests import records
 from tests.services.meetings.helpers.ratification_roll import carry, convene, give_proxies
-from tests.services.secrecy.months import accepted
+from tests.support.services.corrections.correcting import LEAD, draft
+from tests.support.services.secrecy.months import accepted
 
 
 async def enter_answer(world, *, ruling=None, proxies=(), **answer):

@@ -2,11 +2,11 @@ from __future__ import annotations
 
 from bot.rules.facts.record import Ruling
 from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
-from tests.services.corrections.correcting import LEAD
-from tests.services.meeting_world import matters
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE
-from tests.services.write_up_world import start_write_up
+from tests.support.services.corrections.correcting import LEAD
+from tests.support.services.meeting_world import matters
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE
+from tests.support.services.write_up_world import start_write_up
 
 
 async def declare(world, item, seat, ruling=Ruling.WITHDRAW):

@@ -1,8 +1,8 @@
 from __future__ import annotations
 
 from bot.services.corrections.wording import DraftWording, draft_wording
-from tests.services.secrecy.months import accepted
-from tests.services.world import SECRETARY
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SECRETARY
 
 MINIBUS = {"title": "Lease of the Aberaeron minibus", "text": "That we renew the lease of the Aberaeron minibus."}
 

@@ -2,7 +2,7 @@ from __future__ import annotations
 
 from bot.rules.facts.record import Choice
 from bot.services.decisions.casting_vote import GiveCastingVote, give_casting_vote
-from tests.services.corrections.correcting import LEAD
+from tests.support.services.corrections.correcting import LEAD
 
 
 async def cast(world, motion, by=LEAD):

@@ -7,9 +7,9 @@ from bot.services.decisions.casting_vote import (
     confirm_result,
     give_casting_vote,
 )
-from tests.services.conflicts.helpers.conflicts import declare, rule
-from tests.services.deciding import with_casting_vote
-from tests.services.world import PEOPLE
+from tests.support.services.conflicts.conflicts import declare, rule
+from tests.support.services.deciding import with_casting_vote
+from tests.support.services.world import PEOPLE
 
 THREE, OTHERS = ("lead", "pharmacy", "dental"), ("gp", "nursing", "ahp")
 

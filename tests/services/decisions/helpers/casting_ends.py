@@ -2,7 +2,7 @@ from __future__ import annotations
 
 from bot.services.decisions.casting_vote import DeclineCastingVote, decline_casting_vote
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from tests.services.world import SECRETARY
+from tests.support.services.world import SECRETARY
 
 
 async def declines(world, decision, by):

@@ -1,9 +1,9 @@
 from __future__ import annotations
 
 from bot.rules.facts.record import Choice
-from tests.services.conflicts.helpers.conflicts import declare
-from tests.services.deciding import adopt, casting_terms
-from tests.services.world import PEOPLE
+from tests.support.services.conflicts.conflicts import declare
+from tests.support.services.deciding import adopt, casting_terms
+from tests.support.services.world import PEOPLE
 
 
 async def tie_with_unruled_interest(world, seat):

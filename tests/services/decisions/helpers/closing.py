@@ -2,6 +2,6 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from tests.services.world import DEADLINE
+from tests.support.services.world import DEADLINE
 
 A_DAY_BEFORE = DEADLINE - timedelta(days=1)

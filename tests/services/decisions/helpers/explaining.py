@@ -4,7 +4,7 @@ import sqlite3
 from contextlib import closing
 
 from bot.services.read_models.explanation import VerifyQuery, verify
-from tests.neighbour import exclude_neighbour
+from tests.support.neighbour import exclude_neighbour
 
 
 async def problems(world, body=None):

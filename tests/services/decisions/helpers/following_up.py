@@ -2,7 +2,7 @@ from __future__ import annotations
 
 from bot.text import words
 from bot.views.messages import render
-from tests.services.world import PEOPLE
+from tests.support.services.world import PEOPLE
 
 LEAD = PEOPLE["lead"]
 

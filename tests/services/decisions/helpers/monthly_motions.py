@@ -1,11 +1,11 @@
 from __future__ import annotations
 
 from bot.services.people.meeting_facts import ItemQuery
-from tests.services import meeting_world as m
-from tests.services.past_meeting_world import write_up
-from tests.services.secrecy.months import accepted
-from tests.services.world import SECRETARY
-from tests.services.write_up_world import finish_meeting, record_hands
+from tests.support.services import meeting_world as m
+from tests.support.services.past_meeting_world import write_up
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SECRETARY
+from tests.support.services.write_up_world import finish_meeting, record_hands
 
 PAYMENT = {"title": "", "text": "Pay the coordinator for the month", "decision_class": "financial", "amount": "400"}
 

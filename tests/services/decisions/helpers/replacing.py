@@ -4,8 +4,8 @@ from bot.services.record.status_facts import read_status
 from bot.text import words
 from bot.views.decisions.same_matter import render_question
 from tests.services.conflicts.helpers.matters import EIGHT, declare
-from tests.services.decisions.helpers.spending import start
-from tests.services.world import PEOPLE
+from tests.support.services.decisions.spending import start
+from tests.support.services.world import PEOPLE
 
 STOCK = "That the recommendations in the report be approved."
 BID = {"title": "Falls service", "text": "Approve the attached bid for the falls service"}

@@ -1,11 +1,11 @@
 from __future__ import annotations
 
 from bot.rules.facts.record import Choice
-from tests.services.decisions.helpers.spending import (
+from tests.support.services.decisions.spending import (
     finish,
     start,
 )
-from tests.services.world import SEATS
+from tests.support.services.world import SEATS
 
 RESCIND = {"title": "Rescind the clinic", "text": "That the £6,000 clinic is rescinded.", "amount": ""}
 

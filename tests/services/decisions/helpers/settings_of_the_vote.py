@@ -2,7 +2,7 @@ from __future__ import annotations
 
 import copy
 
-from tests.services.world import MEETING, World, terms_data
+from tests.support.services.world import MEETING, World, terms_data
 
 
 async def governed(world: World, ballots=None, early=None, **slots) -> World:

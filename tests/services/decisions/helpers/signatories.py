@@ -1,7 +1,7 @@
 from __future__ import annotations
 
 from tests.services.bodies.helpers.appointing import give
-from tests.services.world import OTHER, PEOPLE
+from tests.support.services.world import OTHER, PEOPLE
 
 OFFICE = "office:signatory"
 LEAD = PEOPLE["lead"]

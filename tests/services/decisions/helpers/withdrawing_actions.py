@@ -1,8 +1,8 @@
 from __future__ import annotations
 
 from bot.rules.facts.record import Channel
-from tests.services.meeting_world import LEAD
-from tests.services.world import (
+from tests.support.services.meeting_world import LEAD
+from tests.support.services.world import (
     PEOPLE,
 )
 

@@ -10,8 +10,8 @@ from bot.services.bodies.known_people import RememberPerson, remember_person
 from bot.services.reminders.calendars import MakeFeed, StopFeed, make_feed, opens, stop_feed
 from storage.facts import Person, PersonKind
 from tests.services.duties.by_calendar.helpers.calendars import DIGEST, GP, OTHER_DIGEST, calendar, made, under
-from tests.services.meeting_world import LEAD
-from tests.services.world import CHANNEL, STRANGER, TEAM, refused
+from tests.support.services.meeting_world import LEAD
+from tests.support.services.world import CHANNEL, STRANGER, TEAM, refused
 
 
 async def test_somebody_who_belongs_to_no_body_has_no_calendar_and_gets_no_address(either):

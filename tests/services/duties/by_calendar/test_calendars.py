@@ -16,10 +16,20 @@ from bot.services.reminders.calendar_entries import EntryKind
 from bot.services.reminders.calendars import (
     MakeFeed,
 )
-from tests.services.alternates.helpers.alternates import nominate
 from tests.services.duties.by_calendar.helpers.calendars import GP, calendar, made, under
-from tests.services.meeting_world import HELD, LEAD, called
-from tests.services.world import ATTENDING, CHANNEL, COLLEAGUE, FILL, MEETING, PEOPLE, SECRETARY, SIGNATORY, terms_data
+from tests.support.services.alternates.alternates import nominate
+from tests.support.services.meeting_world import HELD, LEAD, called
+from tests.support.services.world import (
+    ATTENDING,
+    CHANNEL,
+    COLLEAGUE,
+    FILL,
+    MEETING,
+    PEOPLE,
+    SECRETARY,
+    SIGNATORY,
+    terms_data,
+)
 
 
 def told(entries, *kinds):

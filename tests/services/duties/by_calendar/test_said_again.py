@@ -7,8 +7,8 @@ from datetime import date
 
 import pytest
 
-from tests.databases import sqlite_url
-from tests.services.reminded import (
+from tests.support.databases import sqlite_url
+from tests.support.services.reminded import (
     cancel_first_meeting,
     done,
     entered,
@@ -18,7 +18,7 @@ from tests.services.reminded import (
     london,
     told,
 )
-from tests.services.world import PEOPLE, SECRETARY, World, terms_data
+from tests.support.services.world import PEOPLE, SECRETARY, World, terms_data
 
 pytestmark = pytest.mark.e2e
 

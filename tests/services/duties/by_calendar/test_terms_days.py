@@ -8,7 +8,7 @@ from bot.services.bodies.terms_versions import BringIntoForce, NewVersion, add_v
 from bot.services.duties.settled import SayDutyDone, say_duty_done
 from tests.services.duties.conftest import PMG_FILL
 from tests.services.duties.owing import named, owed
-from tests.services.world import FILL, SECRETARY, START, terms_data
+from tests.support.services.world import FILL, SECRETARY, START, terms_data
 
 
 def as_before(name):

@@ -3,8 +3,8 @@ from __future__ import annotations
 from datetime import timedelta
 
 from bot.services.reminders.reminders import digest_key
-from tests.services.reminded import day, london
-from tests.services.world import PEOPLE
+from tests.support.services.reminded import day, london
+from tests.support.services.world import PEOPLE
 
 GP = PEOPLE["gp"]
 MORNING = london(12, 9)

@@ -1,7 +1,7 @@
 from __future__ import annotations
 
 from bot.services.duties.home import HomeQuery, home_of
-from tests.services.world import PEOPLE
+from tests.support.services.world import PEOPLE
 
 GP, LEAD = PEOPLE["gp"], PEOPLE["lead"]
 

@@ -7,7 +7,7 @@ from bot.services.interests.declarations import (
     end_interest,
 )
 from bot.services.interests.register import InterestsQuery, interests_of
-from tests.services.world import PEOPLE
+from tests.support.services.world import PEOPLE
 
 SHOP = {"kind": "financial", "nature": "I own a third of it", "organisation": "Rhydfelin Pharmacy Ltd"}
 

@@ -4,7 +4,7 @@ from sqlalchemy import select
 
 from storage import tables as t
 from storage.database.connection import Prepared
-from tests.services.world import TEAM
+from tests.support.services.world import TEAM
 
 
 async def planned(world):

@@ -5,7 +5,7 @@ from datetime import timedelta
 from bot.services.alternates.mandate_answers import AnswerMandate
 from storage.facts import MinutesState, Sitting, SittingState
 from tests.services.duties.owing import meet
-from tests.services.world import TEAM
+from tests.support.services.world import TEAM
 
 
 async def held(world, at, minutes=MinutesState.DRAFT):

@@ -1,5 +1,5 @@
 from __future__ import annotations
 
-from tests.services.world import PEOPLE
+from tests.support.services.world import PEOPLE
 
 GP, LEADING = PEOPLE["gp"], PEOPLE["lead"]

@@ -17,13 +17,13 @@ from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
 from bot.services.reminders.became import Became, what_became
 from bot.services.reminders.own_messages import THE_SAME_HOURS, just_asked
-from tests.services.alternates.naming import answer, name
 from tests.services.duties.owing import owed
 from tests.services.duty_acts import PLAN
-from tests.services.meeting_world import HELD, attended, begun, called
-from tests.services.participation.routes import Business
-from tests.services.votes.helpers.urgent import URGENT, withdraws
-from tests.services.world import DEADLINE, MEETING, PEOPLE, SECRETARY, SIGNATORY, START
+from tests.support.services.alternates.naming import answer, name
+from tests.support.services.meeting_world import HELD, attended, begun, called
+from tests.support.services.participation.routes import Business
+from tests.support.services.votes.urgent import URGENT, withdraws
+from tests.support.services.world import DEADLINE, MEETING, PEOPLE, SECRETARY, SIGNATORY, START
 
 LEAD, GP, DENTAL = PEOPLE["lead"], PEOPLE["gp"], PEOPLE["dental"]
 

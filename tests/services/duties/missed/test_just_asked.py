@@ -9,10 +9,10 @@ from bot.services.corrections.wording import DraftWording, draft_wording
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.minutes import SendMinutes, send_minutes
 from bot.services.reminders.own_messages import just_asked
-from tests.services.corrections.correcting import LEAD, confirm, hold_meeting, save
 from tests.services.duties.owing import meet, named, owed
-from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SEATS, SECRETARY, SIGNATORY
+from tests.support.services.corrections.correcting import LEAD, confirm, hold_meeting, save
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SEATS, SECRETARY, SIGNATORY
 
 
 async def assert_asked_now(world, task, person):

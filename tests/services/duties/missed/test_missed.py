@@ -10,8 +10,8 @@ from bot.services.common.fields import FieldErrors
 from bot.services.duties.lists import DutiesQuery, duties_at_home, duties_of, duties_to_say
 from bot.services.duties.settled import DutySaidDone, SayDutyDone, TakeBackDuty, say_duty_done, take_back_duty
 from tests.services.duties.owing import FUNDS, named, owed
-from tests.services.reminded import acted, entered, goes_to, told
-from tests.services.world import SECRETARY
+from tests.support.services.reminded import acted, entered, goes_to, told
+from tests.support.services.world import SECRETARY
 
 REPORT = "pooled-fund-report"
 A_YEAR_ON = datetime(2027, 12, 10, 9, tzinfo=UTC)

@@ -10,11 +10,11 @@ from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.meetings.standing_down import StandDown, stand_down
 from tests.services.duties.owing import named, owed
-from tests.services.inbox import Inbox
-from tests.services.meeting_world import HELD, called
-from tests.services.reminded import day, entered, goes_to, list_digests_only_about, london, told
 from tests.services.upgraded import mark_upgraded
-from tests.services.world import MEETING, PEOPLE, SECRETARY
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import HELD, called
+from tests.support.services.reminded import day, entered, goes_to, list_digests_only_about, london, told
+from tests.support.services.world import MEETING, PEOPLE, SECRETARY
 
 LEAD = PEOPLE["lead"]
 NEXT_DAY = datetime(2026, 12, 4, tzinfo=UTC)

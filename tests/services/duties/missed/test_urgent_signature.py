@@ -11,9 +11,9 @@ from bot.jobs import sweep
 from bot.services.decisions.signature import Sign, sign
 from bot.services.decisions.urgent_signature import asked_again_at, decider_told_at
 from tests.services.duties.owing import owed
-from tests.services.reminded import goes_to, lives_in
-from tests.services.votes.helpers.urgent import URGENT
-from tests.services.world import PEOPLE, SIGNATORY, START
+from tests.support.services.reminded import goes_to, lives_in
+from tests.support.services.votes.urgent import URGENT
+from tests.support.services.world import PEOPLE, SIGNATORY, START
 
 LONDON, TOKYO = ZoneInfo("Europe/London"), ZoneInfo("Asia/Tokyo")
 LEAD = PEOPLE["lead"]

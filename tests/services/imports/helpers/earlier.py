@@ -1,7 +1,7 @@
 from __future__ import annotations
 
 from bot.services.imports.taking_in import TakeEarlier, take_earlier
-from tests.services.world import SECRETARY
+from tests.support.services.world import SECRETARY
 
 INTERESTS = [
     ["Name", "Kind", "Interest", "Organisation", "Since", "Until", "Declared on"],

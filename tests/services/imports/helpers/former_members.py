@@ -3,7 +3,7 @@ from __future__ import annotations
 from bot.rules.terms.reading import read_terms
 from bot.services.imports.reading import read_roster
 from storage.facts import Person
-from tests.services.world import FILL, TEAM, terms_data
+from tests.support.services.world import FILL, TEAM, terms_data
 
 TERMS = read_terms(terms_data(), FILL)
 NAMES = ("Carys Llewellyn", "Huw Bevan", "Siân Maddocks", "Tomos Vaughan", "Ann Left")

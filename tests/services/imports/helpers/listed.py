@@ -3,8 +3,8 @@ from __future__ import annotations
 from bot.services.setup.drafts import DraftSaved
 from bot.services.setup.listed import TakeList, take_list
 from bot.services.setup.people import SeatPeople, seat_people
-from tests.services.bodies.founding import ready
-from tests.services.world import SECRETARY
+from tests.support.services.bodies.founding import ready
+from tests.support.services.world import SECRETARY
 
 
 async def pasted(world, *rows):

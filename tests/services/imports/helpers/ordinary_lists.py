@@ -13,8 +13,8 @@ from bot.text import words
 from bot.views.bodies.listed import describe_unused
 from bot.views.bodies.listed import listed as render_list
 from storage.facts import Person
-from tests.services.bodies.founding import started
-from tests.services.world import SECRETARY, TEAM, terms_data
+from tests.support.services.bodies.founding import started
+from tests.support.services.world import SECRETARY, TEAM, terms_data
 
 NAMES = (
     *("Ann Lee", "Bob Ward", "Cai Rees", "Dee Shah", "Eli Moss", "Fay Kerr", "Gus Bell", "Hal Dunn", "Ivy Cole"),

@@ -5,7 +5,7 @@ from copy import deepcopy
 from bot.rules.terms.reading import read_terms
 from bot.services.imports.reading import read_roster
 from storage.facts import Person, PersonKind
-from tests.services.world import FILL, TEAM, terms_data
+from tests.support.services.world import FILL, TEAM, terms_data
 
 TERMS = read_terms(terms_data(), FILL)
 

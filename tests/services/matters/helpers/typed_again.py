@@ -5,10 +5,10 @@ from bot.services.common.fields import FieldErrors
 from bot.services.decisions.matter_answers import AnswerMatterQuestion, answer_matter_question
 from bot.services.meetings.running import SettleItem, settle_item
 from storage.facts import ItemState
-from tests.services.conflicts.helpers import item_conflicts as on_items
-from tests.services.meeting_world import gathered
-from tests.services.votes.helpers.urgent import URGENT
-from tests.services.world import SECRETARY
+from tests.support.services.conflicts import item_conflicts as on_items
+from tests.support.services.meeting_world import gathered
+from tests.support.services.votes.urgent import URGENT
+from tests.support.services.world import SECRETARY
 
 
 async def answer_as(world, person, *, same):

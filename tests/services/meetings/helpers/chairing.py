@@ -2,8 +2,8 @@ from __future__ import annotations
 
 from bot.rules.facts.record import Choice
 from bot.services.meetings.beginning import Preside, preside
-from tests.services.meeting_world import close, put
-from tests.services.planning import CHAIR, PCPG
+from tests.support.services.meeting_world import close, put
+from tests.support.services.planning import CHAIR, PCPG
 
 PLANNER = PCPG["director-of-planning"]
 

@@ -4,8 +4,8 @@ from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandat
 from bot.services.alternates.mandates import GiveStandingProxy, give_standing_proxy
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.beginning import Begin, begin
-from tests.services.meeting_world import HELD, LEAD, SEVEN
-from tests.services.world import PEOPLE
+from tests.support.services.meeting_world import HELD, LEAD, SEVEN
+from tests.support.services.world import PEOPLE
 
 GROUP = {
     "director-of-public-health": "U71",

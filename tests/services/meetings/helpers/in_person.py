@@ -2,7 +2,7 @@ from __future__ import annotations
 
 from copy import deepcopy
 
-from tests.services.world import terms_data
+from tests.support.services.world import terms_data
 
 
 def needing(who, number=1):

@@ -3,8 +3,8 @@ from __future__ import annotations
 from bot.rules.facts.record import Choice
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.tabling import PutDecision, put_decision
-from tests.services.meeting_world import HELD, close, here
-from tests.services.world import MEETING, SECRETARY, terms_data
+from tests.support.services.meeting_world import HELD, close, here
+from tests.support.services.world import MEETING, SECRETARY, terms_data
 
 CHIEF, COUNCIL, FINANCE = "U61", "U62", "U63"
 

@@ -3,8 +3,8 @@ from __future__ import annotations
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.text import words
 from bot.views.minutes.drafted import minutes_blocks
-from tests.services.meeting_world import LEAD, look
-from tests.views.reading import read
+from tests.support.services.meeting_world import LEAD, look
+from tests.support.views.reading import read
 
 SAY = words()
 

@@ -7,8 +7,8 @@ from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
 from bot.views.papers.documents import drawn
 from tests.services.registers.written import lines
-from tests.services.secrecy.months import accepted
-from tests.services.world import SECRETARY
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SECRETARY
 
 
 async def open_form(world, meeting, by=SECRETARY):

@@ -4,8 +4,8 @@ import json
 
 from bot.text import words
 from bot.views.messages import render
-from tests.services.meeting_world import look
-from tests.services.world import PEOPLE
+from tests.support.services.meeting_world import look
+from tests.support.services.world import PEOPLE
 
 GIVER, HOLDER = PEOPLE["dental"], PEOPLE["gp"]
 

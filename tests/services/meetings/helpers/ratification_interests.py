@@ -2,7 +2,7 @@ from __future__ import annotations
 
 from bot.services.meetings.ratification import Ratify, ratify
 from storage.facts import ItemKind
-from tests.services.meeting_world import LEAD, look
+from tests.support.services.meeting_world import LEAD, look
 
 
 async def item_of(world, meeting, kind=ItemKind.RATIFICATION):

@@ -9,11 +9,11 @@ from bot.evidence.verifier.terms import Terms
 from bot.rules.facts.record import Record
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
 from bot.services.record.ratification_votes import on_record
-from tests.services.alternates.naming import answer, lodge
-from tests.services.alternates.naming import meeting as next_meeting
-from tests.services.meeting_world import LEAD
 from tests.services.meetings.helpers.everybody_heard import sits
-from tests.services.world import MEETING, PEOPLE, SEATS
+from tests.support.services.alternates.naming import answer, lodge
+from tests.support.services.alternates.naming import meeting as next_meeting
+from tests.support.services.meeting_world import LEAD
+from tests.support.services.world import MEETING, PEOPLE, SEATS
 
 
 async def carry(world, ruling=None):

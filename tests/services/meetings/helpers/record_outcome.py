@@ -7,7 +7,7 @@ from bot.services.meetings.ratification_outcomes import (
     record_outcomes,
 )
 from tests.services.decisions.helpers.following_up import LEAD
-from tests.services.world import MEETING, SEATS
+from tests.support.services.world import MEETING, SEATS
 
 AFTER = MEETING + timedelta(days=1)
 

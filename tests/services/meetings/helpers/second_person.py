@@ -5,10 +5,10 @@ from datetime import timedelta
 from bot.rules.facts.record import Choice
 from bot.services.votes.recorded_votes import RecordVote, record_vote
 from storage.facts import ReceivedBy
-from tests.services import past_meeting_world as past
-from tests.services.secrecy.months import accepted
-from tests.services.world import SEATS, SECRETARY
-from tests.services.write_up_world import (
+from tests.support.services import past_meeting_world as past
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SEATS, SECRETARY
+from tests.support.services.write_up_world import (
     SPENDING,
 )
 

@@ -1,7 +1,7 @@
 from __future__ import annotations
 
-from tests.services.secrecy.months import accepted
-from tests.services.world import SEATS, terms_data
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SEATS, terms_data
 
 MEMBERS = [seat for seat in SEATS if seat != "lead"]
 SPENDING = {"decision_class": "financial", "amount": "£6,000"}

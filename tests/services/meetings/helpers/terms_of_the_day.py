@@ -4,7 +4,7 @@ from copy import deepcopy
 
 from bot.services.bodies.appointments import Appoint, appoint
 from tests.services.bodies.helpers.versions import change
-from tests.services.world import PEOPLE, SECRETARY, terms_data
+from tests.support.services.world import PEOPLE, SECRETARY, terms_data
 
 VALUES = {"members": "12", "quorum": "4", "majority": "7", "three_quarters": "9"}
 KEPT = ("lead", "gp", "pharmacy", "dental")

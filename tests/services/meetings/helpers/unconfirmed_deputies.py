@@ -3,11 +3,11 @@ from __future__ import annotations
 from datetime import timedelta
 
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from tests.services.alternates.helpers.acting_here import acts
-from tests.services.meeting_world import LEAD
 from tests.services.meetings.helpers.ratification_roll import carry, convene, give_proxies
-from tests.services.secrecy.months import accepted
-from tests.services.world import SEATS
+from tests.support.services.alternates.acting_here import acts
+from tests.support.services.meeting_world import LEAD
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SEATS
 
 AWAY, ALSO_AWAY = SEATS[-1], SEATS[-2]
 

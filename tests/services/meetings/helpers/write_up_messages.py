@@ -5,7 +5,7 @@ from datetime import timedelta
 from bot.delivery.facts import load_message_data
 from bot.text import words
 from bot.views.messages import render
-from tests.views.reading import read
+from tests.support.views.reading import read
 
 RECEIPT, HOLD, SECOND = "write-up-receipt", timedelta(hours=2), timedelta(seconds=1)
 PER_MOTION = {"card", "result", "result-notice", "recorded-receipt", "counted"}

@@ -7,7 +7,7 @@ from bot.delivery.mail_server import MailServer
 from bot.delivery.mailing import Mail
 from bot.delivery.sending import Lease
 from bot.services.minutes.copies import LETTER, SEND
-from tests.services.minutes.helpers.copying import closed, copies, copying
+from tests.support.services.minutes.copying import closed, copies, copying
 
 
 async def carried(world, url):

@@ -5,7 +5,7 @@ from bot.services.read_models.documents import DocumentQuery, document
 from bot.text import words
 from bot.views.papers.documents import drawn
 from tests.model.product import SECRETARY
-from tests.views.papers.reading import lines
+from tests.support.views.papers.reading import lines
 
 EN = words("en")
 

@@ -20,8 +20,8 @@ from bot.services.read_models.documents import Document, DocumentQuery, document
 from tests.services.minutes.stored_world import (
     NURSE,
 )
-from tests.services.world import SECRETARY
-from tests.writers.uploaded import make_pdf, make_word
+from tests.support.services.world import SECRETARY
+from tests.support.writers.uploaded import make_pdf, make_word
 
 WORD = CheckedFile(title="November minutes", ending="docx", data=make_word("As the clerk wrote them"))
 PDF = CheckedFile(title="Second try", ending="pdf", data=make_pdf("Corrected by the clerk"), pages=1)

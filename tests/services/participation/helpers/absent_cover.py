@@ -2,7 +2,7 @@ from __future__ import annotations
 
 from bot.services.votes.proxies import AnswerProxy, answer_proxy
 from tests.services.meetings.helpers.proxy_holder_apologies import HOLDER
-from tests.services.participation.helpers.deputies import go_away
+from tests.support.services.participation.deputies import go_away
 
 
 async def give_proxy(world, instruction=None):

@@ -4,8 +4,8 @@ from bot.services.alternates.applied_mandates import BeginMandates, begun_since
 from bot.services.deadlines.cover_periods import update_cover
 from bot.text import words
 from bot.views.messages import render
-from tests.services.meeting_world import LEAD
-from tests.services.world import PEOPLE
+from tests.support.services.meeting_world import LEAD
+from tests.support.services.world import PEOPLE
 
 GP = PEOPLE["gp"]
 

@@ -1,7 +1,7 @@
 from __future__ import annotations
 
 from tests.services.participation.inbox import Inbox
-from tests.services.world import PEOPLE
+from tests.support.services.world import PEOPLE
 
 GP = PEOPLE["gp"]
 

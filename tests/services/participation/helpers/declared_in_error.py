@@ -5,7 +5,7 @@ import io
 from bot.evidence.bundle import Export, export
 from bot.evidence.verifier import main as auditor
 from bot.services.read_models.explanation import VerifyQuery, verify
-from tests.evidence import tampering
+from tests.support.evidence import tampering
 
 
 async def assert_verifies(world, folder):

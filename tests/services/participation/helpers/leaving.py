@@ -1,8 +1,8 @@
 from __future__ import annotations
 
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
-from tests.services.secrecy.months import accepted
-from tests.services.world import OTHER, SECRETARY
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import OTHER, SECRETARY
 
 
 async def seat_person(world, seat, person=OTHER):

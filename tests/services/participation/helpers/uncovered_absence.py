@@ -5,8 +5,8 @@ from bot.services.duties.home import HomeQuery, home_of
 from bot.text import words
 from bot.views.duties.home import home
 from bot.views.people.overview import acting
-from tests.services.participation.helpers.deputies import MEMBER
-from tests.views.reading import buttons
+from tests.support.services.participation.deputies import MEMBER
+from tests.support.views.reading import buttons
 
 
 def find_back_buttons(blocks, label="I’m back"):

@@ -5,7 +5,7 @@ from sqlalchemy import Text, select, type_coerce
 from bot.services.bodies.erasure import Erase, erase
 from storage.database.connection import Prepared
 from storage.tables import METADATA
-from tests.services.world import SEATS, SECRETARY
+from tests.support.services.world import SEATS, SECRETARY
 
 SAID = "Mrs Jones of 12 Hill Street"
 GONE = "[Erased: it named a patient]"

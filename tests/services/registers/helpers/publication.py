@@ -1,7 +1,7 @@
 from __future__ import annotations
 
 from bot.services.bodies.publishing import SetPublic, set_public
-from tests.services.world import SECRETARY
+from tests.support.services.world import SECRETARY
 
 
 async def deliver(world):

@@ -3,8 +3,8 @@ from __future__ import annotations
 from datetime import timedelta
 
 from bot.services.decisions.money import SayMoney, say_money
-from tests.services.running.own_terms import at
-from tests.services.world import DEADLINE, PEOPLE, SEATS
+from tests.support.services.running.own_terms import at
+from tests.support.services.world import DEADLINE, PEOPLE, SEATS
 
 DAY, TICK = timedelta(days=1), timedelta(microseconds=1)
 LEAD = PEOPLE["lead"]

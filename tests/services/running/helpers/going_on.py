@@ -1,7 +1,7 @@
 from __future__ import annotations
 
 from bot.services.meetings.attendance import NoteOthers, note_others
-from tests.services.meeting_world import LEAD
+from tests.support.services.meeting_world import LEAD
 
 THREE = {"clause": "6", "words": "Three.", "rule": {"count": "present", "at_least": 3}}
 

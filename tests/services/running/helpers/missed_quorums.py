@@ -4,8 +4,8 @@ from copy import deepcopy
 
 from bot.services.deadlines.due_votes import close_due
 from bot.services.decisions.closing import CloseDecision
-from tests.services.deciding import adopt
-from tests.services.world import DEADLINE, FILL, PEOPLE, terms_data
+from tests.support.services.deciding import adopt
+from tests.support.services.world import DEADLINE, FILL, PEOPLE, terms_data
 
 
 async def where_missed(world, then, **more):

@@ -2,8 +2,8 @@ from __future__ import annotations
 
 from copy import deepcopy
 
-from tests.services.deciding import adopt
-from tests.services.world import FILL, PEOPLE, terms_data
+from tests.support.services.deciding import adopt
+from tests.support.services.world import FILL, PEOPLE, terms_data
 
 
 async def with_class(world, own, **slots):

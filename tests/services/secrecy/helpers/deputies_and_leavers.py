@@ -7,10 +7,10 @@ from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.agenda.uploads import UploadPaper, upload_paper
 from bot.services.people.confidence import decision_told
 from bot.services.read_models.documents import Document, DocumentQuery, document
-from tests.services.alternates.naming import answer, name
-from tests.services.meeting_world import LEAD, look, matters
-from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY
+from tests.support.services.alternates.naming import answer, name
+from tests.support.services.meeting_world import LEAD, look, matters
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import COLLEAGUE, PEOPLE, SECRETARY
 
 DENTIST, SECRET = PEOPLE["dental"], {"title": "Okapi", "confidential": "A tender"}
 

@@ -8,7 +8,7 @@ from bot.services.web.deputy_addresses import (
 from tests.services.secrecy.helpers.deputies_and_leavers import (
     DENTIST,
 )
-from tests.services.world import SECRETARY, Query
+from tests.support.services.world import SECRETARY, Query
 
 
 async def enter(world, by=DENTIST):

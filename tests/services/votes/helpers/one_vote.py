@@ -1,8 +1,8 @@
 from __future__ import annotations
 
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
-from tests.services.alternates.helpers.alternates import answer, nominate
-from tests.services.world import COLLEAGUE, PEOPLE
+from tests.support.services.alternates.alternates import answer, nominate
+from tests.support.services.world import COLLEAGUE, PEOPLE
 
 
 async def seated(world, seat, person):

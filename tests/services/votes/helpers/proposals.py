@@ -7,7 +7,7 @@ from bot.services.decisions.proposals import (
     propose,
 )
 from bot.services.duties.owed import to_do
-from tests.services.world import PEOPLE
+from tests.support.services.world import PEOPLE
 
 GP, LEAD = PEOPLE["gp"], PEOPLE["lead"]
 

@@ -3,7 +3,7 @@ from __future__ import annotations
 from bot.rules.facts.record import Choice
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
-from tests.services.world import PEOPLE
+from tests.support.services.world import PEOPLE
 
 
 async def give(world, decision, by="dental", to="gp", instruction=None):

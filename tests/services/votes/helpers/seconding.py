@@ -5,7 +5,7 @@ from datetime import timedelta
 from bot.services.decisions.opening import open_decision
 from bot.services.decisions.proposal import OpenDecision
 from bot.services.petitions.joining import Join, join
-from tests.services.residents import RESIDENTS
+from tests.support.services.residents import RESIDENTS
 
 CHAIR, NORTH, SOUTH, EAST, ADVISER = (RESIDENTS[seat] for seat in ("chair", "north", "south", "east", "adviser"))
 

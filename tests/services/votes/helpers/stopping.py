@@ -1,8 +1,8 @@
 from __future__ import annotations
 
 from bot.services.petitions.stopping import AskToStop, ask_to_stop
-from tests.services.residents import RESIDENTS, residents
 from tests.services.votes.helpers.seconding import opened, proposes, seconds
+from tests.support.services.residents import RESIDENTS, residents
 
 CHAIR, NORTH, SOUTH, EAST, WEST, ADVISER = (
     RESIDENTS[seat] for seat in ("chair", "north", "south", "east", "west", "adviser")

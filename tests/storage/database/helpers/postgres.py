@@ -4,8 +4,8 @@ import pytest
 import pytest_asyncio
 
 from storage.store import open_store
-from tests.databases import postgres_url
-from tests.storage.acting import Do, act, found_body, open_decision
+from tests.support.databases import postgres_url
+from tests.support.storage.acting import Do, act, found_body, open_decision
 
 KILL_OTHERS = (
     "SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity"

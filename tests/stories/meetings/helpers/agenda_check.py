@@ -1,7 +1,7 @@
 from __future__ import annotations
 
 from tests.stories.meetings.helpers.long_agenda import open_screen
-from tests.stories.meetings.running import SECRETARY
+from tests.support.stories.meetings.running import SECRETARY
 
 
 def find_row(screen, label):

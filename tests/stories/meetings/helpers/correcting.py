@@ -3,7 +3,7 @@ from __future__ import annotations
 from datetime import timedelta
 
 from tests.stories.meetings.helpers.late_show_of_hands import start_late
-from tests.stories.meetings.running import LEAD
+from tests.support.stories.meetings.running import LEAD
 
 
 async def write_up(workspace):

@@ -1,6 +1,6 @@
 from __future__ import annotations
 
-from tests.stories.meetings.running import CHANNEL, SECRETARY
+from tests.support.stories.meetings.running import CHANNEL, SECRETARY
 
 
 def list_rows(workspace):

@@ -3,8 +3,8 @@ from __future__ import annotations
 from datetime import datetime
 from unittest.mock import patch
 
-from tests.stories.meetings.running import SECRETARY, called, console, day
-from tests.stories.workspace import CHANNEL
+from tests.support.stories.meetings.running import SECRETARY, called, console, day
+from tests.support.stories.workspace import CHANNEL
 
 MOTION = "That each practice holds one flu clinic."
 

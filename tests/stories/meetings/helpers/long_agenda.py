@@ -1,7 +1,7 @@
 from __future__ import annotations
 
-from tests.stories.console import Console
-from tests.stories.meetings.running import CHANNEL
+from tests.support.stories.console import Console
+from tests.support.stories.meetings.running import CHANNEL
 
 
 async def open_screen(workspace, user, command):

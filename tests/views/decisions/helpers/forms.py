@@ -5,7 +5,7 @@ import dataclasses
 from bot.rules.facts.findings import Finding
 from bot.services.decisions.proposal import OpeningBrief
 from bot.text import words
-from tests.views import briefs as b
+from tests.support.views import briefs as b
 
 SAY = words().at(b.OPENED)
 IN_ORDER = Finding(code="in-order", met=True)

@@ -3,7 +3,7 @@ from __future__ import annotations
 from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Ballot, Channel, Choice, Proxy, Record
 from bot.text import words
-from tests.views import briefs as b
+from tests.support.views import briefs as b
 
 SAY = words()
 

@@ -11,7 +11,7 @@ from bot.services.reminders.calendars import (
     make_feed,
 )
 from storage.facts import Act
-from tests.services.world import PEOPLE
+from tests.support.services.world import PEOPLE
 
 GP = PEOPLE["gp"]
 DIGEST, OTHER_DIGEST = digest_of("a secret of the first address"), digest_of("a secret of another address")

@@ -1,8 +1,0 @@
-from __future__ import annotations
-
-from bot.services.meetings.moving import MoveMeeting, move_meeting
-from tests.services.world import SECRETARY
-
-
-async def change_venue(world, meeting, by=SECRETARY, place="Library", **fields):
-    return await world.do(move_meeting, MoveMeeting, by, meeting=meeting, place=place, **fields)

@@ -1,0 +1,16 @@
+from __future__ import annotations
+
+from collections import defaultdict
+
+import htpy as h
+
+from bot.portal.blocks import Renderer
+from bot.portal.page import Page
+from bot.text import words
+from tests.support.outside.phone import Shown
+
+
+def show(view) -> Shown:
+    page = Page(path="", views=[view], people=[("U1", "Nia")])
+    nodes = Renderer(page=page, words=words(), names=defaultdict(lambda: "Nia")).render(view["blocks"])
+    return Shown(200, {"Content-Type": "text/html"}, str(h.div[nodes]).encode(), "")

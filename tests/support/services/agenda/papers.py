@@ -1,0 +1,14 @@
+from __future__ import annotations
+
+from bot.services.agenda.papers import AddPaper, SendPapers, add_paper, send_papers
+from tests.support.services.world import SECRETARY
+
+PLACES = {"title": "Rota", "link": "https://files.example/rota"}
+
+
+async def adds(world, item, by, **changes):
+    return await world.do(add_paper, AddPaper, by, item=item, **{**PLACES, **changes})
+
+
+async def sends(world, meeting, by=SECRETARY):
+    return await world.do(send_papers, SendPapers, by, meeting=meeting)

@@ -1,0 +1,34 @@
+"""What people have in Slack: each outbox message as it was last rendered, so that a stale copy shows."""
+
+from bot.delivery.facts import load_message_data
+from bot.text import words
+from bot.views.messages import render
+from tests.support.services.world import TEAM
+from tests.support.views.reading import buttons, read
+
+
+class Inbox:
+    """Delivers the messages of some kinds, and discards the rest."""
+
+    def __init__(self, world, *kinds):
+        self.world, self.kinds, self.sent = world, kinds, {}
+
+    async def deliver(self):
+        store, now = self.world.store, self.world.now
+        while claimed := await store.claim(100, now, 60):
+            for parcel in claimed:
+                if parcel.team == TEAM and parcel.kind in self.kinds:
+                    about, _ = await load_message_data(store, parcel)
+                    if shown := render(parcel.kind, about, parcel.data, (words().at(now),), again=bool(parcel.sent_ts)):
+                        self.sent[parcel.key] = parcel.to, shown
+                await store.mark_sent(parcel, *(("D1", "1.0") if parcel.key in self.sent else ("", "")))
+
+    async def messages(self, person):
+        await self.deliver()
+        return [message for to, message in self.sent.values() if to == person]
+
+    async def texts(self, person):
+        return ["\n".join(read(message.blocks)) for message in await self.messages(person)]
+
+    async def actions(self, person):
+        return [button["action_id"] for button in buttons((await self.messages(person))[-1].blocks)]

@@ -1,0 +1,9 @@
+from __future__ import annotations
+
+from bot.services.meetings.moving import MoveMeeting, move_meeting
+from tests.support.services.meeting_world import LEAD
+
+
+async def move(world, meeting, by=LEAD, **changes):
+    facts = {"meeting": meeting, "date": "2026-12-07", "time": "15:30", "reason": "The hall is flooded", **changes}
+    return await world.do(move_meeting, MoveMeeting, by, **facts)

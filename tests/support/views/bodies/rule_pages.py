@@ -1,0 +1,60 @@
+"""Samples of "Your rules", its forms, and the request to confirm a rule. `own` is in every user-supplied field."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.interview.documents.read import read_text
+from bot.rules.editing.edit import TOPICS, Written, edit_rule, list_questions
+from bot.rules.terms.reading import read_terms
+from bot.services.record.unchecked_rules import HeldResult
+from bot.views.bodies import rule_clauses, rule_forms, your_rules
+from bot.views.decisions import unchecked_rules
+from storage.facts import Decision
+from tests.support.services.world import FILL
+from tests.support.views import briefs as b
+from tests.support.views.body_briefs import DATA, SAY, brief
+
+
+def write_rules(own):
+    answers = {"words": own[:1000], "applies": "spending", "clause": "9"}
+    return edit_rule(Written(data=DATA["cluster"], fill=FILL, left=(own,)), "confirmed", answers)
+
+
+def hold(own):
+    written = write_rules(own)
+    closed = b.closed(title=own, terms=read_terms(written.data, written.fill))
+    names = (
+        "id",
+        "ref",
+        "title",
+        "text",
+        "amount_pence",
+        "decision_class",
+        "channel",
+        "opened_by",
+        "opened_at",
+        "zone",
+    )
+    decision = Decision(
+        **dict.fromkeys(("team", "body", "terms", "text_sha", "electorate_sha"), "X"),
+        **{name: getattr(closed, name) for name in names},
+    )
+    held = HeldResult(decision=decision, outcome=b.CARRIED, rules=closed.terms.unchecked)
+    return replace(closed, rules_to_confirm=(held,))
+
+
+def messages(own):
+    held = hold(own)
+    yield "confirmation-request (a rule)", unchecked_rules.render_rule_request(held, SAY)
+
+
+def views(own):
+    written, held = write_rules(own), hold(own)
+    yield "your rules", your_rules.render_page(brief(own), held.terms, SAY)
+    for topic in TOPICS:
+        yield topic, rule_forms.render_form("D1", topic, list_questions(written, topic), held.terms, SAY)
+    yield "add a document", rule_clauses.render_upload("D1", SAY, reads_files=True)
+    document = read_text("1. Quorum\n1.1 The quorum is three.", own)
+    yield "clauses", rule_clauses.render_clauses([document], "quorum", SAY)
+    yield "rule not met", unchecked_rules.render_reason_form(held, held.terms.unchecked, SAY)
