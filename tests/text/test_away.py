@@ -27,6 +27,7 @@ ABOUT_SLACK = {
     "tells officers about the channel itself": "channel-alert-* message-alert-channel guest-by-hand-*"
     " channel-language* button-channel-* setup-language review-channel review-public review-shared add-to-channel",
     "tells someone who is moving to Slack what to type there": "link-code-how",
+    "tells a mixed committee that its members in Slack could not vote": "result-downtime-slack",
 }
 EXEMPT = [name for names in (NEVER_AWAY | ABOUT_SLACK).values() for name in names.split()]
 
