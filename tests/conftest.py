@@ -2,10 +2,16 @@
 
 import gc
 import sys
+from pathlib import Path
 
 import pytest
 import structlog
 from hypothesis import settings
+
+# Show the values in a helper's failed assertion, as in a test's.
+ROOT = Path(__file__).parents[1]
+HELPERS = (".".join(path.relative_to(ROOT).parts) for path in ROOT.glob("tests/**/helpers"))
+pytest.register_assert_rewrite("tests.support", *HELPERS)
 
 pytest_plugins = [
     "tests.support.tiers",
