@@ -12,7 +12,7 @@ EDITION = 5
 FOURTH_EDITION = 4
 """Up to this edition, someone with two roles could count in one although the other cast an organisation's vote."""
 THIRD_EDITION = 3
-"""The counting rules of the release fab34837. The changelog lists the results that they got wrong."""
+"""The counting rules of the release fab34837. The changelog lists the results to check."""
 SECOND_EDITION = 2
 """Up to this edition, a casting vote could complete a supermajority or a turnout.
 
