@@ -72,6 +72,11 @@ def test_the_contents_page_leads_to_every_page():
     no([Place(page, 1, "") for page in sorted(unlisted)], "List it in docs/README.md:")
 
 
+def test_the_map_of_the_tests_has_every_folder():
+    folders = {f"tests/{package.parent.name}/" for package in ROOT.glob("tests/*/__init__.py")}
+    assert cells(ROOT / "CONTRIBUTING.md", 0) == folders
+
+
 def test_every_command_in_a_block_is_one_that_there_is():
     lines = [one for one in lines_of("sh") if one.said and not one.said.startswith("#")]
     assert lines
