@@ -22,7 +22,8 @@ def test_systemd_finds_nothing_wrong_with_the_unit(tmp_path):
         pytest.skip("no systemd here")
     unit = tmp_path / "quorate.service"
     words = (SHIPPED / "quorate.service").read_text(encoding="utf-8")
-    unit.write_text(words.replace("/opt/quorate/bin/quorate", sys.executable).replace("User=quorate", "User=root"))
+    program = f'"{sys.executable}"'
+    unit.write_text(words.replace("/opt/quorate/bin/quorate", program).replace("User=quorate", "User=root"))
     done = subprocess.run(["systemd-analyze", "verify", unit], capture_output=True, text=True, check=False)
     assert (done.returncode, done.stdout + done.stderr) == (0, "")
 
