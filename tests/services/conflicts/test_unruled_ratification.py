@@ -79,9 +79,11 @@ async def test_once_the_member_is_counted_in_the_answer_stands_and_nobody_gives_
     assert (await world.ask(verify, VerifyQuery)).problems == ()
 
 
-async def test_once_the_member_is_left_out_whoever_records_it_is_asked_again(either):
+@pytest.mark.parametrize("days_later", [0, 1])
+async def test_once_the_member_is_left_out_whoever_records_it_is_asked_again(either, days_later):
     world = either
     decision, conflict = await carried(world)
+    await prompted(world, MEETING + timedelta(days=days_later))
     before = len(await world.parcels("ratification-prompt"))
     await ratifies(world, decision, present=SIX)
     await rule(world, conflict, Ruling.SPEAK)

@@ -94,7 +94,9 @@ async def test_a_vote_is_urgent_under_two_working_days_or_at_the_earliest_deadli
     ):
         remote = terms.channels[Channel.REMOTE].model_copy(update={"open_for": OpenFor(at_least_days=least_days)})
         changed = replace(terms, channels={**terms.channels, Channel.REMOTE: remote})
-        assert is_urgent(changed, replace(decision, opened_at=at(opens), closes_at=at(closes))) is expected, closes
+        vote = replace(decision, opened_at=at(opens), closes_at=at(closes))
+        assert is_urgent(changed, vote) is expected, closes
+        assert is_signature_urgent(changed, vote) is expected, closes
 
 
 async def test_the_reminder_leaves_time_to_act(world):
