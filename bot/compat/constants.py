@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 
 from bot.rules.days.ladder import RungKind
+from bot.services.common.visibility import Readers
 
 MAX_DECISIONS_SCANNED = 200
 MAX_CLOSED_DECISIONS_SCANNED = 100
@@ -22,6 +23,7 @@ MAX_MINUTED_TEXT_LENGTH, MAX_TITLE_LENGTH, MAX_NATURE_LENGTH = 2900, 150, 500
 
 PLACE_COLUMN, PERSON_COLUMN, EMAIL_COLUMN = range(3)
 PLACE_HEADINGS = frozenset({"place", "seat", "sedd"})
+INTERESTS_FOR = {Readers.MEMBERS: range(10), Readers.OUTSIDE: (0, 1, 9), Readers.PUBLIC: range(8)}
 
 FORBIDDEN_ERRORS = frozenset({"missing_scope", "not_allowed_token_type"})
 UNCERTAIN_ERRORS = frozenset(

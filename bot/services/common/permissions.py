@@ -63,6 +63,7 @@ _AGENDA_SETTERS = (Role.CHAIR, Role.VICE_CHAIR, Role.AGENDA_SETTER)
 INVITERS = (Role.PRESIDING, *_AGENDA_SETTERS)
 """Those who invite guests in their own right. A secretary records that the Chair did."""
 _PARTICIPANTS = (*_MEETING_RUNNERS, Role.HOLDER, Role.ALTERNATE, Role.ATTENDEE)
+_STANDING_PARTICIPANTS = tuple(role for role in _PARTICIPANTS if role is not Role.PRESIDING)
 PERMISSIONS: Mapping[str, Authority] = {
     "withdrawal": _permit(When.RUNNING, "not-the-opener", "opening", Role.OPENER, Role.CHAIR),
     "mistake": _permit(When.RUNNING, "not-the-opener", "opening", Role.OPENER, Role.CHAIR),
@@ -159,7 +160,7 @@ PERMISSIONS: Mapping[str, Authority] = {
     ),
     "report-up": _permit(When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT),
     "parent-naming": _permit(When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT),
-    "matter-marking": _permit(When.ALWAYS, "not-with-this-body", "membership", *_PARTICIPANTS[1:]),
+    "matter-marking": _permit(When.ALWAYS, "not-with-this-body", "membership", *_STANDING_PARTICIPANTS),
     "matter-closing": _permit(
         When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT, matter=Matter.MARK
     ),

@@ -21,6 +21,8 @@ if TYPE_CHECKING:
     from storage.facts import ActionPoint
 
 MAX_ACTION = 900
+_WIDTHS = {"number": 10, "action": 40, "owner": 20, "due-by": 17, "status": 13}
+_UNDATED_WIDTHS = {"number": 10, "action": 52, "owner": 25, "status": 13}
 
 
 def select_actions(actions: Iterable[ActionPoint], brief: MeetingBrief, *, part_two: bool) -> list[ActionPoint]:
@@ -44,13 +46,11 @@ def build_action_table(brief: MeetingBrief, words: Words, *, part_two: bool = Fa
     actions = select_actions((*_sort(brief.actions), *brief.minuted.earlier), brief, part_two=part_two)
     if not actions:
         return []
-    heads = tuple(words.say(f"column-{name}") for name in ("number", "action", "owner", "due-by", "status"))
-    rows = tuple(_make_row(action, brief, words) for action in actions)
-    widths: tuple[int, ...] = (10, 40, 20, 17, 13)
-    if not any(action.due for action in actions):
-        heads, widths = (*heads[:3], heads[4]), (10, 52, 25, 13)
-        rows = tuple((*row[:3], row[4]) for row in rows)
-    return [Table(about=words.say("paper-actions-about"), columns=heads, widths=widths, rows=rows)]
+    widths = _WIDTHS if any(action.due for action in actions) else _UNDATED_WIDTHS
+    heads = tuple(words.say(f"column-{name}") for name in widths)
+    named_rows = (_make_row(action, brief, words) for action in actions)
+    rows = tuple(tuple(row[name] for name in widths) for row in named_rows)
+    return [Table(about=words.say("paper-actions-about"), columns=heads, widths=tuple(widths.values()), rows=rows)]
 
 
 def _sort(actions: Iterable[ActionPoint]) -> list[ActionPoint]:
@@ -70,20 +70,20 @@ def _describe(action: ActionPoint, brief: MeetingBrief, words: Words) -> Runs:
     return labelled(label, sentence, words)
 
 
-def _make_row(action: ActionPoint, brief: MeetingBrief, words: Words) -> tuple[Runs, ...]:
+def _make_row(action: ActionPoint, brief: MeetingBrief, words: Words) -> dict[str, Runs]:
     task = typed(action.words, words)
     if action.position:
         task = (*task, *runs(f" {words.say('action-kept')}", words))
     if action.earlier:
         task = (*task, *runs(f" ({words.say('status-before')})", words))
     owner = name_person(action.owner, brief, words) if action.owner else ""
-    return (
-        runs(brief.minuted.action_numbers.get(action.id, ""), words),
-        task,
-        runs(owner[:1].upper() + owner[1:], words),
-        runs(words.short_day(date.fromisoformat(action.due)) if action.due else "", words),
-        runs(_describe_status(action, brief, words), words),
-    )
+    return {
+        "number": runs(brief.minuted.action_numbers.get(action.id, ""), words),
+        "action": task,
+        "owner": runs(owner[:1].upper() + owner[1:], words),
+        "due-by": runs(words.short_day(date.fromisoformat(action.due)) if action.due else "", words),
+        "status": runs(_describe_status(action, brief, words), words),
+    }
 
 
 def _describe_status(action: ActionPoint, brief: MeetingBrief, words: Words) -> str:

@@ -67,10 +67,10 @@ INTERESTS: tuple[tuple[str, int, Kind], ...] = (
     ("organisation", 28, "text"), ("from", 14, "date"), ("until", 14, "date"), ("declared-on", 14, "date"),
     ("confirmed-on", 15, "date"), ("rulings", 40, "text"),
 )  # fmt: skip
-INTERESTS_FOR = {
-    Readers.MEMBERS: range(len(INTERESTS)),
-    Readers.OUTSIDE: (0, 1, 9),
-    Readers.PUBLIC: range(8),
+_INTEREST_COLUMNS_FOR = {
+    Readers.MEMBERS: {name for name, _, _ in INTERESTS},
+    Readers.OUTSIDE: {"name", "seat", "rulings"},
+    Readers.PUBLIC: {"name", "seat", "kind", "interest", "organisation", "from", "until", "declared-on"},
 }
 """The columns that each audience sees. Outside readers get only the rulings, and the public gets none of them."""
 _KIND_KEYS = {
@@ -234,16 +234,17 @@ def interests(found: Registers, words: Words) -> Sheet:
 
     It distinguishes "nothing to declare" from "no declaration yet", which is the case that needs following up.
     """
-    words, places, lines = for_export(words), INTERESTS_FOR[found.asked.readers], found.interests or ()
+    words, lines = for_export(words), found.interests or ()
     if words.release is Compatibility.V0_1:
         lines = _gather_rulings(lines)
     rows = (_make_interest_row(line, found, words) for line in lines)
-    shown = {INTERESTS[place][0] for place in places}
+    shown = _INTEREST_COLUMNS_FOR[found.asked.readers]
+    columns = [(name, width, kind) for name, width, kind in INTERESTS if name in shown]
     coded = (("kind", "kind_code", codes.classify_interest), ("rulings", "ruling_codes", codes.list_rulings))
     return sheet(
         "interests",
-        [INTERESTS[place] for place in places],
-        (tuple(row[place] for place in places) for row in rows),
+        columns,
+        (tuple(row.get(name) for name, _, _ in columns) for row in rows),
         found.asked,
         words,
         said=words.say(f"interests-said-{found.asked.readers}", day=words.plain_day(found.asked.last)),
@@ -264,7 +265,8 @@ def _gather_rulings(lines: Iterable[InterestLine]) -> tuple[InterestLine, ...]:
     return tuple(gathered)
 
 
-def _make_interest_row(line: InterestLine, data: Registers, words: Words) -> tuple[Value, ...]:
+def _make_interest_row(line: InterestLine, data: Registers, words: Words) -> dict[str, Value]:
+    """Return a line's cells by column name. A column that is left out is empty."""
     if line.on_matter is not None:
         return _make_conflict_row(line, line.on_matter, data, words)
     entry, query = line.interest, data.asked
@@ -276,18 +278,20 @@ def _make_interest_row(line: InterestLine, data: Registers, words: Words) -> tup
     earlier = entry.earlier if entry is not None else line.nothing and line.by is not None and line.by.nothing_before
     kind = marked(kind, earlier, words) if kind else None
     rulings = "; ".join(_describe_ruling(on, data, words) for on in line.rulings)
-    return (
-        _get_name(line.person, data, words),
-        _join_seats(line.seats, data, words),
-        kind,
-        own(entry.nature, REASON) if entry is not None else None,
-        own(entry.organisation, TITLE) or None if entry is not None else None,
-        entry.starts_on if entry is not None else None,
-        entry.ends_on if entry is not None else None,
-        query.day(declared) if declared is not None else None,
-        query.day(confirmed) if confirmed is not None else None,
-        rulings or None,
-    )
+    row: dict[str, Value] = {
+        "name": _get_name(line.person, data, words),
+        "seat": _join_seats(line.seats, data, words),
+        "kind": kind,
+        "declared-on": query.day(declared) if declared is not None else None,
+        "confirmed-on": query.day(confirmed) if confirmed is not None else None,
+        "rulings": rulings or None,
+    }
+    if entry is not None:
+        row["interest"] = own(entry.nature, REASON)
+        row["organisation"] = own(entry.organisation, TITLE) or None
+        row["from"] = entry.starts_on
+        row["until"] = entry.ends_on
+    return row
 
 
 def _describe_kind(line: InterestLine, words: Words) -> str | None:
@@ -295,21 +299,17 @@ def _describe_kind(line: InterestLine, words: Words) -> str | None:
     return words.say(_KIND_KEYS.get(code, f"conflict-kind-{code}")) if code else None
 
 
-def _make_conflict_row(line: InterestLine, matter: DeclaredOn, data: Registers, words: Words) -> tuple[Value, ...]:
-    entry = matter.made
+def _make_conflict_row(line: InterestLine, matter: DeclaredOn, data: Registers, words: Words) -> dict[str, Value]:
     title = own(words.called(get_stored_title(matter.title)), TITLE)
-    return (
-        _get_name(line.person, data, words),
-        _join_seats(line.seats, data, words),
-        _describe_kind(line, words),
-        own(words.called(entry.nature), REASON),
-        *(None,) * 3,
-        data.asked.day(matter.declared_at),
-        None,
-        words.say("dash", first=title, second=_describe_ruling(matter, data, words))
-        if title
-        else _describe_ruling(matter, data, words),
-    )
+    ruling = _describe_ruling(matter, data, words)
+    return {
+        "name": _get_name(line.person, data, words),
+        "seat": _join_seats(line.seats, data, words),
+        "kind": _describe_kind(line, words),
+        "interest": own(words.called(matter.made.nature), REASON),
+        "declared-on": data.asked.day(matter.declared_at),
+        "rulings": words.say("dash", first=title, second=ruling) if title else ruling,
+    }
 
 
 def _describe_ruling(on: DeclaredOn, data: Registers, words: Words) -> str:

@@ -101,7 +101,7 @@ def _is_secret(brief: DecisionBrief) -> bool:
 
 def _ask(brief: DecisionBrief, reader: ReaderBrief, options: list[Option], words: Words) -> list[Block]:
     values = {value.rpartition(":")[2] for value, _, _ in options}
-    is_vote_hidden = Denies.AGREEING not in values and not values.isdisjoint(VOTE_CLAIMS[:-1])
+    is_vote_hidden = Denies.AGREEING not in values and not (values - {Claim.NONE}).isdisjoint(VOTE_CLAIMS)
     hint = words.say("object-intro" if running(brief) else "object-hint-vote" if is_vote_hidden else "object-hint")
     hint = words.say("object-hint") if values == {Denies.NOTHING} else hint
     field = form.Field(name=ON_COUNT if reader.counted else ON_VOTE, label=words.say("object-claim"), hint=hint)
