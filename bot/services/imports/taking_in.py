@@ -16,6 +16,7 @@ from bot.services.common.fields import FieldErrors
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.imports.preview import build_preview, check_importer
 from bot.services.imports.stored_records import make_mark
+from bot.services.interests.publication import keep_withheld
 from bot.terms.date_order import find_date_order
 from storage.facts import Act, ActionPoint, Budget, Interest, InterestEnd, Meeting, MinutesState, Sitting, SittingState
 from storage.facts.earlier import EarlierDecision
@@ -215,6 +216,7 @@ class _Writer:
             if nil_return.id != interest.replaces:
                 self.tx.end_interest(nil_return.id, InterestEnd.OVERTAKEN, now, nil_return.ends_on)
         self.tx.add_interest(interest)
+        keep_withheld(self.tx, interest)
         self.nil_returns[interest.person] += [interest] if is_nil else []
         return interest.id
 

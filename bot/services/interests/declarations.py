@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass, replace
 from datetime import date, datetime
 from typing import TYPE_CHECKING
 
@@ -12,12 +12,11 @@ from bot.services.common.fields import FieldErrors, read_day
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.common.roles import Role
-from bot.services.interests.form import Declared, day_in, late, misplaced, read_interest, stands
-from bot.services.interests.publication import find_publication, record_disclosure
+from bot.services.interests.form import day_in, late, misplaced, read_interest, stands
+from bot.services.interests.publication import keep_withheld
 from bot.services.interests.suggestions import suggest_interest
 from bot.services.people.in_body import roles_in
 from storage.facts import Act, Interest, InterestEnd
-from storage.facts.disclosures import DisclosureKind
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -103,7 +102,11 @@ def declare_interest(tx: Transaction, command: DeclareInterest) -> InterestDecla
         finding = _check_no_interests(tx, body, terms, command.act.person, now)
     if finding is not None:
         return refuse_in(tx, "interest", finding, body=body.id)
-    return entry if isinstance(entry, FieldErrors) else _store_interest(tx, body, entry, now)
+    if isinstance(entry, FieldErrors):
+        return entry
+    answers = asdict(replace(entry, changed_on=None))
+    interest = Interest(team=tx.team, id=tx.new_id(), body=body.id, person=tx.act.person, declared_at=now, **answers)
+    return _store_interest(tx, body, interest)
 
 
 def change_interest(tx: Transaction, command: ChangeInterest) -> InterestDeclared | Refusal | FieldErrors:
@@ -112,15 +115,10 @@ def change_interest(tx: Transaction, command: ChangeInterest) -> InterestDeclare
     if isinstance(loaded, Refusal):
         return loaded
     interest, body = loaded
-    now = tx.now()
     entry = read_interest(command, nothing=False)
     if isinstance(entry, FieldErrors):
         return entry
-    tx.end_interest(interest.id, InterestEnd.CHANGED, now, interest.ends_on)
-    declared = _store_interest(tx, body, entry, now, replaces=interest.id)
-    if find_publication(tx, interest.id).is_withheld:
-        record_disclosure(tx, body.id, declared.interest, DisclosureKind.WITHHELD)
-    return declared
+    return _store_version(tx, body, interest, replace(interest, **asdict(entry)))
 
 
 def end_interest(tx: Transaction, command: EndInterest) -> InterestEnded | Refusal | FieldErrors:
@@ -136,28 +134,23 @@ def end_interest(tx: Transaction, command: EndInterest) -> InterestEnded | Refus
     if error is not None or isinstance(last, Finding):
         return FieldErrors(errors={"ends_on": error} if error else {})
     if last > today:
-        return _set_last_day(tx, interest, last)
+        # A new version keeps the interest in the register until its last day.
+        changed = _store_version(tx, body, interest, replace(interest, ends_on=last, changed_on=None))
+        return InterestEnded(interest=changed.interest, body=body.id, ends_on=last, is_ahead=True)
 
     tx.end_interest(interest.id, InterestEnd.ENDED, now, last)
     tx.log(body.id, "slack:interest:ended", {"interest": interest.id, "ends_on": last.isoformat()})
     return InterestEnded(interest=interest.id, body=body.id, ends_on=last)
 
 
-def _set_last_day(tx: Transaction, interest: Interest, last: date) -> InterestEnded | Refusal | FieldErrors:
-    """Change a declaration's last day, so that the interest stays in the register until then."""
-    change = ChangeInterest(
-        act=tx.act,
-        interest=interest.id,
-        kind=interest.kind,
-        nature=interest.nature,
-        organisation=interest.organisation,
-        starts_on=interest.starts_on.isoformat() if interest.starts_on else "",
-        ends_on=last.isoformat(),
-    )
-    changed = change_interest(tx, change)
-    if isinstance(changed, Refusal | FieldErrors):
-        return changed
-    return InterestEnded(interest=changed.interest, body=interest.body, ends_on=last, is_ahead=True)
+def _store_version(tx: Transaction, body: Body, current: Interest, changed: Interest) -> InterestDeclared:
+    """End a declaration, and store a changed copy of it as one that its member makes now."""
+    now = tx.now()
+    tx.end_interest(current.id, InterestEnd.CHANGED, now, current.ends_on)
+    version = replace(changed, id=tx.new_id(), replaces=current.id, declared_at=now, earlier=None)
+    declared = _store_interest(tx, body, version)
+    keep_withheld(tx, version)
+    return declared
 
 
 def _lock_own_interest(tx: Transaction, act: str, interest_id: str) -> tuple[Interest, Body] | Refusal:
@@ -180,29 +173,14 @@ def _check_no_interests(tx: Transaction, body: Body, terms: Terms, person: str, 
     return not_met(terms, "interests-stand", "conflicts", count=count) if count else None
 
 
-def _store_interest(
-    tx: Transaction, body: Body, entry: Declared, now: datetime, *, replaces: str | None = None
-) -> InterestDeclared:
-    person = tx.act.person
-    for earlier in tx.interests(body.id, person):
+def _store_interest(tx: Transaction, body: Body, interest: Interest) -> InterestDeclared:
+    now = interest.declared_at
+    for earlier in tx.interests(body.id, interest.person):
         if earlier.kind == NOTHING:
             tx.end_interest(earlier.id, InterestEnd.OVERTAKEN, now, earlier.ends_on)
-    interest = Interest(
-        team=tx.team,
-        id=tx.new_id(),
-        body=body.id,
-        person=person,
-        kind=entry.kind,
-        nature=entry.nature,
-        organisation=entry.organisation,
-        starts_on=entry.starts_on,
-        ends_on=entry.ends_on,
-        declared_at=now,
-        replaces=replaces,
-        changed_on=entry.changed_on if replaces else None,
-    )
     tx.add_interest(interest)
-    tx.log(body.id, "slack:interest:changed" if replaces else "slack:interest:declared", _build_log_data(tx, interest))
+    data = _build_log_data(tx, interest)
+    tx.log(body.id, "slack:interest:changed" if interest.replaces else "slack:interest:declared", data)
     suggested = suggest_interest(tx, interest, now)
     terms = tx.terms(body.terms)
     return InterestDeclared(

@@ -36,7 +36,7 @@ class InterestForm(Protocol):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Declared:
-    """The cleaned and parsed contents of the interest form."""
+    """The cleaned and parsed contents of the interest form. Each is stored in the `Interest` field of its name."""
 
     kind: str
     nature: str

@@ -11,6 +11,7 @@ from storage.facts.disclosures import Disclosure, DisclosureKind
 if TYPE_CHECKING:
     from datetime import datetime
 
+    from storage.facts import Interest
     from storage.transaction import Transaction
 
 NOTICE_PERIOD = timedelta(days=7)
@@ -52,3 +53,9 @@ def record_disclosure(tx: Transaction, body: str, interest_id: str, kind: Disclo
     )
     tx.add_disclosure(disclosure)
     tx.log(body, f"slack:disclosure:{kind}", {"disclosure": disclosure.id, "interest": interest_id})
+
+
+def keep_withheld(tx: Transaction, interest: Interest) -> None:
+    """Withhold a new version of a registered interest if the version that it replaces was withheld."""
+    if interest.replaces and find_publication(tx, interest.replaces).is_withheld:
+        record_disclosure(tx, interest.body, interest.id, DisclosureKind.WITHHELD)

@@ -6,6 +6,7 @@ from datetime import timedelta
 
 import pytest
 
+from bot.imports.earlier import lines_in
 from bot.jobs import sweep
 from bot.papers.kept import said_in
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
@@ -13,6 +14,8 @@ from bot.services.bodies.publishing import SetPublic, set_public
 from bot.services.common.visibility import Readers
 from bot.services.conflicts.on_decisions import DeclareConflict, declare_conflict
 from bot.services.conflicts.on_items import DeclareOnItem, declare_on_item
+from bot.services.imports.preview import PreviewQuery, preview_earlier
+from bot.services.imports.taking_in import TakeEarlier, take_earlier
 from bot.services.interests.declarations import (
     ChangeInterest,
     DeclareInterest,
@@ -31,11 +34,13 @@ from bot.services.interests.publication_notices import (
 from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.services.registers.published import preview_site
 from bot.text import words
+from bot.views.papers import registers
 from bot.views.papers.documents import drawn
 from tests.services.registers.helpers.publication import deliver, start
 from tests.support.services.meeting_world import LEAD, gathered, matters
 from tests.support.services.meetings.following import carried
 from tests.support.services.world import PEOPLE, SECRETARY, Query, refused
+from tests.support.services.write_up_world import audit
 
 GP, NATURE, WEEK = PEOPLE["gp"], "My daughter is a service user", timedelta(days=7)
 WITHHELD, PENDING = "Declared, details withheld", "Declared, not yet published"
@@ -154,6 +159,50 @@ async def test_withheld_details_stay_off_the_site_even_after_the_interest_is_cha
         rows = await published(either)
         assert [text for text in (WITHHELD, NATURE) if text in rows] == [expected]
     assert await either.parcels("details-withheld") == []
+
+
+async def import_interest(world, since):
+    sheets = {"Interests": [["Name", "Type", "Interest", "Since"], [GP, "Personal", NATURE, since]]}
+    preview = await world.ask(preview_earlier, PreviewQuery, SECRETARY, body=world.body, lines=lines_in(sheets))
+    answers = {question.key: "correct" for question in preview.review.questions}
+    await world.do(take_earlier, TakeEarlier, SECRETARY, body=world.body, sheets=lines_in(sheets, answers))
+
+
+@pytest.mark.parametrize(("withheld", "expected"), [(True, WITHHELD), (False, NATURE)])
+@pytest.mark.parametrize("change", ["workbook", "last day"])
+async def test_a_new_version_of_an_imported_interest_is_withheld_if_it_was(world, tmp_path, change, withheld, expected):
+    await import_interest(world, "1 May 2020")
+    (first,) = await world.look(lambda tx: tx.interests(world.body))
+    await start(world)
+    await world.do(withhold_interest, WithholdInterest, GP, interest=first.id, withheld=withheld)
+    if change == "workbook":
+        await import_interest(world, "1 May 2021")
+    else:
+        await world.do(end_interest, EndInterest, GP, interest=first.id, ends_on="2027-12-31")
+    (second,) = await world.look(lambda tx: tx.interests(world.body))
+    assert (second.replaces, bool(second.earlier)) == (first.id, change == "workbook")
+    await sweep(world.store)
+    await deliver(world)
+    world.now += WEEK
+    rows = await published(world)
+    assert [text for text in (WITHHELD, NATURE) if text in rows] == [expected]
+    assert not await audit(world, tmp_path)
+
+
+@pytest.mark.parametrize(
+    ("readers", "expected"),
+    [
+        (Readers.OUTSIDE, "name seat rulings"),
+        (Readers.PUBLIC, "name seat kind interest organisation from until declared_on"),
+    ],
+)
+async def test_a_column_that_is_inserted_does_not_reach_other_readers(world, monkeypatch, readers, expected):
+    facts = {"document": Document.INTERESTS, "body": world.body, "readers": readers, "owed": True}
+    brief = await world.ask(document, DocumentQuery, **facts)
+    (before,) = drawn(brief, words()).sheets
+    assert [column.key for column in before.columns] == expected.split()
+    monkeypatch.setattr(registers, "INTERESTS", (("status", 20, "text"), *registers.INTERESTS))
+    assert drawn(brief, words()).sheets == (before,)
 
 
 async def test_withholding_published_details_asks_the_secretary_to_publish_again(world):
