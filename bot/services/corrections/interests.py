@@ -32,6 +32,7 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.services.corrections.timeline import Timeline
+    from bot.services.matters.interests import MatterInterest
     from bot.services.matters.ruling_sources import Ruled
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.facts import AgendaItem, Decision
@@ -110,10 +111,10 @@ def _add_copies(
 ) -> None:
     """Enter the interest on each of the item's parts, and each motion that it governs, where it is missing."""
     source = entries[0]
+    interest = find_interest(tx, item.matter, source)
     interests = {get_interest_id(entry) for entry in entries}
     for part in list_parts(tx.items(item.meeting), item.id):
         if interests.isdisjoint(map(get_interest_id, tx.item_conflicts(item.meeting, part.id))):
-            interest = find_interest(tx, item.matter, source)
             fields = copy_fields(tx, interest, is_confidential=part.confidential is not None)
             tx.add_item_conflict(
                 ItemConflict(**fields, body=item.body, meeting=item.meeting, item=part.id, seat=source.seat)
@@ -121,7 +122,7 @@ def _add_copies(
     covering = _list_covering(tx, item)
     for motion in list_governed_motions(tx, item):
         if interests.isdisjoint(map(get_interest_id, tx.conflicts(motion.id))):
-            entry = _copy_to_motion(tx, meeting, motion, source, at)
+            entry = _copy_to_motion(tx, meeting, motion, interest, seat=source.seat, at=at)
             tx.add_conflict(replace(entry, part=item.id if motion.id in covering else None))
 
 
@@ -165,22 +166,13 @@ def _add_to_item(
 
 
 def _copy_to_motion(
-    tx: Transaction, meeting: MeetingFacts, motion: Decision, source: Conflict | ItemConflict, at: datetime
+    tx: Transaction, meeting: MeetingFacts, motion: Decision, interest: MatterInterest, *, seat: str, at: datetime
 ) -> Conflict:
-    return Conflict(
-        team=tx.team,
-        id=tx.new_id(),
-        decision=motion.id,
-        seat=source.seat,
-        declared_by=source.declared_by,
-        kind=source.kind,
-        nature=source.nature,
-        declared_at=min(at, source.declared_at),
-        bars_seat=meeting.holders.get(source.seat) == source.declared_by,
-        raised_by=source.raised_by,
-        recorded_by=source.recorded_by,
-        interest=get_interest_id(source),
-    )
+    """Build a motion's entry as it stood at the meeting, even if the interest has since been withdrawn."""
+    as_it_stood = replace(interest, declared_at=min(at, interest.declared_at), in_error=None)
+    fields = copy_fields(tx, as_it_stood, is_confidential=motion.confidential is not None)
+    bars_seat = meeting.holders.get(seat) == interest.declared_by
+    return Conflict(**fields, decision=motion.id, seat=seat, bars_seat=bars_seat)
 
 
 def _rule(

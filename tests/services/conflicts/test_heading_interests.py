@@ -6,6 +6,8 @@ import pytest
 
 from bot.rules.facts.record import Ruling
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.common.visibility import WITHHELD
+from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
 from bot.services.conflicts.recording import RecordInterest, record_interest
 from bot.services.conflicts.withdrawing import AnswerWithdrawal, WithdrawInterest, answer_withdrawal, withdraw_interest
 from bot.services.console.commands import FinishItem, finish_item
@@ -226,6 +228,23 @@ async def test_an_interest_that_is_entered_late_recounts_what_it_governs(world, 
         accepted(await world.do(backdate_interest, BackdateInterest, SECRETARY, **change))
     assert [(await get_count(world, motion))[1] for motion in motions] == expected
     assert not await audit(world, tmp_path)
+
+
+async def test_a_correction_keeps_words_declared_on_a_confidential_motion_off_an_open_one(world):
+    meeting, heading, first, second = await plan(world)
+    accepted(await world.do(keep_confidential, KeepConfidential, SECRETARY, item=second, reason="Staff"))
+    await start(world, meeting, 10)
+    public = await count_hands(world, meeting, first)
+    private = accepted(await put(world, meeting, item=heading, covers=(second,))).decision
+    declared = accepted(await world.do(declare_conflict, DeclareConflict, PHARMACIST, decision=private, **INTEREST))
+    accepted(
+        await world.do(rule_on_conflict, RuleOnConflict, LEAD, conflict=declared.conflict, ruling=Ruling.TAKE_PART)
+    )
+    await record_hands(world, private)
+    await finish_meeting(world, meeting)
+    await correct(world, meeting, InterestChange(item=heading, person=PHARMACIST, ruling=Ruling.SPEAK))
+    (entry,) = await world.look(lambda tx: tx.conflicts(public))
+    assert (entry.ruling, entry.nature) == (Ruling.SPEAK, WITHHELD)
 
 
 async def test_someone_who_missed_a_heading_missed_its_parts(world):
