@@ -211,7 +211,8 @@ def _carry_over_holders(tx: Transaction, left: list[Appointment], before: Terms,
     for previous in left:
         if (place := _find_new_place(previous, before, after)) is not None:
             term = Term(since=previous.since, until=previous.until, agreed=previous.agreed)
-            enrol(tx, place, previous.person, term, coming=previous.state is AppointmentState.COMING)
+            post = enrol(tx, place, previous.person, term, coming=previous.state is AppointmentState.COMING)
+            tx.update_appointment(post.id, member_since=previous.member_since, ended_why=previous.ended_why)
 
 
 def _describe_version(tx: Transaction, body: Body, version: Version) -> dict[str, object]:

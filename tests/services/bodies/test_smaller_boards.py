@@ -10,7 +10,7 @@ import pytest
 from bot.evidence.verifier.terms import Terms as VerifiersTerms
 from bot.rules.facts.findings import Result
 from bot.rules.terms.differences import changes
-from bot.services.bodies.appointments import EndAppointment, end_appointment
+from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
 from bot.services.bodies.holders import SettlePlaces, settle_places
 from bot.services.bodies.members import MembersQuery, members
 from bot.services.bodies.terms_versions import BringIntoForce, bring_into_force
@@ -25,7 +25,8 @@ from bot.views.bodies.renewal import change_lines
 from bot.views.people import members as member_views
 from tests.support.rules.editing.editing import change, load, read
 from tests.support.services.running.own_terms import verified
-from tests.support.services.world import SECRETARY, terms_data
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SECRETARY, Query, terms_data
 
 CHAIR = "U01"
 BOARD = {"chair": CHAIR, "director-1": "U02", "director-2": "U03", "director-3": "U04", "director-4": "U05"}
@@ -49,10 +50,10 @@ async def resign(world, *seats, days=0):
         await world.do(end_appointment, EndAppointment, SECRETARY, **facts)
 
 
-async def resize(world, directors, days=0):
+async def resize(world, directors, days=0, **lists):
     """Change the number of directors, and return who the officers were warned would lose their role."""
     draft = (await world.do(start_draft, StartDraft, SECRETARY, body=world.body)).draft
-    values = {"voters": f"Chair\n{directors} x Director"}
+    values = {"voters": f"Chair\n{directors} x Director", **lists}
     saved = await world.do(change_rule, ChangeRule, SECRETARY, draft=draft, topic="members", values=values)
     assert isinstance(saved, DraftSaved), saved
     await world.do(date_change, DateChange, SECRETARY, draft=draft, holds_from=get_day(world, days), agreed="Minute 4")
@@ -133,6 +134,20 @@ async def test_the_holder_of_a_role_that_becomes_two_keeps_their_seat_and_their_
     assert await resize(board, 3) == []
     assert await resize(board, 1) == []
     assert await get_holders(board) == {"chair": CHAIR, "director-3": "U04"}
+
+
+async def test_a_member_whose_role_now_only_attends_keeps_their_first_day_and_their_resignation(board):
+    def find_post(tx):
+        return next(post for post in tx.appointments(board.body) if post.person == "U06" and not post.ended_at)
+
+    await resize(board, 4, voteless="Adviser")
+    accepted(await board.do(appoint, Appoint, CHAIR, body=board.body, place="seat:adviser", person="U06", agreed="AGM"))
+    await board.do(lambda tx, _: tx.update_appointment(find_post(tx).id, member_since="2020-05-01"), Query, SECRETARY)
+    await resign(board, "adviser", days=30)
+    assert await resize(board, 4, voteless="", attendees="Company Secretary\nAdviser") == []
+    post = await board.look(find_post)
+    assert (post.kind, post.member_since) == ("attendee", "2020-05-01")
+    assert (post.until, post.ended_why) == (get_day(board, 29), "Resigned")
 
 
 async def test_a_board_that_grows_again_gains_a_vacancy(board):
