@@ -11,13 +11,16 @@ import pytest
 from bot.handlers.decisions import opening as opening_handlers
 from bot.services.agenda import coming
 from bot.services.agenda.unfinished import Move
+from bot.services.console.entered_motions import list_entered
 from bot.services.decisions.proposal import Draft, OpenDecision
 from bot.services.meetings.tabling import PutDecision
+from bot.services.people.meeting_facts import ItemQuery
 from bot.services.record.frozen import text_digest
 from bot.views.votes import filling
 from storage.facts import AgendaItem, Decision
 from tests.services.running.helpers.missed_quorums import all_of, due, where_missed
 from tests.support.services.bodies.budgets import enters
+from tests.support.services.meeting_world import LEAD, gathered, put
 from tests.support.services.world import DEADLINE, PEOPLE
 from tests.support.type_graph import field_names
 
@@ -110,6 +113,13 @@ async def test_the_form_for_reopening_has_every_field_but_those_about_the_first_
 
 def test_a_motion_has_every_field_but_urgency_and_what_its_agenda_item_decides():
     assert set(TEXT_FIELDS) - field_names(PutDecision) == {"reason", "confidential"}
+
+
+async def test_a_motion_that_is_entered_again_has_every_field(world):
+    answers = {name: SAMPLE[name] for name in field_names(PutDecision).intersection(TEXT_FIELDS)}
+    motion = await put(world, await gathered(world), consensus="agreed", can_ask=True, **answers)
+    (entered,) = await world.ask(list_entered, ItemQuery, LEAD, about=motion.decision)
+    assert {name: getattr(entered.form, name) for name in answers} == answers
 
 
 def test_a_deferred_agenda_item_keeps_every_field_that_its_proposer_wrote(monkeypatch):
