@@ -55,7 +55,7 @@ LIMITS = {
     "action_id": (255, lambda n: [actions(button("x" * n))]),
     "block_id": (255, lambda n: [section(block_id="x" * n)]),
     "option text": (75, lambda n: [actions(select(options=[{"text": plain("x" * n), "value": "v"}]))]),
-    "option value": (75, lambda n: [actions(select(options=[{"text": plain("x"), "value": "v" * n}]))]),
+    "option value": (150, lambda n: [actions(select(options=[{"text": plain("x"), "value": "v" * n}]))]),
     "option description": (75, lambda n: [actions(select(options=[option(description=plain("x" * n))]))]),
     "options": (100, lambda n: [actions(select(n))]),
     "overflow options": (5, lambda n: several("overflow", n)),

@@ -49,8 +49,8 @@ TYPED: dict[str, Check] = {
 
 
 def option(label: Callable[[int], Check], *, url: bool = False) -> Check:
-    """Return a validator for an option object, whose text and value are limited to 75 characters each."""
-    known: dict[str, Check] = {"text": label(75), "value": string(75), "description": label(75)}
+    """Return a validator for an option object, whose text is limited to 75 characters and its value to 150."""
+    known: dict[str, Check] = {"text": label(75), "value": string(150), "description": label(75)}
     if url:
         known["url"] = string(3000)
     return fields(known, required=("text", "value"))
