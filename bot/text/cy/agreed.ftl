@@ -9,4 +9,4 @@ uncounted-method = Cymerir bod pawb a oedd yn bresennol ac yn cael pleidleisio o
 uncounted-enough = Roedd digon o blaid{ $cited }.
 uncounted-for-member = Yn ôl y cofnod, roeddech yn cytuno ar ran { $member }.
 uncounted-by-deputy = Yn ôl y cofnod, cytunodd { $who } ar eich rhan.
-uncounted-choice = Cytunwyd heb gyfrif
+uncounted-choice = Cytunwyd heb gyfrif pleidleisiau

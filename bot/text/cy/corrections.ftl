@@ -87,7 +87,7 @@ correct-how-agreed = Cytunwyd heb bleidlais
 correct-how-counted = Pleidlais, gydag enwau
 correct-how-numbers = Pleidlais, gyda rhifau yn unig
 correct-how-not-put = Ni roddwyd y cynnig gerbron
-correct-answer-agreed = Cadarnhawyd heb gyfrif
+correct-answer-agreed = Cadarnhawyd heb gyfrif pleidleisiau
 correct-answer-counted = Cynhaliwyd pleidlais
 correct-answer-refused = Heb ei gadarnhau
 correct-answer-not-put = Heb ei gyrraedd
@@ -123,7 +123,7 @@ correct-reopen-sent = Tynnir y drafft yn ôl nes i chi ei anfon eto.
 correct-confidential = Eitem gyfrinachol { $ref }
 correct-hidden = Newid i eitem gyfrinachol.
 correct-deputy-for = { $who } ({ $alternate } dros { $member })
-correct-proxy-for = { $who }, drwy ddirprwy dros { $member }
+correct-proxy-for = { $who }, drwy brocsi dros { $member }
 correct-was-present = { $count ->
     [0] Roedd { $who } yn bresennol drwy gydol y cyfarfod.
     [one] Roedd { $who } yn bresennol, ac eithrio eitem { $numbers }.

@@ -39,11 +39,11 @@ restore-vote = { $state ->
 restore-own-lost = Collwyd newid a wnaethoch, neu sy’n ymwneud â chi.
 restore-own-check = Gwiriwch y rhain am newidiadau gennych chi neu amdanoch chi. Ail-wnewch yr hyn sydd ar goll, neu dywedwch wrth yr ysgrifennydd.
 restore-own-change = { $what ->
-    [votes] Pleidleisiau a gofnodwyd a phleidleisiau drwy ddirprwy.
+    [votes] Pleidleisiau a gofnodwyd a phleidleisiau drwy brocsi.
     [membership] Penodiadau ac aelodaeth.
     [addresses] Cyfeiriadau e-bost.
     [interests] Buddiannau a dyfarniadau. Cadwch at unrhyw ddyfarniad a gawsoch.
-    [cover] Absenoldebau, dirprwyon a phleidleisiau drwy ddirprwy. Gall pleidlais gynharach drwy ddirprwy gyfrif eto.
+    [cover] Absenoldebau, dirprwyon a phleidleisiau drwy brocsi. Gall pleidlais gynharach drwy brocsi gyfrif eto.
     [decisions] Cynigion, penderfyniadau a’u papurau.
     [corrections] Cywiriadau a gwrthwynebiadau.
     [approvals] Llofnodion a chadarnhadau.
@@ -94,7 +94,7 @@ restore-redo-item = { $what ->
     [addresses] Collwyd newidiadau i gyfeiriadau e-bost neu symudiadau i Slack. Rhowch gyfeiriad i’r bobl hynny eto, o’r rhestr aelodau.
     [old-addresses] Efallai fod cyfeiriad e-bost a newidiwyd yn ddiweddar yn gweithio eto. Gwiriwch bob un, o’r rhestr aelodau.
     [interests] Collwyd datganiadau o fuddiant neu ddyfarniadau.
-    [cover] Collwyd newidiadau i absenoldebau, dirprwyon neu bleidleisiau drwy ddirprwy.
+    [cover] Collwyd newidiadau i absenoldebau, dirprwyon neu bleidleisiau drwy brocsi.
     [decisions] Collwyd achosion o dynnu’n ôl neu newidiadau eraill i gynigion a phenderfyniadau.
     [corrections] Collwyd cywiriadau i gofnod cyfarfod, neu wrthwynebiadau iddo.
     [approvals] Collwyd llofnodion neu gadarnhad, neu wrthodiad ohonynt.

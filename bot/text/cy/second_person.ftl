@@ -19,7 +19,7 @@ entry-objection = { $kind ->
     [agreeing] Heriwyd gan { $who }: “Wnes i ddim cytuno.”
     [count] Heriwyd gan { $who }: “Mae’r cyfrif yn anghywir.”
     [present] Heriwyd gan { $who }: “Doeddwn i ddim wedi gadael.”
-    [proxy] Heriwyd gan { $who }: “Mae fy mhleidlais drwy ddirprwy wedi’i chofnodi’n anghywir.”
+    [proxy] Heriwyd gan { $who }: “Mae fy mhleidlais drwy brocsi wedi’i chofnodi’n anghywir.”
    *[vote] Heriwyd gan { $who }: “Mae fy mhleidlais wedi’i chofnodi’n anghywir.”
 }
 

@@ -522,7 +522,7 @@ item-vote-open = Mae pleidlais ar agor: { $decision }. { $voted ->
 item-decided = { $decision }: { $result } ({ $how }).
 item-agreed = cytunwyd drwy gonsensws
 item-voted = drwy bleidlais
-item-uncounted = cytunwyd heb gyfrif
+item-uncounted = cytunwyd heb gyfrif pleidleisiau
 
 ## Disputed results
 
