@@ -126,6 +126,9 @@ async def test_when_the_bot_is_removed_officers_learn_and_the_card_comes_back_wi
 
 async def test_a_body_moves_to_another_channel_with_its_cards(workspace):
     slack = workspace.slack
+    for channel in (CHANNEL, GENERAL, slack.dm_channel("U0SECRETARY")):
+        advice = (await slack.command("U0SECRETARY", channel, "/quorate move meeting")).body
+        assert all(part in advice for part in ("moves a committee", "cluster", "/quorate reschedule")), advice
     refused = await slack.command("U0SECRETARY", GENERAL, "/quorate move cluster")
     assert "/invite @Quorate" in refused.body
     world = slack.stage.world

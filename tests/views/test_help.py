@@ -61,6 +61,16 @@ def test_an_unknown_command_is_named_above_the_help_with_a_button_for_the_neares
     assert [button["action_id"] for button in buttons(first(words(), "xyzzy").blocks)] == ["home.help"]
 
 
+@pytest.mark.parametrize("typed", ["start", "schedule", "postpone", "export", "are", "unpublish", "meetins"])
+def test_nothing_is_suggested_for_another_word_or_if_two_commands_are_as_near(typed):
+    assert [button["action_id"] for button in buttons(first(words(), typed, "meeting").blocks)] == ["home.help"]
+
+
+@pytest.mark.parametrize(("typed", "command"), [("calender", "calendar"), ("decison", "decisions")])
+def test_two_spellings_of_one_command_are_one_suggestion(typed, command):
+    assert buttons(first(words(), typed).blocks)[0]["text"]["text"] == f"/quorate {command}"
+
+
 def test_what_people_call_a_sub_verb_is_none_itself_and_leads_to_one():
     assert set(MEANT.values()) <= VERBS.keys()
     assert not MEANT.keys() & {*VERBS, *IN_WELSH}

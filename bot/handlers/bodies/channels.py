@@ -20,7 +20,7 @@ from bot.services.bodies.channels import (
     move_body,
 )
 from bot.services.read_models.drafts import DraftsQuery, bodies_in_charge_of
-from bot.text import own
+from bot.text import Words, own
 
 _PROBLEM_BY_EVENT = {
     "channel_archive": "archived",
@@ -81,25 +81,34 @@ async def message_deleted(desk: HandlerContext, tap: Interaction) -> None:
 async def move(desk: HandlerContext, tap: Interaction) -> Answer:
     """Move a committee to the channel in which `/quorate move KEY` was typed."""
     words = await desk.words(tap)
-    if tap.channel.startswith("D"):
-        return words.say("move-not-here")
     key = body_typed(tap.text)
-    if not key:
-        bodies = await desk.read(bodies_in_charge_of, DraftsQuery(act=tap.act))
-        if not bodies:
-            return words.say("appoint-nobody")
-        if len(bodies) > 1:
-            return words.say("move-which", keys=words.listing((body.key for body in bodies), of_choices=True))
-        key = bodies[0].key
-    channel = await look_at(desk, tap.channel)
+    own_keys = [body.key for body in await desk.read(bodies_in_charge_of, DraftsQuery(act=tap.act))]
+    if not key and not own_keys:
+        return words.say("appoint-nobody")
+    if problem := await _check_destination(desk, tap.channel, words):
+        return _explain_move(own_keys, words) if key and key not in own_keys else problem
+    if not key and len(own_keys) > 1:
+        return _explain_move(own_keys, words)
+    answer = await desk.run(move_body, MoveBody(act=tap.act, key=key or own_keys[0], channel=tap.channel))
+    if isinstance(answer, Refusal):
+        is_unknown = answer.finding.code == "no-such-body"
+        return _explain_move(own_keys, words) if is_unknown else words.reason(answer.finding, None)
+    return words.say("moved-done", body=own(answer.name, 100))
+
+
+async def _check_destination(desk: HandlerContext, channel_id: str, words: Words) -> str:
+    """Say why no committee can move to a channel, or return "" if one can."""
+    if channel_id.startswith("D"):
+        return words.say("move-not-here")
+    channel = await look_at(desk, channel_id)
     if channel.trouble is not None:
         return words.finding(channel.trouble, None)
-    if not channel.is_channel:
-        return words.say("move-unconfirmed")
-    answer = await desk.run(move_body, MoveBody(act=tap.act, key=key, channel=tap.channel))
-    if isinstance(answer, Refusal):
-        return words.reason(answer.finding, None)
-    return words.say("moved-done", body=own(answer.name, 100))
+    return "" if channel.is_channel else words.say("move-unconfirmed")
+
+
+def _explain_move(keys: list[str], words: Words) -> str:
+    which = [words.say("move-which", keys=words.listing(keys, of_choices=True))] if keys else []
+    return " ".join([words.say("move-purpose"), *which, words.say("move-a-meeting")])
 
 
 VERBS = {"move": move}

@@ -6,6 +6,8 @@ from bot.rules.parsing.letters import plainly
 from bot.rules.parsing.references import telling
 
 _PUNCTUATION = " .,;:!?'\"`/*_~"
+_MIN_MISSPELT_LENGTH = 3
+_MIN_LENGTH_WITH_WRONG_LETTER = 5
 _PHRASES = {
     "dates": ("next dates", "dyddiadau nesaf"),
     "acting": ("who acts for whom", "pwy sy’n gweithredu dros bwy", "i'm back", "rwy'n ôl", "record absence"),
@@ -46,3 +48,18 @@ def command_typed(text: str, command: str = "/quorate") -> tuple[str, str]:
     verb, rest = [*text.split(maxsplit=1), "", ""][:2]
     bare = plainly(verb).strip(_PUNCTUATION).casefold()
     return command_typed(rest, command) if bare == command.strip(_PUNCTUATION) else (bare, rest.strip())
+
+
+def is_misspelling(typed: str, command: str) -> bool:
+    """Return whether a word is a command with one letter missing, added or wrong, or two neighbours swapped.
+
+    Changing the first letter, or any letter of a short word, usually makes another word: "where", "note" or "more".
+    """
+    if len(typed) < _MIN_MISSPELT_LENGTH or typed == command:
+        return False
+    pairs = enumerate(zip(typed, command, strict=False))
+    start = next((index for index, (left, right) in pairs if left != right), min(len(typed), len(command)))
+    rest, expected = typed[start:], command[start:]
+    is_swapped = rest[:2][::-1] + rest[2:] == expected
+    is_replaced = len(typed) >= _MIN_LENGTH_WITH_WRONG_LETTER and rest[1:] == expected[1:]
+    return is_swapped or (start > 0 and (is_replaced or rest[1:] == expected or rest == expected[1:]))

@@ -150,6 +150,8 @@ budget-entered = Rydych wedi cadw’r gyllideb. { $budget }: { $left } ar ôl.
 ## The committee’s channel
 
 move-which = Ychwanegwch enw byr y pwyllgor ar ôl /quorate move: { $keys }.
+move-purpose = Ni symudwyd dim. Mae’r gorchymyn hwn yn symud pwyllgor i’r sianel rydych yn ei deipio ynddi.
+move-a-meeting = I newid dyddiad neu leoliad cyfarfod, teipiwch /quorate reschedule.
 move-unconfirmed = Ni symudwyd y pwyllgor. Ni chadarnhaodd Slack mai sianel yw hon. Rhowch gynnig arall arni yn ei sianel newydd.
 move-not-here = Ni all pwyllgor symud i neges uniongyrchol. Teipiwch /quorate move yn ei sianel newydd.
 moved-done = Mae { $body } yn defnyddio’r sianel hon nawr. Bydd y pleidleisiau agored yn ymddangos yma.

@@ -150,6 +150,8 @@ budget-entered = Budget saved. { $budget }: { $left } left.
 ## The committee’s channel
 
 move-which = Add the committee’s short name after /quorate move: { $keys }.
+move-purpose = Nothing was moved. This command moves a committee to the channel that you type it in.
+move-a-meeting = To change a meeting’s date or venue, type /quorate reschedule.
 move-unconfirmed = The committee was not moved. Slack didn’t confirm that this is a channel. Try again in its new channel.
 move-not-here = A committee can’t move to a direct message. Type /quorate move in its new channel.
 moved-done = { $body } now uses this channel. Its open votes will appear here.

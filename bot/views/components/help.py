@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-from difflib import get_close_matches
 from typing import TYPE_CHECKING
 
 from bot.rules.parsing.arguments import split_argument
-from bot.rules.parsing.commands import COMMAND_BY_PHRASE, command_typed, find_cancelling_command
+from bot.rules.parsing.commands import COMMAND_BY_PHRASE, command_typed, find_cancelling_command, is_misspelling
 from bot.services.people.in_body import Standing
 from bot.text import cut, own
 from bot.text.welsh import WELSH
@@ -199,7 +198,7 @@ def first(
     home_url: str = "",
     usable: Collection[str] = _COMMANDS,
 ) -> Message:
-    """Render the commands for a role. If `unknown` was typed, followed by `rest`, offer the nearest command first."""
+    """Render the commands for a role. If `unknown` was typed, followed by `rest`, offer any command it misspells."""
     lists: dict[str, Sequence[str]] = {"help-first": ("setup",) if standing is Standing.NONE else FOR_MEMBERS}
     lists |= {"help-officers": FOR_OFFICERS} if standing is Standing.OFFICER else {}
     lines, blocks = _list_commands(lists, usable, words)
@@ -226,9 +225,12 @@ def offer_command(text: str, words: Words, usable: Collection[str] = _COMMANDS) 
 
 
 def _suggest(typed: str, argument: str) -> Block | None:
-    for near in get_close_matches(typed, sorted(_COMMANDS), 1):
-        return _render_command(near, argument)
-    return None
+    """Offer a command only if `typed` misspells it and no other."""
+    spellings = {name: name for name in _COMMANDS}
+    spellings |= {singular: name for singular, name in MEANT.items() if name == f"{singular}s"}
+    names = sorted(name for spelling, name in spellings.items() if is_misspelling(typed, spelling))
+    commands = {IN_WELSH.get(name, name) for name in names}
+    return _render_command(names[0], argument) if len(commands) == 1 else None
 
 
 def _render_command(name: str, argument: str) -> Block:

@@ -3,7 +3,7 @@
 import pytest
 
 from bot.rules.parsing.arguments import split_argument
-from bot.rules.parsing.commands import find_cancelling_command
+from bot.rules.parsing.commands import find_cancelling_command, is_misspelling
 
 COMMITTEES = {"cluster": "Afon Cluster", "cluster-north": "North", "pmg": "Partnership Management Group"}
 LINK = "https://nhs.slack.com/archives/C01/p1798650000123456"
@@ -89,3 +89,17 @@ def test_slacks_escaping_is_undone_once(sent, typed):
 )
 def test_cancelling_something_else_does_not_withdraw_a_proposal(verb, rest, command):
     assert find_cancelling_command(verb, rest) == command
+
+
+@pytest.mark.parametrize(
+    ("command", "slips", "others"),
+    [
+        ("vote", "vot vte votte votee voet ovte", "vote note veto"),
+        ("admin", "admon admim", "admiral adnim"),
+        ("move", "mvoe", "more remove"),
+        ("here", "heer", "where there"),
+        ("web", "wbe", "we"),
+    ],
+)
+def test_a_misspelling_is_one_slip_that_is_unlikely_to_be_another_word(command, slips, others):
+    assert [word for word in f"{slips} {others}".split() if is_misspelling(word, command)] == slips.split()
