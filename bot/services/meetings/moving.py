@@ -107,6 +107,8 @@ class MovingBrief:
     """The members' IDs and names, if the notice is short and their consent could allow that."""
     is_venue_only: bool = False
     """Whether the user can change the venue but not the date."""
+    date_refusal: Finding | None = None
+    """Why they can't change the date, if `is_venue_only`."""
 
 
 def moving(tx: Transaction, query: MovingQuery) -> MovingBrief | None:
@@ -132,6 +134,7 @@ def moving(tx: Transaction, query: MovingQuery) -> MovingBrief | None:
         place=meeting.sitting.place,
         refusal=None if is_venue_only else refusal,
         is_venue_only=is_venue_only,
+        date_refusal=(_check_is_movable(tx, meeting) or refusal) if is_venue_only else None,
         notice=notice,
         earliest=earliest(meeting.terms, kind=kind, given=now, holidays=holidays),
         clock=changed_clock(chosen) if query.time else None,
@@ -145,8 +148,11 @@ def why_not_move(tx: Transaction, house: MeetingFacts) -> Finding | None:
     They must be allowed to call such a meeting, and it must not have taken place.
     """
     finding = may_call(tx, house.body, house.terms, house.meeting.kind, house.sitting.matters or "?")
-    if not finding.met:
-        return finding
+    return _check_is_movable(tx, house) if finding.met else finding
+
+
+def _check_is_movable(tx: Transaction, house: MeetingFacts) -> Finding | None:
+    """Return why the acting user could not move this meeting even if they may call one, or None."""
     if house.sitting.outside_notice is not None:
         return not_met(house.terms, "meeting-entered-afterwards", "meeting")
     settled = out_of_phase(house, Phase.AHEAD) or has_answered(tx, house.terms, house.meeting)

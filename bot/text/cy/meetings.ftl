@@ -87,6 +87,9 @@ dates-late = Yn hwyrach nag y mae eich rheolau’n ei ganiatáu: rhaid cynnal y 
 
 button-move-meeting = Newid dyddiad neu le
 title-change-venue = Newid y lleoliad
+move-date-fixed = Ni allwch newid dyddiad y cyfarfod hwn.
+meetings-who-cancels = I ganslo un o gyfarfodydd { $body }, holwch { $seats }.
+button-keep-meeting = Cadw’r cyfarfod
 move-place = Lleoliad
     .hint = Ystafell neu ddolen ymuno. I newid hwn yn unig, cadwch y dyddiad a’r amser.
 venue-changed-done = Mae’r lleoliad wedi’i newid. Mae’r sianel, yr aelodau ac unrhyw westeion yn cael gwybod.

@@ -446,6 +446,7 @@ finding-may-not-open = Dim ond { $who } all { $channel ->
     [urgent] wneud penderfyniad brys
    *[other] roi cynnig gerbron
  }
+    .proposal = Bydd { $who } yn penderfynu a ddylid dechrau’r bleidlais hon.
 finding-deputy-may-not-open = Dim ond { $who } all { $channel ->
     [remote] ddechrau pleidlais rhwng cyfarfodydd
     [urgent] wneud penderfyniad brys
@@ -673,6 +674,7 @@ finding-length-unknown = Dewiswch hyd o’r rhestr, neu gadewch hwn yn wag
 finding-no-such-meeting = Nid oes cyfarfod o’r math “{ $kind }” yn eich rheolau
     .next = Dewiswch fath arall.
 finding-may-not-call = Dim ond { $who } all alw’r math hwn o gyfarfod
+    .date = Dim ond { $who } all newid y dyddiad.
 finding-matters-needed = Rhestrwch yr eitemau i’w trafod. Rhaid eu cynnwys yn yr hysbysiad
 finding-matters-too-many = Gall agenda gynnwys hyd at { $most } eitem. Llinellau i’w tynnu: { $over }
 finding-not-agreed = Rhaid i’r rhain gytuno yn gyntaf: { $missing }

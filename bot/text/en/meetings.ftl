@@ -86,6 +86,9 @@ dates-late = Later than your rules allow: this meeting is due by { $day }.
 
 button-move-meeting = Change date or venue
 title-change-venue = Change venue
+move-date-fixed = You can’t change this meeting’s date.
+meetings-who-cancels = To cancel a meeting of { $body }, ask { $seats }.
+button-keep-meeting = Keep meeting
 move-place = Venue
     .hint = A room or a joining link. To change only this, keep the date and time.
 venue-changed-done = Venue changed. The channel, the members and any guests are being told.

@@ -447,6 +447,7 @@ finding-may-not-open = Only { $who } can { $channel ->
     [urgent] take chair’s action
    *[other] put a motion
  }
+    .proposal = { $who } will decide whether to start this vote.
 finding-deputy-may-not-open = Only { $who } can { $channel ->
     [remote] start a vote between meetings
     [urgent] take chair’s action
@@ -743,6 +744,7 @@ finding-length-unknown = Choose a length from the list, or leave this blank
 finding-no-such-meeting = Your rules have no meeting of the type “{ $kind }”
     .next = Choose another type.
 finding-may-not-call = Only { $who } can call this type of meeting
+    .date = Only { $who } can change the date.
 finding-matters-needed = List the items to be discussed. The notice must include them
 finding-matters-too-many = Remove { $over ->
     [one] 1 line

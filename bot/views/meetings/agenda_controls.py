@@ -18,6 +18,7 @@ from bot.views.meetings.meeting import away_button, nothing_to_declare
 from bot.views.meetings.moving import offer_change
 from bot.views.meetings.papers import offer_adding, offer_sending, offer_update, offer_uploads
 from bot.views.meetings.proxy_votes import offer_recording
+from bot.views.meetings.standing_down import offer_cancelling
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -94,8 +95,7 @@ def _list_occasional(brief: MeetingBrief, words: Words) -> Iterator[Block]:
     if brief.around.marks:
         yield button("matters.show", words.say("title-matters"), brief.body.id)
     yield from offer_change(brief, words)
-    if brief.reader is not None and brief.reader.stands_down and brief.sitting.state == "called":
-        yield button("meeting.stand-down", words.say("title-stand-down"), brief.meeting.id)
+    yield from offer_cancelling(brief, words)
 
 
 def render_item_menu(entry: ItemBrief, brief: MeetingBrief, words: Words) -> Block | None:

@@ -140,7 +140,8 @@ def stand_down(brief: MeetingBrief, words: Words) -> Block:
     was_not_held = brief.reader is not None and brief.reader.records_not_held
     intro = words.say("stand-down-not-held" if was_not_held else "stand-down-intro", seats=words.listing(seats))
     fields = [form.typed(question("reason", "stand-down-reason", words, optional=True), lines=True, most=500)]
-    return _render_form(brief, "meeting.stand-down", "stand-down", intro, fields, words)
+    view = _render_form(brief, "meeting.stand-down", "stand-down", intro, fields, words)
+    return {**view, "close": {**view["close"], "text": words.say("button-keep-meeting")}}
 
 
 def add_item(brief: MeetingBrief, words: Words, entered: Mapping[str, str] | None = None) -> Block:

@@ -51,7 +51,11 @@ def moving(brief: MovingBrief, words: Words, entered: Mapping[str, str] | None =
     venue = "call-place" if brief.is_venue_only else "move-place"
     blocks = [
         rich(paragraph(words.say("meeting-name", body=own(brief.body.name, 100), date=day), bold=True)),
-        *([] if brief.is_venue_only else _render_date_fields(brief, words, typed)),
+        *(
+            [context(_explain_fixed_date(brief, words))]
+            if brief.is_venue_only
+            else _render_date_fields(brief, words, typed)
+        ),
         form.typed(
             question("place", venue, words, optional=not brief.is_venue_only), entered=typed["place"], most=PLACE_LIMIT
         ),
@@ -64,6 +68,16 @@ def moving(brief: MovingBrief, words: Words, entered: Mapping[str, str] | None =
     ]
     name = "change-venue" if brief.is_venue_only else "move-meeting"
     return form.sheet("meeting.move", name, blocks, words, about=brief.meeting.id)
+
+
+def _explain_fixed_date(brief: MovingBrief, words: Words) -> str:
+    """Say who can change the date, or why no one can."""
+    refusal = brief.date_refusal
+    if refusal is not None and refusal.code in ("not-the-caller", "meeting-entered-afterwards"):
+        return f"{words.bare(refusal, brief.terms)}. {words.bare(refusal, brief.terms, 'next')}".strip()
+    if refusal is not None and refusal.facts.get("who"):
+        return words.bare(refusal, brief.terms, "date")
+    return words.say("move-date-fixed")
 
 
 def _render_date_fields(brief: MovingBrief, words: Words, typed: Mapping[str, str]) -> list[Block]:

@@ -44,6 +44,7 @@ from bot.views.meetings.moving import offer_change
 from bot.views.meetings.papers import papers_lines
 from bot.views.meetings.proxy_votes import warn_of_votes
 from bot.views.meetings.recalled import recalled
+from bot.views.meetings.standing_down import describe_who_cancels, offer_cancelling
 from bot.views.meetings.who_is_there import presence
 
 if TYPE_CHECKING:
@@ -115,6 +116,8 @@ def meetings(briefs: tuple[MeetingBrief, ...], words: Words, calls: str = "", *,
         text += [title, *facts]
         buttons = each_about(_list_meeting_buttons(brief, words, is_ahead=is_ahead), title, words)
         blocks += [section(strong(title), *facts), render_buttons(f"meeting.{index}", buttons)]
+    notes = dict.fromkeys(describe_who_cancels(brief, words) for brief in briefs[:MAX_MEETINGS])
+    blocks += [context(" ".join(filter(None, notes)))] if any(notes) else []
     if calls:
         blocks.append(actions("call", button("meeting.call", words.say("title-call"), calls)))
     elif asks:
@@ -130,7 +133,7 @@ def _list_meeting_buttons(brief: MeetingBrief, words: Words, *, is_ahead: bool) 
     elif brief.reader is not None and brief.reader.may_run and can_run(brief):
         buttons.append(button("meeting.run", words.say("button-run"), meeting))
     buttons += offer_change(brief, words)
-    return [*buttons, *(coming(brief, words)[1] if is_ahead else [])]
+    return [*buttons, *(coming(brief, words)[1] if is_ahead else []), *offer_cancelling(brief, words)]
 
 
 def meant(briefs: tuple[MeetingBrief, ...], action: str, words: Words, lead: str = "which-meeting") -> Message:

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
-from bot.text import Words, own
-from bot.views.components.blocks import Message, button
+from bot.text import Words, holder_of, own
+from bot.views.components.blocks import Block, Message, button
 from bot.views.meetings.meeting import render_message
 
 if TYPE_CHECKING:
@@ -31,3 +31,18 @@ def stand_down_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
     agree = button("meeting.agree-stand-down", words.say("button-agree-stand-down"), brief.meeting.id)
     reason = own(brief.sitting.reason, 500)
     return render_message(brief, words, words.say("headline-agree-cancel"), (), [agree], quoted=reason)
+
+
+def offer_cancelling(brief: MeetingBrief, words: Words) -> list[Block]:
+    """Return the button that cancels a meeting, if the reader has a say in that."""
+    if brief.reader is None or not brief.reader.stands_down or brief.sitting.state != "called":
+        return []
+    return [button("meeting.stand-down", words.say("title-stand-down"), brief.meeting.id)]
+
+
+def describe_who_cancels(brief: MeetingBrief, words: Words) -> str:
+    """Say whom to ask, if the reader arranges the meeting but can't cancel it."""
+    if not (brief.around.may_change_venue and brief.stand_down_waits) or offer_cancelling(brief, words):
+        return ""
+    seats = [holder_of(brief.terms, seat, words.naming(brief.held)) for seat in brief.stand_down_waits]
+    return words.say("meetings-who-cancels", body=own(brief.body.name, 100), seats=words.listing(seats))

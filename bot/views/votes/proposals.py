@@ -55,9 +55,10 @@ def proposing(
     """Render the form that proposes a vote for someone else to start. `needed` names further questions to ask."""
     words = words.in_currency(about.terms.currency)
     values, secrecy = entered or {}, question("confidential", "open-confidential", words, optional=True)
+    who_decides = words.bare(about.may_open, about.terms, "proposal") or words.why(about.may_open, about.terms)
     blocks = [
         context(own(about.body.name, 100)),
-        section(words.why(about.may_open, about.terms)),
+        section(who_decides[:1].upper() + who_decides[1:]),
         form.typed(question("title", "open-title", words), entered=values.get("title", ""), most=TITLE),
         form.typed(
             Field(name="text", label=words.say("open-proposal")), entered=values.get("text", ""), lines=True, most=TEXT

@@ -11,14 +11,14 @@ from bot.services.meetings.moving import MovingQuery, moving
 from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.reminders.calendar_entries import build_meeting_entry
 from bot.text import words
+from bot.views.meetings import forms, pages
 from bot.views.meetings import moving as views
-from bot.views.meetings import pages
 from bot.views.messages import AT_MEETINGS
 from tests.support.services.meeting_world import HELD, LEAD, begun, called, look
 from tests.support.services.meetings.moving import move
 from tests.support.services.meetings.venue import change_venue
 from tests.support.services.world import COLLEAGUE, PEOPLE, SECRETARY, refused
-from tests.support.views.reading import buttons
+from tests.support.views.reading import buttons, read
 
 SAME = {"date": "2026-12-03", "time": "14:00"}
 
@@ -64,6 +64,18 @@ async def test_the_secretary_gets_the_form_without_the_date_and_the_chair_with_t
         assert ("meeting.move" in {button["action_id"] for button in buttons(page["blocks"])}) is is_offered
     world.now = HELD - timedelta(hours=3)
     assert (await world.ask(moving, MovingQuery, LEAD, meeting=meeting, **SAME)).notice is None
+
+
+async def test_the_secretary_is_told_who_can_change_the_date_or_cancel(world):
+    meeting = await called(world)
+    for person in (SECRETARY, LEAD, PEOPLE["gp"]):
+        form = views.moving(await world.ask(moving, MovingQuery, person, meeting=meeting), words())
+        assert ("Only the Lead can change the date." in read(form["blocks"])) is (person == SECRETARY)
+        brief = await look(world, meeting, person)
+        blocks = pages.meetings((brief, brief), words()).blocks
+        assert " ".join(read(blocks)).count("To cancel a meeting") == (person == SECRETARY)
+        assert ("meeting.stand-down" in {button["action_id"] for button in buttons(blocks)}) is (person == LEAD)
+    assert forms.stand_down(await look(world, meeting, LEAD), words())["close"]["text"] == "Keep meeting"
 
 
 async def test_a_venue_is_refused_from_a_member_or_if_it_is_not_new(world):

@@ -14,7 +14,7 @@ from bot.services.decisions.decision_types import infer_type
 from bot.text import words
 from bot.views.components.form import MORE
 from bot.views.decisions import opening_form
-from bot.views.votes import decision_forms
+from bot.views.votes import decision_forms, proposals
 from tests.support.views import briefs as b
 from tests.support.views import every
 from tests.support.views.reading import read
@@ -99,6 +99,8 @@ def test_somebody_who_may_not_open_a_decision_gets_the_clause_and_no_form():
     assert read(view["blocks"]) == [
         "Nothing was recorded. Only the Lead can start a vote between meetings (clause 3.2.6)."
     ]
+    form = proposals.proposing(_opening(may_open=barred, proposes=True), SAY)
+    assert read(form["blocks"])[1] == "The Lead will decide whether to start this vote."
 
 
 def _with_types(**changes):
