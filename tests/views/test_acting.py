@@ -147,6 +147,7 @@ def test_who_acts_for_whom_is_listed_with_each_ones_own_buttons():
         "Name your deputy",
     ]
     assert buttons(message.blocks)[2]["accessibility_label"] == "Cancel proxy (Carys Llewellyn)"
+    assert buttons(message.blocks)[2]["confirm"]["deny"]["text"] == "Keep proxy"
     others = read(acting.acting(a.brief(given=(), held=()), SAY).blocks)
     assert others[2:] == ["@U0ALTERNATE1, deputy for @U0DENTAL · All votes and meetings, with no end date"]
 

@@ -38,10 +38,19 @@ def span(words: Words, zone: str, held: datetime | None, begins: datetime | None
     return words.say("span-period", first=words.past(begins, zone), last=last)
 
 
-def describe_scope(mandate: Mandate, held: datetime | None, zone: str, words: Words) -> str:
+def describe_scope(
+    mandate: Mandate, held: datetime | None, zone: str, words: Words, member: str = "", *, is_own: bool = False
+) -> str:
     if mandate.only_when_away:
-        return words.say("span-named")
+        return describe_when_away(member, words, is_own=is_own)
     return span(words, zone, held, mandate.begins_at, mandate.ends_at)
+
+
+def describe_when_away(member: str, words: Words, *, is_own: bool) -> str:
+    """Say when a named deputy acts. `member` is the member's name, and `is_own` means that they are the reader."""
+    if is_own:
+        return words.say("span-named-own")
+    return words.say("span-named-member", member=member) if member else words.say("span-named")
 
 
 def back_button(mandate: str, words: Words) -> Block:
@@ -77,12 +86,12 @@ def end_label(kind: str, side: str, name: str, member: str, words: Words) -> str
     )
 
 
-def end_button(mandate: str, label: str, words: Words, text: str = "") -> Block:
-    """Return the button that ends a mandate after asking. `label` is its accessibility label."""
+def end_button(mandate: str, label: str, words: Words, text: str = "", keep: str = "") -> Block:
+    """Return the button that ends a mandate after asking. `label` is its accessibility label, and `keep` says no."""
     text = text or words.say("button-mandate-end")
     end = button("mandate.end", text, mandate, label)
     title, warning = words.say("mandate-end-sure"), words.say("mandate-end-sure.text")
-    return asking_first(end, title, warning, text, words.say("close-form"))
+    return asking_first(end, title, warning, text, keep or words.say("close-form"))
 
 
 def describe_cover(mandate: Mandate | VoteCover, terms: Terms, names: Mapping[str, str], words: Words) -> str:

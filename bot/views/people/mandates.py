@@ -10,7 +10,15 @@ from typing import TYPE_CHECKING
 from bot.rules.decision.lodged import can_cast_free_proxy
 from bot.text import HOME_ZONE, Words, own, own_lines, person, strong
 from bot.views.components.blocks import Block, Message, actions, button, message, quote, rich, section
-from bot.views.components.cover import back_button, end_button, end_label, proxy_choices, remove_button, span
+from bot.views.components.cover import (
+    back_button,
+    describe_when_away,
+    end_button,
+    end_label,
+    proxy_choices,
+    remove_button,
+    span,
+)
 from bot.views.components.message_data import text_of
 from bot.views.decisions.buttons import offer_papers
 from bot.views.decisions.wording import running
@@ -68,7 +76,9 @@ def offer(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
 
 def _render_expired(data: Data, side: str, words: Words) -> Message:
     outcome = words.say(f"mandate-{_get_kind(data)}-ended-{side}", **_read_facts(data))
-    return render_outcome(outcome, _describe_mandate(data, words), [words.say("mandate-votes-count")])
+    return render_outcome(
+        outcome, _describe_mandate(data, words, is_own=side == "given"), [words.say("mandate-votes-count")]
+    )
 
 
 def _render_naming(data: Data, words: Words) -> Message:
@@ -97,7 +107,7 @@ def standing_question(_brief: DecisionBrief | None, data: Data, words: Words) ->
 def render_own_request(brief: DecisionBrief | None, data: Data, words: Words) -> Message | None:
     """Show a member the request for cover that they sent. They can cancel it here until it is answered."""
     if text_of(data, "mandate"):
-        subject, request = _describe_mandate(data, words), f"mandate:{text_of(data, 'mandate')}"
+        subject, request = _describe_mandate(data, words, is_own=True), f"mandate:{text_of(data, 'mandate')}"
         state, (name, first) = text_of(data, "state"), name_both_ways(text_of(data, "person"), text_of(data, "name"))
     elif brief is not None and (sent := _find_request(brief, data)) is not None:
         (request, asked, state), subject = sent, describe_vote(brief, words)
@@ -137,7 +147,7 @@ def _find_request(brief: DecisionBrief, data: Data) -> tuple[str, str, str] | No
 def answered(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Tell the member whether their deputy or proxy has accepted."""
     kind, state, facts = _get_kind(data), text_of(data, "state"), _read_facts(data)
-    subject = _describe_mandate(data, words)
+    subject = _describe_mandate(data, words, is_own=True)
     if state == "ended":
         return render_outcome(words.say(f"mandate-{kind}-ended-given", **facts), subject)
     if state == "accepted" and data.get("has_ended"):
@@ -165,9 +175,10 @@ def ended(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     recipient = text_of(data, "to")
     sides = {text_of(data, "given_by"): "-given", text_of(data, "person"): "-held"}
     side = sides.get(recipient, "") if recipient else ""
+    subject = _describe_mandate(data, words, is_own=side == "-given")
     if text_of(data, "was") == "offered":
         key = "cover-own-ended" if side == "-given" else "cover-ended"
-        return render_outcome(words.say(key, **_read_facts(data)), _describe_mandate(data, words))
+        return render_outcome(words.say(key, **_read_facts(data)), subject)
     outcome = words.say(f"mandate-{_get_kind(data)}-ended{side}", **_read_facts(data))
     notes = [words.say("mandate-votes-count")] if data.get("keeps_votes") or _get_kind(data) == "alternate" else []
     if (cause := text_of(data, "why")) in ("member-left", "holder-left"):
@@ -177,7 +188,7 @@ def ended(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
         notes.append(words.say("mandate-ended-gap" if data.get("leaves_gap") else "mandate-ended-replaced"))
     has_backed_out = side == "-given" and text_of(data, "by") == text_of(data, "person")
     rows = _render_ask_another(data, words) if has_backed_out else []
-    return render_outcome(outcome, _describe_mandate(data, words), notes, *rows)
+    return render_outcome(outcome, subject, notes, *rows)
 
 
 def return_asked(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
@@ -296,11 +307,12 @@ def _get_kind(data: Data) -> str:
     return text_of(data, "kind") or "alternate"
 
 
-def _describe_mandate(data: Data, words: Words) -> Subject:
+def _describe_mandate(data: Data, words: Words, *, is_own: bool = False) -> Subject:
     moments = (text_of(data, name) for name in ("held_at", "begins_at", "ends_at"))
     held, begins, ends = (datetime.fromisoformat(moment) if moment else None for moment in moments)
     title = span(words, text_of(data, "zone") or HOME_ZONE, held, begins, ends)
-    title = words.say("span-named") if data.get("only_when_away") else title
+    if data.get("only_when_away"):
+        title = describe_when_away(_read_facts(data)["first"], words, is_own=is_own)
     return Subject(title=title, details=[own(text_of(data, "body"), 100)])
 
 

@@ -52,7 +52,8 @@ def _describe(line: MandateLine | VoteCoverLine, brief: ActingBrief, words: Word
         value, people, scope = line.id, (line.person, line.member), words.say("away-vote", title=line.ref)
     else:
         value, people = line.mandate.id, (line.mandate.person, line.mandate.given_by)
-        scope = describe_scope(line.mandate, line.held_at, brief.terms.time_zone, words)
+        name = own(brief.names.get(line.mandate.given_by, ""), MAX_NAME)
+        scope = describe_scope(line.mandate, line.held_at, brief.terms.time_zone, words, name)
     who, member = (own(brief.names.get(ident, ident), MAX_NAME) for ident in people)
     return value, words.say("ending-cover.option", who=who, member=member), scope
 

@@ -105,7 +105,7 @@ def _describe_own(brief: ActingBrief, line: MandateLine, side: str, words: Words
     counterpart = mandate.person if side == "given" else mandate.given_by
     who = name_both_ways(counterpart, brief.names.get(counterpart, ""))[0]
     lines = [words.say(f"acting-{side}-{mandate.kind}", who=who, **body_words(brief.terms))]
-    lines.append(_describe_span(brief, line, words))
+    lines.append(_describe_span(brief, line, words, is_own=side == "given"))
     return [*lines, words.say("acting-state-offered")] if mandate.state == "offered" else lines
 
 
@@ -129,9 +129,11 @@ def _describe_other(brief: ActingBrief, line: MandateLine, words: Words) -> str:
     )
 
 
-def _describe_span(brief: ActingBrief, line: MandateLine, words: Words) -> str:
+def _describe_span(brief: ActingBrief, line: MandateLine, words: Words, *, is_own: bool = False) -> str:
     mandate = line.mandate
-    covers = describe_scope(mandate, line.held_at, brief.terms.time_zone, words)
+    member = dict(brief.sitting).get(mandate.seat) or mandate.given_by
+    _, first = name_both_ways(member, brief.names.get(member, ""))
+    covers = describe_scope(mandate, line.held_at, brief.terms.time_zone, words, first, is_own=is_own)
     return words.say("acting-no-vote", span=covers) if mandate.authority is False else covers
 
 
@@ -142,5 +144,6 @@ def _render_end_button(brief: ActingBrief, line: MandateLine, side: str, words: 
     name, member = (brief.names.get(who, "") for who in (mandate.person, mandate.given_by))
     if (mandate.kind, side) == ("proxy", "given"):
         label = words.say("button-proxy-revoke")
-        return end_button(mandate.id, words.say("button-about", label=label, ref=own(name, 40)), words, label)
+        about = words.say("button-about", label=label, ref=own(name, 40))
+        return end_button(mandate.id, about, words, label, words.say("button-keep-proxy"))
     return end_button(mandate.id, end_label(mandate.kind, side, name, member, words), words)

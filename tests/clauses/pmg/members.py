@@ -16,9 +16,9 @@ async def voting_members_appoint_a_deputy(room):
     assert wanted not in (await room.types("DIRECTOROFQUALITY", "/quorate duties"))
     await room.types(CCG, "/quorate deputy")
     await room.sends(CCG, person=f"U0{DEPUTY}", authority="yes")
-    assert "Only when the member is away" in await room.told(DEPUTY, "Will you be")
+    assert "Only when Imran is away" in await room.told(DEPUTY, "Will you be")
     await room.taps(DEPUTY, "mandate.accept", on="Will you be")
-    await room.told(CCG, "is your named deputy")
+    assert "Only when you’re away" in await room.told(CCG, "is your named deputy")
 
 
 @clause("7.1")
