@@ -97,7 +97,10 @@ def verify(body: str, *, database: str, out: TextIO, err: TextIO, team: str = ""
     )
     if not reports:
         print(words().say("database-has-no-bodies"), file=out)
-    return print_reports(dict(reports), out, err)
+    status = print_reports(dict(reports), out, err)
+    if reports and status == 0 and not any(report.unchecked_rows for _, report in reports):
+        print(words().say("verified-no-problems"), file=out)
+    return status
 
 
 def print_reports(reports: Mapping[str, VerifyReport], out: TextIO, err: TextIO) -> int:

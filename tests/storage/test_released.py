@@ -85,6 +85,8 @@ def test_verify_finds_nothing_wrong(kept, capsys):
     expected = ["not recounted"] if count(kept, "earlierdecisions") else []
     if revision < "0085":  # Earlier releases wrote no fingerprints.
         expected.append("predate the upgrade and were not checked")
+    else:
+        expected.append("No problems found.")
     assert len(notes) == len(expected), notes
     assert all(phrase in note for phrase, note in zip(expected, notes, strict=True)), notes
 
