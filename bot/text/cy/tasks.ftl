@@ -271,6 +271,8 @@ unsigned-over = Nid oes angen llofnod ar hwn mwyach.
 ## The day before a meeting
 
 tomorrow-headline = Nodyn atgoffa am gyfarfod
+headline-quorum-at-risk = Cworwm mewn perygl
+headline-quorum-update = Diweddariad am y cworwm
 tomorrow-agenda = Ar yr agenda
 
 ## Notifications

@@ -274,6 +274,8 @@ unsigned-over = This no longer needs a signature.
 ## The day before a meeting
 
 tomorrow-headline = Meeting reminder
+headline-quorum-at-risk = Quorum at risk
+headline-quorum-update = Quorum update
 tomorrow-agenda = On the agenda
 
 ## Notifications

@@ -30,6 +30,7 @@ from bot.views.meetings.agenda_rows import (
     list_reason,
     needs_agreement,
     render_numbered,
+    render_outline,
 )
 from bot.views.meetings.forecast import describe_forecast, render_forecast
 from bot.views.meetings.items import (
@@ -182,10 +183,20 @@ def agenda_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
         return render_message(brief, words, words.say("headline-late-settled"), facts, title=title)
     if not _is_reader_awaited(brief):
         return render_message(brief, words, words.say("agenda-agreed-by-you"), facts, title=title)
+    if late is None:
+        return _ask_about_agenda(brief, words)
     facts += _list_new_titles(brief, words)
-    buttons = [*_render_agenda_buttons(brief, words), *([_render_leave_out(late, brief, words)] if late else [])]
-    headline = words.say("headline-late-items", count=1) if late else words.say("headline-agree-agenda")
-    return render_message(brief, words, headline, facts, buttons, title=title)
+    buttons = [*_render_agenda_buttons(brief, words), _render_leave_out(late, brief, words)]
+    return render_message(brief, words, words.say("headline-late-items", count=1), facts, buttons, title=title)
+
+
+def _ask_about_agenda(brief: MeetingBrief, words: Words) -> Message:
+    headline, new_titles = words.say("headline-agree-agenda"), _list_new_titles(brief, words)
+    lines, outline = render_outline(brief, words)
+    text = [words.say("colon", label=headline, said=heading(brief, words)), *new_titles, *lines]
+    lead = render_message(brief, words, headline, new_titles)
+    buttons = render_buttons("meeting", _render_agenda_buttons(brief, words))
+    return message(text, [*lead.blocks, *outline, buttons], rest=words.say("cut-agenda"))
 
 
 def _describe_agreement(late: ItemBrief, brief: MeetingBrief, words: Words) -> str:

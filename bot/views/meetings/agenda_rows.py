@@ -8,12 +8,15 @@ from bot.services.agenda.order import is_listed
 from bot.services.common.fields import ITEM_TITLE_LIMIT
 from bot.text import own, pieces, strong
 from bot.views.components.blocks import (
+    BLOCKS_IN_MESSAGE,
     BLOCKS_IN_MODAL,
+    TEXT_IN_MESSAGE,
     Block,
     actions,
     bounded,
     bullets,
     button,
+    fitted,
     header,
     paragraph,
     rich,
@@ -22,7 +25,7 @@ from bot.views.components.blocks import (
 )
 from bot.views.components.shortened import in_pieces
 from bot.views.decisions.wording import reason_kept
-from bot.views.meetings.items import add_number, item_title, numbered_title
+from bot.views.meetings.items import TITLE, add_number, item_title, numbered_title
 from bot.views.meetings.who_is_there import who
 
 if TYPE_CHECKING:
@@ -50,6 +53,20 @@ def render_numbered(lines: Sequence[tuple[ItemBrief, str]], brief: MeetingBrief,
         parts = list(map(paragraph, spaced([add_number(line, entry, brief) for entry, line in lines])))
         return in_pieces(rich(heading, *parts))
     return in_pieces(rich(heading, bullets((line for _, line in lines), numbered=True))) if lines else []
+
+
+def render_outline(brief: MeetingBrief, words: Words) -> tuple[list[str], list[Block]]:
+    """Return a message's lines and blocks for every item's number and title, and then the items awaiting agreement.
+
+    It shows no progress, so a meeting doesn't cause edits. It leaves half of the message for whatever is being asked.
+    """
+    listed = [(entry, item_title(entry, words, TITLE)) for _, entry in brief.agenda]
+    lines = [add_number(title, entry, brief) for entry, title in listed]
+    blocks = render_numbered(listed, brief, words.say("tomorrow-agenda"))
+    if waiting := [item_title(entry, words, TITLE) for entry in brief.items if entry.item.state == "proposed"]:
+        lines += [words.say("agenda-awaiting"), *waiting]
+        blocks += in_pieces(rich(paragraph(words.say("agenda-awaiting"), bold=True), bullets(waiting)))
+    return lines, fitted(blocks, BLOCKS_IN_MESSAGE // 2, TEXT_IN_MESSAGE // 2, words.say("cut-agenda"))
 
 
 def render_rows(

@@ -5,12 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
-from bot.services.agenda.order import is_listed
-from bot.views.components.blocks import Message, actions, bullets, button, header, menu, message, paragraph, rich
+from bot.views.components.blocks import Message, actions, button, header, menu, message
 from bot.views.components.cover import describe_not_covered
+from bot.views.meetings.agenda_rows import render_outline
 from bot.views.meetings.declarations import asked_to_declare
 from bot.views.meetings.forecast import describe_forecast, describe_quorum, render_forecast
-from bot.views.meetings.items import listed_title
 from bot.views.meetings.meeting import coming, heading, render_buttons, render_facts, render_message, state_of, where
 from storage.facts.acts import REPEATED
 
@@ -20,8 +19,6 @@ if TYPE_CHECKING:
     from bot.text import Words
 
 Data = Mapping[str, object]
-AHEAD, ALWAYS_THERE, MAX_ITEMS = ("proposed", "accepted"), ("declarations", "minutes"), 10
-"""Standing items are left out of the reminder."""
 
 
 def tomorrow(brief: MeetingBrief, _data: Data, words: Words) -> Message | None:
@@ -41,12 +38,8 @@ def tomorrow(brief: MeetingBrief, _data: Data, words: Words) -> Message | None:
     blocks = [header(headline), render_facts(name, [*place, status, *warnings]), *render_forecast(brief, words)]
     text = [words.say("colon", label=headline, said=name), *warnings, *describe_forecast(brief, words), *place, status]
     if brief.reader is None or brief.around.absent.keys().isdisjoint(brief.reader.seats):
-        items = [
-            listed_title(entry, brief, words)
-            for entry in brief.items
-            if (is_listed(entry.item) or entry.item.state in AHEAD) and entry.item.kind not in ALWAYS_THERE
-        ][:MAX_ITEMS]
-        blocks += [rich(paragraph(words.say("tomorrow-agenda"), bold=True), bullets(items))] if items else []
+        items, outline = render_outline(brief, words)
+        blocks += outline
         blocks += [] if REPEATED in _data else asked_to_declare(brief, words)
         text += items
     is_asking = blocks[-1]["type"] == "actions"
@@ -60,12 +53,15 @@ def _get_quorum(brief: MeetingBrief) -> Quorum | None:
 
 def _render_warning(brief: MeetingBrief, words: Words) -> Message:
     agenda = button("agenda.show", words.say("button-agenda"), brief.meeting.id)
-    quorum = describe_quorum(_get_quorum(brief), words, brief.terms) or words.say("meeting-forecast-outdated")
-    return render_message(brief, words, words.say("tomorrow-headline"), [quorum], [agenda])
+    quorum = _get_quorum(brief)
+    headline = "headline-quorum-at-risk" if quorum is not None and quorum.met is False else "headline-quorum-update"
+    forecast = describe_quorum(quorum, words, brief.terms) or words.say("meeting-forecast-outdated")
+    return render_message(brief, words, words.say(headline), [forecast], [agenda])
 
 
 def render_expired(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     """Replace a reminder that was sent, once its meeting is over or cancelled, or a warning that no longer applies."""
     if _data.get("is_warning") and brief.sitting.state == "called":
         return _render_warning(brief, words)
-    return render_message(brief, words, words.say("tomorrow-headline"), [state_of(brief, words)])
+    headline = "headline-quorum-update" if _data.get("is_warning") else "tomorrow-headline"
+    return render_message(brief, words, words.say(headline), [state_of(brief, words)])

@@ -75,8 +75,10 @@ async def test_the_warning_asks_for_nothing_again_and_follows_later_cover(world)
     await apologise(world, meeting, [SEATS[5]])
     inbox = Inbox(world, "meeting-tomorrow")
     assert "will not be quorate: 5 can attend (6 needed)" in (await inbox.messages(LEAD))[-1].text
+    assert (await inbox.messages(LEAD))[-1].text.startswith("Quorum at risk: ")
     assert await inbox.actions(LEAD) == ["agenda.show"]
     await name_deputy(world, meeting, SEATS[5])
+    assert (await inbox.messages(LEAD))[-1].text.startswith("Quorum update: ")
     assert "leave a quorum" in (await inbox.texts(LEAD))[-1]
 
 

@@ -36,7 +36,7 @@ def test_it_says_what_where_and_on_what_and_asks_about_conflicts_and_whether_one
     assert said[0] == "Meeting reminder"
     assert "Venue: Winter pressures" in said
     assert "- For ratification: Winter pressures (cluster-2026-3)" in said
-    assert "- Declarations of interest" not in said
+    assert "- Declarations of interest" in said
     assert "Do you have an interest in anything on the agenda?" in said
     assert acts(told) == [
         *("meeting.nothing-to-declare", "item.conflict"),
@@ -49,7 +49,7 @@ def test_whoever_has_answered_is_not_asked_again():
     told = TOMORROW(mine(PresenceState.EXPECTED, absent={}, mine=()), {}, SAY)
     assert acts(told) == ["away.open", "agenda.show"]
     assert "You’re attending." in read(told.blocks)
-    assert "interest" not in " ".join(read(told.blocks))
+    assert "an interest" not in " ".join(read(told.blocks))
 
 
 def test_whoever_has_sent_apologies_can_take_them_back_and_is_asked_nothing():
