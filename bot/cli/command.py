@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from importlib.metadata import version
 from pathlib import Path
 
+from bot.cli.command_list import format_commands
 from bot.cli.leaving import add_leaving
 from bot.cli.operating import add_operating
 from bot.cli.options import CommandError, add_team_option
@@ -72,10 +73,14 @@ def _report_damage(damage: Damage, command: str) -> int:
 
 def _build_parser() -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser(
-        prog="quorate", description="Runs a committee in Slack under its terms of reference."
+        prog="quorate",
+        usage="%(prog)s [-h] [--version] COMMAND ...",
+        description=f"Runs a committee in Slack under its terms of reference.\n\n{format_commands()}",
+        epilog="For a command's options, run: quorate COMMAND --help",
+        formatter_class=argparse.RawDescriptionHelpFormatter,
     )
     parser.add_argument("--version", action="version", version=f"quorate {version('quorate')}")
-    commands = parser.add_subparsers(title="commands", metavar="COMMAND", dest="command")
+    commands = parser.add_subparsers(prog="quorate", metavar="COMMAND", dest="command", help=argparse.SUPPRESS)
     parser.set_defaults(run=None)
     _add_run_commands(commands)
     _add_new_terms_command(commands)
@@ -87,38 +92,38 @@ def _build_parser() -> argparse.ArgumentParser:
 
 
 def _add_run_commands(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
-    serve = commands.add_parser("serve", help="connect to Slack, using settings from the environment")
+    serve = commands.add_parser("serve")
     serve.set_defaults(run=run_bot)
 
-    demo = commands.add_parser("demo", help="run the bot in a demo workspace on this machine")
+    demo = commands.add_parser("demo")
     demo.add_argument("--port", type=port, default=3977, help="port for the demo's page (default 3977)")
     demo.add_argument("--bot-port", type=port, default=3978, help="port for the bot (default 3978)")
     demo.add_argument("--socket", action="store_true", help="connect the bot by Socket Mode instead of HTTP")
     demo.add_argument("--database", default="", help="a database URL (default: a fresh SQLite file)")
     demo.set_defaults(run=_run_demo)
 
-    adopt = commands.add_parser("adopt", help="set up committees and their members from a file")
+    adopt = commands.add_parser("adopt")
     adopt.add_argument("file", type=Path)
     adopt.add_argument("--team", default="", help="the workspace ID, such as T0123ABCD")
     adopt.add_argument("--workbook", action="store_true", help="only create the empty workbooks that the file names")
     adopt.set_defaults(run=_run_adopt)
 
-    migrate = commands.add_parser("migrate", help="upgrade the database to this version")
+    migrate = commands.add_parser("migrate")
     migrate.add_argument("--role", default="", help="the PostgreSQL role that runs Quorate, if another owns the tables")
     _add_database_option(migrate).set_defaults(run=_run_migrate)
 
-    copy = commands.add_parser("copy", help="move a SQLite database to PostgreSQL, and verify the copy")
+    copy = commands.add_parser("copy")
     copy.add_argument("--to", required=True, metavar="URL", help="the URL of an empty PostgreSQL database")
     _add_database_option(copy).set_defaults(run=_run_copy, error=copy.error)
 
 
 def _add_terms_commands(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
-    check = commands.add_parser("check", help="run cases against terms of reference")
+    check = commands.add_parser("check")
     check.add_argument("files", nargs="+", type=Path, metavar="FILE")
     check.add_argument("--json", action="store_true", help="one JSON object a line")
     check.set_defaults(run=_run_check)
 
-    lint = commands.add_parser("lint", help="check terms of reference for mistakes")
+    lint = commands.add_parser("lint")
     lint.add_argument("file", metavar="FILE", help="a terms file, a shipped name, or a file of cases")
     lint.add_argument("cases", nargs="*", type=Path, metavar="CASES", help="files of cases (default: those beside it)")
     lint.add_argument("--fill", action="append", default=[], metavar="NAME=VALUE", help="a value for a blank")
@@ -127,13 +132,13 @@ def _add_terms_commands(commands: argparse._SubParsersAction[argparse.ArgumentPa
     lint.add_argument("--all", action="store_true", help="include notes that apply to most committees")
     lint.set_defaults(run=_run_lint)
 
-    schema = commands.add_parser("schema", help="print the JSON Schema for terms of reference")
+    schema = commands.add_parser("schema")
     schema.add_argument("--cases", action="store_true", help="print the schema for cases instead")
     schema.set_defaults(run=_run_schema)
 
 
 def _add_new_terms_command(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
-    new = commands.add_parser("new-terms", help="create terms of reference and cases by answering questions")
+    new = commands.add_parser("new-terms")
     new.add_argument("file", nargs="?", type=Path, metavar="FILE", help="output (default: named after the committee)")
     source_help = "your own document (Word, PDF or text); repeat it to add standing orders"
     new.add_argument("--from", dest="documents", type=Path, action="append", metavar="FILE", help=source_help)
@@ -162,18 +167,18 @@ _ANSWER_FLAGS = {
 
 
 def _add_record_commands(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
-    explain = commands.add_parser("explain", help="explain a decision or case, clause by clause")
+    explain = commands.add_parser("explain")
     explain.add_argument("what", nargs="+", metavar="DECISION | FILE CASE", help=_TARGET_HELP)
     _add_database_option(add_team_option(explain)).set_defaults(run=_run_explain, error=explain.error)
 
-    whatif = commands.add_parser("whatif", help="show a decision or case with different votes")
+    whatif = commands.add_parser("whatif")
     whatif.add_argument("what", nargs="+", metavar="DECISION | FILE CASE", help=_TARGET_HELP)
     whatif.add_argument("--ballots", action="append", default=[], metavar="SEAT=CHOICE,...", help=_BALLOTS_HELP)
     whatif.add_argument("--conflicts", action="append", default=[], metavar="SEAT,...", help="also bar these roles")
     whatif.add_argument("--alone", action="store_true", help="count only the votes given here")
     _add_database_option(add_team_option(whatif)).set_defaults(run=_run_whatif, error=whatif.error)
 
-    replay = commands.add_parser("replay", help="recount a committee's past decisions under draft rules")
+    replay = commands.add_parser("replay")
     replay.add_argument("--terms", required=True, metavar="DRAFT", help="a terms file or a shipped name")
     replay.add_argument("--body", required=True, metavar="KEY", help="the committee's short name")
     replay.add_argument("--fill", action="append", default=[], metavar="NAME=VALUE", help="a value for a blank")

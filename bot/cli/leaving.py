@@ -18,14 +18,14 @@ Parser = argparse.ArgumentParser
 def add_leaving(verbs: argparse._SubParsersAction[Parser], with_database: Callable[[Parser], Parser]) -> None:
     """Add the file, letterhead, verify, export, erase and publish subcommands to the parser."""
     _add_file(verbs, with_database)
-    letterhead = verbs.add_parser("letterhead", help="use a committee's own letterhead")
+    letterhead = verbs.add_parser("letterhead")
     letterhead.add_argument("file", nargs="?", type=Path, metavar="FILE", help="a .docx that contains {{paper}}")
     letterhead.add_argument("--body", required=True, metavar="KEY", help="the committee's short name")
     letterhead.add_argument("--remove", action="store_true", help="stop using the letterhead")
     letterhead.add_argument("--out", type=Path, default=Path(), metavar="FOLDER", help="where to save a sample")
     with_database(add_team_option(letterhead)).set_defaults(run=_run_letterhead, error=letterhead.error)
 
-    verify = verbs.add_parser("verify", help="check the audit log and recount every result, or check an evidence file")
+    verify = verbs.add_parser("verify")
     verify.add_argument("file", nargs="?", default="", metavar="FILE", help="a file from `export`; needs no database")
     verify.add_argument("--words", action="append", default=[], help="a verification code to check")
     verify.add_argument("--against", default=None, metavar="OLDER", help="an earlier export that this one must extend")
@@ -35,26 +35,26 @@ def add_leaving(verbs: argparse._SubParsersAction[Parser], with_database: Callab
     verify.add_argument("--body", default="", help="only this committee")
     with_database(add_team_option(verify)).set_defaults(run=_run_verify, error=verify.error)
 
-    export = verbs.add_parser("export", help="export a committee's record for an auditor")
+    export = verbs.add_parser("export")
     export.add_argument("--body", default="", metavar="KEY", help="(default: all, each workspace in its own folder)")
     export.add_argument("--out", type=Path, default=Path(), metavar="FOLDER", help="output folder (default: here)")
     with_database(add_team_option(export)).set_defaults(run=_run_export)
 
-    erase = verbs.add_parser("erase", help="permanently erase text or a person's data from a record")
+    erase = verbs.add_parser("erase")
     erase.add_argument("words", nargs="?", default="", metavar="WORDS", help="whole words, or - to read stdin")
     erase.add_argument("--person", default="", metavar="ID", help="the Slack ID of someone who has left")
     erase.add_argument("--reason", required=True, metavar="WHY", help="replaces the text, and stays on record")
     erase.add_argument("--body", required=True, metavar="KEY")
     add_team_option(with_database(erase)).set_defaults(run=_run_erase, error=erase.error)
 
-    publish = verbs.add_parser("publish", help="build a committee's public pages as a static site")
+    publish = verbs.add_parser("publish")
     publish.add_argument("--body", required=True, metavar="KEY")
     publish.add_argument("--out", type=Path, required=True, metavar="FOLDER", help="output folder, replaced each time")
     with_database(add_team_option(publish)).set_defaults(run=_run_publish)
 
 
 def _add_file(verbs: argparse._SubParsersAction[Parser], with_database: Callable[[Parser], Parser]) -> None:
-    file = verbs.add_parser("file", help="save a committee's document, such as minutes")
+    file = verbs.add_parser("file")
     file.add_argument("what", metavar="WHAT", help="minutes, agenda, ...; an unknown name lists them all")
     file.add_argument("--body", required=True, metavar="KEY", help="the committee's short name")
     file.add_argument(

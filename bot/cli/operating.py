@@ -14,16 +14,16 @@ Parser = argparse.ArgumentParser
 
 def add_operating(verbs: argparse._SubParsersAction[Parser], with_database: Callable[[Parser], Parser]) -> None:
     """Add the manifest, backup, restore and doctor subcommands to the parser."""
-    manifest = verbs.add_parser("manifest", help="print the Slack app's manifest")
+    manifest = verbs.add_parser("manifest")
     manifest.add_argument("--url", type=site_address, help="the public address, if Slack connects by HTTP")
     manifest.add_argument("--quiet", action="store_true", help="do not subscribe to messages in channels")
     manifest.set_defaults(run=_run_manifest)
 
-    backup = verbs.add_parser("backup", help="back up a SQLite database, even while Quorate is running")
+    backup = verbs.add_parser("backup")
     backup.add_argument("file", type=Path, metavar="FILE", help="the backup to create; must not exist")
     with_database(backup).set_defaults(run=_run_backup)
 
-    restore = verbs.add_parser("restore", help="restore a backup, and tell people what was lost")
+    restore = verbs.add_parser("restore")
     source = restore.add_mutually_exclusive_group(required=True)
     source.add_argument("file", nargs="?", type=Path, metavar="FILE", help="a SQLite backup that `backup` wrote")
     source.add_argument("--after-pg-restore", action="store_true", help="finish a restore that pg_restore has loaded")
@@ -36,7 +36,7 @@ def add_operating(verbs: argparse._SubParsersAction[Parser], with_database: Call
     )
     with_database(restore).set_defaults(run=_run_restore)
 
-    doctor = verbs.add_parser("doctor", help="check the settings, Slack, the database, the disk, mail and the site")
+    doctor = verbs.add_parser("doctor")
     doctor.add_argument(
         "--live", metavar="CHANNEL", help="post test messages in this private channel, then remove them"
     )
