@@ -15,7 +15,7 @@ from bot.app import Quorate, start_store
 from bot.cli.adopt import adopt, read_bodies
 from bot.cli.demo_cast import Cast
 from bot.cli.demo_history import History
-from bot.cli.demo_tours import TourCast
+from bot.cli.demo_tours import FirstStepsCast, TourCast
 from bot.clock import Clock
 from bot.handlers.core.slack_people import read_person
 from bot.rules.days.dates import DAY, is_working
@@ -107,6 +107,8 @@ class Demo:
         if not self.socket:
             self.rehearsal.events_url = self.bot.url + "/slack/events"
         self.rehearsal.clock_url = self.bot.url + CLOCK_PATH
+        cast = Cast(self.bot.store, self.rehearsal.world.team_id, self.clock)
+        self.rehearsal.guide.cast = FirstStepsCast(cast, get_ref=lambda: self.opened)
         if story is not None and not await self.bot.store.bodies():
             await self._remember_people(self.bot.store)
             await self._adopt(self.bot.store, story["bodies"])
@@ -194,22 +196,18 @@ class Demo:
 
     def _set_up_guide(self) -> None:
         guide, options = self.rehearsal.guide, {"with_email": self.with_email, "with_history": self.with_history}
-
-        def select(entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
-            return [entry for entry in entries if all(entry.pop(name, on) == on for name, on in options.items())]
-
-        steps = select(_read_data(GUIDE))
-        guide.steps = read_steps([step | {"deeds": select(step.get("deeds", []))} for step in steps])
+        steps = [step for step in _read_data(GUIDE) if all(step.pop(name, on) == on for name, on in options.items())]
+        guide.steps = read_steps(steps)
         if self.with_history:
             cast = TourCast(Cast(self.bot.store, self.rehearsal.world.team_id, self.clock))
             guide.tours = Tours(cast, guide.clock, read_tours(_read_data(TOURS)))
 
     async def _open_story(self, decision: dict[str, Any]) -> None:
-        self._set_up_guide()
         store, team = self.bot.store, self.rehearsal.world.team_id
         body = next(body.id for body in await store.bodies() if body.key == decision["body"])
         await store.run(welcome, Welcome(act=self._make_act("", team), body=body))
         await self._start_sample_vote(decision, team, body)
+        self._set_up_guide()
 
     async def _start_sample_vote(self, decision: dict[str, Any], team: str, body: str) -> None:
         store = self.bot.store

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Awaitable, Callable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date, timedelta
 from typing import Any, TypeVar
 from zoneinfo import ZoneInfo
@@ -68,6 +68,8 @@ class Cast:
     decision: str = ""
     meeting: str = ""
     item: str = ""
+    _known_meetings: set[str] | None = field(default=None, init=False)
+    """While the visitor is expected to call a meeting, those that were already there."""
 
     async def perform(self, cue: Mapping[str, Any]) -> None:
         """Raise RefusedError if a service refuses."""
@@ -81,6 +83,7 @@ class Cast:
     async def choose_committee(self, key: str) -> None:
         self.body = next(body.id for body in await self.store.bodies() if body.key == key)
         self.decision = self.meeting = self.item = ""
+        self._known_meetings = None
 
     async def enter_budget(self, days: int, **budget: str) -> None:
         """Enter a budget for whole financial years, enough of them to cover the next `days` days."""
@@ -131,6 +134,15 @@ class Cast:
         fields = {"body": self.body, "kind": "ordinary", "date": day.isoformat(), **notice}
         self.meeting = (await self._run(call_meeting, CallMeeting, by, **fields)).meeting
 
+    async def expect_meeting(self) -> None:
+        """Apply later cues to the next meeting that the visitor calls."""
+        self._known_meetings = {meeting.id for meeting in await self.read(lambda tx: tx.meetings(self.body))}
+
+    async def choose_expected_meeting(self) -> None:
+        if self._known_meetings is not None and not self.meeting:
+            meetings = await self.read(lambda tx: tx.meetings(self.body))
+            self.meeting = next((meeting.id for meeting in meetings if meeting.id not in self._known_meetings), "")
+
     async def resume_or_enter_meeting(self, by: str, item: str, **notice: str) -> None:
         """Choose the meeting that `/quorate run` would write up. If there is none, enter one that has one item."""
 
@@ -143,11 +155,15 @@ class Cast:
         self.meeting = await self.read(find_unfinished)
         if not self.meeting:
             await self.call_meeting(by, -1, **notice)
+        await self.choose_item(by, item)
+
+    async def choose_item(self, by: str, title: str) -> None:
+        """Choose the meeting's first item of new business. If it has none, add one with this title."""
         items = await self.read(lambda tx: tx.items(self.meeting))
         # An item that brings back an earlier decision asks more questions than the tour describes.
         self.item = next((row.id for row in items if row.kind is ItemKind.MATTER and not row.decision), "")
         if not self.item:
-            await self.add_item(by, item)
+            await self.add_item(by, title)
 
     async def add_item(self, by: str, title: str) -> None:
         self.item = (await self._run(add_item, AddItem, by, meeting=self.meeting, title=title)).item

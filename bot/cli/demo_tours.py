@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any
@@ -14,14 +14,17 @@ from bot.cli.demo_cast import Cast, RefusedError
 from bot.rules.facts.record import Channel
 from bot.services.common.cover import list_accepted_cover
 from bot.services.console.steps import find_step
+from bot.services.decisions.vote_reminders import reminder_times
 from bot.services.matters.interests import list_interests
 from bot.services.people.at_meeting import load_meeting
+from bot.services.people.current_meeting import is_past
 from bot.services.record.early_close import compute_wait_end, is_in_last_wait
+from bot.services.record.owing_votes import owing
 from bot.services.record.rules_input import load_facts
-from bot.services.record.status_facts import read_outcome
+from bot.services.record.status_facts import read_outcome, read_status
 from bot.slack_simulator.errors import DeskError
 from storage.database.failures import NotStoredError
-from storage.facts import Decision, MandateKind, OfferState
+from storage.facts import Decision, DecisionState, MandateKind, OfferState
 from storage.transaction import Transaction
 
 log = structlog.get_logger(__name__)
@@ -31,7 +34,8 @@ VILLAGES = ("Pentre", "Brynhyfryd", "Tanyrallt", "Maesglas", "Penrhos", "Cwmderw
 FACTS = (
     *("id", "title", "channel", "state", "closes_at", "minutes", "result", "for", "needed", "base", "voters"),
     *("signature", "interest", "cover", "cover_id", "cover_by", "cover_name", "cover_vote"),
-    *("meeting", "held_at", "next_day", "stage", "item", "lodged"),
+    *("meeting", "held_at", "next_day", "stage", "item", "lodged", "later_meeting"),
+    *("yet_to_vote", "deadline", "reminder_at", "may_act", "ratification"),
 )
 """What a tour can test and quote. A fact is empty until it has a value."""
 NO_DATABASE = "The tour needs the database. Turn off its fault under Simulated faults, and try again."
@@ -77,6 +81,7 @@ class TourCast:
 
     async def read_facts(self) -> Mapping[str, str]:
         try:
+            await self.cast.choose_expected_meeting()
             facts = await self.cast.read(self._collect_facts)
         except NotStoredError as error:
             raise DeskError("no_database", NO_DATABASE) from error
@@ -99,11 +104,43 @@ class TourCast:
         return next((row for row in latest if row.opened_at >= self._began), None)
 
 
+@dataclass(slots=True)
+class FirstStepsCast(TourCast):
+    """Follows the demo's sample decision, and the meeting that is to ratify it."""
+
+    get_ref: Callable[[], str]
+
+    def _collect_facts(self, tx: Transaction) -> dict[str, object]:
+        decision = tx.decision_by_ref(self.get_ref())
+        if decision is None:
+            return {}
+        self.cast.body, self.cast.decision = decision.body, decision.id
+        facts = _describe_decision(tx, decision)
+        if (answer := tx.ratification(decision.id)) is not None:
+            facts["ratification"] = "ratified" if answer.ratified else "refused"
+            facts |= _describe_meeting(tx, answer.meeting)
+        elif decision.closed_at is not None and (meetings := tx.meetings(decision.body, after=decision.closed_at)):
+            facts |= _describe_meeting(tx, meetings[0].id)
+        return facts
+
+
+def _describe_open_vote(tx: Transaction, decision: Decision) -> dict[str, object]:
+    terms, recorded = tx.terms_on(decision), load_facts(tx, decision)
+    return {
+        "deadline": decision.closes_at,
+        "closes_at": compute_wait_end(terms, recorded) if is_in_last_wait(tx, recorded) else decision.closes_at,
+        "yet_to_vote": " ".join(f"{seat}:{person}" for seat, person in owing(terms, recorded)),
+        "reminder_at": next((at for _, at in reminder_times(terms, decision) if at > tx.now()), None),
+    }
+
+
 def _describe_decision(tx: Transaction, decision: Decision) -> dict[str, object]:
     facts: dict[str, object] = {"title": decision.title, "state": decision.state, "closes_at": decision.closes_at}
     facts |= {"id": decision.id, "channel": decision.channel}
-    if is_in_last_wait(tx, recorded := load_facts(tx, decision)):
-        facts["closes_at"] = compute_wait_end(tx.terms_on(decision), recorded)
+    if decision.state is DecisionState.OPEN:
+        facts |= _describe_open_vote(tx, decision)
+    else:
+        facts["may_act"] = read_status(tx, decision).may_act
     if decision.closed_at is not None:
         facts["minutes"] = round((decision.closed_at - decision.opened_at) / timedelta(minutes=1))
     facts["voters"] = " ".join(f"{ballot.cast_by}:{ballot.choice}" for ballot in tx.ballots(decision.id))
@@ -141,8 +178,11 @@ def _describe_meeting(tx: Transaction, meeting_id: str) -> dict[str, object]:
     item = tx.item(step.item) if step.item else None
     starts = meeting.meeting.held_at
     proxies = list_accepted_cover(tx, meeting.meeting.body, MandateKind.PROXY)
+    timing = "due" if starts <= tx.now() else "ahead"
+    has_later = any(starts < row.held_at <= tx.now() for row in tx.meetings(meeting.meeting.body))
     return {
-        "meeting": "due" if starts <= tx.now() else "ahead",
+        "meeting": "past" if is_past(meeting.meeting, tx.now()) else timing,
+        "later_meeting": "held" if has_later else None,
         "held_at": starts,
         "next_day": starts + NEXT_DAY,
         "stage": step.stage,

@@ -1,83 +1,70 @@
 # The demo's first steps follow one decision from a vote to its ratification. Each says what to do, as whom and where.
-# `says` and `on` are regular expressions, matched against a message's notification text.
+# The guide shows the first step whose `when` matches the facts in demo_tours.py, and offers the tours if none does.
+# So `when` must check everything that the step needs or claims. Its patterns are regular expressions.
 # A step with `with_email` is only for a demo with, or without, a member who takes part by email. `with_history` works
-# in the same way, and can also mark one of a step's deeds.
-- who: U0PHARMACY
-  place: C0CLUSTER
-  words: "Quorate runs a committee’s votes and meetings by its terms of reference. You’re Anita Desai, a member. Tap For on the proposal below."
-  until: {user: U0PHARMACY, place: messages, says: "Vote recorded"}
-- with_email: true
+# in the same way.
+- when: {yet_to_vote: ".*U0PHARMACY.*"}
   who: U0PHARMACY
   place: C0CLUSTER
-  words: "Your vote is recorded. Spending needs 75%, or 9 of 12 in favour, and some members have yet to vote."
+  words: "Quorate runs a committee’s votes and meetings by its terms of reference. You’re Anita Desai, a member. Tap For on the proposal below."
+- when: {yet_to_vote: ".*U0(DENTAL|OPTOMETRY|AHP|THIRDSECTOR|MENTALHEALTH|DEVELOPMENTMANAGER).*"}
+  who: U0PHARMACY
+  place: C0CLUSTER
+  words: "Spending needs 75% of members in favour, and some have yet to vote."
   button: Let the others vote
-  until: {user: U0PHARMACY, place: C0CLUSTER, says: "11 of 12 have voted|All 12 have voted|Carried|Not carried|No decision"}
   deeds:
-    - press: vote.for
-      by: [U0OPTOMETRY, U0AHP, U0THIRDSECTOR, U0MENTALHEALTH, U0DEVELOPMENTMANAGER]
-      place: C0CLUSTER
-      "on": "Vote by .*Wound-care clinic"
+    - cue: {do: vote, choice: for, by: [U0OPTOMETRY, U0AHP, U0THIRDSECTOR, U0MENTALHEALTH, U0DEVELOPMENTMANAGER]}
+    - {when: {yet_to_vote: ".*U0DENTAL.*"}, cue: {do: vote, choice: for, by: [U0DENTAL]}}
 - with_email: true
+  when: {yet_to_vote: ".*dental:.*"}
   who: U0PHARMACY
   place: C0CLUSTER
   words: "Huw Bevan has no Slack. To vote as him, follow the link in his email and sign in as huw.bevan@dental.example."
   mailbox: true
   button: Skip to the close
-  until: {user: U0PHARMACY, place: C0CLUSTER, says: "All 12 have voted|Carried|Not carried|No decision"}
   deeds:
-    - moment: "^To the deadline$"
-- with_email: false
+    - cue: {wait_until: deadline, settle: true}
+- when: {state: open}
   who: U0PHARMACY
   place: C0CLUSTER
-  words: "Your vote is recorded. Spending needs 75%, or 9 of 12 in favour, and some members have yet to vote."
-  button: Let the others vote
-  until: {user: U0PHARMACY, place: C0CLUSTER, says: "All 12 have voted|Carried|Not carried|No decision"}
-  deeds:
-    - press: vote.for
-      by: [U0DENTAL, U0OPTOMETRY, U0AHP, U0THIRDSECTOR, U0MENTALHEALTH, U0DEVELOPMENTMANAGER]
-      place: C0CLUSTER
-      "on": "Vote by .*Wound-care clinic"
-- who: U0PHARMACY
-  place: C0CLUSTER
-  words: "Everyone has voted, so voting closes in 5 minutes. Until then, votes stay hidden and can be changed."
+  words: "Voting closes 5 minutes after everyone has voted. Until then, votes stay hidden and can be changed."
   button: Skip to the close
-  until: {user: U0PHARMACY, place: C0CLUSTER, says: "Carried|Not carried|No decision"}
   deeds:
-    - moment: "^To the deadline$"
-- who: U0SIGNATORY
+    - cue: {wait_until: deadline, settle: true}
+- when: {may_act: once-signed}
+  who: U0SIGNATORY
   place: messages
   words: "The proposal is carried, but spending needs a signature. As Alun Griffiths, the signatory, tap Sign."
-  until: {user: U0PHARMACY, place: C0CLUSTER, says: "Signed by"}
-- who: U0LEAD
+- when: {may_act: provisionally, ratification: "", meeting: ahead|due, stage: start|declarations|minutes}
+  who: U0LEAD
   place: C0CLUSTER
   words: "Alun has signed. A decision made between meetings must be ratified at the next one. Carys Llewellyn chairs it."
   button: Start the meeting
-  until: {user: U0LEAD, place: C0CLUSTER, says: "Quorate: 12 present"}
   deeds:
-    - moment: "^To the next meeting \\(cluster\\)$"
+    - cue: {wait_until: held_at, settle: true}
     - {command: /quorate run, by: [U0LEAD], place: C0CLUSTER}
-    - {tap: console.everyone, by: [U0LEAD]}
-    - {fills: {}, by: [U0LEAD]}
-    - {fills: {interests: none}, by: [U0LEAD]}
-    - {with_history: true, fills: {minutes: approved}, by: [U0LEAD]}
-- who: U0LEAD
+    - {when: {stage: start}, tap: console.everyone, by: [U0LEAD]}
+    - {when: {stage: start}, fills: {}, by: [U0LEAD]}
+    - {when: {stage: declarations}, fills: {interests: none}, by: [U0LEAD]}
+    - {when: {stage: minutes}, fills: {minutes: approved}, by: [U0LEAD]}
+- when: {may_act: provisionally, ratification: "", meeting: ahead|due, stage: ratification}
+  who: U0LEAD
   place: C0CLUSTER
-  words: "Everyone is present, with no interests to declare. Choose Ratified without a count, then Record outcome."
-  until: {user: U0LEAD, place: C0CLUSTER, says: "answer on ratification|Carried and final"}
-- who: U0LEAD
+  words: "The meeting is quorate. Choose Ratified without a count, then Record outcome. (/quorate run reopens the window.)"
+- when: {may_act: provisionally|yes, ratification: ratified, stage: "(?!start|over).+"}
+  who: U0LEAD
   place: C0CLUSTER
   words: "The decision becomes final when the meeting closes. Until then, a slip can be put right."
   button: Close the meeting
-  until: {user: U0LEAD, place: C0CLUSTER, says: "Carried and final: Wound-care clinic"}
   deeds:
-    - {command: /quorate run, by: [U0LEAD], place: C0CLUSTER}
-    - {tap: meeting.close, by: [U0LEAD]}
-    - {fills: {confirmed: "yes"}, by: [U0LEAD]}
+    - cue: {do: close_meeting}
 - with_history: true
+  when: {may_act: "yes", ratification: ratified}
   who: U0LEAD
   place: C0CLUSTER
   words: "The decision is carried, signed and ratified. Try a short tour next."
 - with_history: false
+  when: {may_act: "yes", ratification: ratified}
   who: U0LEAD
   place: C0CLUSTER
   words: "The decision is carried, signed and ratified. To explore as someone else, use Acting as at the top."

@@ -45,23 +45,35 @@
     - {do: choose_committee, key: cluster}
     - do: start_vote
       by: U0LEAD
-      days: 2
+      days: 4
       title: Eye tests at home in {village}
       text: Spend £3,600 on sight tests for housebound people in {village}.
       amount: "3,600"
     - {do: vote, choice: for, by: [U0LEAD, U0GP, U0PHARMACY, U0NURSING, U0AHP, U0THIRDSECTOR, U0MEDICINES, U0DEVELOPMENTMANAGER]}
   steps:
     - number: 1
-      words: You’re Siân Maddocks, and you’re going on leave. On “{title}”, tap “Deputy or proxy”. Choose “Dr Ffion Morris” as your deputy, and tap “Ask deputy”.
+      words: You’re Siân Maddocks, and you haven’t voted on “{title}”. Quorate reminds only those who have yet to vote.
+      button: Skip to the reminder
+      cues: [{wait_until: reminder_at, settle: true}]
+    - number: 2
+      when: {reminder_at: ""}
+      place: messages
+      words: Reminders come to your messages. You’re going on leave. On “{title}”, tap “Deputy or proxy”. Choose “Dr Ffion Morris” as your deputy, and tap “Ask deputy”.
+    - when: {yet_to_vote: "(?!.*U0OPTOMETRY).*"}
+      is_early: true
+      words: The vote is no longer waiting for Siân. Choose the tour again for a new vote.
+    - when: {cover: proxy .+}
+      is_early: true
+      words: That was a proxy, who votes as instructed. Choose the tour again to name a deputy.
     - when: {voters: ".*U0OPTOMETRY:.*"}
       is_early: true
       words: Siân voted herself, so she needs no deputy. Choose the tour again for a new vote.
-    - number: 2
+    - number: 3
       when: {cover: deputy offered}
       words: "{cover_name} has been asked, and can’t act for you without accepting."
       button: Let them accept
       cues: [{do: accept_as_deputy, nomination: "{cover_id}", by: "{cover_by}"}]
-    - number: 3
+    - number: 4
       when: {cover: deputy accepted}
       words: "{cover_name} is your deputy for this vote, and decides how to vote. Without that vote, the proposal is one short."
       button: Let them vote, then close
@@ -100,7 +112,7 @@
         - {do: vote, choice: for, by: [U0LEAD, U0GP, U0PHARMACY, U0NURSING, U0THIRDSECTOR, U0DEVELOPMENTMANAGER]}
         - {do: vote, choice: against, by: [U0SENIORMANAGER, U0MEDICINES, dental, U0OPTOMETRY, U0MENTALHEALTH]}
         - {do: close_meeting}
-    - when: {meeting: due|gone}
+    - when: {meeting: due|past|gone}
       is_early: true
       words: The meeting’s time has passed, or it was cancelled. Choose the tour again for a new one.
     - when: {result: .+}
@@ -120,7 +132,7 @@
       when: {state: open}
       words: Every member has been asked to vote. On “{title}”, tap “For”.
     - number: 3
-      when: {state: open, voters: ".*U0LEAD:.*"}
+      when: {state: open, yet_to_vote: "(?!.*U0LEAD).*"}
       words: There’s no need to wait for the deadline. Voting closes 5 minutes after everyone has voted.
       button: Let the others vote
       cues:
@@ -155,18 +167,32 @@
   cues:
     - {do: choose_committee, key: pmg}
     - {do: close_meeting}
-    - {do: call_meeting, by: U0SECRETARY, days: 1, time: "09:30", place: Civic offices}
-    - {do: add_item, by: U0SECRETARY, title: "Reablement beds in {village}"}
-    - {wait_until: held_at}
-    - {do: start_meeting}
-    - do: put_motion
-      title: Reablement beds in {village}
-      text: That the partners move six reablement beds from the hospital to the care home in {village}.
-    - {do: vote, choice: for, by: [U0COUNCILCHIEFEXECUTIVE]}
+    - {do: expect_meeting}
   steps:
     - number: 1
-      words: You’re Imran Sheikh, who votes for the NHS at this meeting of two partners. The council has voted For. On “{title}”, tap “Against”.
+      words: You’re Imran Sheikh, who votes for the NHS. The council’s plan for reablement beds can’t wait. Type “/quorate extraordinary”, enter a time and that agenda item, and tap “Call meeting”.
+    - when: {meeting: .+}
+      is_early: true
+      words: The meeting has started without the guide, passed or been cancelled. Choose the tour again for a new one.
     - number: 2
+      when: {meeting: ahead|due, stage: start}
+      words: Members have the notice. An extraordinary meeting needs 3 clear days, so the form offered the earliest date.
+      button: Hold the meeting
+      cues:
+        - {do: choose_item, by: U0SECRETARY, title: "Reablement beds in {village}"}
+        - {wait_until: held_at}
+        - {do: start_meeting}
+        - do: put_motion
+          title: Reablement beds in {village}
+          text: That the partners move six reablement beds from the hospital to the care home in {village}.
+        - {do: vote, choice: for, by: [U0COUNCILCHIEFEXECUTIVE]}
+    - when: {meeting: .+, state: open}
+      is_early: true
+      words: The vote is no longer waiting for Imran. Choose the tour again for a new vote.
+    - number: 3
+      when: {yet_to_vote: ".*U0CCGCHIEFFINANCEOFFICER.*"}
+      words: The council has voted For, but you disagree. Scroll to the latest message. On “{title}”, tap “Against”.
+    - number: 4
       when: {voters: ".*U0CCGCHIEFFINANCEOFFICER:.*"}
       words: Both partners have voted. Each has one vote, however many of its people attend.
       button: Close the meeting
@@ -212,3 +238,9 @@
       words: Quorate has drafted the minutes from what you recorded. They’re in your messages, ready to send to members.
     - when: {stage: over, result: undetermined}
       words: Quorate has drafted the minutes, dated at the meeting. You recorded the decision for others, so no one can act on it until the Chair confirms it.
+    - when: {stage: start, later_meeting: held}
+      is_early: true
+      words: The group has met again since. Choose the tour again to write up its latest meeting.
+    - when: {meeting: gone}
+      is_early: true
+      words: The meeting was cancelled. Choose the tour again for a new one.

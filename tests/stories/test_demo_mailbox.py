@@ -78,7 +78,7 @@ async def test_the_guide_leads_to_the_dentists_email_and_on_once_he_has_voted(tm
             return await workspace.until(look, words)
 
         await workspace.tap("U0PHARMACY", "vote.for")
-        await reach("Your vote is recorded")
+        await reach("some have yet to vote")
         await session.post(f"{workspace.slack.url}/desk/guide", json={})
         step = await reach(f"sign in as {HUW}")
         request = await workspace.emailed(HUW, "Vote by")
@@ -89,7 +89,7 @@ async def test_the_guide_leads_to_the_dentists_email_and_on_once_he_has_voted(tm
         phone = Phone(workspace)
         await phone.sign_in(re.search(r"http://\S+", text_of(request))[0])
         await phone.press(next(button for button in phone.page.buttons if button.label in ("For", "O blaid")))
-        await reach("Everyone has voted")
+        await reach("5 minutes after everyone has voted")
 
 
 async def test_a_database_in_which_the_dentist_has_a_slack_account_still_has_it(tmp_path):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 
+import pytest
 import yaml
 
 from bot.cli.demo import TOURS
@@ -16,7 +17,9 @@ def find_step(title, **facts):
 
 
 def test_a_visitor_who_votes_is_no_longer_told_to_arrange_cover():
-    assert find_step("Name a deputy", state="open", voters="U0LEAD:for").number == 1
+    assert (
+        find_step("Name a deputy", state="open", voters="U0LEAD:for", yet_to_vote="optometry:U0OPTOMETRY").number == 2
+    )
     ending = find_step("Name a deputy", state="open", voters="U0LEAD:for U0OPTOMETRY:for")
     assert (ending.is_early, "needs no" in ending.words) == (True, True)
 
@@ -26,6 +29,22 @@ def test_a_visitor_who_takes_chairs_action_is_not_told_of_a_vote():
     assert find_step("Decide urgently", **action, signature="awaited").who == "U0SIGNATORY"
     for signature in ("", "signed"):
         assert "there was no vote" in find_step("Decide urgently", **action, signature=signature).words
+
+
+@pytest.mark.parametrize(
+    ("title", "facts"),
+    [
+        ("Name a deputy", {"state": "open", "interest": "withdraw", "yet_to_vote": "dental:U0DENTAL"}),
+        ("Name a deputy", {"state": "open", "cover": "proxy offered", "yet_to_vote": "optometry:U0OPTOMETRY"}),
+        ("Partners who disagree", {"meeting": "past", "stage": "start"}),
+        ("Partners who disagree", {"meeting": "gone", "stage": "over"}),
+        ("Partners who disagree", {"meeting": "due", "stage": "vote", "state": "open"}),
+        ("Write up a meeting", {"meeting": "past", "stage": "start", "later_meeting": "held"}),
+        ("Write up a meeting", {"meeting": "gone", "stage": "over"}),
+    ],
+)
+def test_a_tour_ends_early_once_its_next_step_cannot_be_done(title, facts):
+    assert find_step(title, **facts).is_early
 
 
 def test_no_one_is_asked_to_sign_a_vote_that_was_not_carried():

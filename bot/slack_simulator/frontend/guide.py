@@ -14,18 +14,21 @@ from bot.slack_simulator.errors import DeskError, Json
 from bot.slack_simulator.frontend.clock import Clock
 from bot.slack_simulator.frontend.hands import Hands
 from bot.slack_simulator.frontend.routes import answering, body
-from bot.slack_simulator.frontend.tours import Tours, TourStep
+from bot.slack_simulator.frontend.tours import Cast, Tours, TourStep, matches_facts, perform_cue
 from bot.slack_simulator.workspace.state import Message
 
 CHOOSE_A_TOUR = "Choose a tour. Each takes under a minute, and the guide plays the other people."
+OFF_COURSE = "The first proposal has taken a different course, so its steps end here."
+STEP_FAILED = "That step didn’t work. Turn off any simulated fault and try again."
 
 
 @dataclass(frozen=True, slots=True)
 class Step:
     """One step of the tour. `words` tells the visitor what to do as user `who` in conversation `place`.
 
-    `until` is {user, place, says}: the step is done once that user can see a message there that matches the pattern
-    `says`. Pressing the step's `button` performs `deeds`, the actions of the other users.
+    It is offered only while each fact named in `when` matches its pattern. A guide with no cast can use `until`, which
+    is {user, place, says}: the step is done once that user can see a message there that matches the pattern `says`.
+    Pressing the step's `button` performs `deeds`, the actions of the other users.
     """
 
     words: str
@@ -36,11 +39,12 @@ class Step:
     deeds: Sequence[Mapping[str, Any]] = ()
     mailbox: bool = False
     """Whether the step has a link to the mailbox."""
+    when: Mapping[str, str] = field(default_factory=dict)
 
 
 @dataclass(slots=True)
 class Guide:
-    """Tracks a visitor's progress through the tour. A completed step stays done even if its message changes."""
+    """Shows the first step that can be done. If there is none, or its button fails, it offers the tours."""
 
     hands: Hands
     clock: Clock
@@ -50,6 +54,10 @@ class Guide:
     """A callback that restarts the demo, or None if it cannot be restarted."""
     tours: Tours | None = None
     """What is offered after the first steps, if anything."""
+    cast: Cast | None = None
+    """Reports the facts that the first steps depend on, and performs their cues."""
+    _tried: Step | TourStep | None = field(default=None, init=False)
+    """The step whose button was just pressed. If it is still the current step, the button failed."""
     _has_left: bool = field(default=False, init=False)
     """Whether the visitor has left the first steps for the tours."""
     _turn: asyncio.Lock = field(default_factory=asyncio.Lock, init=False)
@@ -85,33 +93,39 @@ class Guide:
     async def _obey(self, order: Json) -> None:
         tours = self.tours
         if tours is not None and order.get("do") in {"tour", "leave"}:
-            self._has_left, tours.current = True, None
+            self._has_left, self._tried, tours.current = True, None, None
             if order["do"] == "tour":
                 await tours.start(order["title"])
-        elif tours is not None and tours.current is not None:
-            tour_step = await tours.find_step(tours.current)
-            if order.get("button", tour_step.button) == tour_step.button:
-                await tours.perform(tour_step.cues)
-        elif not self._has_left:
-            step = self._find_step()
-            for deed in step.deeds if order.get("button", step.button) == step.button else ():
+            return
+        step = await self._find_step()
+        if step is None or not step.button or order.get("button", step.button) != step.button:
+            return
+        self._tried = step
+        if isinstance(step, Step):
+            for deed in step.deeds:
                 await self._perform(deed)
+        elif tours is not None:
+            await tours.perform(step.cues)
 
     async def _describe(self) -> Json:
         """Describe the current step. `who` is empty if anyone will do, and `tours` lists those on offer now."""
-        tours = self.tours
+        tours, step = self.tours, await self._find_step()
         shown: Json = {"title": "", "number": 0, "of": 0, "mailbox": "", "again": self.begin_anew is not None}
-        if tours is not None and (tour := tours.current) is not None:
-            tour_step = await tours.find_step(tour)
-            shown |= {"title": tour.title, "number": tour_step.number, "of": tour.length}
-            shown |= self._describe_step(tour_step)
-        elif self._has_left:
-            shown |= {"words": CHOOSE_A_TOUR, "button": "", "who": "", "place": ""}
-        else:
-            step = self._find_step()
-            shown |= {"number": min(self.reached + 1, len(self.steps)), "of": len(self.steps)}
+        if step is None:
+            advice = CHOOSE_A_TOUR if tours is not None else "To explore as someone else, use Acting as at the top."
+            words = advice if self._has_left else f"{OFF_COURSE} {advice}"
+            shown |= {"words": words, "button": "", "who": "", "place": ""}
+        elif isinstance(step, Step):
+            shown |= {"number": self.steps.index(step) + 1, "of": len(self.steps)}
             shown |= self._describe_step(step) | {"mailbox": self.hands.stage.mailbox_url if step.mailbox else ""}
-        is_over = not shown["number"] or (not shown["title"] and shown["number"] == shown["of"])
+        elif tours is not None and (tour := tours.current) is not None:
+            shown |= {"title": tour.title, "number": step.number, "of": tour.length} | self._describe_step(step)
+        if step != self._tried:
+            self._tried = None
+        has_failed = self._tried is not None
+        if has_failed:
+            shown["words"] = STEP_FAILED if tours is None else f"{STEP_FAILED} Or choose a tour."
+        is_over = has_failed or not shown["number"] or (not shown["title"] and shown["number"] == shown["of"])
         choices = tours.list_choices() if tours is not None and is_over else []
         return shown | {"tours": choices, "can_leave": tours is not None and not is_over}
 
@@ -119,11 +133,19 @@ class Guide:
         place = self.hands.dm_channel(step.who) if step.place == "messages" else step.place
         return {"words": step.words, "button": step.button, "who": step.who, "place": place}
 
-    def _find_step(self) -> Step:
-        """Skip past the completed first steps, and return the current one."""
+    async def _find_step(self) -> Step | TourStep | None:
+        """Return the current step of the tour, or else the earliest of the first steps that can be done."""
+        if self.tours is not None and self.tours.current is not None:
+            return await self.tours.find_step(self.tours.current)
+        if self._has_left:
+            return None
         while self.reached < len(self.steps) and self._is_done(self.steps[self.reached]):
             self.reached += 1
-        return self.steps[min(self.reached, len(self.steps) - 1)]
+        remaining, facts = self.steps[self.reached :] or self.steps[-1:], await self._read_facts()
+        return next((step for step in remaining if matches_facts(step.when, facts)), None)
+
+    async def _read_facts(self) -> Mapping[str, str]:
+        return await self.cast.read_facts() if self.cast is not None else {}
 
     def _is_done(self, step: Step) -> bool:
         if step.until is None:
@@ -134,10 +156,16 @@ class Guide:
         return any(re.search(step.until["says"], message.text) for message in channel.messages.values())
 
     async def _perform(self, deed: Mapping[str, Any]) -> None:
-        """Perform one scripted action.
+        """Perform one scripted action, unless it has a `when` that does not match the facts.
 
-        Either move the clock to `moment`, or have each user in `by` press a button, run a command or submit a form.
+        Perform a tour's `cue`, move the clock to `moment`, or have each user in `by` press a button, run a command or
+        submit a form.
         """
+        if "when" in deed and not matches_facts(deed["when"], await self._read_facts()):
+            return
+        if "cue" in deed and self.cast is not None:
+            await perform_cue(self.cast, self.clock, deed["cue"])
+            return
         if "moment" in deed:
             clock = await self.clock.read()
             ahead = [

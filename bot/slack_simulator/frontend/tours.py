@@ -42,7 +42,7 @@ class TourStep:
     cues: Sequence[Cue] = ()
 
     def applies_to(self, facts: Mapping[str, str]) -> bool:
-        return all(re.fullmatch(pattern, facts[name]) for name, pattern in self.when.items())
+        return matches_facts(self.when, facts)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -88,14 +88,22 @@ class Tours:
         return replace(step, words=step.words.format_map(facts), button=step.button.format_map(facts))
 
     async def perform(self, cues: Sequence[Cue]) -> None:
-        """Pass each cue to the cast, except `wait_until`, which moves the clock to the time in the fact it names."""
         for cue in cues:
-            if "wait_until" not in cue:
-                await self.cast.perform(cue)
-                continue
-            moment, clock = (await self.cast.read_facts())[cue["wait_until"]], await self.clock.read()
-            if clock is None or datetime.fromisoformat(moment) > datetime.fromisoformat(clock["now"]):
-                await self.clock.move({"to": moment})
+            await perform_cue(self.cast, self.clock, cue)
+
+
+def matches_facts(patterns: Mapping[str, str], facts: Mapping[str, str]) -> bool:
+    return all(re.fullmatch(pattern, facts[name]) for name, pattern in patterns.items())
+
+
+async def perform_cue(cast: Cast, clock: Clock, cue: Cue) -> None:
+    """Pass a cue to the cast, except `wait_until`, which moves the clock to the time in the fact that it names."""
+    if "wait_until" not in cue:
+        await cast.perform(cue)
+        return
+    moment, reading = (await cast.read_facts())[cue["wait_until"]], await clock.read()
+    if reading is None or datetime.fromisoformat(moment) > datetime.fromisoformat(reading["now"]):
+        await clock.move({"to": moment, "settle": cue.get("settle", False)})
 
 
 def read_tours(entries: Sequence[Mapping[str, Any]]) -> tuple[Tour, ...]:

@@ -137,7 +137,7 @@ function notify({ channel, text, user }) {
 }
 
 const ROOM_EVENTS = new Set(["message", "changed", "deleted", "ephemeral"]);
-const GUIDE_EVENTS = new Set(["message", "changed", "ephemeral", "view", "clock"]);
+const GUIDE_EVENTS = new Set(["message", "changed", "ephemeral", "view", "clock", "weather"]);
 
 /** One event of the stream: what it touches is fetched again. */
 function happened(event) {

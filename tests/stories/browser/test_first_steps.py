@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import asyncio
+
 import pytest
 from playwright.async_api import expect
 
@@ -52,3 +54,83 @@ async def test_the_first_steps_can_be_put_away_and_brought_back(page):
     await expect(page.locator("#guide")).to_be_hidden()
     await page.get_by_role("button", name="Show guide").click()
     await expect(page.locator("#guide")).to_contain_text("Step 1 of 8")
+
+
+async def press_guide(window, *labels):
+    for label in labels:
+        await window.page.locator("#guide-next").get_by_text(label).click()
+
+
+async def reach_signature(window):
+    await window.tap(window.message("Wound-care clinic"), "vote.against")
+    await press_guide(window, "Let the others vote", "Skip to the close", "Act as Alun Griffiths")
+
+
+async def reach_meeting(window):
+    await reach_signature(window)
+    await window.page.locator('[data-action-id="signature.sign"]').click()
+    await window.page.locator("[data-role=confirm]").click()
+    await press_guide(window, "Act as Carys Llewellyn")
+
+
+async def lose_the_vote(window, demo):
+    await window.tap(window.message("Wound-care clinic"), "vote.for")
+    await window.move(":close")
+
+
+async def decline_to_sign(window, demo):
+    await reach_signature(window)
+    await window.tap(window.message("Wound-care clinic"), "signature.decline")
+    await window.fill(reason="It is not in the budget.")
+    await window.send()
+
+
+async def miss_the_meeting(window, demo):
+    await reach_meeting(window)
+    await demo.move(to=(await demo.moments("label"))["To the next meeting (cluster)"])
+    await window.page.get_by_role("button", name="+1 week").click()
+
+
+@pytest.mark.parametrize("stray", [lose_the_vote, decline_to_sign, miss_the_meeting])
+async def test_the_first_steps_end_when_the_next_cannot_be_done(visit, demo, stray):
+    window = await visit("U0PHARMACY")
+    await stray(window, demo)
+    await expect(window.page.locator("#guide")).to_contain_text("its steps end here. To explore as someone else")
+
+
+async def test_the_guide_continues_a_meeting_that_the_visitor_started_and_says_how_to_reopen_it(visit, demo):
+    window = await visit("U0PHARMACY")
+    await reach_meeting(window)
+    await demo.move(to=(await demo.moments("label"))["To the next meeting (cluster)"])
+    await window.type("/quorate run")
+    await window.tap(window.dialog, "console.everyone")
+    await window.send()
+    await window.close()
+    may_answer = asyncio.Event()
+
+    async def hold_answer(route):
+        response = await route.fetch()
+        await may_answer.wait()
+        await route.fulfill(response=response)
+
+    await window.page.route("**/desk/guide", hold_answer)
+    await press_guide(window, "Start the meeting")
+    await expect(window.dialog.locator(".dialog-guide")).to_contain_text("Wait a moment")
+    may_answer.set()
+    await expect(window.dialog.locator(".dialog-guide")).to_contain_text("/quorate run reopens the window")
+    await window.close()
+    await window.type("/quorate run")
+    await expect(window.dialog.get_by_text("Ratified without a count", exact=True)).to_be_visible()
+    await window.page.unroute_all(behavior="wait")
+
+
+async def test_a_step_that_fails_says_so_and_can_be_tried_again(visit, demo):
+    window = await visit("U0PHARMACY")
+    await window.tap(window.message("Wound-care clinic"), "vote.for")
+    await press_guide(window, "Let the others vote")
+    url, demo.slack.clock_url = demo.slack.clock_url, None
+    await press_guide(window, "Skip to the close")
+    await expect(window.page.locator("#guide")).to_contain_text("That step didn’t work.")
+    demo.slack.clock_url = url
+    await press_guide(window, "Skip to the close")
+    await expect(window.page.locator("#guide")).to_contain_text("spending needs a signature")

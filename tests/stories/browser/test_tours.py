@@ -39,6 +39,7 @@ def check_interest(tx, vote, outcome):
 
 
 def check_deputy(tx, vote, outcome):
+    assert len(tx.sent_requests(vote.id, "U0OPTOMETRY")) == 2, "the request to vote, and the reminder"
     ballot = tx.live_ballot(vote.id, "optometry")
     assert (ballot.cast_by, ballot.capacity, ballot.choice) == ("U0ALTERNATE1", Capacity.ALTERNATE, Choice.FOR)
     assert (outcome.result, outcome.votes_for, outcome.present) == (Result.CARRIED, 9, 9)
@@ -61,8 +62,11 @@ def check_urgent(tx, vote, outcome):
 
 def check_partners(tx, motion, outcome):
     assert (outcome.result, outcome.votes_for, outcome.votes_against) == (Result.REFERRED, 1, 1)
+    assert tx.meeting(tx.tabled(motion.id).meeting).kind == "extraordinary"
     following = tx.meetings(motion.body, after=tx.now())[0]
-    assert any(motion.stored_title in item.title for item in tx.items(following.id))
+    subject = tx.item(tx.tabled(motion.id).item).title
+    assert subject in SUBJECTS, "the motion is put under the item that the visitor gave notice of"
+    assert any(subject in item.title for item in tx.items(following.id))
 
 
 def check_write_up(tx, motion, outcome):
@@ -131,6 +135,18 @@ async def test_on_a_phone_a_tour_leaves_room_for_its_result(visit):
     await expect(faults).to_be_visible()
 
 
+async def test_a_visitor_who_moves_the_clock_before_voting_is_offered_the_tours(visitor):
+    page = visitor.page
+    await visitor.move(":1d")
+    await expect(visitor.guide).to_contain_text("Step 1 of 9")
+    assert "skipped" not in await page.locator("#toasts").inner_text()
+    await visitor.move(":close")
+    await expect(visitor.guide).to_contain_text("its steps end here. Choose a tour.")
+    await page.reload()
+    await expect(page.get_by_role("group", name="Tours").get_by_role("button")).to_have_text(list(TOURS))
+    await visitor.start_tour("Name a deputy")
+
+
 async def test_the_tours_are_chosen_and_left_by_keyboard(visitor):
     page = visitor.page
     await page.get_by_role("button", name="Skip to the tours").press("Enter")
@@ -162,8 +178,7 @@ async def test_after_the_first_steps_every_tour_can_be_taken_in_reverse_and_agai
     await expect(visitor.dialog.locator(".dialog-guide")).to_contain_text("can be put right. Close this window")
     await visitor.close()
     await act.get_by_text("Close the meeting").click()
-    await expect(visitor.dialog.locator(".dialog-guide")).to_contain_text("Try a short tour next. Close this window")
-    await visitor.close()
+    await expect(visitor.guide).to_contain_text("Try a short tour next.")
     *others, write_up = TOURS
     for title in (*reversed(TOURS), *others):
         await take_and_check(visitor, demo, title)

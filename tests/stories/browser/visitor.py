@@ -17,6 +17,8 @@ SUBJECTS = (
     "Thank our volunteers",
     "Repair the roof",
     "Publish a newsletter",
+    "Review the car park",
+    "Extend the lease",
 )
 """What the visitor types in each form's required fields. They differ, or Quorate would ask if it is the same matter."""
 _INSTRUCTION = re.compile(r"\b(on|under|tap|choose|type|enter|describe|confirm)\b|“([^”]+)”", re.IGNORECASE)
@@ -136,6 +138,8 @@ class Visitor(Window):
 
     async def _fill_in(self, words: str) -> None:
         await expect(self.dialog.locator("textarea, input[type=text]").first).to_be_visible()
+        if "a time" in words:
+            await self.fill(time="09:30")
         self.typed += (SUBJECTS[len(self.typed)],)
         for block in await self.dialog.locator("[data-input-block]:has(textarea, input[type=text])").all():
             name = await block.get_attribute("data-input-block")

@@ -87,11 +87,14 @@ async def test_a_tour_says_so_when_the_visitor_does_something_else_and_can_then_
         assert "Choose the tour again" in (await ask())["words"]
         assert (await ask(do="tour", title="Lodge a proxy"))["number"] == 1
 
-        await ask(do="tour", title="Partners who disagree")
-        await ask(do="leave")
-        await ask(do="tour", title="Partners who disagree")
+        for matter in ("Beds", "Care homes"):
+            await ask(do="leave")
+            await ask(do="tour", title="Partners who disagree")
+            await slack.command("U0CCGCHIEFFINANCEOFFICER", "C0PMG", "/quorate extraordinary")
+            await workspace.fill_in("U0CCGCHIEFFINANCEOFFICER", time="09:30", matters=matter)
+            assert (await ask(do="step", button="Hold the meeting"))["number"] == 3
         await tap("U0CCGCHIEFFINANCEOFFICER", "C0PMG", "care home in Brynhyfryd", "vote.for")
-        assert (await ask(do="step", button="Let them accept"))["number"] == 2
+        assert (await ask(do="step", button="Let them accept"))["number"] == 4
         assert "Carried, because both partners agreed" in (await ask(do="step", button="Close the meeting"))["words"]
 
         await ask(do="tour", title="Write up a meeting")

@@ -8,6 +8,7 @@ import { nameOf, world } from "../common/world.js";
 const AWAY = "first-steps-hidden";
 const at = (selector) => document.querySelector(selector);
 let known = null;
+let running = false;
 let goThere = () => {};
 
 const there = () => !known.who || (known.who === world.me && known.place === world.place);
@@ -53,10 +54,25 @@ async function startTour(title) {
   goThere({ as: known.who, place: known.place });
 }
 
+/** Plays the other people's part. That can open a window, which the visitor should leave alone meanwhile. */
+async function runStep(button) {
+  running = true;
+  drawGuide();
+  try {
+    known = (await desk.guide({ do: "step", button })).guide;
+  } catch (problem) {
+    refreshGuide();
+    throw problem;
+  } finally {
+    running = false;
+    drawGuide();
+  }
+}
+
 function listActs() {
   if (!there()) return [act(known.who === world.me ? "Go there" : `Act as ${nameOf(known.who)}`, () => goThere({ as: known.who, place: known.place }))];
   const { button, mailbox } = known;
-  const acts = button ? [act(button, async () => take(await desk.guide({ do: "step", button })))] : [];
+  const acts = button ? [act(button, () => runStep(button))] : [];
   if (mailbox) acts.unshift(el("a", { class: "button primary", href: mailbox, target: "_blank" }, "Open mailbox"));
   return acts;
 }
@@ -81,6 +97,7 @@ function redraw(selector, nodes) {
 /** The words for a dialog, which say so if the next thing to press is behind it. */
 function wordsInDialog() {
   if (at("#guide").hidden || !(known.title || known.who === world.me)) return "";
+  if (running) return "Guide: Wait a moment while the others take their turn.";
   const behind = known.button || known.tours.length || known.who !== world.me;
   return `Guide: ${known.words}${behind ? " Close this window to continue." : ""}`;
 }

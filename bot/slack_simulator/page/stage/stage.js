@@ -15,6 +15,7 @@ const DAY = 86400000;
 let onMoved = () => {};
 let lastMove = null;
 let drawn = "";
+let reminders = new Set(); // the IDs of the moments ahead that are reminders
 let followed = 0; // how often the face followed a run
 let moved = false; // whether its face is to be drawn anew, too
 
@@ -59,10 +60,11 @@ async function move(node, order) {
   if (node.getAttribute("aria-busy")) return;
   node.setAttribute("aria-busy", "true");
   const before = now();
+  const toReminder = reminders.has(order.moment);
   try {
     const answer = await desk.moveClock(order);
     drawClock(answer.clock ?? answer);
-    tellSkipped(Math.round((now() - before) / DAY));
+    if (!toReminder) tellSkipped(Math.round((now() - before) / DAY));
     at("#clock-said").textContent = `The clock now says ${at("#clock-now").textContent}`;
   } catch (problem) {
     toast(problem.message, "trouble");
@@ -102,6 +104,7 @@ function drawMoves(moments) {
   const ahead = JSON.stringify([moments, myZone()]);
   if (ahead === drawn) return;
   drawn = ahead;
+  reminders = new Set(moments.filter(({ label }) => label.startsWith("To the reminder")).map(({ id }) => id));
   const held = document.activeElement?.dataset?.move;
   at("#clock-moves").replaceChildren(...momentButtons(moments), ...STEPS.map(([words, seconds]) => moveButton(words, { seconds })));
   if (held) (at(`[data-move="${CSS.escape(held)}"]`) ?? at("#clock-moves button"))?.focus();
