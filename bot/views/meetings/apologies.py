@@ -50,6 +50,8 @@ def absent_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
     """Confirm a member's apologies, and show what cover is arranged so far."""
     seat = text_of(data, "seat")
     if brief.sitting.state != "called":
+        if seat not in brief.around.absent:
+            return render_about_meeting(brief, words, _describe_state(brief, words), [])
         return render_about_meeting(brief, words, words.say("absent-sent"), [_describe_state(brief, words)])
     if brief.reader is not None and brief.holders.get(seat) != brief.reader.person:
         return render_about_meeting(brief, words, words.say("absent-role-ended"), [])

@@ -7,6 +7,7 @@ from datetime import timedelta
 import pytest
 
 from bot.services.meetings.absences import ReportAbsence, report_absence
+from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.moving import MoveMeeting, move_meeting
 from bot.services.meetings.officer_cover import RecordAbsence, record_absence
 from bot.services.meetings.recorded_apologies import RecordApologies, record_apologies
@@ -208,3 +209,16 @@ async def test_the_warning_about_someone_needed_in_person_is_not_doubled(world):
     await wait(world)
     await apologise(world, meeting, ["gp"])
     assert await list_warned(world) == [SECRETARY, LEAD, SECRETARY]
+
+
+@pytest.mark.parametrize("is_withdrawn", [True, False])
+async def test_once_the_meeting_starts_a_receipt_claims_only_apologies_that_stand(world, is_withdrawn):
+    meeting = await called(world)
+    await apologise(world, meeting, [SEAT])
+    if is_withdrawn:
+        await here(world, meeting, SEAT, PresenceState.EXPECTED)
+    world.now = HELD
+    await world.do(begin, Begin, LEAD, meeting=meeting)
+    (receipt,) = await Inbox(world, "absent-asked").texts(MEMBER)
+    assert "The meeting is in progress." in receipt
+    assert ("sent apologies" in receipt) is not is_withdrawn
