@@ -119,7 +119,10 @@ async def test_nobody_commits_a_sum_alone_as_if_there_were_no_money(world):
     hidden = URGENT | ORDINARY | {"text": "That we order dressings.", "reason": "The offer of £1,800 ends today."}
     for form in (URGENT | CHAIRS, hidden):
         assert wrong(await world.open(**form)) == {"money": "money-unsaid"}
-        assert await get_result(world, await world.opened(**form, money="none")) == ("undetermined", "confirmation")
+        assert await get_result(world, await world.opened(**form, money="none", if_asked="different")) == (
+            "undetermined",
+            "confirmation",
+        )
 
 
 async def test_whoever_decides_alone_always_says_whether_it_commits_money(world):
@@ -136,7 +139,7 @@ async def test_at_a_meeting_a_sum_on_the_agenda_or_put_before_is_asked_about_too
     assert wrong(await put(world, meeting, consensus="agreed")) == {"money": "money-unsaid"}
     silent = await put(world, meeting, money="none")
     assert (await close(world, silent.decision)).result == "lost"
-    spent = await put(world, meeting, item=flu, decision_class="financial", amount="500")
+    spent = await put(world, meeting, item=flu, decision_class="financial", amount="500", if_asked="different")
     await close(world, spent.decision)
     assert (await put(world, meeting, item=flu)).errors["money"].facts == {"named": "£500", "is_earlier": True}
 
@@ -205,7 +208,7 @@ async def test_what_a_member_said_commits_money_is_not_then_decided_alone_as_if_
     words = HUB | ({"after": decision, "text": "That we go ahead."} if said == "after" else {})
     again = await world.open(**words, after=decision) if said != "after" else await world.open(**words)
     assert wrong(again) == {"money": "money-unsaid"}
-    action = await world.opened(**URGENT | words, money="none")
+    action = await world.opened(**URGENT | words, money="none", if_asked="same")
     assert {"confirmation", "signature"} & {*await get_result(world, action)}
 
 

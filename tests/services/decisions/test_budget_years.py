@@ -58,18 +58,18 @@ async def test_a_meeting_that_decided_next_years_spending_has_no_nil_return(worl
 
 
 @pytest.mark.parametrize(("closes", "decided"), [("2027-03-31", [900, 0, 0]), ("2027-04-01", [0, 900, 0])])
-async def test_the_preset_is_the_budget_that_covers_the_closing_date(world, closes, decided):
+async def test_an_old_program_gets_the_budget_that_covers_the_closing_date(world, closes, decided):
     await enter_years(world, 2026, 2027)
     world.now = datetime(2027, 3, 22, 9, tzinfo=UTC)
     assert (await world.open(amount="900", date=closes, can_ask=True)).errors["budget"].code == "budget-unnamed"
-    await carry(world, 900, date=closes)
+    await carry(world, 900, date=closes, can_ask=False)
     assert await list_decided(world) == decided
 
 
 async def test_a_budget_that_has_not_begun_pays_only_if_it_is_chosen(world):
     (coming,) = await enter_years(world, 2027)
     assert "budget" in (await world.open(can_ask=True)).errors
-    await carry(world, 700)
+    await carry(world, 700, can_ask=False)
     await carry(world, 900, title="Posters", text="That we print posters.", budget=coming)
     assert await list_decided(world) == [900, 0]
     assert (await list_amounts(world, 2026), await list_amounts(world, 2027)) == ([700], [900])
@@ -114,7 +114,9 @@ async def test_a_budget_for_a_calendar_year_is_divided_between_two_logs_by_date(
     await carry(world, 100, budget=budget)
     for amount, opened, closes in ((200, 22, "2027-03-31"), (400, 25, "2027-04-01")):
         world.now = datetime(2027, 3, opened, 9, tzinfo=UTC)
-        await carry(world, amount, title=f"Lot {amount}", text=f"That we buy lot {opened}.", date=closes)
+        await carry(
+            world, amount, title=f"Lot {amount}", text=f"That we buy lot {opened}.", date=closes, if_asked="different"
+        )
     assert (await list_amounts(world, 2026), await list_amounts(world, 2027)) == ([100, 200], [400])
     logs = [await read_log(world, year) for year in (2026, 2027)]
     assert [row["decided"] for log in logs for row in rows(log, "budgets")] == [300_00, 700_00]
@@ -143,8 +145,8 @@ async def test_a_report_gives_the_budgets_of_every_year_that_its_decisions_can_u
 
 @pytest.mark.parametrize(("choice", "decided"), [(Choice.FOR, [3000, 0, 0]), (Choice.AGAINST, [0, 3000, 0])])
 async def test_a_replacement_after_the_year_end_stays_in_the_budget_that_was_paying(world, choice, decided):
-    await enter_years(world, 2026, 2027)
-    first = await finish(world, await start(world, amount="2400"), choice)
+    old, _ = await enter_years(world, 2026, 2027)
+    first = await finish(world, await start(world, amount="2400", budget=old), choice)
     world.now = datetime(2027, 4, 12, 9, tzinfo=UTC)
     await carry(world, 3000, after=first, can_ask=True)
     assert await list_decided(world) == decided
@@ -153,7 +155,7 @@ async def test_a_replacement_after_the_year_end_stays_in_the_budget_that_was_pay
 @pytest.mark.parametrize(("chosen", "decided"), [(0, [3000, 0, 0]), (1, [0, 3000, 0])])
 async def test_a_replacements_form_offers_the_ended_budget_that_was_paying(world, chosen, decided):
     budgets = await enter_years(world, 2026, 2027)
-    first = await carry(world, 2400)
+    first = await carry(world, 2400, budget=budgets[0])
     world.now = datetime(2027, 4, 12, 9, tzinfo=UTC)
     for after, names in ((first, ["2026/27", "2027/28"]), ("", ["2027/28"])):
         (opening,) = await world.ask(bodies_to_open_in, BodiesQuery, LEAD, body=world.body, after=after)
@@ -172,8 +174,8 @@ async def test_the_minutes_say_which_of_several_budgets_pays(world):
 
 @pytest.mark.parametrize(("reason", "decided"), [("Staffing", [3000, 0, 0]), ("", [0, 3000, 0])])
 async def test_only_a_confidential_replacement_keeps_a_confidential_decisions_ended_budget(world, reason, decided):
-    await enter_years(world, 2026, 2027)
-    first = await carry(world, 2400, confidential="Staffing")
+    old, _ = await enter_years(world, 2026, 2027)
+    first = await carry(world, 2400, confidential="Staffing", budget=old)
     world.now = datetime(2027, 4, 12, 9, tzinfo=UTC)
     await carry(world, 3000, after=first, confidential=reason)
     briefs = await world.look(lambda tx: budgets_of(tx, tx.body(world.body), reader=SECRETARY))
@@ -184,7 +186,7 @@ async def test_only_a_confidential_replacement_keeps_a_confidential_decisions_en
 async def test_a_motion_that_replaces_last_years_decision_stays_in_that_year(world, is_chosen):
     old, _ = await enter_years(world, 2026, 2027)
     wording = {"title": "A minibus", "text": "That we buy a minibus."}
-    first = await carry(world, 2400, **wording)
+    first = await carry(world, 2400, **wording, budget=old)
     world.now = datetime(2027, 4, 1, 9, tzinfo=UTC)
     meeting = await called(world, date="2027-04-15")
     world.now = datetime(2027, 4, 15, 14, tzinfo=UTC)

@@ -323,7 +323,7 @@ async def test_another_motion_on_the_matter_waits_until_the_tie_is_settled(world
 async def test_a_tied_motion_can_be_put_again_and_then_has_no_casting_vote(world):
     meeting = await planning_group(world)
     decision = await tied(world, meeting)
-    assert (await put(world, meeting, by=CHAIR)).decision
+    assert (await put(world, meeting, by=CHAIR, if_asked="replaces")).decision
     refused(await gives(world, decision, CHAIR), "overtaken")
 
 
@@ -331,7 +331,7 @@ async def test_between_meetings_a_vote_on_the_matter_waits_unless_it_puts_the_ti
     decision = await tied_between_meetings(world)
     matter = await world.look(lambda tx: tx.decision(decision).matter)
     reworded = {"decision_class": "ordinary", "amount": "", "date": "2026-12-08", "text": "That we do it in spring."}
-    refused(await world.open(matter=matter, **reworded), "casting-vote-first", "6")
+    refused(await world.open(matter=matter, **reworded, if_asked="different"), "casting-vote-first", "6")
     await world.opened(after=decision, **reworded)
     refused(await gives(world, decision), "overtaken")
 
@@ -370,7 +370,7 @@ async def test_a_casting_vote_does_not_carry_a_tie_made_by_someone_who_is_then_r
 
 async def test_the_motion_can_be_put_again_without_the_member_who_was_ruled_out(world):
     meeting, _ = await declare_after_tie(world, "director-of-social-services", Ruling.WITHDRAW)
-    again = (await put(world, meeting, by=CHAIR)).decision
+    again = (await put(world, meeting, by=CHAIR, if_asked="replaces")).decision
     refused(await world.vote(again, PCPG["director-of-social-services"]), "recused")
 
 

@@ -89,8 +89,8 @@ async def test_the_leads_alternate_makes_it_quorate(world):
 async def test_only_a_carried_decision_with_money_asks_the_signatory(world):
     lost, small, carried = (
         await world.opened(),
-        await world.opened(decision_class="ordinary", amount=""),
-        await world.opened(),
+        await world.opened(decision_class="ordinary", amount="", if_asked="different"),
+        await world.opened(if_asked="different"),
     )
     await world.votes(lost, SEATS[:8])
     await world.votes(small, SEATS)

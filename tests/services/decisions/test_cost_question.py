@@ -101,7 +101,7 @@ async def test_the_form_asks_once_and_believes_the_answer(world, example):
     assert (brief.amount_pence, brief.outlook.needed) == (pence, needed)
     assert "Cost confirmed by Person U01" in str(card(brief, words()).blocks)
     form |= {"title": "Another", "text": f"Give {text}.", "money": "some"}
-    agreed = await put(world, await gathered(world), consensus="agreed", **form)
+    agreed = await put(world, await gathered(world), consensus="agreed", **form, if_asked="different")
     holds = await world.look(lambda tx: tx.entries_of(world.body, "slack:entry:to-confirm"))
     reasons = [json.loads(event.bytes)["data"]["why"] for event in holds]
     is_signed_for = brief.terms.decision_class(brief.decision_class).needs_signature

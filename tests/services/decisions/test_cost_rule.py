@@ -122,7 +122,7 @@ async def test_correcting_an_open_vote_changes_its_rule(world):
     await with_bands(world)
     decision = await world.opened(**SMALL, amount="600")
     facts = {"title": "Clinic", "text": "Fund it.", "amount": "6,000", "date": "2026-12-01", "time": "17:00"}
-    form = OpenDecision(act=world.act(PEOPLE["lead"]), body=world.body, **facts, **SMALL)
+    form = OpenDecision(act=world.act(PEOPLE["lead"]), body=world.body, can_ask=True, **facts, **SMALL)
     corrected = await world.do(correct_decision, CorrectDecision, PEOPLE["lead"], decision=decision, form=form)
     assert await get_needed(world, corrected.decision) == 9
 

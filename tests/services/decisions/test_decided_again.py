@@ -36,7 +36,7 @@ async def result(world, decision):
 
 
 async def voted_down(world, meeting, by="lead", **changes):
-    again = (await put(world, meeting, by=by, **changes)).decision
+    again = (await put(world, meeting, by=by, **changes, if_asked="replaces")).decision
     await world.vote(again, by)
     await world.votes(again, SEVEN[:5], Choice.AGAINST)
     assert (await close(world, again, by)).result == "lost"
@@ -72,7 +72,9 @@ async def test_a_member_still_says_whom_they_sent_for_what_was_not_decided_again
     first = (await put(world, meeting)).decision
     await world.votes(first, ("lead", *SEVEN[:5], COLLEAGUE))
     await close(world, first)
-    other = (await put(world, meeting, title="A car park", text="That we ask for a car park.")).decision
+    other = (
+        await put(world, meeting, title="A car park", text="That we ask for a car park.", if_asked="different")
+    ).decision
     await world.votes(other, SEVEN[:5], Choice.AGAINST)
     await close(world, other)
     await answers(world, "medicines")
@@ -85,7 +87,7 @@ async def test_no_casting_vote_carries_what_was_voted_down_since(world):
     await world.vote(decision, PCPG["county-director"])
     await world.vote(decision, PCPG["cluster-lead"], Choice.AGAINST)
     assert (await close(world, decision, CHAIR)).result == "tied"
-    again = (await put(world, meeting, by=CHAIR)).decision
+    again = (await put(world, meeting, by=CHAIR, if_asked="replaces")).decision
     await world.vote(again, PCPG["cluster-lead"], Choice.AGAINST)
     assert (await close(world, again, CHAIR)).result == "lost"
     refused(
@@ -115,7 +117,7 @@ async def test_the_card_says_which_decision_it_would_replace_whatever_it_is_call
     assert f"This reopens {earlier.ref}: {earlier.title}. That decision stays in force" in told
     await world.do(withdraw_decision, WithdrawDecision, LEAD, decision=again, reason="Not needed")
     assert earlier.ref not in card(await world.brief(again), words("en")).text
-    other = await world.opened(title="Tea", date="2026-12-08")
+    other = await world.opened(title="Tea", date="2026-12-08", if_asked="different")
     assert "This reopens" not in card(await world.brief(other), words("en")).text
 
 
@@ -146,7 +148,7 @@ async def test_a_lost_repeat_of_a_motion_leaves_the_first_to_be_signed(world):
     decision = (await put(world, meeting, **GRANT)).decision
     await world.votes(decision, SEATS)
     assert (await close(world, decision)).result == "carried"
-    again = (await put(world, meeting, **GRANT)).decision
+    again = (await put(world, meeting, **GRANT, if_asked="replaces")).decision
     await world.votes(again, SEATS, Choice.AGAINST)
     await close(world, again)
     assert isinstance(await signs(world, decision), Signed)
@@ -155,7 +157,7 @@ async def test_a_lost_repeat_of_a_motion_leaves_the_first_to_be_signed(world):
 async def test_a_second_payment_in_the_same_words_leaves_the_first_to_be_signed(world):
     """The hire of a room is paid every month, in the same words."""
     decision = await carried(world)
-    await world.opened(date="2026-12-08")
+    await world.opened(date="2026-12-08", if_asked="same")
     assert isinstance(await signs(world, decision), Signed)
 
 

@@ -27,7 +27,7 @@ async def put_out(world, ruling=Ruling.WITHDRAW):
 async def test_the_lead_does_not_decide_alone_what_a_ruling_kept_them_from(either):
     world = either
     decision = await put_out(world)
-    finding = refused(await world.open(**URGENT), "recused-on-matter", "3.2.7")
+    finding = refused(await world.open(**URGENT, if_asked="same"), "recused-on-matter", "3.2.7")
     assert finding.facts["ref"] == "cluster-2026-1"
     await world.votes(decision, SEATS[1:], Choice.AGAINST)
     await world.close(decision)
@@ -36,22 +36,31 @@ async def test_the_lead_does_not_decide_alone_what_a_ruling_kept_them_from(eithe
     assert await world.parcels("urgent-decided") == []
 
 
-async def test_not_by_other_capitals_nor_once_the_vote_is_withdrawn(world):
+@pytest.mark.parametrize("can_ask", [True, False])
+async def test_not_by_other_capitals_nor_once_the_vote_is_withdrawn(world, can_ask):
+    world.can_ask = can_ask
     await withdraws(world, await put_out(world))
-    refused(await world.open(**URGENT, title="WOUND CLINIC, at the hub", text="That we do."), "recused-on-matter")
+    refused(
+        await world.open(**URGENT, title="WOUND CLINIC, at the hub", text="That we do.", if_asked="same"),
+        "recused-on-matter",
+    )
 
 
 @pytest.mark.parametrize("changes", [{"title": "Freezer", "text": "That we buy a freezer."}, {}])
 async def test_another_matter_and_a_conflict_that_let_them_take_part_are_in_nobodys_way(world, changes):
     await put_out(world, Ruling.WITHDRAW if changes else Ruling.TAKE_PART)
-    assert (await world.brief(await world.opened(**URGENT, **changes))).outcome.result == "carried"
+    assert (
+        await world.brief(await world.opened(**URGENT, **changes, if_asked="different"))
+    ).outcome.result == "carried"
 
 
-async def test_all_members_are_told_that_they_are_voting_on_the_same_matter_or_how_they_ended_it(world):
+@pytest.mark.parametrize("can_ask", [True, False])
+async def test_all_members_are_told_that_they_are_voting_on_the_same_matter_or_how_they_ended_it(world, can_ask):
+    world.can_ask = can_ask
     decision = await world.opened()
-    await world.opened(**URGENT)
+    await world.opened(**URGENT, if_asked="same")
     await withdraws(world, decision)
-    await world.opened(**URGENT)
+    await world.opened(**URGENT, if_asked="same")
     told = [parcel["data"] for parcel in await world.parcels("urgent-decided") if parcel["to"] == PEOPLE["gp"]]
     assert [(one["before"], one["ended"]) for one in told] == [
         ("cluster-2026-1", "open"),
@@ -79,9 +88,11 @@ async def test_what_pays_a_firm_in_which_the_lead_has_an_interest_waits_for_some
     assert (await world.ask(verify, VerifyQuery, "")).problems == ()
 
 
-async def test_so_does_a_matter_on_which_nobody_has_ruled_yet(world):
+@pytest.mark.parametrize("can_ask", [True, False])
+async def test_so_does_a_matter_on_which_nobody_has_ruled_yet(world, can_ask):
+    world.can_ask = can_ask
     await declare(world, await world.opened(), "lead")
-    decision = await world.opened(**URGENT)
+    decision = await world.opened(**URGENT, if_asked="same")
     assert (await world.brief(decision)).outcome.waiting_for == {Waiting.RULING}
 
 

@@ -63,7 +63,7 @@ async def test_a_chair_who_must_withdraw_cannot_move_the_papers_to_a_public_vote
         await world.close(decision)
         await world.open(after=decision, date="2026-12-09")
     else:
-        form = OpenDecision(act=world.act(LEAD), **fill_in(world, date="2026-12-01", time="17:00"))
+        form = OpenDecision(act=world.act(LEAD), can_ask=True, **fill_in(world, date="2026-12-01", time="17:00"))
         await world.do(correct_decision, CorrectDecision, LEAD, decision=decision, form=form, restarts=True)
     for vote in await world.look(lambda tx: tx.decisions(body=world.body)):
         assert await list_papers(world, vote.id, LEAD) == {}

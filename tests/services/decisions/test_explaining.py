@@ -15,7 +15,7 @@ async def test_an_untouched_database_has_no_problems(world):
     await signs(world, decision)
     world.now = MEETING
     await ratifies(world, decision)
-    await world.opened(date="2026-12-20")
+    await world.opened(date="2026-12-20", if_asked="different")
     report = await world.ask(verify, VerifyQuery, "")
     assert report.problems == ()
     assert (report.bodies, report.decisions) == (1, 2)

@@ -83,7 +83,7 @@ async def test_for_somebody_of_another_workspace_there_is_none_even_in_a_channel
 
 async def test_whoever_is_asked_to_act_knows_of_that_decision_and_of_no_other(world, decision):
     nominated = await nominate(world, decision)
-    other = await world.opened(title="Another matter")
+    other = await world.opened(title="Another matter", if_asked="different")
     assert await known(world, COLLEAGUE, decision)
     assert await world.ask(brief, BriefQuery, COLLEAGUE, decision=other, reader=COLLEAGUE) is None
     await answer(world, nominated, accept=False)

@@ -121,7 +121,7 @@ async def test_it_is_said_once_and_stays_said_until_it_is_taken_back(world):
     assert again == first
     for by in ("dental", "gp", "lead"):
         refused(await says(world, decision, by=by), "judged-as-money", "3.2.4")
-    refused(await says(world, await world.opened(), by="gp"), "judged-as-money", "3.2.4")
+    refused(await says(world, await world.opened(if_asked="different"), by="gp"), "judged-as-money", "3.2.4")
     assert len(await world.parcels("money-said")) == 1
     assert (await world.events()).count("slack:money:said") == 1
 

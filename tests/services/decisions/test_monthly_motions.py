@@ -135,7 +135,7 @@ async def test_the_words_of_a_payment_that_was_replaced_unconfirmed_replace_noth
     if is_at_meeting:
         third = await reply_to(world, *await write_up_month(world, 28, matter=first.matter), "same")
     else:
-        third = await world.open(**PAYMENT | {"title": "Wages", "date": "2026-12-14"})
+        third = await world.open(**PAYMENT | {"title": "Wages", "date": "2026-12-14"}, if_asked="different")
     assert await world.look(lambda tx: tx.decision(accepted(third).decision).again_of) is None
 
 

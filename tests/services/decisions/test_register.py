@@ -69,7 +69,7 @@ async def test_the_home_page_lists_the_decisions_of_ones_own_bodies(world):
 async def test_the_register_is_newest_first_with_what_became_of_each(world):
     first = await world.opened(title="First")
     await world.votes(first, SEATS)
-    second = await world.opened(title="Second")
+    second = await world.opened(title="Second", if_asked="different")
     await world.close(first)
     lines = await world.ask(register, RegisterQuery, STRANGER, channel=CHANNEL)
     assert [line.id for line in lines] == [second, first]
@@ -127,7 +127,7 @@ async def test_a_result_names_people_as_they_were_called_when_it_closed(either):
         person = Person(team=TEAM, id=PEOPLE["gp"], name=name)
         await either.do(remember_person, RememberPerson, PEOPLE["gp"], person=person)
     assert (await either.brief(decision)).names[PEOPLE["gp"]] == before
-    later = await either.opened(decision_class="ordinary", amount="", date="2026-12-08")
+    later = await either.opened(decision_class="ordinary", amount="", date="2026-12-08", if_asked="different")
     await either.vote(later, "gp")
     await either.close(later, either.now + timedelta(days=6))
     assert (await either.brief(later)).names[PEOPLE["gp"]] == "rhodri.pugh"

@@ -76,7 +76,7 @@ class TestWhatIf:
 
     async def test_the_answer_for_an_open_decision_is_the_same_however_people_voted(self, world):
         first = await world.opened()
-        second = await world.opened(date="2026-12-20")
+        second = await world.opened(date="2026-12-20", if_asked="different")
         await world.votes(first, SEATS[:9])
         await world.votes(second, SEATS[:4], Choice.AGAINST)
         given = [f"{seat}=for" for seat in SEATS[:9]]
@@ -114,7 +114,7 @@ class TestWhatIf:
 class TestReplay:
     async def test_the_same_terms_make_no_difference(self, world):
         await carried(world)
-        await world.opened(date="2026-12-20")
+        await world.opened(date="2026-12-20", if_asked="different")
         status, out, _ = await replayed(world, "cluster")
         assert status == 0
         assert "1 past decision: it would be the same." in out
@@ -171,6 +171,6 @@ class TestReplay:
 
     async def test_the_past_is_told_oldest_first_and_only_what_is_closed(self, world):
         await carried(world)
-        await world.opened(date="2026-12-20")
+        await world.opened(date="2026-12-20", if_asked="different")
         found = await world.ask(history, PastQuery, "", body="cluster")
         assert [one.ref for one in found.past] == ["cluster-2026-1"]

@@ -243,7 +243,13 @@ async def test_a_lost_attempt_is_put_again_and_a_correction_is_still_a_rescissio
     original = await carry(world, 6000)
     second = await move(world, await rescind(world, original, 8))
     form = OpenDecision(
-        act=world.act(LEAD), body="", **RESCIND, decision_class="ordinary", date=later(world), time="17:00"
+        act=world.act(LEAD),
+        body="",
+        can_ask=True,
+        **RESCIND,
+        decision_class="ordinary",
+        date=later(world),
+        time="17:00",
     )
     corrected = await world.do(correct_decision, CorrectDecision, LEAD, decision=second, form=form)
     await finish(world, corrected.decision)

@@ -117,7 +117,11 @@ async def test_one_answer_covers_a_show_of_hands_and_a_consensus(world, tmp_path
     await adopt_rule(world)
     meeting = await gathered(world, SEATS[1:])
     counted = await enter_motion(world, meeting, against=SEATS[8:], by=LEAD, **SMALL)
-    agreed = (await put(world, meeting, consensus="agreed", title="Paint", text="Paint the hall.", **SMALL)).decision
+    agreed = (
+        await put(
+            world, meeting, consensus="agreed", title="Paint", text="Paint the hall.", **SMALL, if_asked="different"
+        )
+    ).decision
     await confirm_record(world, "gp", counted, agreed)  # No signatory sees small spending.
     assert [await get_result(world, motion) for motion in (counted, agreed)] == [HELD, HELD]
     assert [row["to"] for row in await world.parcels("confirmation-request")].count(LEAD) == 1

@@ -230,7 +230,9 @@ async def test_a_change_of_vote_at_the_moment_of_the_close_is_counted_or_refused
     either.store._clock = tick
     for turn in range(6):
         day = DEADLINE + timedelta(days=turn)
-        decision = await either.opened(title=f"Clinic {turn}", text=f"That we fund clinic {turn}.", date=f"{day:%F}")
+        decision = await either.opened(
+            title=f"Clinic {turn}", text=f"That we fund clinic {turn}.", date=f"{day:%F}", if_asked="different"
+        )
         await either.votes(decision, SEATS[:9])
         await either.votes(decision, SEATS[9 : 12 if is_early else 11], Choice.AGAINST)
         either.now = (either.now + WAIT if is_early else day) - turn // 2 * 2 * TICK

@@ -123,7 +123,7 @@ async def test_the_agenda_the_log_and_the_rules_use_the_same_name(world, roles, 
 @pytest.mark.parametrize(("roles", "is_delegated"), NAMES)
 async def test_a_question_about_a_similar_matter_uses_the_same_name(world, roles, is_delegated):
     await rule_lead_out_of_item(await adopt(world, delegating(*roles)))
-    await world.open(**REWORDED)
+    await world.open(**REWORDED, if_asked="different")
     await answer_as(world, SECRETARY, same=True)
     messages = await world.parcels("matter-question")
     assert len(messages) > 1

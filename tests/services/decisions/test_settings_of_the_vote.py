@@ -106,7 +106,7 @@ class TestEarlyClose:
         await world.votes(decision, SEATS)
         assert await self.swept(world, decision) is DecisionState.CLOSED
         assert (await world.ask(verify, VerifyQuery)).problems == ()
-        other = await world.opened(title="Another")
+        other = await world.opened(title="Another", if_asked="different")
         await world.votes(other, SEATS[:10])
         await world.store.run(_close_regardless, CloseEarly(act=world.act("", ""), decision=other))
         (problem,) = (await world.ask(verify, VerifyQuery)).problems

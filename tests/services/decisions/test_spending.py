@@ -163,7 +163,7 @@ async def test_spending_follows_a_vote_to_the_agenda_and_stays_with_its_own_moti
     meeting = await begin_meeting(world)
     amounts = []
     for text in ("That we open a wound clinic.", "That we thank the nurses.", "That we open a wound clinic."):
-        motion = (await put(world, meeting, text=text, money="none")).decision
+        motion = (await put(world, meeting, text=text, money="none", if_asked="different")).decision
         amounts.append((await world.brief(motion)).amount_pence)
         await world.votes(motion, SEATS, Choice.AGAINST)
         await close(world, motion)
@@ -236,7 +236,9 @@ async def test_an_ordinary_motion_cannot_replace_spending_in_force(world):
     meeting = await gathered(world, SEATS[1:])
     first = await carry_motion(world, meeting, 4000, "That we fund the choir.")
     for link in ({"replaces": first}, {"text": "That we fund the choir."}):
-        assert (await put(world, meeting, money="none", **link)).errors["class"].code == "class-replaces-spending"
+        assert (await put(world, meeting, money="none", **link, if_asked="replaces")).errors[
+            "class"
+        ].code == "class-replaces-spending"
     assert (await put(world, meeting, money="none")).decision
 
 
@@ -272,13 +274,13 @@ async def test_two_motions_are_two_sums_unless_one_replaces_the_other(world):
     await enters(world)
     meeting = await gathered(world, SEATS[1:])
     first = await carry_motion(world, meeting, 4000, "That we fund the choir.")
-    await carry_motion(world, meeting, 1000, "That we fund the garden.")
+    garden = await carry_motion(world, meeting, 1000, "That we fund the garden.", if_asked="different")
     assert await get_spent(world) == 5000
     item = (await matters(world, meeting))[0].id
     assert first in str(motion_step(*await world.ask(meeting_of_item, ItemQuery, LEAD, about=item), words()))
     await carry_motion(world, meeting, 2500, "That we fund a smaller choir.", replaces=first)
     assert await get_spent(world) == 3500
-    await carry_motion(world, meeting, 1000, "That we fund the garden.")
+    await carry_motion(world, meeting, 1000, "That we fund the garden.", replaces=garden)
     assert await get_spent(world) == 3500
     stale = await put(world, meeting, money="none", replaces=first)
     assert stale.errors["replaces"].code == "replaced-not-in-force"
@@ -289,7 +291,7 @@ async def test_the_same_wording_with_another_cost_never_replaces_spending_unaske
     await enters(world)
     meeting, text = await gathered(world, SEATS[1:]), "That we approve the bid."
     await carry_motion(world, meeting, 1500, text)
-    repeated = await carry_motion(world, meeting, 1500, text)
+    repeated = await carry_motion(world, meeting, 1500, text, if_asked="replaces")
     asked = await put(world, meeting, decision_class="financial", amount=str(amount), text=text, can_ask=True)
     assert [question.facts["ids"] for question in asked.errors.values()] == [(repeated,)]
     await carry_motion(world, meeting, 700, "That we buy leaflets.", can_ask=True, is_separate=True)
@@ -380,7 +382,7 @@ async def test_the_balance_after_a_decision_ignores_later_top_ups_and_cuts(world
     budget = (await enters(world)).budget
     first = await carry(world, 4000)
     await enters(world, adds_to=budget, amount="5000")
-    second = await carry(world, 1000)
+    second = await carry(world, 1000, if_asked="different")
     await enters(world, adds_to=budget, amount="700", less=True)
     assert await list_log(world) == [(4000, 16_000), (1000, 20_000)]
     assert [(await world.brief(decision)).funding.after for decision in (first, second)] == [16_000_00, 20_000_00]
@@ -392,7 +394,7 @@ async def test_a_budget_over_two_financial_years_remembers_the_first(world):
     await carry(world, 4000)
     world.now = datetime(2027, 4, 12, 9, tzinfo=UTC)
     await enters(world, adds_to=budget, amount="500")
-    await carry(world, 1000)
+    await carry(world, 1000, if_asked="different")
     assert await list_log(world) == [(1000, 15_500)]
     assert await list_log(world, since=date(2026, 4, 1)) == [(4000, 16_000)]
     logs = [await ask_register(world, financial_log, since=date(year, 4, 1)) for year in (2026, 2027)]
@@ -429,7 +431,8 @@ async def test_a_motion_waits_until_an_open_vote_on_its_matter_has_ended(world):
     assert await get_spent(world) == 6000
 
 
-async def test_a_motion_replaces_a_vote_in_its_words_that_closed_after_the_item_was_added(world):
+@pytest.mark.parametrize("can_ask", [True, False])
+async def test_a_motion_replaces_a_vote_in_its_words_that_closed_after_the_item_was_added(world, can_ask):
     await enters(world)
     wording = {"title": "Foot clinic", "text": "That we fund a foot clinic.", "amount": "6000"}
     vote = await start(world, **wording)
@@ -437,7 +440,16 @@ async def test_a_motion_replaces_a_vote_in_its_words_that_closed_after_the_item_
     item = await add(world, meeting, "lead", "Foot clinic", same_matter={vote: "same"}, can_ask=True)
     await finish(world, vote)
     await begin_meeting(world)
-    motion = await put(world, meeting, item=item.item, decision_class="financial", consensus="agreed", **wording)
+    motion = await put(
+        world,
+        meeting,
+        item=item.item,
+        decision_class="financial",
+        consensus="agreed",
+        **wording,
+        can_ask=can_ask,
+        if_asked="replaces",
+    )
     assert motion.result == "carried"
     assert await get_spent(world) == 6000
     refused(await signs(world, vote), "overtaken")
@@ -630,7 +642,7 @@ async def test_an_open_vote_on_spending_cannot_be_started_again_beside_itself(wo
 
 
 @pytest.mark.parametrize("text", ["That we fund a foot clinic.", "That we fund the foot clinic."])
-async def test_a_motion_replaces_or_waits_for_a_vote_whose_result_needs_a_ruling(world, text):
+async def test_an_old_programs_motion_replaces_or_waits_for_a_vote_whose_result_needs_a_ruling(world, text):
     await enters(world)
     wording = {"title": "Foot clinic", "text": "That we fund a foot clinic.", "amount": "6000"}
     vote = await start(world, **wording)
@@ -638,7 +650,9 @@ async def test_a_motion_replaces_or_waits_for_a_vote_whose_result_needs_a_ruling
     await finish(world, vote, seats=(*EIGHT, "dental"))
     meeting = await begin_meeting(world)
     item = await add(world, meeting, "lead", "Foot clinic", same_matter={vote: "same"}, can_ask=True)
-    motion = await put(world, meeting, item=item.item, decision_class="financial", **{**wording, "text": text})
+    motion = await put(
+        world, meeting, item=item.item, decision_class="financial", **{**wording, "text": text}, can_ask=False
+    )
     if text == wording["text"]:
         await world.votes(motion.decision, SEATS)
         await close(world, motion.decision)
@@ -648,7 +662,8 @@ async def test_a_motion_replaces_or_waits_for_a_vote_whose_result_needs_a_ruling
     assert await get_spent(world) == 6000
 
 
-async def test_a_motion_replaces_a_vote_in_its_words_although_the_item_was_deferred(world):
+@pytest.mark.parametrize("can_ask", [True, False])
+async def test_a_motion_replaces_a_vote_in_its_words_although_the_item_was_deferred(world, can_ask):
     await enters(world)
     await world.meets(MEETING + timedelta(days=28))
     wording = {"title": "Foot clinic", "text": "That we fund a foot clinic.", "amount": "6000"}
@@ -662,7 +677,17 @@ async def test_a_motion_replaces_a_vote_in_its_words_although_the_item_was_defer
     world.now = second.held_at
     await world.do(begin, Begin, LEAD, meeting=second.id)
     await attended(world, second.id, SEATS[1:])
-    assert (await put(world, second.id, decision_class="financial", consensus="agreed", **wording)).result == "carried"
+    assert (
+        await put(
+            world,
+            second.id,
+            decision_class="financial",
+            consensus="agreed",
+            **wording,
+            can_ask=can_ask,
+            if_asked="replaces",
+        )
+    ).result == "carried"
     assert await get_spent(world) == 6000
 
 
@@ -679,9 +704,12 @@ async def test_balances_that_an_upgrade_changes_are_listed_once_with_their_cause
     await enters(world)
 
     async def decide(number, amount, **changes):
-        return await carry(world, amount, text=f"That we fund group {number}.", **changes)
+        return await carry(world, amount, text=f"That we fund group {number}.", **changes, if_asked="different")
 
-    votes = [await start(world, amount="1000", text=f"That we fund group {number}.") for number in range(5)]
+    votes = [
+        await start(world, amount="1000", text=f"That we fund group {number}.", if_asked="different")
+        for number in range(5)
+    ]
     for vote in votes:
         await world.votes(vote, SEATS)
     for vote in votes:

@@ -125,7 +125,7 @@ async def test_a_warning_depends_on_the_turnout_and_not_on_the_votes(world):
     inbox = Inbox(world, "quorum-warning")
     for choice in Choice.FOR, Choice.AGAINST, Choice.ABSTAIN:
         for count in (5, 8, 9, 10):
-            await start(world, SEATS[:count], choice, text=f"Proposal {choice} {count}.")
+            await start(world, SEATS[:count], choice, text=f"Proposal {choice} {count}.", if_asked="different")
     await goes_to(world, LAST_CALL)
     for recipient in (CHANNEL, LEAD):
         texts, numbers = zip(*(text.rsplit("cluster-2026-", 1) for text in await inbox.texts(recipient)), strict=True)

@@ -177,7 +177,7 @@ async def test_a_restart_after_votes_must_be_meant_and_keeps_the_ticked_papers_b
     await world.votes(decision, ("gp",))
     facts = fill_in(world, date="2026-12-01", time="17:00", dropped=((await list_papers(world, decision))["Plan"],))
     facts["amount"] = "£13,000"
-    correction = {"decision": decision, "form": OpenDecision(act=world.act(LEAD), **facts)}
+    correction = {"decision": decision, "form": OpenDecision(act=world.act(LEAD), can_ask=True, **facts)}
     refused(await world.do(correct_decision, CorrectDecision, LEAD, **correction), "answers-are-in")
     refused(await world.do(correct_decision, CorrectDecision, GP, **correction, restarts=True), "not-the-opener")
     restarted = (await world.do(correct_decision, CorrectDecision, LEAD, **correction, restarts=True)).decision

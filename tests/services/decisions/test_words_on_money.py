@@ -126,7 +126,7 @@ async def test_whoever_presides_unconfirmed_does_not_rule_on_money(world, sent):
     await world.do(note_others, NoteOthers, LEAD, meeting=meeting, seats={"lead": "left"})
     await acts(world, meeting, "lead", by=SECRETARY)
     for _ in range(2):
-        decision = (await put(world, meeting, by=COLLEAGUE, **HIDDEN, money="none")).decision
+        decision = (await put(world, meeting, by=COLLEAGUE, **HIDDEN, money="none", if_asked="replaces")).decision
         await says(world, decision)
         if not await world.look(lambda tx, one=decision: tx.decision(one).again_of):
             await close_at_the_meeting(world, decision, COLLEAGUE)

@@ -158,7 +158,9 @@ async def test_an_item_that_takes_over_keeps_the_confidentiality_papers_and_prox
     await world.do(edit_item, EditItem, SECRETARY, item=await item_of(world, second), papers=PAPER)
     await lodge(world, second, {await item_of(world, second): "against"})
     same = {deferred: "same"}
-    added = await add(world, second, title=TITLE, same_matter=same if answered_by == "proposer" else {})
+    added = await add(
+        world, second, title=TITLE, same_matter=same if answered_by == "proposer" else {}, if_asked="different"
+    )
     if answered_by == "reviewer":
         await confirm_same(world)
     await start(world, second)
@@ -175,7 +177,7 @@ async def test_an_item_that_takes_over_keeps_the_confidentiality_papers_and_prox
 )
 async def test_a_proxy_against_either_item_survives_until_the_member_changes_it(world, votes, afterwards, against):
     _, second = await defer(world)
-    items = await item_of(world, second), (await add(world, second, title=TITLE)).item
+    items = await item_of(world, second), (await add(world, second, title=TITLE, if_asked="different")).item
     for item, vote in zip(items, votes, strict=True):
         await lodge(world, second, {item: vote})
     await confirm_same(world)

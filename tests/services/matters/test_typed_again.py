@@ -101,7 +101,7 @@ async def test_the_chairs_no_is_logged_and_shown_to_the_secretary_who_can_overru
 
 async def test_the_chairs_no_keeps_them_apart(world):
     await open_with_ruling(world)
-    second = await world.opened(**REVISED)
+    second = await world.opened(**REVISED, if_asked="different")
     await answer_as(world, LEAD, same=False)
     assert (await load(world, second)).matter == second
 
@@ -181,7 +181,7 @@ async def test_yes_puts_a_failed_proposal_again(world):
 
 async def test_a_ruling_is_asked_about_however_many_closer_matters_there_are(world):
     ruled = await open_with_ruling(world)
-    payments = [await world.opened(**REVISED) for _ in range(3)]
+    payments = [await world.opened(**REVISED, if_asked="different") for _ in range(3)]
     assert list_questions(await world.open(**REVISED, can_ask=True)) == [payments[2], payments[1], ruled]
 
 
@@ -193,14 +193,14 @@ async def test_without_a_form_identical_words_with_a_ruling_are_linked_and_other
 ):
     first = await open_with_ruling(world)
     await withdraws(world, first)
-    second = await world.opened(**REVISED | changes)
+    second = await world.opened(**REVISED | changes, can_ask=False)
     assert (await load(world, second)).matter == (first if linked else second)
     assert await list_asked(world) == ([] if linked else [LEAD])
 
 
 async def test_without_a_form_identical_words_without_a_ruling_go_to_the_chair(world):
     await world.opened(**VAN)
-    second = await world.opened(**VAN)
+    second = await world.opened(**VAN, can_ask=False)
     assert ((await load(world, second)).matter, await list_asked(world)) == (second, [LEAD])
 
 
@@ -224,7 +224,7 @@ async def test_a_notice_asks_the_chair_about_an_identical_line_and_a_similar_one
 
 async def test_a_chair_who_is_ruled_out_is_not_the_one_asked(world):
     await open_with_ruling(world, "lead")
-    await add(world, await called(world), "gp", REVISED["title"])
+    await add(world, await called(world), "gp", REVISED["title"], if_asked="different")
     assert await list_asked(world) == [SECRETARY]
     refused(await answer_as(world, LEAD, same=False), "not-the-reviewer")
 
@@ -267,7 +267,7 @@ async def test_a_replacing_motion_takes_the_place_of_the_carried_decision(world)
 
 async def test_chairs_action_is_refused_on_an_item_from_which_the_chair_was_ruled_out(either):
     item = await rule_lead_out_of_item(either)
-    refused(await either.open(**LEASE), "recused-on-agenda-item", "3.2.7")
+    refused(await either.open(**LEASE, can_ask=False), "recused-on-agenda-item", "3.2.7")
     refused(await answer_in_form(either, item, "same", **REWORDED), "recused-on-agenda-item")
     refused(await answer_in_form(either, item, "same", **FREEZER, **URGENT), "recused-on-agenda-item")
     assert await list_refs(either) == []
@@ -334,7 +334,7 @@ async def test_no_about_a_similar_matter_takes_effect_only_once_someone_else_con
 
 async def test_a_chairs_action_that_someone_else_calls_the_same_matter_is_not_taken(world):
     await rule_lead_out_of_item(world)
-    assert isinstance(await world.open(**REWORDED), ActionHeld)
+    assert isinstance(await world.open(**REWORDED, if_asked="different"), ActionHeld)
     await answer_as(world, SECRETARY, same=True)
     assert await list_refs(world) == []
     (told,) = [parcel["data"] for parcel in await world.parcels("matter-question") if parcel["to"] == LEAD]
@@ -393,7 +393,9 @@ async def test_an_item_that_is_the_same_matter_is_its_second_attempt(world, titl
     await world.do(close_meeting, CloseMeeting, CHIEF, meeting=first)
     assert list_questions(await add(world, second, CHIEF, title, can_ask=True)) == [item]
     added = await add(world, second, CHIEF, title, can_ask=True, same_matter={item: answer})
-    assert (await not_agreed(world, second, added.item, MEETING)).result == result
+    assert (
+        await not_agreed(world, second, added.item, MEETING, if_asked="replaces" if answer == "same" else answer)
+    ).result == result
 
 
 async def test_the_chairs_yes_about_a_notice_takes_the_matter_off_a_later_agenda(world):
@@ -415,7 +417,7 @@ async def test_two_items_of_one_matter_are_one_item_on_the_next_agenda(world):
 
 async def test_an_item_that_continues_two_matters_joins_the_one_with_a_ruling_and_the_chair_is_asked(world):
     payment = await world.opened(**REVISED)
-    ruled = await open_with_ruling(world)
+    ruled = await open_with_ruling(world, if_asked="different")
     answers = {payment: "same", ruled: "same"}
     added = await add(world, await called(world), "gp", REVISED["title"], can_ask=True, same_matter=answers)
     assert (await load(world, added.item)).matter == ruled

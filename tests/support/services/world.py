@@ -27,6 +27,7 @@ from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts import Act, Meeting, Person, PersonKind
 from storage.store import Store, open_store
+from tests.support.form_mode import build_command, choose_answers
 from tests.support.neighbour import NEIGHBOUR
 
 TEAM = "T1"
@@ -98,6 +99,8 @@ class World:
     now: datetime = START
     body: str = ""
     requests: Any = field(default_factory=lambda: count(1))
+    can_ask: bool = False
+    """Whether commands are sent as the forms send them, or as old programs do."""
 
     @classmethod
     async def start(cls, url: str) -> World:
@@ -111,14 +114,27 @@ class World:
         request = f"r{next(self.requests)}" if request is None else request
         return Act(team=team, person=person, request=request, via="test", action_ts=action_ts)
 
-    async def do(self, service: Any, kind: Any, by: str, /, request: str | None = None, **facts: Any) -> Any:
-        """Advance the clock by a microsecond and run a service as the person `by`."""
-        self.now += timedelta(microseconds=1)
-        return await self.store.run(service, kind(act=self.act(by, request), **facts))
+    def _build(self, kind: Any, act: Act, facts: dict[str, Any]) -> Any:
+        return build_command(kind, act=act, **{"can_ask": self.can_ask, **facts})
+
+    async def do(
+        self, service: Any, kind: Any, by: str, /, request: str | None = None, if_asked: str = "", **facts: Any
+    ) -> Any:
+        """Advance the clock by a microsecond and run a service as the person `by`.
+
+        If the form asks about earlier business, `if_asked` is their answer: "different", "same" or "replaces".
+        """
+        while True:
+            self.now += timedelta(microseconds=1)
+            response = await self.store.run(service, self._build(kind, self.act(by, request), facts))
+            answers, given = choose_answers(response, if_asked) if if_asked else {}, facts.get("same_matter", {})
+            if answers.keys() <= given.keys():
+                return response
+            facts["same_matter"] = answers | given
 
     async def ask(self, query: Any, kind: Any, by: str = "", /, **facts: Any) -> Any:
         """Run a read-only query as the person `by`."""
-        return await self.store.read(query, kind(act=self.act(by, ""), **facts))
+        return await self.store.read(query, self._build(kind, self.act(by, ""), facts))
 
     async def look(self, asked: Any) -> Any:
         """Call a function with a read-only transaction, as in `look(lambda tx: tx.ballots(...))`."""

@@ -22,14 +22,14 @@ async def partners(world):
     return [one.id for one in await world.look(lambda tx: tx.meetings(adopted.body))]
 
 
-async def not_agreed(world, meeting, item, now):
-    """Both partners are there, and one votes against."""
+async def not_agreed(world, meeting, item, now, if_asked="replaces"):
+    """Both partners are there, and one votes against. By default the motion continues any referral."""
     world.now = now
     await world.do(begin, Begin, CHIEF, meeting=meeting)
     for person in (COUNCIL, FINANCE):
         await here(world, meeting, person)
     facts = {"title": "Pool", "text": "That we pool the budget.", "decision_class": "ordinary"}
-    decision = (await world.do(put_decision, PutDecision, CHIEF, item=item, **facts)).decision
+    decision = (await world.do(put_decision, PutDecision, CHIEF, item=item, **facts, if_asked=if_asked)).decision
     await world.vote(decision, COUNCIL, Choice.FOR)
     await world.vote(decision, FINANCE, Choice.AGAINST)
     return await close(world, decision, CHIEF)

@@ -1,0 +1,34 @@
+"""Build commands in the mode that the forms use, and answer the questions that follow."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from bot.services.common.fields import FieldErrors
+from bot.services.record.matter_links import DIFFERENT, FIELD_PREFIX, REPLACES, SAME
+
+
+def build_command(command_class: Any, /, *, can_ask: bool = True, **fields: Any) -> Any:
+    """Build a command, with `can_ask` if it has that field. False leaves the field out, as an old program does."""
+    if can_ask and "can_ask" in getattr(command_class, "__dataclass_fields__", ()):
+        fields["can_ask"] = True
+    return command_class(**fields)
+
+
+def choose_answers(response: Any, meaning: str) -> dict[str, str]:
+    """Answer a response's questions about earlier business, choosing only what the form offers.
+
+    `meaning` says that the new business is a `DIFFERENT` matter, adds to the `SAME` one, or `REPLACES` its decision.
+    """
+    assert meaning in (DIFFERENT, SAME, REPLACES), meaning
+    answers = {}
+    for field, question in response.errors.items() if isinstance(response, FieldErrors) else ():
+        name, facts = field.removeprefix(FIELD_PREFIX), question.facts
+        if question.code == "same-matter-unanswered":
+            can_replace = "carried" in facts or "vote" in facts
+            answers[name] = SAME if meaning == REPLACES and not can_replace else meaning
+        elif question.code == "replaced-unanswered" and meaning == REPLACES:
+            (answers[name],) = facts["ids"]
+        elif question.code == "replaced-unanswered":
+            answers[name] = DIFFERENT
+    return answers
