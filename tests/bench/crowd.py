@@ -59,7 +59,7 @@ async def seat(store: Store, members: int) -> str:
         OpenDecision(
             act=Act(team=TEAM, person=people[0], request="", via="bench"), body=adopted.body, title="A clinic", text="Why",
             decision_class="financial", channel=Channel.REMOTE, amount="12500", time="17:00",
-            date=(datetime.now(UTC).date() + timedelta(days=60)).isoformat(),
+            date=(datetime.now(UTC).date() + timedelta(days=60)).isoformat(), can_ask=True,
         ),
     )  # fmt: skip
     assert isinstance(opened, Opened), opened

@@ -153,7 +153,7 @@ async def test_no_title_name_choice_or_secret_is_in_the_figures(bot):
         OpenDecision(
             act=Act(team=TEAM, person="U0LEAD", request="", via="test"), body=body.id, title=CANARY, text=CANARY,
             decision_class="financial", channel=Channel.REMOTE, amount="12500", time="17:00",
-            date=(datetime.now(UTC).date() + timedelta(days=90)).isoformat(),
+            date=(datetime.now(UTC).date() + timedelta(days=90)).isoformat(), can_ask=True,
         ),
     )  # fmt: skip
     assert isinstance(opened, Opened)

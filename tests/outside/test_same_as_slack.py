@@ -52,7 +52,7 @@ async def test_during_a_meeting_the_page_leads_with_attendance_and_the_open_vote
     proposal = {"title": "A new fridge", "text": "Buy one.", "decision_class": "ordinary", "channel": Channel.REMOTE}
     closes = {"date": day(demo, 20), "time": "17:00"}
     await demo.demo.bot.store.run(
-        open_decision, OpenDecision(act=act_of(demo, "U0LEAD"), body=cluster, **proposal, **closes)
+        open_decision, OpenDecision(act=act_of(demo, "U0LEAD"), body=cluster, can_ask=True, **proposal, **closes)
     )
     chair = console(demo)
     await chair.start("lead", *(seat for seat in THERE if seat != "dental"))

@@ -36,6 +36,7 @@ INTEREST = {"kind": "personal", "nature": "I know them"}
 @pytest.fixture
 async def world(tmp_path):
     async with settled("sqlite", tmp_path) as made:
+        made.can_ask = False
         yield made
 
 

@@ -15,8 +15,6 @@ from tests.support.waiting import patient
 
 __all__ = ["beside_neighbour", "patient", "skip_disk_flushes"]
 
-IN_FORM_MODE = ("tests/services/decisions/", "tests/services/matters/", "tests/services/test_old_programs.py")
-
 
 @pytest.fixture(autouse=True)
 def quick_codes(request, monkeypatch):
@@ -50,10 +48,9 @@ def held_to_the_list_of_duties(monkeypatch):
 
 
 @pytest.fixture
-async def world(request, tmp_path):
+async def world(tmp_path):
     """Yield a world on SQLite with a cluster that has adopted its terms."""
     async with settled("sqlite", tmp_path) as cluster:
-        cluster.can_ask = request.node.nodeid.startswith(IN_FORM_MODE)
         yield cluster
 
 
@@ -61,5 +58,4 @@ async def world(request, tmp_path):
 async def either(request, tmp_path):
     """Yield the same world as `world`, on each database in turn."""
     async with settled(request.param, tmp_path) as cluster:
-        cluster.can_ask = request.node.nodeid.startswith(IN_FORM_MODE)
         yield cluster

@@ -100,7 +100,7 @@ async def acts(world, state):
     await _move_to_state(world, silent, state)
     planned = await world.opened(title="Falls classes", decision_class="planned", plan_line="4.2", date="2026-12-20")
     await _move_to_state(world, planned, state)
-    corrected = OpenDecision(act=world.act(""), body="", zone="Europe/London", **PARKING)
+    corrected = OpenDecision(act=world.act(""), body="", zone="Europe/London", can_ask=True, **PARKING)
     about = {"decision": decision}
     return {
         "mistake": (correct_decision, CorrectDecision, {"decision": silent, "form": corrected}),

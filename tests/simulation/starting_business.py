@@ -25,6 +25,7 @@ from tests.simulation.checked_steps import CheckedSteps
 from tests.simulation.curious_users import CuriousUsers
 from tests.simulation.form_filling import OUTSIDERS, SPARE_CHANNELS, choose_early
 from tests.simulation.initial_states import TWO
+from tests.support.form_mode import build_command
 
 _RULES = {
     "cluster": (
@@ -96,7 +97,7 @@ async def add_spending(steps: CheckedSteps) -> None:
 
     async def run(actor: str, service: Any, command: Any, **fields: Any) -> Any:
         act = Act(team=team, person=actor, request="", via="story")
-        return await steps.desk.store.run(service, command(act=act, **fields))
+        return await steps.desk.store.run(service, build_command(command, act=act, **fields))
 
     async def decide() -> None:
         for first in (year + 1, year):
@@ -147,7 +148,7 @@ async def _change_people(users: CuriousUsers) -> None:
 async def _run(users: CuriousUsers, actor: str, service: Any, command: Any, **fields: Any) -> Any:
     steps = users.steps
     act = Act(team=steps.slack.world.team_id, person=actor, request="", via="story")
-    running = steps.desk.store.run(service, command(act=act, **fields))
+    running = steps.desk.store.run(service, build_command(command, act=act, **fields))
     return await steps.take(actor, f"starts with {service.__name__} {fields}", running)
 
 

@@ -40,6 +40,7 @@ from tests.simulation.memory import Memory
 from tests.simulation.repeatable import run_repeatably
 from tests.simulation.screens import list_buttons
 from tests.simulation.starting_business import add_spending, bar_officer
+from tests.support.form_mode import build_command
 from tests.support.money_checks import CAN_START
 from tests.support.stories.workspace import CHANNEL
 
@@ -212,7 +213,7 @@ async def test_spending_that_starts_on_one_persons_acts_is_reported(steps):
     act = Act(team=steps.slack.world.team_id, person="U0SECRETARY", request="", via="story")
 
     async def run(service, command, **fields):
-        return await store.run(service, command(act=act, **fields))
+        return await store.run(service, build_command(command, act=act, **fields))
 
     async def read(ask):
         return await store.read(lambda tx, _: ask(tx), BudgetsQuery(act=act, body=body))
@@ -257,13 +258,13 @@ async def erase_own_bar(steps):
     body, store = steps.parts.bodies["cluster"], steps.desk.store
     act = Act(team=steps.slack.world.team_id, person=LEAD, request="", via="story")
     meeting, planned = next(entry for entry in steps.parts.meetings.items() if entry[1].body == body)
-    item = (await store.run(add_item, AddItem(act=act, meeting=meeting, title="Minibus"))).item
+    item = (await store.run(add_item, AddItem(act=act, meeting=meeting, title="Minibus", can_ask=True))).item
     for person in (LEAD, "U0DEVELOPMENTMANAGER"):
         await store.run(agree_agenda, AgreeAgenda(act=replace(act, person=person), meeting=meeting))
     await bar_officer(CuriousUsers(steps, Random(0), "cluster", Memory()), LEAD, item)
     await steps.pass_time(planned.begins - steps.now())
     seats = await store.read(lambda tx, _: tuple(tx.holders(body)), SeatedQuery(act=act, body=body))
-    await store.run(start_meeting, StartMeeting(act=act, meeting=meeting, present=seats))
+    await store.run(start_meeting, StartMeeting(act=act, meeting=meeting, present=seats, can_ask=True))
     change = InterestChange(item=item, person=LEAD, ruling=None)
     await store.run(draft_change, DraftChange(act=act, meeting=meeting, change=change))
     brief = await store.read(read_correcting, CorrectingQuery(act=act, meeting=meeting, reader=LEAD))

@@ -27,7 +27,7 @@ async def open_cluster(store: Store, team: str) -> str:
         OpenDecision(
             act=Act(team=team, person="U0LEAD", request="", via="test"), body=adopted.body, title="A clinic", text="Why",
             decision_class="financial", channel=Channel.REMOTE, amount="12500", time="17:00",
-            date=(datetime.now(UTC).date() + timedelta(days=300)).isoformat(),
+            date=(datetime.now(UTC).date() + timedelta(days=300)).isoformat(), can_ask=True,
         ),
     )  # fmt: skip
     assert isinstance(opened, Opened), opened

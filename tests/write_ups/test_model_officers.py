@@ -27,7 +27,7 @@ ACTION = {
 
 
 async def act_alone(school, name):
-    command = OpenDecision(act=school.make_act(name), body=school.body, money="none", **ACTION)
+    command = OpenDecision(act=school.make_act(name), body=school.body, money="none", can_ask=True, **ACTION)
     return await school.workspace.demo.bot.store.run(open_decision, command)
 
 

@@ -26,7 +26,7 @@ async def start_urgent_vote(store):
     command = OpenDecision(
         act=Act(team=body.team, person="U0LEAD", request="", via="test"), body=body.id, title="A boiler", text="Why",
         decision_class="financial", channel=Channel.REMOTE, amount="900",
-        date=f"{closes:%Y-%m-%d}", time=f"{closes:%H:%M}", zone="UTC",
+        date=f"{closes:%Y-%m-%d}", time=f"{closes:%H:%M}", zone="UTC", can_ask=True,
     )  # fmt: skip
     return (await store.run(open_decision, command)).decision
 

@@ -46,7 +46,7 @@ async def name_chair(world, meeting, seat):
 async def test_a_program_that_cannot_be_asked_still_puts_its_motion(world):
     meeting = await hold(world)
     item = await go_back_after_election(world, meeting)
-    accepted(await m.put(world, meeting, SECRETARY, item, supported_by=(ANN, BOB)))
+    accepted(await m.put(world, meeting, SECRETARY, item, supported_by=(ANN, BOB), can_ask=False))
 
 
 @pytest.mark.parametrize(("seat", "chair", "other"), [("chair", ANN, CAT), ("councillor-1", CAT, ANN)])

@@ -82,7 +82,7 @@ async def test_only_members_can_object_and_only_to_a_closed_decision(world):
     meeting = await gathered(world)
     decision = (await put(world, meeting, consensus="agreed")).decision
     refused(await says(world, decision, SECRETARY), "no-recorded-vote")
-    voted = (await put(world, meeting)).decision
+    voted = (await put(world, meeting, if_asked="different")).decision
     refused(await says(world, voted, LEAD), "no-recorded-vote")
 
 

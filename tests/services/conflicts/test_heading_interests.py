@@ -44,7 +44,7 @@ async def record(world, item, ruling, by=SECRETARY):
 
 
 async def count(world, meeting, item, **motion):
-    return await get_count(world, await count_hands(world, meeting, item, **motion))
+    return await get_count(world, await count_hands(world, meeting, item, **motion, if_asked="different"))
 
 
 async def test_a_ruling_on_a_heading_bars_her_at_every_depth(either, tmp_path):
@@ -130,7 +130,7 @@ async def test_a_motion_under_the_heading_takes_only_the_interests_that_it_cover
     meeting, heading, first, second = await plan(world)
     await rule_out(world, first)
     await start(world, meeting, 9)
-    assert await count(world, meeting, heading, text="Approve both bids") == WITHOUT_HER
+    assert await count(world, meeting, heading, text="Approve both bids", covers=(first, second)) == WITHOUT_HER
     assert await count(world, meeting, heading, text="Approve the second", covers=(second,)) == WITH_HER
     assert await count(world, meeting, second) == WITH_HER
     await finish_meeting(world, meeting)
@@ -145,7 +145,10 @@ async def test_a_covering_motion_takes_the_strictest_ruling(world):
     accepted(await rule(world, heading, Ruling.TAKE_PART))
     accepted(await rule(world, first))
     await start(world, meeting, 9)
-    assert [await count(world, meeting, item) for item in (heading, second)] == [WITHOUT_HER, WITH_HER]
+    assert [await count(world, meeting, item, covers=(first, second)) for item in (heading, second)] == [
+        WITHOUT_HER,
+        WITH_HER,
+    ]
 
 
 async def test_a_ruling_on_a_part_reaches_an_open_vote_that_covers_it(world):
@@ -182,7 +185,7 @@ async def test_a_covering_motion_takes_a_parts_proxy_vote_and_confidentiality(wo
     accepted(await instruct(world, meeting, {first: "against"}))
     accepted(await world.do(keep_confidential, KeepConfidential, SECRETARY, item=second, reason="Staff"))
     await start(world, meeting, 9)
-    assert list(list_errors(await agree(world, meeting, heading))) == ["consensus"]
+    assert list(list_errors(await agree(world, meeting, heading, covers=(first, second)))) == ["consensus"]
     motion = accepted(await agree(world, meeting, heading, covers=(second,))).decision
     assert "flu" not in await world.look(lambda tx: decision_told(tx, tx.decision(motion), "").text)
     assert await world.look(lambda tx: [is_item_hidden(tx, heading, reader) for reader in ("", LEAD)]) == [True, False]
@@ -194,9 +197,9 @@ async def test_a_hand_over_reaches_the_parts_only_if_it_is_for_the_heading(world
     await rule_out(world, heading if is_on_heading else first, LEAD)
     await start(world, meeting, 10)
     accepted(await world.do(take_item, TakeItem, SECRETARY, item=heading))
-    refused(await put(world, meeting, SECRETARY, heading), "chair-ruled-out")
+    refused(await put(world, meeting, SECRETARY, heading, covers=(first, second)), "chair-ruled-out")
     accepted(await world.do(preside, Preside, SECRETARY, meeting=meeting, seat="gp"))
-    assert await count(world, meeting, heading) == ("carried", 9, 0)
+    assert await count(world, meeting, heading, covers=(first, second)) == ("carried", 9, 0)
     motion = await count_hands(world, meeting, second)
     assert await world.look(lambda tx: tx.tabled(motion).presiding) == chair
 
@@ -215,7 +218,7 @@ async def test_a_recorder_who_leaves_out_her_own_part_needs_a_second_person(worl
 async def test_an_interest_that_is_entered_late_recounts_what_it_governs(world, tmp_path, on, expected, is_closed):
     meeting, *items = await plan(world)
     await start(world, meeting, 10, late=LATER)
-    motions = [await count_hands(world, meeting, item) for item in items]
+    motions = [await count_hands(world, meeting, item, if_asked="different") for item in items]
     await sweep(world)
     change = {"item": items[on], "person": PHARMACIST}
     if is_closed:
@@ -253,7 +256,7 @@ async def test_someone_who_missed_a_heading_missed_its_parts(world):
     motions = []
     for item in items:
         await sweep(world)
-        motions.append(await count_hands(world, meeting, item))
+        motions.append(await count_hands(world, meeting, item, if_asked="different"))
     await finish_meeting(world, meeting)
     await correct(world, meeting, was_there("pharmacy", items[0]))
     assert [(await get_count(world, motion))[1] for motion in motions] == [9, 9, 10]
@@ -266,7 +269,7 @@ async def test_part_two_minutes_one_declaration_once(world, on, number):
     await rule_out(world, items[on])
     await start(world, meeting, 9)
     for item in items:
-        await count(world, meeting, item)
+        await count(world, meeting, item, covers=tuple(items[1:]))
     await finish_meeting(world, meeting)
     minutes = await read_minutes(world, meeting)
     assert minutes.count("declared a financial interest") == 1

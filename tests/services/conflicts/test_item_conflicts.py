@@ -48,7 +48,9 @@ async def test_a_ruling_on_the_item_holds_for_every_decision_under_it(either):
     assert (await either.vote(decision, "gp")).seat == "gp"
     other = (await matters(either, meeting))[1].id
     await close(either, decision)
-    second = (await put(either, meeting, item=other, title="Another", text="That we repaint the hall.")).decision
+    second = (
+        await put(either, meeting, item=other, title="Another", text="That we repaint the hall.", if_asked="different")
+    ).decision
     assert await conflicts(either, second) == ()
 
 

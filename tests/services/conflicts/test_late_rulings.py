@@ -77,7 +77,9 @@ async def test_the_same_words_put_a_vote_again_only_until_a_ruling_carries_it(wo
     if is_ruled:
         await rule(world, conflict, Ruling.TAKE_PART)
     first = await world.look(lambda tx: tx.decision(decision))
-    second = await world.opened(text=first.text, matter=first.matter, date=str(world.now.date() + timedelta(days=7)))
+    second = await world.opened(
+        text=first.text, matter=first.matter, date=str(world.now.date() + timedelta(days=7)), can_ask=False
+    )
     assert await world.look(lambda tx: tx.decision(second).again_of) == (None if is_ruled else decision)
 
 

@@ -129,7 +129,9 @@ async def test_correcting_the_minutes_does_not_let_the_lead_spend_alone(either):
     await defer_and_close(world, meeting, item)
     assert await correct(world, meeting, erase(item, LEAD), by=LEAD)
     title = await world.look(lambda tx: tx.item(item).title)
-    assert isinstance(await world.open(title=title, channel=Channel.URGENT, reason="It can't wait."), Refusal)
+    assert isinstance(
+        await world.open(title=title, channel=Channel.URGENT, reason="It can't wait.", if_asked="same"), Refusal
+    )
     tasks = await world.look(lambda tx: to_do(tx, tx.body(world.body), world.now, world.now + timedelta(days=30)))
     assert [task.owners for task in tasks if task.act == "confirm-correction"] == [(SECRETARY,)]
     brief = await world.ask(
@@ -146,7 +148,7 @@ async def test_the_ruler_corrects_alone_only_if_no_result_changes(world):
     meeting, item, other = await sit(world)
     for business in (item, other):
         await rule_out(world, business, GP)
-    motion = await count_hands(world, meeting, item)
+    motion = await count_hands(world, meeting, item, if_asked="different")
     await defer_and_close(world, meeting, other)
     assert not await correct(world, meeting, erase(other, GP), by=LEAD)
     assert await count_in(world, meeting, item, motion, "gp")
@@ -276,7 +278,9 @@ async def test_a_later_vote_between_meetings_needs_the_ruling_itself(world):
     meeting, item, _ = await sit(world)
     await record_again(world, item)
     await defer_and_close(world, meeting, item)
-    vote = await world.opened(title=await world.look(lambda tx: tx.item(item).title), date="2026-12-10")
+    vote = await world.opened(
+        title=await world.look(lambda tx: tx.item(item).title), date="2026-12-10", if_asked="same"
+    )
     await world.votes(vote, ("lead", *OTHERS[:8]))
     await world.close(vote, HELD + timedelta(days=9))
     assert await get_result(world, vote) == ("undetermined", "ruling")

@@ -38,6 +38,7 @@ from bot.services.minutes.witnessing import WitnessRecord, witness_record
 from bot.services.votes.show_of_hands import HandsEntered, RecordHands
 from storage.facts import ItemState, Person, PresenceState, ReceivedBy
 from tests.services.bodies.helpers.authority import EVERYBODY, probe
+from tests.support.form_mode import build_command
 from tests.support.services.meeting_world import HELD, LEAD, called, gathered, look, matters, put
 from tests.support.services.world import ATTENDING, COLLEAGUE, MEETING, PEOPLE, SECRETARY, TEAM
 
@@ -177,7 +178,7 @@ async def test_each_act_is_for_those_whom_the_table_names_at_its_time_and_for_no
                 may = False  # a vote is open
             if state == "sitting" and act == "minutes-noting":
                 may = person in WHO["item"]  # Until the meeting closes, notes are part of taking its items.
-            answer = await probe(world, service, command(act=world.act(person), **facts))
+            answer = await probe(world, service, build_command(command, act=world.act(person), **facts))
             let = not isinstance(answer, Refusal) or answer.finding.code == IN_THE_WAY.get(act)
             if let is not may:
                 wrong.append((act, person, answer))
@@ -193,7 +194,7 @@ async def test_between_votes_those_who_run_it_take_items_and_put_decisions(world
     for act in ("item", "tabling"):
         service, command, facts = tried[act]
         for person in EVERYBODY:
-            answer = await probe(world, service, command(act=world.act(person), **facts))
+            answer = await probe(world, service, build_command(command, act=world.act(person), **facts))
             assert isinstance(answer, Refusal) is (person not in WHO[act]), (act, person, answer)
 
 
@@ -211,7 +212,7 @@ async def test_the_same_person_of_another_workspace_does_nothing_here(world, sta
     before = await look(world, meeting)
     for act, (service, command, facts) in tried.items():
         for person in EVERYBODY:
-            answer = await world.store.run(service, command(act=world.act(person, team="T2"), **facts))
+            answer = await world.store.run(service, build_command(command, act=world.act(person, team="T2"), **facts))
             assert answer.finding.code == PERMISSIONS[act].matter
     assert (await look(world, meeting)) == before
 
@@ -232,4 +233,6 @@ async def test_members_of_another_body_do_nothing_at_this_meeting(world, state):
         tried |= acts_on_motion((await put(world, meeting)).decision)
     for service, command, facts in tried.values():
         for person in ("U81", "U82"):
-            assert isinstance(await probe(world, service, command(act=world.act(person), **facts)), Refusal)
+            assert isinstance(
+                await probe(world, service, build_command(command, act=world.act(person), **facts)), Refusal
+            )

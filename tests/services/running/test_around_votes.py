@@ -76,7 +76,9 @@ async def test_new_words_start_it_again_with_the_same_rulings_and_without_the_vo
     await says_money(world, first)
 
     async def amend(date):
-        form = OpenDecision(act=world.act(LEAD), body=world.body, title="Sundays", date=date, time="17:00", **PLAIN)
+        form = OpenDecision(
+            act=world.act(LEAD), body=world.body, title="Sundays", date=date, time="17:00", can_ask=True, **PLAIN
+        )
         return await world.do(correct_decision, CorrectDecision, LEAD, decision=first, form=form)
 
     assert (await amend("2026-12-01")).errors["date"].code == "open-too-short"

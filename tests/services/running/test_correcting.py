@@ -27,7 +27,7 @@ def form(world, **changes):
         "time": "17:00",
         "zone": "Europe/London",
     }
-    return OpenDecision(act=world.act(""), body="", channel=Channel.REMOTE, **{**facts, **changes})
+    return OpenDecision(act=world.act(""), body="", channel=Channel.REMOTE, can_ask=True, **{**facts, **changes})
 
 
 async def corrects(world, decision, by=LEAD, **changes):

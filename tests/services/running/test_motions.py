@@ -64,7 +64,7 @@ async def test_one_class_waits_for_its_seconder_and_no_correction_gets_round_tha
     assert len(await world.look(lambda tx: tx.decisions())) == 2
 
     said = {"title": "Roof", "text": "That we pay.", "amount": "900", "date": "2026-12-01", "time": "17:00"}
-    form = OpenDecision(act=None, body="", decision_class="financial", **said)
+    form = OpenDecision(act=None, body="", decision_class="financial", can_ask=True, **said)
     answer = await world.do(correct_decision, CorrectDecision, m.LEAD, decision=plain, form=form)
     assert wrong(answer) == {"class": "too-few-ask"}
 

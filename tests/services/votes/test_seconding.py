@@ -74,7 +74,9 @@ async def test_what_was_seconded_is_not_put_in_other_words(world):
     await residents(world)
     await seconds(world, await proposes(world), SOUTH)
     (decision,) = await opened(world)
-    form = OpenDecision(act=world.act(NORTH), body="", title="A boat", text="We buy one.", decision_class="ordinary")
+    form = OpenDecision(
+        act=world.act(NORTH), body="", title="A boat", text="We buy one.", decision_class="ordinary", can_ask=True
+    )
     refused(await world.do(correct_decision, CorrectDecision, NORTH, decision=decision.id, form=form), "answers-are-in")
 
 

@@ -124,9 +124,11 @@ async def play(world):
         await valley.remind_voters(world, put_again)
     await meeting.group_sits(world, group)
     await stop(world)
+    world.can_ask = True
 
 
 async def set_up(world):
+    world.can_ask = False  # The releases' databases were written in this mode.
     await founding.found(world)
     await workspaces.install(world)
     await founding.settle_in(world)

@@ -94,7 +94,7 @@ async def start_vote(store, title: str, team: str = "T1", **more) -> Opened:
     command = OpenDecision(
         act=act("U0LEAD", team), body=await find_cluster(store, team), title=title, text=more.pop("text", "Why"),
         decision_class="financial", channel=Channel.REMOTE, amount="900", time="17:00",
-        date=(datetime.now(UTC).date() + timedelta(days=20)).isoformat(), **more,
+        date=(datetime.now(UTC).date() + timedelta(days=20)).isoformat(), can_ask=True, **more,
     )  # fmt: skip
     opened = await store.run(open_decision, command)
     assert isinstance(opened, Opened), opened

@@ -6,6 +6,7 @@ from bot.rules.facts.findings import Refusal
 from bot.services.common.fields import FieldErrors
 from bot.services.people.addresses import give_address
 from storage.facts import Act, PersonKind
+from tests.support.form_mode import build_command
 from tests.support.outside.phone import Phone
 from tests.support.services.world import Query
 from tests.support.stories.forms import read_store
@@ -65,7 +66,7 @@ async def sign_in_without_slack(workspace, person: str) -> Phone:
 async def act(workspace, person: str, service, command, /, **facts):
     """Do something in Slack's place."""
     request = Act(team=workspace.slack.world.team_id, person=person)
-    result = await workspace.demo.bot.store.run(service, command(act=request, **facts))
+    result = await workspace.demo.bot.store.run(service, build_command(command, act=request, **facts))
     assert not isinstance(result, Refusal | FieldErrors), result
     return result
 

@@ -99,8 +99,8 @@ class World:
     now: datetime = START
     body: str = ""
     requests: Any = field(default_factory=lambda: count(1))
-    can_ask: bool = False
-    """Whether commands are sent as the forms send them, or as old programs do."""
+    can_ask: bool = True
+    """Commands are sent as the forms send them. Turn this off only to test old programs or old records."""
 
     @classmethod
     async def start(cls, url: str) -> World:

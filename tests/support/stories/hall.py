@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 
 from storage.facts import Act, Meeting
+from tests.support.form_mode import build_command
 from tests.support.services.bodies.interviewed import submit_hall
 from tests.support.services.world import Query
 from tests.support.stories.body_set_up import GENERAL
@@ -16,7 +17,7 @@ TRUSTEES = ("U0MENTALHEALTH", "U0PHARMACY", "U0AHP", "U0THIRDSECTOR")
 def make_runner(workspace):
     def do(service, command, person, /, **facts):
         act = Act(team=workspace.slack.stage.world.team_id, person=person)
-        return workspace.demo.bot.store.run(service, command(act=act, **facts))
+        return workspace.demo.bot.store.run(service, build_command(command, act=act, **facts))
 
     return do
 

@@ -35,6 +35,7 @@ from bot.text import words
 from bot.views.papers.documents import drawn
 from storage.facts import Act
 from tests.support.databases import sqlite_url
+from tests.support.form_mode import build_command
 from tests.support.stories.workspace import Workspace, open_workspace
 from tests.write_ups.meetings.events import Event
 from tests.write_ups.meetings.record import Record, read_sections, read_sheets
@@ -97,7 +98,9 @@ class Committee:
         return Act(team=self.workspace.slack.world.team_id, person=identify(name))
 
     async def run(self, service, command, by: str, /, **facts):
-        result = await self.workspace.demo.bot.store.run(service, command(act=self.make_act(by), **facts))
+        result = await self.workspace.demo.bot.store.run(
+            service, build_command(command, act=self.make_act(by), **facts)
+        )
         assert not isinstance(result, Refusal | FieldErrors), (service.__name__, result)
         return result
 
