@@ -17,6 +17,7 @@ from storage.facts import Act
 from storage.store import open_store
 from storage.transaction import Transaction
 from tests.support.databases import copy_of, empty_template
+from tests.support.form_mode import build_command
 
 TEAM = "T1"
 
@@ -50,7 +51,7 @@ class Database:
         self.now += timedelta(seconds=1)
         browser = "B1" if by in self.on_web else ""
         act = Act(team=TEAM, person=by, request=f"r{next(self._requests)}", via="test", browser=browser)
-        return self._write(service, command_class(act=act, **fields))
+        return self._write(service, build_command(command_class, act=act, **fields))
 
     def run_job(self, service, command_class, /, **fields):
         """Run a service as the scheduler does."""
