@@ -326,7 +326,7 @@ async def test_the_notice_of_an_earlier_ruling_names_its_recorder(world):
     meeting, item, _ = await sit(world)
     await record_and_send(world, item)
     await defer_and_close(world, meeting, item)
-    await world.opened(title=await world.look(lambda tx: tx.item(item).title), date="2026-12-10")
+    await world.opened(title=await world.look(lambda tx: tx.item(item).title), date="2026-12-10", if_asked="same")
     notices = [
         render("earlier-ruling", None, row["data"], (words(),)).text for row in await world.parcels("earlier-ruling")
     ]
@@ -340,7 +340,7 @@ async def test_a_recorders_word_does_not_let_the_lead_take_chairs_action(world):
     accepted(await record(world, item, Ruling.TAKE_PART, LEAD))
     await defer_and_close(world, meeting, item)
     title = await world.look(lambda tx: tx.item(item).title)
-    action = await world.opened(title=title, channel=Channel.URGENT, reason="It can't wait.")
+    action = await world.opened(title=title, channel=Channel.URGENT, reason="It can't wait.", if_asked="same")
     assert await get_result(world, action) == ("undetermined", "ruling")
 
 

@@ -273,7 +273,7 @@ async def test_words_declared_in_confidence_stay_out_of_a_public_vote(world, con
 
 class TestAtMeetings:
     async def vote_and_close(self, world, meeting):
-        decision = (await put(world, meeting, decision_class="financial", **VAN)).decision
+        decision = (await put(world, meeting, decision_class="financial", **VAN, if_asked="different")).decision
         refused(await world.vote(decision, "dental"), "recused")
         await split(world, decision)
         await close(world, decision)
@@ -407,6 +407,6 @@ async def test_a_lead_who_is_ruled_out_cannot_restart_a_vote_until_it_has_a_resu
     await world.votes(first, [COLLEAGUE, *EIGHT[1:], "dental"])
     assert (await world.close(first)).result is Result.UNDETERMINED
     form = {**VAN, "after": first if is_named else "", "date": f"{SECOND_DEADLINE:%Y-%m-%d}"}
-    refused(await world.open(**form), "ruled-out-of-withdrawing")
+    refused(await world.open(**form, if_asked="replaces"), "ruled-out-of-withdrawing")
     await rule(world, conflict, by=(await world.look(lambda tx: tx.conflict(conflict))).asked)
     assert await again(world, first)
