@@ -133,7 +133,8 @@ def _list_meeting_buttons(brief: MeetingBrief, words: Words, *, is_ahead: bool) 
     elif brief.reader is not None and brief.reader.may_run and can_run(brief):
         buttons.append(button("meeting.run", words.say("button-run"), meeting))
     buttons += offer_change(brief, words)
-    return [*buttons, *(coming(brief, words)[1] if is_ahead else []), *offer_cancelling(brief, words)]
+    buttons += coming(brief, words)[1] if is_ahead else []
+    return [*buttons, *offer_cancelling(brief, words, with_day=True)]
 
 
 def meant(briefs: tuple[MeetingBrief, ...], action: str, words: Words, lead: str = "which-meeting") -> Message:

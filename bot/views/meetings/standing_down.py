@@ -33,11 +33,17 @@ def stand_down_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
     return render_message(brief, words, words.say("headline-agree-cancel"), (), [agree], quoted=reason)
 
 
-def offer_cancelling(brief: MeetingBrief, words: Words) -> list[Block]:
-    """Return the button that cancels a meeting, if the reader has a say in that."""
+def offer_cancelling(brief: MeetingBrief, words: Words, *, with_day: bool = False) -> list[Block]:
+    """Return the button that cancels a meeting, if the reader has a say in that.
+
+    `with_day` is for a list of meetings, where the button is in a menu and so has no label for screen readers.
+    """
     if brief.reader is None or not brief.reader.stands_down or brief.sitting.state != "called":
         return []
-    return [button("meeting.stand-down", words.say("title-stand-down"), brief.meeting.id)]
+    label = words.say("title-stand-down")
+    if with_day:
+        label = words.say("button-about", label=label, ref=words.past(brief.meeting.held_at, brief.meeting.zone))
+    return [button("meeting.stand-down", label, brief.meeting.id)]
 
 
 def describe_who_cancels(brief: MeetingBrief, words: Words) -> str:
