@@ -32,9 +32,11 @@ from storage.facts.record_corrections import (
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
+    from datetime import datetime
 
     from bot.services.corrections.objections import Objection
     from bot.services.corrections.shown import Correcting, CorrectionSet
+    from bot.services.people.stays import Stay
     from bot.services.read_models.meeting import MeetingBrief
     from bot.text import Words
     from storage.facts.record_corrections import Change, Effect, SeatVote, Standing
@@ -130,19 +132,36 @@ def map_pending_attendance(brief: MeetingBrief) -> dict[tuple[str, str], bool]:
 
 
 def _name_chair(brief: MeetingBrief, change: ChairChange, words: Words) -> str:
-    """Name the person who was in the seat for those items: its member, a deputy, or each in turn."""
-    numbers = {number for number, entry in brief.agenda if entry.item.id in change.items}
-    moments = [moment.at for moment in list_moments(brief) if moment.number in numbers]
+    moments = _list_item_times(brief, change.items)
     stays = [stay for stay in brief.attendance.stays if stay.seat == change.seat]
-    stays = [stay for stay in stays if any(map(stay.covers, moments))] or stays
+    return _name_occupant(
+        brief, change.seat, [stay for stay in stays if any(map(stay.covers, moments))] or stays, words
+    )
+
+
+def _name_voter(brief: MeetingBrief, vote: SeatVote, words: Words) -> str:
+    motions = (put.decision for entry in brief.items for put in entry.put if put.decision.id == vote.decision)
+    ratifications = [entry.item.id for entry in brief.items if entry.item.decision == vote.decision]
+    moments = [motion.closed_at or motion.opened_at for motion in motions] or _list_item_times(brief, ratifications)
+    stays = [stay for stay in brief.attendance.stays if stay.seat == vote.seat and any(map(stay.covers, moments))]
+    return _name_occupant(brief, vote.seat, stays, words)
+
+
+def _list_item_times(brief: MeetingBrief, items: Sequence[str]) -> list[datetime]:
+    numbers = {number for number, entry in brief.agenda if entry.item.id in items}
+    return [moment.at for moment in list_moments(brief) if moment.number in numbers]
+
+
+def _name_occupant(brief: MeetingBrief, seat: str, stays: Iterable[Stay], words: Words) -> str:
+    """Name who was in a seat for those stays, after any pending corrections: its member, a deputy, or each in turn."""
     present = {(stay.seat, stay.person): True for stay in stays} | map_pending_attendance(brief)
-    member, own_words = holder_of(brief.terms, change.seat, words), body_words(brief.terms)
+    member, own_words = holder_of(brief.terms, seat, words), body_words(brief.terms)
     names = [
         member
         if who == brief.holders.get(seat)
         else words.say("correct-deputy-for", who=name_person(brief, who), member=member, **own_words)
-        for (seat, who), is_present in present.items()
-        if is_present and seat == change.seat
+        for (place, who), is_present in present.items()
+        if is_present and place == seat
     ]
     return words.listing(names or [member], of_choices=True)
 
@@ -193,7 +212,7 @@ def _describe_result(brief: MeetingBrief, change: ResultChange | VotesChange, wo
 
 def _list_sides(brief: MeetingBrief, votes: Sequence[SeatVote], words: Words) -> Iterable[str]:
     for choice in (*Choice, None):
-        if names := [holder_of(brief.terms, vote.seat, words) for vote in votes if vote.choice is choice]:
+        if names := [_name_voter(brief, vote, words) for vote in votes if vote.choice is choice]:
             yield words.say("colon", label=words.say(f"correct-side-{choice or 'none'}"), said=words.listing(names))
 
 
