@@ -307,7 +307,6 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
     if errors:
         return FieldErrors(errors=errors)
 
-    now = tx.now()
     save_meeting_drafts(tx, meeting)
     meeting = record_times(tx, meeting, command.times)
     if command.write_up is not None:
@@ -315,6 +314,8 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
     _complete_items(tx, meeting, taken=command.taken)
     if command.parts == fingerprint(parts):
         finish_untouched(tx, meeting, _select_under_finished(tx, meeting, parts))
+    meeting = return_seats(tx, meeting, "")
+    now = tx.now()
     _record_absentees(tx, meeting, now)
     meeting = change(
         tx, meeting, state=SittingState.CLOSED, closed_at=now, financial_log=log if command.confirmed else None, item=""

@@ -185,6 +185,9 @@ def _was_there(arrival: Presence, ending: Presence, business: Business) -> bool:
         return False
     if arrival.person in (arrival.recorded_by, ending.recorded_by):
         return True
+    # A seat passes straight to a deputy only under a ruling on its member's interest, which corrects no tick.
+    if arrival.state is PresenceState.PRESENT and ending.state is PresenceState.ACTING:
+        return True
     return any(arrival.at < moment <= ending.at for moment in (*business.items, *business.motions))
 
 

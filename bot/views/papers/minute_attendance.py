@@ -25,6 +25,7 @@ from bot.views.papers.minute_names import (
 from bot.views.papers.minute_order import list_moments
 from bot.views.papers.representation import describe_representation
 from bot.views.papers.runs import labelled, runs
+from storage.facts import ItemKind
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
@@ -298,6 +299,9 @@ def _describe_times(stays: Sequence[Stay], brief: MeetingBrief, words: Words) ->
         moment for moment in moments if (since is None or since <= moment.at) and (until is None or moment.at <= until)
     ]
     attended = {moment.number for moment in between if any(stay.covers(moment.at) for stay in stays)}
+    if all(stay.handed_over and not stay.is_deputy for stay in stays[:-1]):
+        # Declarations can be marked as finished by the first motion, when a deputy already has the seat for it.
+        attended.update(number for number, entry in brief.agenda if entry.item.kind is ItemKind.DECLARATIONS)
     if missed := list(dict.fromkeys(moment.number for moment in between if moment.number not in attended)):
         numbers = words.listing(brief.label(number).cited for number in missed)
         details.append(words.say("minute-missed-items", count=len(missed), numbers=numbers))

@@ -19,11 +19,12 @@ from bot.views.console.business import list_preset
 from bot.views.meetings.who_is_there import presence
 from storage.facts import PresenceState
 from storage.facts.record_corrections import AttendanceChange
-from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, partners
+from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, partners
 from tests.services.meetings.helpers.one_line_each import close, open_form, read_minutes
 from tests.support.services.alternates import naming
 from tests.support.services.corrections.correcting import confirm, correct
-from tests.support.services.meeting_world import HELD, LEAD, add, called, here, look, matters
+from tests.support.services.meeting_world import HELD, LEAD, add, called, here, look, matters, put
+from tests.support.services.meeting_world import close as close_vote
 from tests.support.services.participation.routes import Business
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import COLLEAGUE, OTHER, SEATS, SECRETARY
@@ -123,6 +124,28 @@ async def test_a_deputy_in_the_room_votes_instead_for_that_item_only(world, tmp_
     assert "(Council s151 Officer; deputy for" in minutes
     assert ", from item" in minutes
     assert "; from item" not in minutes
+    assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize("is_finished", [False, True])
+async def test_a_member_is_minuted_as_present_if_a_deputy_votes_on_the_only_item(world, tmp_path, is_finished):
+    meeting = await name_s151(world, is_arranged=False)
+    item = (await add(world, meeting, CHIEF, title="Vans")).item
+    await start(world, meeting, *OTHERS, S151, EXECUTIVE)
+    world.now += timedelta(minutes=5)
+    accepted(await world.do(take_item, TakeItem, SECRETARY, item=item))
+    business = Business(world, item, is_vote=False)
+    assert await business.rule(await business.declare(COUNCIL), CHIEF, Ruling.SEND_ALTERNATE)
+    decision = (await put(world, meeting, CHIEF, item)).decision
+    for voter in (COLLEAGUE, FINANCE):
+        await world.vote(decision, voter)
+    assert (await close_vote(world, decision, CHIEF)).votes_for == 2
+    world.now += timedelta(minutes=5)
+    if is_finished:
+        await finish(world, item)
+    (present,) = (line for line in (await close(world, meeting)).splitlines() if line.startswith("Present:"))
+    assert "(Council Chief Executive; representing City Council; except item 3)" in present
+    assert "(Council s151 Officer; deputy for" in present
     assert await audit(world, tmp_path) == ""
 
 
