@@ -36,6 +36,8 @@ def find_cancelling_command(verb: str, rest: str) -> str:
     After `withdraw`, a longer text is a reason, as in "withdraw the meeting will decide".
     """
     named = [word for word in telling(rest) if word != "next"]
+    if verb == "cancel":
+        named = [word for word in named if not word.endswith("'s")]  # As in "tomorrow's meeting".
     is_meant = named and (verb == "cancel" or (verb == "withdraw" and len(named) == 1))
     return _COMMAND_BY_CANCELLED.get(named[0], "") if is_meant else ""
 

@@ -80,6 +80,11 @@ def test_slacks_escaping_is_undone_once(sent, typed):
     [
         ("cancel", "my proxy for Friday", "acting"),
         ("cancel", "the next meeting", "meetings"),
+        ("cancel", "tomorrow's meeting", "meetings"),
+        ("cancel", "next week’s meeting", "meetings"),
+        ("cancel", "Huw's proxy", "acting"),
+        ("cancel", "Huw's proposal", ""),
+        ("withdraw", "Huw's conflict", ""),
         ("withdraw", "my interest", "interests"),
         ("withdraw", "the meeting will decide", ""),
         ("cancel", "cluster-2026-1", ""),
