@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from unittest.mock import AsyncMock, Mock
 
 import pytest
 import yaml
 
-from bot.cli.demo import TOURS
+from bot.cli.demo import GUIDE, TOURS
+from bot.slack_simulator.frontend.guide import OFF_COURSE, Guide, read_steps
 from bot.slack_simulator.frontend.tours import read_tours
 
 
@@ -49,3 +51,21 @@ def test_a_tour_ends_early_once_its_next_step_cannot_be_done(title, facts):
 
 def test_no_one_is_asked_to_sign_a_vote_that_was_not_carried():
     assert not find_step("Decide urgently", channel="remote", state="closed", result="lost", signature="awaited").number
+
+
+@pytest.mark.parametrize(
+    ("facts", "words"),
+    [
+        ({"may_act": "once-signed", "signature": "awaited"}, "tap Sign"),
+        ({"may_act": "no", "signature": "awaited"}, OFF_COURSE),
+        ({"may_act": "stop", "signature": "declined"}, OFF_COURSE),
+        ({"may_act": "provisionally", "meeting": "ahead", "stage": "start"}, "must be ratified"),
+        ({"may_act": "provisionally", "meeting": "past", "stage": "start"}, OFF_COURSE),
+    ],
+)
+async def test_the_first_steps_continue_after_the_vote_only_if_the_next_can_be_done(facts, words):
+    entries = yaml.safe_load(GUIDE.read_text(encoding="utf-8"))
+    steps = read_steps([step for step in entries if step.pop("with_email", True) and step.pop("with_history", True)])
+    cast = Mock(read_facts=AsyncMock(return_value=defaultdict(str, state="closed", **facts)))
+    guide = Guide(hands=Mock(), clock=Mock(), steps=steps, cast=cast)
+    assert words in (await guide.look(Mock()))["guide"]["words"]
