@@ -88,7 +88,7 @@ async def acts(world, state):
     await world.votes(decision, ("lead", "pharmacy"))
     await world.votes(decision, ("gp", "nursing", "ahp"), Choice.AGAINST)
     await _move_to_state(world, decision, state)
-    disowned = await world.opened(decision_class="ordinary", amount="", date="2026-12-20")
+    disowned = await world.opened(decision_class="ordinary", amount="", date="2026-12-20", if_asked="different")
     await world.do(record_vote, RecordVote, SECRETARY, **{**phoned, "decision": disowned}, seat="dental")
     await _move_to_state(world, disowned, state)
     if state == "closed":
@@ -98,7 +98,9 @@ async def acts(world, state):
     world.body = home
     silent = await world.opened(**PARKING)
     await _move_to_state(world, silent, state)
-    planned = await world.opened(title="Falls classes", decision_class="planned", plan_line="4.2", date="2026-12-20")
+    planned = await world.opened(
+        title="Falls classes", decision_class="planned", plan_line="4.2", date="2026-12-20", if_asked="different"
+    )
     await _move_to_state(world, planned, state)
     corrected = OpenDecision(act=world.act(""), body="", zone="Europe/London", can_ask=True, **PARKING)
     about = {"decision": decision}
@@ -132,7 +134,7 @@ async def said_again(world):
         "title": "The hub",
         "text": "Take it on.",
     }
-    first = await world.opened(**facts)
+    first = await world.opened(**facts, if_asked="different")
     await world.do(say_money, SayMoney, DENTAL, decision=first, reason="It costs rent")
     await world.do(withdraw_decision, WithdrawDecision, LEAD, decision=first, reason="Not needed")
     again = await world.opened(**facts, after=first, money="none")

@@ -40,7 +40,7 @@ from tests.simulation.memory import Memory
 from tests.simulation.repeatable import run_repeatably
 from tests.simulation.screens import list_buttons
 from tests.simulation.starting_business import add_spending, bar_officer
-from tests.support.form_mode import build_command
+from tests.support.form_mode import build_command, choose_chair
 from tests.support.money_checks import CAN_START
 from tests.support.stories.workspace import CHANNEL
 
@@ -224,7 +224,8 @@ async def test_spending_that_starts_on_one_persons_acts_is_reported(steps):
     ).meeting
     await steps.pass_time((await read(lambda tx: tx.meeting(meeting))).held_at - steps.now())
     seats = tuple(seat for seat, person in (await read(lambda tx: tx.holders(body))).items() if person)
-    await run(start_meeting, StartMeeting, meeting=meeting, present=seats)
+    chair = await read(lambda tx: choose_chair(tx, meeting, seats))
+    await run(start_meeting, StartMeeting, meeting=meeting, present=seats, chair=chair)
     items = [item for item in await read(lambda tx: tx.items(meeting)) if item.kind is ItemKind.MATTER]
 
     async def agree(item):

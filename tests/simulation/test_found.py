@@ -67,7 +67,7 @@ async def test_a_chair_who_missed_a_vote_still_decides_what_is_urgent(world, the
     await where(world, meetings={"missed": [{"clause": "9", "votes": 1, "then": then}]})
     await world.close(await world.opened())
     world.now += timedelta(days=1)
-    alone = await world.opened(channel=Channel.URGENT, reason="The boiler is broken.")
+    alone = await world.opened(channel=Channel.URGENT, reason="The boiler is broken.", if_asked="different")
     assert (await stored(world, alone)).outcome.result == "carried"
 
 

@@ -5,6 +5,9 @@ from __future__ import annotations
 from typing import Any
 
 from bot.services.common.fields import FieldErrors
+from bot.services.console.starting import list_expected
+from bot.services.people.at_meeting import load_meeting
+from bot.services.people.chair_order import has_equal_chairs, rank_chairs
 from bot.services.record.matter_links import DIFFERENT, FIELD_PREFIX, REPLACES, SAME
 
 
@@ -32,3 +35,11 @@ def choose_answers(response: Any, meaning: str) -> dict[str, str]:
         elif question.code == "replaced-unanswered":
             answers[name] = DIFFERENT
     return answers
+
+
+def choose_chair(tx: Any, meeting: str, present: tuple[str, ...]) -> str:
+    """If the form that starts a meeting asks which of its alternate Chairs chaired it, return the first."""
+    facts = load_meeting(tx, meeting, lock=False)
+    lines = (line for line in list_expected(tx, facts, tx.act.person) if line.key in present)
+    keys = {(line.seat, line.person): line.key for line in lines}
+    return keys[rank_chairs(facts, keys)[0]] if has_equal_chairs(facts, keys) else ""

@@ -30,6 +30,7 @@ from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.meetings.show_of_hands import record_show_of_hands
 from bot.services.meetings.tabling import PutDecision, put_decision
+from bot.services.record.chosen_budget import find_preset, list_offered_budgets
 from bot.services.record.confirmers import list_confirmers
 from bot.services.record.rules_input import load_facts
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
@@ -42,10 +43,13 @@ from tests.model.counting import CLUSTER, COMMITTEES, PMG
 from tests.model.database import Database
 from tests.model.product import FILLS, SIGNATORY, START, add_person, enter_hands, read_hands
 from tests.model.reference import SECRETARY
+from tests.support.form_mode import choose_chair
 from tests.support.services.world import terms_data
 from tests.write_ups.description import ZONE, Gap, Meeting, Motion
 
 NEWCOMER = "newcomer"
+QUESTIONS = frozenset({"budget-unnamed", "covers-unanswered", "replaced-unanswered", "same-matter-unanswered"})
+"""These need an answer. If they passed for refusals, two records could match only because both were empty."""
 BUDGETS = {"Old year": ("2026-04-01", "2027-03-31"), "New year": ("2027-04-01", "2028-03-31")}
 NEW_TERMS = {"cluster": {"quorum": "12"}, "pcpg": {"quorum": "13"}, "pmg": {"abstentions": "agree"}}
 """For each committee, a change that would alter results if it were applied to the meeting."""
@@ -89,6 +93,7 @@ class Entry:
         if not isinstance(response, Refusal | FieldErrors):
             return response
         findings = [response.finding] if isinstance(response, Refusal) else response.errors.values()
+        assert QUESTIONS.isdisjoint(finding.code for finding in findings), (service.__name__, response)
         self.refusals.append((service.__name__, *(finding.code for finding in findings)))
         return None
 
@@ -132,7 +137,8 @@ def begin_meeting(entry: Entry, gap: Gap | None) -> None:
     if gap is not None:
         _pass_gap(entry, gap)
     present = (*described.present, *(f"{seat}:{name_deputy(seat)}" for seat in described.deputised))
-    entry.require(start_meeting, StartMeeting, SECRETARY, meeting=entry.meeting, present=present)
+    chair = choose_chair(entry.database.read(SECRETARY), entry.meeting, present)
+    entry.require(start_meeting, StartMeeting, SECRETARY, meeting=entry.meeting, present=present, chair=chair)
     if described.chaired_by:
         entry.require(preside, Preside, SECRETARY, meeting=entry.meeting, seat=described.chaired_by)
     if described.ratification is not None:
@@ -195,12 +201,19 @@ def prepare_meeting(described: Meeting, agenda: str = "") -> Entry:
 def _carry_between_meetings(entry: Entry, pounds: int) -> str:
     proposal = {"title": "Locum", "text": "That we hire a locum.", "decision_class": "financial", "amount": str(pounds)}
     deadline = {"channel": Channel.REMOTE, "date": "2027-02-15", "time": "17:00", "zone": ZONE.key}
+    proposal["budget"] = _find_preset_budget(entry, entry.database.now)
     decision = entry.require(open_decision, OpenDecision, entry.chair, body=entry.body, **proposal, **deadline).decision
     for seat in CLUSTER.seats[:10]:
         entry.require(cast_ballot, CastBallot, seat, decision=decision, choice=Choice.FOR)
     entry.database.now = datetime(2027, 2, 15, 17, 0, tzinfo=UTC)
     entry.database.run_job(close_decision, CloseDecision, decision=decision)
     return decision
+
+
+def _find_preset_budget(entry: Entry, at: datetime) -> str:
+    tx = entry.database.read()
+    body = tx.body(entry.body)
+    return find_preset(tx, body, list_offered_budgets(tx, body, at), at)
 
 
 def _pass_gap(entry: Entry, gap: Gap) -> None:
@@ -234,7 +247,8 @@ def _enter_motion(entry: Entry, motion: Motion) -> None:
     if motion.withdrawn:
         entry.require(record_interest, RecordInterest, SECRETARY, item=item, person=motion.withdrawn, **INTEREST)
     service = put_decision if motion.hands is None else put_for_show_of_hands
-    put = entry.attempt(service, PutDecision, SECRETARY, item=item, title=motion.subject, **describe_motion(motion))
+    form = describe_motion(motion) | {"budget": _find_preset_budget(entry, entry.described.starts)}
+    put = entry.attempt(service, PutDecision, SECRETARY, item=item, title=motion.subject, **form)
     if put is None:
         entry.require(finish_item, FinishItem, SECRETARY, item=item)
     elif motion.hands is not None:

@@ -20,7 +20,7 @@ from tests.support.services.world import ATTENDING, DEADLINE, MEETING, PEOPLE, S
 
 async def inquorate(world, **changes):
     """Closed with one vote."""
-    decision = await world.opened(papers="https://files.example/rota", **changes)
+    decision = await world.opened(papers="https://files.example/rota", **changes, if_asked="different")
     await world.votes(decision, ["gp"])
     await world.close(decision)
     return decision
@@ -70,7 +70,15 @@ async def test_the_meeting_decides_on_the_same_matter_and_not_on_a_second_attemp
     world.now = MEETING
     await world.do(begin, Begin, LEAD, meeting=meeting.id)
     await attended(world, meeting.id)
-    answer = await put(world, meeting.id, item=item.id, text=item.words, decision_class="financial", amount="£12,500")
+    answer = await put(
+        world,
+        meeting.id,
+        item=item.id,
+        text=item.words,
+        decision_class="financial",
+        amount="£12,500",
+        if_asked="replaces",
+    )
     kept = await world.look(lambda tx: tx.decision(answer.decision))
     assert (kept.again_of, kept.attempt) == (decision, 1)
     refused(await brings(world, decision), "overtaken")

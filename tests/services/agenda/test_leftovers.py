@@ -48,15 +48,15 @@ async def test_what_the_terms_refer_goes_on_the_next_agenda_whatever_is_said_to_
 async def test_what_is_brought_again_by_hand_under_its_name_is_the_second_attempt(world):
     first, second, _ = await refused_once(world)
     await world.do(close_meeting, CloseMeeting, CHIEF, meeting=first)
-    again = (await add(world, second, FINANCE, title="falls pilot")).item
+    again = (await add(world, second, FINANCE, title="falls pilot", if_asked="same")).item
     assert (await not_agreed(world, second, again, MEETING)).result == "disputed"
 
 
 async def test_another_matter_is_a_first_attempt(world):
     first, second, _ = await refused_once(world)
     await world.do(close_meeting, CloseMeeting, CHIEF, meeting=first)
-    other = (await add(world, second, FINANCE, title="Falls pilot in the north")).item
-    assert (await not_agreed(world, second, other, MEETING)).result == "referred"
+    other = (await add(world, second, FINANCE, title="Falls pilot in the north", if_asked="different")).item
+    assert (await not_agreed(world, second, other, MEETING, if_asked="different")).result == "referred"
 
 
 async def test_what_is_left_over_waits_for_the_next_ordinary_meeting(world):

@@ -80,7 +80,9 @@ async def test_a_replacement_takes_the_place_of_the_first_decision(world):
 async def test_business_follows_when_a_meeting_is_called_moved_or_cancelled(either):
     world = either
     ordinary, decision = await get_first_meeting(world), await carried(world)
-    urgent = await world.opened(title="Boiler", channel=Channel.URGENT, reason="It has failed.", **ORDINARY)
+    urgent = await world.opened(
+        title="Boiler", channel=Channel.URGENT, reason="It has failed.", **ORDINARY, if_asked="different"
+    )
 
     async def find_business():
         notings = [await list_decisions(world, meeting, ItemKind.NOTING) for meeting in (ordinary, additional)]

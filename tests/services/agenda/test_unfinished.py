@@ -53,10 +53,10 @@ async def test_a_referral_is_on_the_next_agenda_before_its_meeting_closes(either
 async def test_two_failures_at_one_meeting_are_one_attempt(world, is_retyped):
     first, second, item = await refused_once(world)
     again = (
-        (await add(world, first, FINANCE, title="falls pilot")).item if is_retyped else await link(world, first, item)
+        (await add(world, first, FINANCE, title="falls pilot", if_asked="same")).item
+        if is_retyped
+        else await link(world, first, item)
     )
-    if is_retyped:
-        await confirm_same(world)
     assert await vote_on(world, first, again, AGAINST, FOR) == "referred"
     await finish(world, first)
     (referred,) = await list_business(world, second)

@@ -177,7 +177,7 @@ async def test_a_lettered_item_from_an_earlier_release_is_separate_until_it_is_n
 
 
 async def await_ratifications(world):
-    decisions = [await world.opened(text=text) for text in ("Buy a van", "Settle the claim")]
+    decisions = [await world.opened(text=text, if_asked="different") for text in ("Buy a van", "Settle the claim")]
     for decision in decisions:
         await world.votes(decision, SEATS[:10])
     for decision in decisions:

@@ -47,7 +47,7 @@ async def test_whoever_acted_before_is_offered_first(world):
     before = await world.opened()
     sent = await send(world, before, COLLEAGUE)
     await world.do(answer_nomination, AnswerNomination, COLLEAGUE, nomination=sent.nomination, accept=True)
-    ids = [person for person, _ in await offered(world, await world.opened())]
+    ids = [person for person, _ in await offered(world, await world.opened(if_asked="different"))]
     assert ids[:3] == [COLLEAGUE, "U71", "U72"]
     assert ids.index(OTHER) < ids.index(SIGNATORY)
 

@@ -37,14 +37,15 @@ async def test_only_whoever_was_asked_answers_and_only_once(world):
 async def test_either_side_ends_it_and_what_was_voted_stands(world, by):
     given = await name(world)
     await answer(world, given)
-    voted, open_still = await world.opened(), await world.opened()
+    voted, open_still = await world.opened(), await world.opened(if_asked="different")
     await world.vote(voted, COLLEAGUE, Choice.AGAINST)
     refused(await end(world, given, "gp"), "not-the-mandate", "3.2.2")
     assert isinstance(await end(world, given, by), MandateEnded)
     refused(await world.vote(open_still, COLLEAGUE), "no-seat", "2.2")
     refused(await world.vote(voted, COLLEAGUE), "cover-period-over", "3.2.2")
     refused(await end(world, given, by), "offer-ended", "3.2.2")
-    assert not await world.look(lambda tx: tx.nominations(decision=open_still)) or await world.opened()
+    later = await world.opened(if_asked="different")
+    assert not await world.look(lambda tx: tx.nominations(decision=later))
     closed = await world.close(voted)
     assert closed.votes_against == 1
     brief = await world.brief(voted)

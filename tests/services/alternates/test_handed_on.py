@@ -64,9 +64,9 @@ async def test_a_second_attempt_stays_the_second_when_it_is_withdrawn_and_put_ag
     for person in (COUNCIL, FINANCE):
         await here(world, second, person)
     item = (await matters(world, second))[0].id
-    slip = (await put(world, second, by=CHIEF, item=item)).decision
+    slip = (await put(world, second, by=CHIEF, item=item, if_asked="replaces")).decision
     await world.do(withdraw_decision, WithdrawDecision, CHIEF, decision=slip, reason="A slip")
-    again = (await put(world, second, by=CHIEF, item=item)).decision
+    again = (await put(world, second, by=CHIEF, item=item, if_asked="replaces")).decision
     await world.vote(again, COUNCIL)
     await world.vote(again, FINANCE, Choice.AGAINST)
     assert (await close(world, again, CHIEF)).result == "disputed"

@@ -31,7 +31,7 @@ async def test_a_standing_alternate_who_accepted_acts_on_what_is_open_and_on_eac
     refused(await either.vote(before, COLLEAGUE), "no-seat", "2.2")
     await answer(either, given)
     assert [p["to"] for p in await either.parcels("mandate-answered")] == [PEOPLE["dental"]]
-    after = await either.opened()
+    after = await either.opened(if_asked="different")
     for decision in (before, after):
         cast = await either.vote(decision, COLLEAGUE)
         assert (cast.seat, cast.capacity) == ("dental", Capacity.ALTERNATE)
@@ -40,7 +40,7 @@ async def test_a_standing_alternate_who_accepted_acts_on_what_is_open_and_on_eac
 
 async def test_with_a_standing_alternate_both_are_asked_and_either_may_act_first(world):
     await answer(world, await name(world))
-    decision, other = await world.opened(), await world.opened()
+    decision, other = await world.opened(), await world.opened(if_asked="different")
     assert (await world.brief(decision, PEOPLE["dental"])).reader.owes is True
     assert (await world.brief(decision, COLLEAGUE)).reader.owes is True
     await world.vote(decision, "dental")
@@ -88,7 +88,7 @@ async def test_a_period_holds_from_its_first_day_to_the_end_of_its_last(world, f
     decision = await world.opened()
     assert (COLLEAGUE in {n.person for n in await world.look(lambda tx: tx.nominations(decision=decision))}) is acts
     world.now += timedelta(minutes=1)
-    later = await world.opened()
+    later = await world.opened(if_asked="different")
     assert bool(await world.look(lambda tx: tx.nominations(decision=later))) is (first == "2026-11-25")
 
 

@@ -20,7 +20,7 @@ async def acting(world, decision):
 
 
 async def test_from_today_the_alternate_is_asked_for_a_vote_on_what_is_open_today(either):
-    decision, voted = await either.opened(), await either.opened()
+    decision, voted = await either.opened(), await either.opened(if_asked="different")
     await either.vote(voted, "dental", Choice.AGAINST)
     await answer(either, await name(either, scope="period", last="2026-12-10"))
     asked = [p["decision"] for p in await either.parcels("alternate-answered") if p["to"] == COLLEAGUE]

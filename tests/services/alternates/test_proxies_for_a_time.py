@@ -34,10 +34,10 @@ async def test_a_lodged_proxy_is_counted_although_a_standing_alternate_might_hav
 
 async def test_a_proxy_for_a_period_goes_with_each_decision_of_it(either):
     given = await lodge(either, instruction=Choice.AGAINST)
-    before, voted = await either.opened(), await either.opened()
+    before, voted = await either.opened(), await either.opened(if_asked="different")
     await either.vote(voted, "dental")
     await answer(either, given, "gp")
-    after = await either.opened()
+    after = await either.opened(if_asked="different")
     assert await either.look(lambda tx: tx.proxies(voted)) == ()
     for decision in (before, after):
         (proxy,) = await either.look(lambda tx, decision=decision: tx.proxies(decision))

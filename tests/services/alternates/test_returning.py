@@ -82,7 +82,9 @@ async def test_a_seat_passes_back_between_items_and_what_the_alternate_voted_sta
     closed = await meetings.close(either, put.decision)
     assert (closed.votes_for, closed.votes_against) == (6, 1)
     assert (await give_leave(either, given)).agreed is True
-    second = await meetings.put(either, held, title="Another", item=(await meetings.matters(either, held))[1].id)
+    second = await meetings.put(
+        either, held, title="Another", item=(await meetings.matters(either, held))[1].id, if_asked="different"
+    )
     assert (await either.vote(second.decision, "dental")).seat == "dental"
     refused(await either.vote(second.decision, COLLEAGUE), "not-at-the-meeting")
 

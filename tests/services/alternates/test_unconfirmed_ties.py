@@ -135,6 +135,6 @@ async def test_a_tie_that_was_put_again_has_no_casting_vote_while_the_new_result
     tie = await enter_motion(world, meeting, against=DEPUTY_FOR)
     again = await enter_motion(world, meeting, replaces=tie)
     assert await get_result(world, again) == ("undetermined", "confirmation")
-    await enter_motion(world, meeting, text="That we write to the practices.")
+    await enter_motion(world, meeting, text="That we write to the practices.", if_asked="different")
     refused(await cast(world, tie), "no-tie-to-break")
     assert await audit(world, tmp_path) == ""

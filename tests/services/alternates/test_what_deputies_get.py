@@ -51,7 +51,7 @@ async def remind(world, decision):
 async def test_a_deputy_gets_open_and_later_votes_with_their_reminders_and_results(world, scope):
     earlier = await world.opened()
     await answer(world, await name(world, **scope))
-    later = await world.opened()
+    later = await world.opened(if_asked="different")
     assert [message["decision"] for message in await list_sent(world, "alternate-answered")] == [earlier, later]
     assert {("vote", earlier), ("vote", later)} <= await list_tasks(world)
     await remind(world, later)
@@ -145,7 +145,7 @@ async def test_a_deputy_has_the_committee_on_home(world, scope):
 
 
 async def test_a_deputy_for_one_vote_gets_that_vote_and_its_result_and_no_other(world):
-    decision, other = await world.opened(), await world.opened(title="Flu jabs")
+    decision, other = await world.opened(), await world.opened(title="Flu jabs", if_asked="different")
     offer = await world.do(nominate_alternate, NominateAlternate, PEOPLE["dental"], decision=decision, person=COLLEAGUE)
     await world.do(answer_nomination, AnswerNomination, COLLEAGUE, nomination=offer.nomination, accept=True)
     assert words().say("home-none") not in await read_home(world)

@@ -38,7 +38,9 @@ async def told(world, person=GP):
 
 async def voted_on(world, **facts):
     day = world.now + timedelta(days=8)
-    return await world.opened(decision_class="ordinary", amount="", date=day.date().isoformat(), **facts)
+    return await world.opened(
+        decision_class="ordinary", amount="", date=day.date().isoformat(), **facts, if_asked="different"
+    )
 
 
 async def test_a_member_hears_it_once_and_has_no_vote_until_they_come(either):

@@ -61,7 +61,10 @@ async def read_result_way(world, decision, person, key=""):
 
 
 async def test_by_default_a_member_leaves_to_the_channel_only_what_it_says_in_full(world):
-    decision, confidential = await world.opened(), await world.opened(title="Rota", confidential="Staffing")
+    decision, confidential = (
+        await world.opened(),
+        await world.opened(title="Rota", confidential="Staffing", if_asked="different"),
+    )
     for vote in (decision, confidential):
         await world.votes(vote, SEATS)
     for vote in (decision, confidential):

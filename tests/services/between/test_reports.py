@@ -29,7 +29,7 @@ async def below(world):
 
 async def decided(world, title):
     closes = world.now + timedelta(days=8)
-    decision = await world.opened(title=title, date=closes.date().isoformat(), time="17:00")
+    decision = await world.opened(title=title, date=closes.date().isoformat(), time="17:00", if_asked="different")
     await world.votes(decision, SEATS[:10])
     await world.close(decision, closes.replace(hour=17, minute=0, second=0, microsecond=0))
 

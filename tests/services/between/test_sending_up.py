@@ -203,7 +203,7 @@ async def test_a_report_begins_with_what_was_decided_and_never_with_what_is_conf
     deadline = {"date": "2027-02-01", "time": "17:00"}
     opened = [
         await two.opened(title="Wound clinic", **deadline),
-        await two.opened(title="Posts", confidential="It names staff", **deadline),
+        await two.opened(title="Posts", confidential="It names staff", **deadline, if_asked="different"),
     ]
     for decision in opened:
         await two.close(decision, datetime(2027, 2, 1, 17, 0, tzinfo=UTC))

@@ -73,7 +73,9 @@ async def test_of_several_budgets_one_is_named_or_none(world):
     assert (await world.open(budget="no such")).errors["budget"].code == "budget-unnamed"
     paid = await world.opened(budget=other.budget)
     assert (await world.brief(paid)).funding.name == "Winter pressures"
-    apart = await world.opened(budget="-", title="From elsewhere", project="A survey after six months")
+    apart = await world.opened(
+        budget="-", title="From elsewhere", project="A survey after six months", if_asked="different"
+    )
     funding = (await world.brief(apart)).funding
     assert (funding.name, funding.left, funding.project) == ("", None, "A survey after six months")
 
@@ -83,7 +85,8 @@ async def test_the_budget_that_covers_the_closing_date_pays_on_its_first_and_its
     await enters(world, name="over", ends="2026-11-23")
     await enters(world, name="last day", ends=f"2026-{ends}")
     await enters(world, name="coming", begins=f"2026-{begins}")
-    assert (await world.brief(await world.opened(date="2026-12-01"))).funding.name == pays
+    # A form asks which budget pays, but an old program can't.
+    assert (await world.brief(await world.opened(date="2026-12-01", can_ask=False))).funding.name == pays
 
 
 async def test_more_and_less_of_a_budget_are_entries_of_their_own(world):

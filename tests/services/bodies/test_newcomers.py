@@ -17,7 +17,7 @@ def drawn(parcel):
 
 async def test_a_new_member_reads_what_they_can_vote_on_and_when_the_next_meeting_is(world):
     await world.opened(title="A fridge")
-    voted = await world.opened(title="A kettle")
+    voted = await world.opened(title="A kettle", if_asked="different")
     await world.vote(voted, "dental")
     await give(world)
     (told,) = await world.parcels("appointed")

@@ -99,7 +99,7 @@ async def seen(world, person, channel, about):
 async def test_each_thing_is_shown_to_those_whom_the_table_names_and_to_nobody_else(at_work, channel):
     past = await held(at_work)
     decision = await at_work.opened(date="2027-01-20")
-    kept = await at_work.opened(date="2027-01-20", title="Posts", confidential="It names staff")
+    kept = await at_work.opened(date="2027-01-20", title="Posts", confidential="It names staff", if_asked="different")
     for one in (decision, kept):
         await answer(at_work, await nominate(at_work, one, OTHER, by="optometry"), OTHER)
     meeting = await ahead(at_work)

@@ -312,7 +312,9 @@ class TestAtMeetings:
         lift = {"conflict": conflict, "ruling": Ruling.TAKE_PART}
         refused(await world.do(rule_on_item, RuleOnItem, LEAD, **lift), "ruling-needs-reason")
         await world.do(change_ruling, ChangeRuling, LEAD, reason=WHY, **lift)
-        await world.votes((await put(world, meeting, decision_class="financial", **VAN)).decision, ["dental"])
+        await world.votes(
+            (await put(world, meeting, decision_class="financial", **VAN, if_asked="replaces")).decision, ["dental"]
+        )
 
 
 async def leave_after_deputy_voted(world):

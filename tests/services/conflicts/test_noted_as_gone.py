@@ -22,7 +22,7 @@ async def test_whoever_was_noted_as_gone_before_all_agreed_hears_of_it_once_and_
     world = either
     meeting = await gathered(world)
     await world.do(note_others, NoteOthers, SECRETARY, meeting=meeting, seats={"gp": "left"})
-    decision, _ = [(await put(world, meeting, consensus="agreed")).decision for _ in range(2)]
+    decision, _ = [(await put(world, meeting, consensus="agreed", if_asked="different")).decision for _ in range(2)]
     assert (await list_receipted(world, decision)).count(PEOPLE["gp"]) == 1
     assert (await says(world, decision, "gp")).disputed
     assert (await world.ask(verify, VerifyQuery, "")).problems == ()

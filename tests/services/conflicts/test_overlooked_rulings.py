@@ -32,7 +32,7 @@ def as_released():
 
 async def retyped(world, deadline=SECOND_DEADLINE, **changes):
     with as_released():
-        return await world.opened(**{**VAN, "date": f"{deadline:%Y-%m-%d}", **changes})
+        return await world.opened(can_ask=False, **{**VAN, "date": f"{deadline:%Y-%m-%d}", **changes})
 
 
 async def overlooked(world):

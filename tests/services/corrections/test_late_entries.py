@@ -56,7 +56,10 @@ async def add_from_start(world, meeting, seat="dental", by=SECRETARY):
 async def test_an_interest_that_changes_no_result_is_counted_at_once(world, tmp_path):
     meeting, item, other = await plan(world)
     await start(world, meeting, 10, late=LATER)
-    motion, unrelated = await count_hands(world, meeting, item), await count_hands(world, meeting, other, text="Other")
+    motion, unrelated = (
+        await count_hands(world, meeting, item),
+        await count_hands(world, meeting, other, text="Other", if_asked="different"),
+    )
     refused(await stand_back(world, item, Ruling.TAKE_PART), "step-changed")
     refused(await stand_back(world, item, by=DENTIST), "not-running-it")
     assert not accepted(await stand_back(world, item)).is_waiting
@@ -100,7 +103,11 @@ async def test_a_member_who_was_left_out_was_there_for_the_declarations(world, t
     accepted(await agree(world, meeting, item))
     refused(await add_from_start(world, meeting, by=DENTIST), "not-running-it")
     accepted(await add_from_start(world, meeting))
-    assert await get_count(world, await count_hands(world, meeting, other, text="Other")) == ("carried", 11, 0)
+    assert await get_count(world, await count_hands(world, meeting, other, text="Other", if_asked="different")) == (
+        "carried",
+        11,
+        0,
+    )
     await finish_meeting(world, meeting)
     minutes = await read_minutes(world, meeting)
     assert ("from item" in minutes, "No declaration was received" in minutes) == (False, False)

@@ -12,6 +12,7 @@ from bot.services.meetings.calling import CallMeeting, call_meeting
 from bot.services.record.disputes import is_disputed
 from tests.model.counting import PMG
 from tests.model.reference import SECRETARY
+from tests.support.form_mode import choose_chair
 from tests.write_ups.description import ZONE, Meeting, Motion
 from tests.write_ups.entering import enter_meeting
 
@@ -30,7 +31,8 @@ def test_the_next_meeting_is_not_asked_to_overrule_a_partner():
     notice = {"kind": "ordinary", "date": "2027-04-15", "time": "14:00", "place": "Town hall", "matters": ""}
     following = entry.require(call_meeting, CallMeeting, PMG.chair, body=entry.body, **notice).meeting
     database.now = datetime(2027, 4, 15, 13, tzinfo=UTC)
-    entry.require(start_meeting, StartMeeting, SECRETARY, meeting=following, present=PMG.seats)
+    chair = choose_chair(database.read(), following, PMG.seats)
+    entry.require(start_meeting, StartMeeting, SECRETARY, meeting=following, present=PMG.seats, chair=chair)
 
     tx = database.read(SECRETARY)
     assert is_disputed(tx, tx.decision(tabled.decision))

@@ -30,7 +30,7 @@ async def test_a_decision_that_names_an_organisation_suggests_the_interest_to_it
 
 async def test_an_interest_declared_later_is_suggested_on_what_is_open(world):
     decision = await world.opened(**NAMING)
-    await world.opened(title="Another matter")
+    await world.opened(title="Another matter", if_asked="different")
     assert (await declare(world)).suggested == 1
     (told,) = await world.parcels("interest-suggestion")
     assert (told["to"], told["decision"]) == (PEOPLE["pharmacy"], decision)
@@ -43,7 +43,7 @@ async def test_nothing_is_suggested_once_declared_or_once_it_is_over(world):
     made = await declare(world)
     assert made.suggested == 0
     await end(world, made.interest)
-    await world.opened(title="Rhydfelin Pharmacy again")
+    await world.opened(title="Rhydfelin Pharmacy again", if_asked="different")
     assert await world.parcels("interest-suggestion") == []
 
 

@@ -63,7 +63,10 @@ async def test_whoever_voted_finds_every_vote_however_many_decisions_were_opened
     cast = await either.vote(mine, "gp")
     await either.close(mine)
     either.now = DEADLINE
-    await either.close(await either.opened(title="Another matter", date="2026-12-20"), DEADLINE + timedelta(days=30))
+    await either.close(
+        await either.opened(title="Another matter", date="2026-12-20", if_asked="different"),
+        DEADLINE + timedelta(days=30),
+    )
     double_years(either, 7)
     found = await either.ask(my_votes, VotesQuery, PEOPLE["gp"])
     assert len(found) == 2**7
@@ -168,7 +171,7 @@ async def test_the_years_of_a_search_begin_with_the_earliest_meeting_of_any_comm
 async def test_nobody_loses_a_duty_where_only_their_own_are_worked_out(either):
     """The Lead's own conflict may be for the secretariat to rule on, and a stranger is asked to act for a member."""
     await busy(either)
-    await declare(either, await either.opened(title="The Lead's own", date="2026-12-20"), "lead")
+    await declare(either, await either.opened(title="The Lead's own", date="2026-12-20", if_asked="different"), "lead")
 
     def compare(tx):
         span = tx.body(either.body), either.now, either.now + timedelta(days=60)

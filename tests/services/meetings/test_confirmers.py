@@ -177,7 +177,7 @@ async def test_the_request_and_the_minutes_say_that_a_motion_was_put_again_after
     await reopen(world, meeting)
     await inbox.deliver()
     await world.do(take_item, TakeItem, SECRETARY, item=(await matters(world, meeting))[0].id, reopen=True)
-    await enter_motion(world, meeting, **SPENDING)
+    await enter_motion(world, meeting, **SPENDING, if_asked="replaces")
     await close_early(world, meeting)
     request = (await inbox.texts(LEAD))[-1]
     assert "Added after the meeting was closed and reopened." in request
@@ -275,7 +275,7 @@ async def test_the_next_meeting_can_decide_a_vote_that_was_never_confirmed(world
     meeting = await call_next(world)
     world.now = HELD + timedelta(days=13)
     await past.start(world, meeting)
-    motion = await enter_motion(world, meeting, **SPENDING)
+    motion = await enter_motion(world, meeting, **SPENDING, if_asked="replaces")
     accepted(await answer(world, "lead", motion))
     assert await get_result(world, motion) == CARRIED
     assert hasattr(await answer(world, "lead", vote), "finding")

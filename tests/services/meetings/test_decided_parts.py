@@ -133,9 +133,9 @@ async def test_a_motion_that_covers_a_confidential_part_is_labelled_and_hidden(w
     await rule_out(world, first, LEAD)
     await start(world, meeting, 10)
     accepted(await world.do(take_item, TakeItem, SECRETARY, item=heading))
-    await put(world, meeting, SECRETARY, heading)
+    await put(world, meeting, SECRETARY, heading, covers=(first,))
     accepted(await world.do(preside, Preside, SECRETARY, meeting=meeting, seat="gp"))
-    motion = accepted(await put(world, meeting, SECRETARY, heading, text="Buy a zebra")).decision
+    motion = accepted(await put(world, meeting, SECRETARY, heading, text="Buy a zebra", covers=(first,))).decision
     await write(world, lambda tx: tx.update_item(heading, note="The zebra is cheap"))
     for is_closed in (False, True):
         if is_closed:

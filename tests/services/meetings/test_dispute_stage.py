@@ -54,7 +54,7 @@ async def test_it_is_not_put_again_while_the_dispute_procedure_deals_with_it(wor
     await finish(world, meeting)
     third = await call_ordinary(world, "2027-02-03")
     await start(world, third, THIRD)
-    by_hand = (await add(world, third, FINANCE, title="Falls pilot")).item
+    by_hand = (await add(world, third, FINANCE, title="Falls pilot", if_asked="same")).item
     refused(await world.do(put_decision, PutDecision, CHIEF, item=by_hand, **FACTS), "still-in-dispute", "4.3")
     await says(world, f"dispute-notice:{decision}")
     refused(await world.do(put_decision, PutDecision, CHIEF, item=by_hand, **FACTS), "still-in-dispute", "4.3")
@@ -81,7 +81,9 @@ async def test_once_it_has_ended_the_matter_is_on_the_next_agenda_and_a_vote_end
     brief = await look(world, third)
     one = next(one for one in brief.items if one.item.title == "Falls pilot")
     assert (one.in_dispute.decision.id, one.in_dispute.ended.note) == (disputed, "Mediated")
-    decision = (await world.do(put_decision, PutDecision, CHIEF, item=one.item.id, **FACTS)).decision
+    decision = (
+        await world.do(put_decision, PutDecision, CHIEF, item=one.item.id, **FACTS, if_asked="replaces")
+    ).decision
     assert (await world.brief(decision)).in_place_of.disputed is True
     await world.vote(decision, COUNCIL)
     await world.vote(decision, FINANCE, choice)

@@ -82,7 +82,7 @@ async def test_whoever_voted_and_left_hears_that_the_same_item_was_decided_again
     assert (await close(either, lost)).result == "lost"
     gone = SEATS[6:]
     await either.do(note_others, NoteOthers, LEAD, meeting=meeting, seats=dict.fromkeys(gone, "left"))
-    again = await put(either, meeting, consensus="agreed")
+    again = await put(either, meeting, consensus="agreed", if_asked="replaces")
     assert again.result == "carried"
     told = [p["to"] for p in await either.parcels("result-notice") if p["decision"] == again.decision]
     assert {PEOPLE[seat] for seat in gone} <= set(told)

@@ -70,7 +70,7 @@ async def test_nothing_is_signed_before_the_close_or_where_nothing_was_carried(w
     decision = await world.opened()
     await world.votes(decision, SEATS)
     refused(await signs(world, decision), "decision-still-open")
-    lost = await world.opened()
+    lost = await world.opened(if_asked="different")
     await world.close(lost)
     refused(await signs(world, lost), "no-signature-wanted", "3.2.4")
 

@@ -111,7 +111,7 @@ async def test_a_late_motion_is_offered_the_budgets_of_its_meeting_and_shows_no_
     await write_up(world, meeting, datetime(2027, 4, 2, 10, tzinfo=UTC))
     _, item = await world.ask(meeting_of_item, ItemQuery, LEAD, about=(await matters(world, meeting))[0].id)
     assert ([brief.budget.id for brief in item.budgets], item.preset_budget) == ([old, new], old)
-    brief = await world.brief((await put(world, meeting, **SPENDING)).decision)
+    brief = await world.brief((await put(world, meeting, budget=old, **SPENDING)).decision)
     assert when_closed(brief, words("en")).endswith("3 December 2026.")
 
 

@@ -168,7 +168,9 @@ async def test_each_act_is_for_those_whom_the_table_names_at_its_time_and_for_no
     meeting = await meeting_in(world, state)
     tried = await acts(world, meeting)
     if state == "sitting":
-        decision = (await put(world, meeting, item=(await matters(world, meeting))[0].id)).decision
+        decision = (
+            await put(world, meeting, item=(await matters(world, meeting))[0].id, if_asked="different")
+        ).decision
         tried |= acts_on_motion(decision)
     wrong = []
     for act, (service, command, facts) in tried.items():
@@ -208,7 +210,7 @@ async def test_the_same_person_of_another_workspace_does_nothing_here(world, sta
     meeting = await meeting_in(world, state)
     tried = await acts(world, meeting)
     if state == "sitting":
-        tried |= acts_on_motion((await put(world, meeting)).decision)
+        tried |= acts_on_motion((await put(world, meeting, if_asked="different")).decision)
     before = await look(world, meeting)
     for act, (service, command, facts) in tried.items():
         for person in EVERYBODY:
@@ -230,7 +232,7 @@ async def test_members_of_another_body_do_nothing_at_this_meeting(world, state):
     )
     tried = await acts(world, meeting)
     if state == "sitting":
-        tried |= acts_on_motion((await put(world, meeting)).decision)
+        tried |= acts_on_motion((await put(world, meeting, if_asked="different")).decision)
     for service, command, facts in tried.values():
         for person in ("U81", "U82"):
             assert isinstance(

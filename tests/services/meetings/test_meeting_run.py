@@ -60,7 +60,7 @@ async def test_what_was_agreed_by_consensus_is_decided_at_once_without_a_vote(wo
 async def test_what_was_agreed_without_a_vote_waits_for_the_summary_and_a_vote_has_a_card(world):
     meeting = await gathered(world)
     await put(world, meeting, consensus="agreed")
-    voted = (await put(world, meeting)).decision
+    voted = (await put(world, meeting, if_asked="different")).decision
     told = [(one["kind"], one["decision"]) for one in await world.parcels() if one["to"] == CHANNEL and one["decision"]]
     assert told == [("card", voted)]
 

@@ -111,7 +111,9 @@ async def test_arriving_later_counts_on_later_votes_and_leaves_the_earlier_one_d
     await mark(world, meeting, TENTH, "expected")
     await mark(world, meeting, TENTH, "present")
     item = (await matters(world, meeting))[1].id
-    second = (await put(world, meeting, LEAD, item, title="Flu", text="That we hold flu clinics.")).decision
+    second = (
+        await put(world, meeting, LEAD, item, title="Flu", text="That we hold flu clinics.", if_asked="different")
+    ).decision
     await hands(world, second, LEAD)
     assert (await world.brief(second)).dispute is None
     assert not (await world.brief(first)).dispute.stands

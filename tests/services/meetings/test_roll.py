@@ -337,7 +337,9 @@ async def test_a_deputy_who_voted_instead_gives_the_seat_back_after_the_item(wor
     elif how == "take":
         await world.do(take_item, TakeItem, LEAD, item=second)
     assert await get_seated(world, meeting) == (COLLEAGUE if how == "put" else PEOPLE["dental"])
-    following = (await put(world, meeting, item=second, title="Car parking", text="That we mark bays.")).decision
+    following = (
+        await put(world, meeting, item=second, title="Car parking", text="That we mark bays.", if_asked="different")
+    ).decision
     await world.vote(following, "dental")
     assert (await close(world, following)).votes_for == 1
     await assert_verifies(world)

@@ -175,7 +175,7 @@ async def test_votes_that_members_cast_themselves_never_wait_on_the_secretary_or
     await record_hands(world, decision, by=LEAD)
     refused(await answer(world, "lead", decision, is_correct=False), "not-asked-to-confirm")
     assert "entry.refuse" not in str((await show(world, decision, LEAD)).blocks)
-    online = accepted(await put(world, meeting, text="That we review it in May.")).decision
+    online = accepted(await put(world, meeting, text="That we review it in May.", if_asked="different")).decision
     await world.votes(online, MEMBERS)
     assert (await close(world, online)).result == "carried"
 
@@ -200,7 +200,7 @@ async def test_a_withdrawn_entry_can_be_entered_again_and_is_counted_once(world)
     meeting = await start_write_up(world)
     slip = await enter_motion(world, meeting, **SPENDING)
     accepted(await answer(world, SECRETARY, slip, is_correct=False))
-    decision = await enter_motion(world, meeting, decision_class="financial", amount="£600")
+    decision = await enter_motion(world, meeting, decision_class="financial", amount="£600", if_asked="replaces")
     await finish_meeting(world, meeting)
     accepted(await answer(world, "lead", decision))
     assert await committed(world) == 600
@@ -212,7 +212,9 @@ async def test_a_write_up_goes_on_under_the_same_item_before_anything_is_confirm
     first = await enter_motion(world, meeting, **SPENDING)
     item = (await matters(world, meeting))[0].id
     accepted(await world.do(take_item, TakeItem, SECRETARY, item=item, reopen=True))
-    extra = await enter_motion(world, meeting, text="That we buy a kettle.", decision_class="financial", amount="£30")
+    extra = await enter_motion(
+        world, meeting, text="That we buy a kettle.", decision_class="financial", amount="£30", if_asked="different"
+    )
     instead = await enter_motion(
         world, meeting, text="That we spend less.", decision_class="financial", amount="£4,000", replaces=first
     )
@@ -298,7 +300,7 @@ async def test_the_same_words_next_month_do_not_replace_a_confirmed_decision(wor
     meeting = await start_write_up(world)
     decision = await enter_motion(world, meeting, **SPENDING)
     accepted(await answer(world, "lead", decision))
-    again = await enter_motion(world, meeting, 1, text="That we fund winter pressures.", **SPENDING)
+    again = await enter_motion(world, meeting, 1, text="That we fund winter pressures.", **SPENDING, if_asked="same")
     accepted(await answer(world, "lead", again))
     assert await committed(world) == 12000
 

@@ -84,7 +84,7 @@ async def test_the_member_who_comes_back_takes_over_between_items_by_whoever_run
     refused(await world.do(note_others, NoteOthers, LEAD, **back), "vote-still-open")
     await close(world, decision)
     await world.do(note_others, NoteOthers, LEAD, **back)
-    later = (await put(world, meeting)).decision
+    later = (await put(world, meeting, if_asked="replaces")).decision
     assert (await world.vote(later, "medicines")).capacity == "self"
     assert not hasattr(await world.vote(later, COLLEAGUE), "ballot")
 

@@ -121,7 +121,7 @@ class Player:
             pounds, text = self.random.randrange(100, 999), f"To hire machine {index}."
             facts = {"title": ("Generator", "Fridge", "Van")[index], "text": text, "amount": str(pounds)}
             facts |= {} if index else {"channel": Channel.URGENT, "reason": "Power cut", "date": "", "time": ""}
-            self.earlier[await self.world.opened(**facts)] = (text, pounds)
+            self.earlier[await self.world.opened(**facts, if_asked="different")] = (text, pounds)
         remote = list(self.earlier)[1:]
         for decision in remote:
             await self.world.votes(decision, SEATS[:10])

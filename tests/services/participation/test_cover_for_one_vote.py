@@ -17,7 +17,7 @@ from tests.support.services.world import COLLEAGUE, OTHER, refused, terms_data
 
 
 async def cover_a_vote(world):
-    decision = await world.opened()
+    decision = await world.opened(if_asked="different")
     return decision, await go_away(world, f"vote:{decision}")
 
 

@@ -56,7 +56,7 @@ async def adopt_with(world, **ballots):
 async def test_a_named_deputy_is_not_asked_cannot_vote_and_reads_nothing_confidential(world):
     earlier = await world.opened()
     await register(world)
-    later = await world.opened(confidential="Staffing")
+    later = await world.opened(confidential="Staffing", if_asked="different")
     assert not [message for message in await world.parcels() if message["to"] == COLLEAGUE and message["decision"]]
     refused(await world.vote(earlier, COLLEAGUE), "member-not-away")
     refused(await world.vote(later, COLLEAGUE), "member-not-away")
@@ -66,7 +66,7 @@ async def test_a_named_deputy_is_not_asked_cannot_vote_and_reads_nothing_confide
 
 async def test_a_ruling_is_cover_for_that_matter_until_it_is_changed(world):
     await register(world)
-    decision, other = await world.opened(), await world.opened()
+    decision, other = await world.opened(), await world.opened(if_asked="different")
     conflict = await declare(world, decision, "dental")
     await rule(world, conflict, Ruling.SEND_ALTERNATE)
     assert (await world.brief(decision, COLLEAGUE)).reader.owes
@@ -101,7 +101,7 @@ async def test_a_ruling_passes_the_vote_to_a_deputy_who_started_after_the_member
 
 async def test_an_absence_needs_no_acceptance_or_last_day_and_ends_when_the_member_is_back(world):
     await register(world)
-    voted, waiting = await world.opened(), await world.opened()
+    voted, waiting = await world.opened(), await world.opened(if_asked="different")
     cover = await go_away(world)
     assert await world.look(lambda tx: find_away(tx, world.body)) == {MEMBER}
     assert not (await world.brief(waiting, MEMBER)).reader.owes
@@ -176,7 +176,11 @@ async def test_the_member_sees_a_deputys_vote_unless_it_is_secret_and_replaces_i
 async def test_if_votes_are_final_a_member_replaces_one_only_if_an_officer_started_the_cover(world):
     await adopt_with(world, may_change=False)
     await register(world)
-    own, recorded, late = await world.opened(), await world.opened(), await world.opened()
+    own, recorded, late = (
+        await world.opened(),
+        await world.opened(if_asked="different"),
+        await world.opened(if_asked="different"),
+    )
     cover = await go_away(world)
     await world.vote(own, COLLEAGUE)
     await world.do(come_back, ComeBack, MEMBER, mandate=cover)
@@ -337,7 +341,7 @@ async def test_a_standing_deputy_votes_as_before_until_the_member_who_is_asked_o
         await ask_about_standing_deputies(world.store)
     assert await told(world, "standing-question") == [MEMBER]
     assert (await world.events()).count("slack:alternate:change-offered") == 1
-    voted, waiting = await world.opened(), await world.opened()
+    voted, waiting = await world.opened(), await world.opened(if_asked="different")
     await world.do(answer_standing, AnswerStanding, MEMBER, mandate="OLD", only_when_away=False)
     assert (await world.vote(voted, COLLEAGUE)).seat == "dental"
     refused(await world.do(answer_standing, AnswerStanding, LEAD, mandate="OLD", only_when_away=True), "no-such-offer")

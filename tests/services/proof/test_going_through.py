@@ -15,7 +15,7 @@ from tests.support.services.world import SEATS
 async def test_what_is_said_of_a_decision_is_found_again_however_little_is_held(either, monkeypatch, page, near):
     monkeypatch.setattr(log, "PAGE_SIZE", page)
     monkeypatch.setattr(going_through, "NEAR", near)
-    one, other = await either.opened(title="Minibus"), await either.opened(title="Wound clinic")
+    one, other = await either.opened(title="Minibus"), await either.opened(title="Wound clinic", if_asked="different")
     for seat in SEATS[:4]:
         await either.vote(one, seat)
         await either.vote(other, seat)

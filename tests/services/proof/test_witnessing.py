@@ -56,7 +56,7 @@ async def test_a_result_shows_the_words_of_the_record_as_it_was_at_the_close_and
     await world.votes(decision, SEATS[:9])
     await world.close(decision)
     then = (await latest(world)).words
-    await world.opened(title="Another", date="2026-12-18")
+    await world.opened(title="Another", date="2026-12-18", if_asked="different")
     assert (await latest(world)).words != then
     assert then not in str(result(await world.brief(decision), words()))
     assert f"Verification code: {then}" in read(explanation(await world.brief(decision), words())["blocks"])[-1]

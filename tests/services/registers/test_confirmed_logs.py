@@ -122,9 +122,9 @@ async def test_the_workbook_says_what_can_be_paid(world):
 
 
 async def test_a_replaced_decision_stays_in_the_log_and_in_its_meetings_return(either):
-    _, first, _ = await hold_meeting(either)
+    _, first, budgets = await hold_meeting(either)
     assert await read_return(either) == (1, 6000, "")
-    await give_signature(either, await carry(either, amount="7000", after=first))
+    await give_signature(either, await carry(either, amount="7000", after=first, budget=budgets[0]))
     log = await read_log(either, 2026)
     old, new = rows(log, "log")
     assert (old["amount"], old["total"], new["amount"], new["total"]) == (0, 0, 7000_00, 7000_00)
@@ -141,8 +141,8 @@ async def test_a_replaced_decision_stays_in_the_log_and_in_its_meetings_return(e
 @pytest.mark.parametrize("setting", ["0.2", "0.1"])
 async def test_every_format_has_the_confirmed_figure_and_the_change(world, monkeypatch, setting):
     monkeypatch.setenv("QUORATE_COMPAT", setting)
-    _, first, _ = await hold_meeting(world)
-    await carry(world, amount="7000", after=first)
+    _, first, budgets = await hold_meeting(world)
+    await carry(world, amount="7000", after=first, budget=budgets[0])
     log = await read_log(world, 2026)
     sheets = json.loads(written(log, "json"))["sheets"]
     note, status = sheets["meetings"]["rows"][0]["note"], sheets["log"]["rows"][0]["status"]

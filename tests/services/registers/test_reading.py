@@ -27,7 +27,7 @@ OF_A_MEETING = 40
 
 
 async def carried(world, **facts):
-    decision = await world.opened(**facts)
+    decision = await world.opened(**facts, if_asked="different")
     await world.votes(decision, SEATS[:10])
     return decision
 
@@ -116,7 +116,7 @@ async def test_a_register_holds_the_days_that_were_asked_for_the_first_and_the_l
 async def test_no_reference_is_missing_from_the_register(world):
     """Neither of what is still open, nor of what was withdrawn; the log has neither."""
     await world.opened()
-    await withdraws(world, await world.opened())
+    await withdraws(world, await world.opened(if_asked="different"))
     found = rows(await tree(world, "decisions"), "decisions")
     assert [(one["reference"], one["status"]) for one in found] == [
         ("cluster-2026-2", "Withdrawn"),

@@ -114,9 +114,9 @@ async def test_what_was_lost_rests(world, in_favour, days, barred):
     world.now += days * DAY
     other = {**PLAIN, "date": "2027-01-12", "text": "That the clinic opens at night."}
     errors = {"class": "lost-too-lately"} if barred else {}
-    assert wrong(await world.open(**{**other, "text": PLAIN["text"].upper()})) == errors
+    assert wrong(await world.open(**{**other, "text": PLAIN["text"].upper()}, if_asked="different")) == errors
     assert wrong(await world.open(**other, after=first)) == errors
-    assert wrong(await world.open(**other)) == {}
+    assert wrong(await world.open(**other, if_asked="different")) == {}
 
 
 @pytest.mark.parametrize(("in_favour", "errors"), [(2, {}), (9, {"class": "first-round-missing"})])

@@ -52,8 +52,8 @@ async def test_without_a_translation_the_words_are_hashed_as_in_every_released_v
 
 async def test_the_same_words_translated_otherwise_leave_an_earlier_decision_as_it_was(world):
     first = await world.opened(**WELSH)
-    second = await world.opened(**{**WELSH, "title_there": "Clinig newydd"})
-    third = await world.opened()
+    second = await world.opened(**{**WELSH, "title_there": "Clinig newydd"}, if_asked="different")
+    third = await world.opened(if_asked="different")
     for decision, title in ((first, WELSH["title_there"]), (second, "Clinig newydd"), (third, None)):
         kept = await world.look(lambda tx, one=decision: tx.decision(one))
         assert elsewhere_of(kept.title).get("cy") == title

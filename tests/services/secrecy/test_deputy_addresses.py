@@ -61,7 +61,7 @@ async def test_the_member_is_asked_for_a_confidential_vote_until_the_address_is_
     deputy, decision = await enter(world), await world.opened(**SECRET)
     if scope:
         await cover(world, deputy, **scope)
-        accepted(await world.vote(await world.opened(), deputy))
+        accepted(await world.vote(await world.opened(if_asked="different"), deputy))
     else:
         asked = await world.do(nominate_alternate, NominateAlternate, DENTIST, decision=decision, person=deputy)
         accepted(await world.do(answer_nomination, AnswerNomination, deputy, nomination=asked.nomination, accept=True))

@@ -19,7 +19,7 @@ async def test_the_public_cannot_subtract_the_hands_to_find_a_proxy_vote(world):
     accepted(await instruct(world, meeting, {item: "against"}))
     await start(world, meeting, 10)
     motion = accepted(await put(world, meeting, item=item)).decision
-    await count(world, motion, 6, 3)
+    accepted(await count(world, motion, 6, 3, is_complete=True))
     query = {"document": Document.NOTICE, "about": motion, "readers": Readers.PUBLIC}
     notice = drawn(await world.ask(document, DocumentQuery, SECRETARY, **query), words())
     assert "3 against" not in as_text(notice)

@@ -29,7 +29,7 @@ AWAITS_BOTH = ("carried", ("ratification", "signature"))
 
 
 async def propose(world, **changes):
-    decision = await world.opened(decision_class="planned", plan_line="IMTP 4.2", **changes)
+    decision = await world.opened(decision_class="planned", plan_line="IMTP 4.2", **changes, if_asked="different")
     world.now = max(world.now, LATER)
     return decision
 
@@ -203,7 +203,9 @@ async def test_a_lost_motion_needs_votes_when_it_is_put_as_agreed_in_the_plan(wo
     first = (await put(world, meeting, decision_class="financial", amount="6000")).decision
     await world.votes(first, SEATS, Choice.AGAINST)
     await close(world, first)
-    second = (await put(world, meeting, decision_class="planned", amount="6000", plan_line="IMTP 4.2")).decision
+    second = (
+        await put(world, meeting, decision_class="planned", amount="6000", plan_line="IMTP 4.2", if_asked="replaces")
+    ).decision
     await world.votes(second, SEATS[:in_favour])
     assert (await close(world, second)).result == result
     brief = await world.brief(second)

@@ -30,7 +30,7 @@ async def test_what_was_withdrawn_can_be_looked_at_and_opened_again(world):
 
 
 async def test_an_objection_is_to_what_is_open_or_else_to_what_has_closed(world):
-    first, second = await world.opened(), await world.opened()
+    first, second = await world.opened(), await world.opened(if_asked="different")
     await world.close(second, DEADLINE)
     assert await found(world, either=True) == first
     await world.close(first, DEADLINE)
@@ -39,7 +39,7 @@ async def test_an_objection_is_to_what_is_open_or_else_to_what_has_closed(world)
 
 @pytest.mark.parametrize(("waits", "at"), [(None, 1), (Waiting.SIGNATURE, 0)])
 async def test_what_waits_for_an_act_goes_before_what_was_opened_later(world, waits, at):
-    decisions = carried, lost = await world.opened(), await world.opened()
+    decisions = carried, lost = await world.opened(), await world.opened(if_asked="different")
     for seat in PEOPLE:
         await world.vote(carried, seat)
     await world.close(carried, DEADLINE)
@@ -64,6 +64,6 @@ async def test_of_two_references_one_is_asked_for_unless_only_one_is_known(world
     first = await world.opened()
     both = "cluster-2026-1 cluster-2026-2"
     assert await world.ask(meant, MeantQuery, GP, typed=both, channel=CHANNEL) == first
-    await world.opened()
+    await world.opened(if_asked="different")
     asked = refused(await world.ask(meant, MeantQuery, GP, typed=both, channel=CHANNEL), "which-decision")
     assert asked.facts["refs"] == ("cluster-2026-1", "cluster-2026-2")

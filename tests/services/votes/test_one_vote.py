@@ -49,7 +49,7 @@ async def test_an_alternate_who_has_voted_and_takes_a_seat_votes_no_second_time(
 
 
 async def test_two_taps_at_the_same_moment_for_two_seats_leave_one_vote(either):
-    decisions = [await either.opened(title=f"Clinic {n}") for n in range(8)]
+    decisions = [await either.opened(title=f"Clinic {n}", if_asked="different") for n in range(8)]
     await seated(either, "pharmacy", "gp")
     for decision in decisions:
         facts = {"decision": decision, "choice": Choice.FOR}

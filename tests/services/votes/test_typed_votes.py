@@ -173,7 +173,7 @@ async def test_no_deadline_is_ever_moved_and_the_refusal_names_the_clause(world)
 
 
 async def test_in_the_channel_itself_whoever_has_not_voted_is_shown_the_buttons_of_what_is_open(either):
-    first, second = await posted(either), await either.opened()
+    first, second = await posted(either), await either.opened(if_asked="different")
     await either.vote(first, "dental")
     assert (await types(either, "dental", thread="")).refs == ("cluster-2026-2",)
     assert set((await types(either, "gp", thread="")).refs) == {"cluster-2026-1", "cluster-2026-2"}

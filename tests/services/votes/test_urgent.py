@@ -118,7 +118,7 @@ async def test_a_decision_is_meant_by_its_reference_or_by_being_the_only_one_ope
     first = await world.opened()
     assert [await found(), await found("Cluster-2026-1"), await found("cluster-2026-1 please")] == [first] * 3
     refused(await found("cluster-2026-7"), "no-such-reference")
-    second = await world.opened()
+    second = await world.opened(if_asked="different")
     assert refused(await found(), "which-decision").facts["refs"] == ("cluster-2026-2", "cluster-2026-1")
     await world.close(first, DEADLINE)
     assert await found() == second

@@ -21,7 +21,7 @@ async def list_titles(world, meeting):
 
 
 async def vote_on(world, meeting, item, council, ccg, *, voter=FINANCE):
-    decision = (await put(world, meeting, by=CHIEF, item=item)).decision
+    decision = (await put(world, meeting, by=CHIEF, item=item, if_asked="replaces")).decision
     await world.vote(decision, COUNCIL, council)
     await world.vote(decision, voter, ccg)
     return (await close(world, decision, CHIEF)).result

@@ -147,7 +147,7 @@ async def test_everybody_with_a_part_in_the_body_may_have_its_calendar(world, pe
 
 async def test_whoever_acts_on_one_decision_knows_of_no_other(either):
     mine = await either.opened()
-    await either.opened(title="Something else")
+    await either.opened(title="Something else", if_asked="different")
     nominated = await nominate(either, mine)
     await either.do(answer_nomination, AnswerNomination, COLLEAGUE, nomination=nominated.nomination, accept=True)
     titles = {one.title for one in (await calendar(either, COLLEAGUE)).entries if one.kind is EntryKind.DEADLINE}

@@ -103,11 +103,11 @@ async def test_who_voted_and_who_did_not(world):
 
 
 async def test_who_signed_and_what_was_withdrawn(world):
-    first, second = await world.opened(**URGENT), await world.opened(**URGENT, title="Another")
+    first, second = await world.opened(**URGENT), await world.opened(**URGENT, title="Another", if_asked="different")
     told = [await line(world, f"signature:{one}", SIGNATORY) for one in (first, second)]
     await world.do(sign, Sign, SIGNATORY, decision=first, signed=True)
     assert await became(world, told[0]) == (Became.DONE, (SIGNATORY,))
-    vote = await world.opened()
+    vote = await world.opened(if_asked="different")
     open_one = await line(world, f"vote:{vote}:gp", GP)
     await withdraws(world, vote)
     assert await became(world, open_one) == (Became.NOT_NEEDED, ())

@@ -10,6 +10,7 @@ from bot.services.bodies.holders import SettlePlaces, places_due
 from bot.services.bodies.meeting_elections import record_change
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.terms.reading import read_terms_data
+from tests.support.form_mode import choose_chair
 from tests.support.services import meeting_world as m
 from tests.support.services.deciding import adopt
 from tests.support.services.secrecy.months import accepted
@@ -45,7 +46,8 @@ async def start(world, delay=timedelta(), absent=(), **call):
     meeting = await m.called(world, **{"by": SECRETARY, "kind": "ordinary", **call})
     world.now = (await world.look(lambda tx: tx.meeting(meeting))).held_at + delay
     present = tuple(seat for seat, person in (await read_seats(world)).items() if person not in absent)
-    accepted(await world.do(start_meeting, StartMeeting, SECRETARY, meeting=meeting, present=present))
+    chair = await world.look(lambda tx: choose_chair(tx, meeting, present))
+    accepted(await world.do(start_meeting, StartMeeting, SECRETARY, meeting=meeting, present=present, chair=chair))
     return meeting
 
 

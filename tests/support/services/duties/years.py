@@ -16,7 +16,7 @@ async def busy(world):
     meeting = await called(world)
     await carried(world)
     world.now = HELD - timedelta(days=1)
-    decision = await world.opened(title="Open still", date="2026-12-20")
+    decision = await world.opened(title="Open still", date="2026-12-20", if_asked="different")
     await declare(world, decision)
     await nominate(world, decision)
     await give(world, decision)
@@ -30,7 +30,7 @@ async def busy(world):
 
 async def carried(world):
     """A financial decision that waits for its signature and for the next meeting."""
-    decision = await world.opened()
+    decision = await world.opened(if_asked="different")
     await world.votes(decision, SEATS[:10])
     await world.close(decision)
     return decision

@@ -2,7 +2,7 @@ from __future__ import annotations
 
 from bot.rules.facts.record import Choice
 from bot.services.meetings.show_of_hands import record_count
-from bot.services.votes.counts import RecordCount, find_count_form
+from bot.services.votes.counts import MISSING_FIELD, RecordCount, find_count_form
 from bot.services.votes.show_of_hands import HandsQuery, find_show_of_hands
 from bot.views.papers.minute_results import list_results
 from tests.support.services.meeting_world import look, matters, put
@@ -23,9 +23,12 @@ async def find_form(world, decision, by=SECRETARY):
     return await world.look(lambda tx: find_count_form(tx, listed))
 
 
-async def count(world, decision, *figures, form=None, by=SECRETARY, closes=True, **more):
+async def count(world, decision, *figures, form=None, by=SECRETARY, closes=True, is_complete=False, **more):
+    """`is_complete` ticks the box that says that the others who were present did not vote."""
     form = form or await find_form(world, decision)
     entered = {form.name_field(choice): str(figure) for choice, figure in zip(Choice, (*figures, "", ""), strict=False)}
+    if is_complete:
+        entered[MISSING_FIELD + "-".join(figure or "0" for figure in entered.values())] = "yes"
     return await world.do(
         record_count, RecordCount, by, decision=decision, entered=entered, closes_for_chair=closes, **more
     )

@@ -38,7 +38,7 @@ async def autumn(world) -> dict[str, str]:
     await world.do(declare_interest, DeclareInterest, PEOPLE["gp"], **scope, kind="nothing")
     ids = {
         "clinic": await world.opened(),
-        "posts": await world.opened(title=SECRET, amount="5000", confidential=REASON),
+        "posts": await world.opened(title=SECRET, amount="5000", confidential=REASON, if_asked="different"),
     }
     ids["meeting"] = meeting
     declared = await world.do(

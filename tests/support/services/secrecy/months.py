@@ -155,7 +155,9 @@ async def _decide_between_meetings(outsiders: Outsiders, secrets: Secrets, item:
 async def _hold_first_meeting(outsiders: Outsiders, secrets: Secrets, meeting: str, items, carried) -> None:
     world, (vote, clinic) = outsiders.world, carried
     await _begin(world, meeting, HELD, LEAD, (*VOTERS, "pharmacy"))
-    await _carry(world, meeting, LEAD, VOTERS, item=items[0], **secrets.proposal("new grade", 222))
+    await _carry(
+        world, meeting, LEAD, VOTERS, item=items[0], **secrets.proposal("new grade", 222), if_asked="different"
+    )
     await _add_actions(world, meeting, items[0], secrets, chair=LEAD, owner=OWNER)
     await do(world, settle_item, SettleItem, LEAD, item=items[0], outcome=ItemState.DONE, note=f"{secrets.word} spoke.")
     risk = {"body": world.body, "calls": "attention", "item": items[0], "person": ATTENDEE}
@@ -238,7 +240,7 @@ async def _adopt_planning_group(world, secretary: str) -> str:
 
 async def _add_confidential_item(world, meeting: str, secrets: Secrets, what: str) -> str:
     facts = {"title": f"{secrets.word} {what}", "words": f"About {secrets.word}.", "confidential": WHY}
-    item = (await do(world, add_item, AddItem, LEAD, meeting=meeting, **facts)).item
+    item = (await do(world, add_item, AddItem, LEAD, meeting=meeting, **facts, if_asked="different")).item
     link = f"https://example.org/{secrets.word}/{what}"
     await do(world, add_paper, AddPaper, LEAD, item=item, title=f"{secrets.word} paper", link=link)
     await do(world, share_view, ShareView, DEVELOPMENT_MANAGER, meeting=meeting, item=item, words=secrets.word)
