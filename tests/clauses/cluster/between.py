@@ -18,7 +18,7 @@ async def opened(room, title, **more):
 @clause("3.2.6")
 async def the_lead_opens_a_remote_decision(room):
     """Only the Lead starts votes between meetings. The usual quorum and majorities apply, and the next meeting ratifies."""
-    assert "3.2.6" in await room.types("GP", "/quorate open")
+    assert "The Lead will decide whether to start this vote." in await room.types("GP", "/quorate open")
     await opened(room, "Flu posters", **{"class": "ordinary"})
     for who in (*SIX, "MEDICINES"):
         await room.taps(who, "vote.for", on="Flu posters")

@@ -9,7 +9,7 @@ from tests.clauses.rows import clause
 async def a_member_proposes_a_remote_decision(room):
     """A member can propose a vote between meetings. The Lead starts it, or declines with a reason."""
     asked = {"title": "Second fridge", "text": "That we buy a fridge.", "amount": "900"}
-    assert "3.2.6" in await room.types("GP", "/quorate open")
+    assert "The Lead will decide whether to start this vote." in await room.types("GP", "/quorate open")
     await room.sends("GP", **asked)
     assert "Second fridge" in await room.types("LEAD", "/quorate duties")
     await room.taps("LEAD", "proposal.edit", on="Will you start this vote?")
