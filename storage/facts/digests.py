@@ -74,3 +74,5 @@ class Standing:
 
     sent: bool
     busy: bool
+    is_tried: bool = False
+    """An attempt has begun and has not been recorded as sent, although it may have reached Slack."""

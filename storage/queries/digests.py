@@ -59,7 +59,7 @@ _SELECT_SETTLED_LINES = Prepared(
     .order_by(_l.due, _l.number)
 )
 _SELECT_STATUS = Prepared(
-    select(_outbox.sent_ts, _outbox.leased_until).where(
+    select(_outbox.sent_ts, _outbox.leased_until, _outbox.attempts).where(
         _outbox.team == bindparam("team"), _outbox.key == bindparam("key")
     )
 )
@@ -155,4 +155,4 @@ class DigestQueries(NextCheckQueries):
         row = self._link.row(_SELECT_STATUS, team=self.team, key=key)
         if row is None:
             return None
-        return Standing(sent=bool(row[0]), busy=row[1] is not None and row[1] > self.now())
+        return Standing(sent=bool(row[0]), busy=row[1] is not None and row[1] > self.now(), is_tried=row[2] > 0)

@@ -211,10 +211,10 @@ def not_gone(
 
 
 def _can_add_to_digest(tx: Transaction, key: str) -> bool:
-    """A digest that is being posted may already have been rendered, so a line added now would never be seen."""
+    """A digest may have been read once delivery has tried to post it, so a line added now could be missed."""
     is_waiting, _ = tx.waiting_parcel(key)
     status = tx.standing(key) if is_waiting else None
-    return is_waiting and (status is None or status.sent or not status.busy)
+    return is_waiting and (status is None or status.sent or not status.is_tried)
 
 
 def _list_due(tx: Transaction, body: Body, owed: Sequence[Duty], since: datetime, now: datetime) -> tuple[Call, ...]:
