@@ -53,7 +53,7 @@ async def _measure(kind: str, url: str) -> None:
             connection.execute(text(statement.replace(":", "\\:")))
         rows = connection.scalar(text("SELECT count(*) FROM bodies"))
     idle = median([await _round(world) for _ in range(ROUNDS)])
-    decision = await world.opened(title="Another matter", date="2026-12-28")
+    decision = await world.opened(title="Another matter", date="2026-12-28", if_asked="different")
     votes = [await _time(world.vote(decision, SEATS[number % 9])) for number in range(VOTES)]
     homes = [await _time(world.ask(home_of, HomeQuery, PEOPLE["lead"])) for _ in range(ROUNDS)]
     with world.store._engine.database.begin() as connection:

@@ -96,7 +96,10 @@ async def _build_history(world: World, doubled: int) -> None:
     await world.people()
     await world.adopt(meetings=())
     meeting = await called(world)
-    opened = [await world.opened(title=title) for title in ("A matter", "Another matter", "A third matter")]
+    opened = [
+        await world.opened(title=title, if_asked="different")
+        for title in ("A matter", "Another matter", "A third matter")
+    ]
     for decision in opened:
         await world.votes(decision, SEATS[:8])
     for decision in opened:
@@ -187,7 +190,7 @@ async def _time_query(world: World, query, kind, person: str = SECRETARY, before
 
 async def _time_digests(world: World, label: str) -> None:
     """Time 1,000 digests, computed in sequence while a member votes continuously."""
-    decision = await world.opened(title="At eight o'clock", date="2026-12-28")
+    decision = await world.opened(title="At eight o'clock", date="2026-12-28", if_asked="different")
     day = (world.now + timedelta(days=1)).date()
     people, finished, votes = list(PEOPLE.values()), asyncio.Event(), []
 

@@ -35,7 +35,7 @@ async def world(request, tmp_path):
 
 async def overdue(world):
     """Three decisions, opened in another order than they are due, and a month in which nobody was there."""
-    opened = {date: await world.opened(date=date) for date in (LAST[1], LAST[2], LAST[0])}
+    opened = {date: await world.opened(date=date, if_asked="different") for date in (LAST[1], LAST[2], LAST[0])}
     for decision in opened.values():
         await world.votes(decision, SEATS[:9])
     world.now += timedelta(days=30)

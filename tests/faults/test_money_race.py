@@ -53,7 +53,7 @@ async def _race(track: Track, decision: str, number: int, head_start: timedelta)
 async def test_it_is_said_in_time_and_seven_carry_it_no_more_or_too_late_and_they_do(track):
     world = track.worlds[0]
     chance, longest = random.Random(20261217), 30.0
-    said, decisions = [], [await world.opened(**HIDDEN) for _ in range(ROUNDS)]
+    said, decisions = [], [await world.opened(**HIDDEN, if_asked="different") for _ in range(ROUNDS)]
     for decision in decisions:
         await world.votes(decision, SEATS[:7])
     for number, decision in enumerate(decisions):

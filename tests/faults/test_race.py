@@ -52,7 +52,7 @@ async def _race(
 @pytest.mark.parametrize("rounds", [25, pytest.param(200, marks=pytest.mark.long)])
 async def test_nobody_is_acknowledged_and_not_counted_nor_counted_after_the_close(track, rounds):
     world = track.worlds[0]
-    decisions = [await world.opened() for _ in range(rounds)]
+    decisions = [await world.opened(if_asked="different") for _ in range(rounds)]
     chance = random.Random(20261122)
     early = late = 0
     longest = 60.0 if len(track.worlds) > 1 else 16.0

@@ -56,7 +56,7 @@ async def _closes(world):
 async def test_each_deadline_is_closed_once_and_in_order_and_each_reminder_owed_once():
     worlds = await _programs(3)
     world = worlds[0]
-    decisions = [await world.opened(time=f"{9 + n // 4:02}:{n % 4 * 15:02}") for n in range(12)]
+    decisions = [await world.opened(time=f"{9 + n // 4:02}:{n % 4 * 15:02}", if_asked="different") for n in range(12)]
     for decision in decisions:
         await world.votes(decision, SEATS[:2])
     world.now = DEADLINE - timedelta(days=1)

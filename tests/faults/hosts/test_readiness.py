@@ -160,7 +160,7 @@ async def test_a_round_ends_where_the_database_is_away_and_not_after_the_patienc
     world = await World.start(sqlite_url(tmp_path))
     await world.people()
     await world.adopt()
-    decisions = [await world.opened() for _ in range(3)]
+    decisions = [await world.opened(if_asked="different") for _ in range(3)]
     world.now = DEADLINE
     breaking, due = FaultSwitch(world.store._engine), world.store.due
 

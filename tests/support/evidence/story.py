@@ -16,7 +16,7 @@ async def played(world):
     Votes are held between meetings and at a meeting, the secretary witnesses the record, and then another vote starts.
     """
     meeting = await called(world)
-    opened = [await world.opened(title=title) for title in ("Wound clinic", "Minibus")]
+    opened = [await world.opened(title=title, if_asked="different") for title in ("Wound clinic", "Minibus")]
     for decision in opened:
         await world.votes(decision, SEATS[:9])
         await world.vote(decision, "gp", Choice.AGAINST)
@@ -31,6 +31,6 @@ async def played(world):
     await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True)
     witnessed = await world.do(witness_record, WitnessRecord, SECRETARY, meeting=meeting)
     size = await world.look(lambda tx: tx.latest_checkpoint(world.body).size)
-    later = await world.opened(date="2026-12-18")
+    later = await world.opened(date="2026-12-18", if_asked="different")
     await world.votes(later, SEATS[:4])
     return witnessed.words, size
