@@ -368,13 +368,15 @@ def test_some_errors_leave_it_open_what_slack_did(code, status, is_faint):
     assert old("slack_answers:is_faint")(error) is is_faint
 
 
-async def test_retries_use_the_given_hold_and_drop_an_uncertain_reminder():
+async def test_retries_use_the_given_hold_and_postpone_an_uncertain_reminder():
     store, hold, clock = AsyncMock(), old("unsent:Hold")(), old("clock:Clock")()
     unsent = old("unsent:Unsent")(store, clock, hold)
     assert unsent.hold is hold is old("unsent:Unsent")(store, clock, hold=hold).hold
     parcel = old("storage.facts:Parcel")(team=TEAM, id="P0", key="k", kind="reminder", body="B0", to=GP, reminder=True)
     await unsent.uncertain(parcel, "TimeoutError", 1.0)
-    assert [c.args for c in store.mock_calls] == [(parcel, "uncertain: TimeoutError")]
+    assert [(name, args[0], args[2]) for name, args, _ in store.mock_calls] == [
+        ("postpone", parcel, "uncertain: TimeoutError")
+    ]
 
 
 async def test_delivery_takes_its_count_by_name():
