@@ -24,6 +24,7 @@ from storage.facts.record_corrections import AttendanceChange
 from tests.model.database import Database
 from tests.model.product import FILLS, SIGNATORY, START, add_person, enter_hands
 from tests.model.reference import SECRETARY
+from tests.support.form_mode import choose_answers
 from tests.support.services.world import terms_data
 
 MEMBERS, SIZES, REPEATS = 30, (10, 20, 40), 5
@@ -33,6 +34,9 @@ HELD = datetime(2027, 3, 11, 14, 0, tzinfo=UTC)
 
 def _run(database, service, command, by, /, **fields):
     response = database.run(service, command, by, **fields)
+    while answers := choose_answers(response, "different"):
+        fields["same_matter"] = fields.get("same_matter", {}) | answers
+        response = database.run(service, command, by, **fields)
     assert not isinstance(response, Refusal | FieldErrors), response
     return response
 
