@@ -51,7 +51,7 @@ function tick() {
 /** Reminders go out in the morning: whoever leaps over mornings is told that theirs never came, and how to see them. */
 function tellSkipped(days) {
   if (days < 2) return;
-  const words = `Reminders for those ${days} days were skipped. To see them all, use Play in the message log.`;
+  const words = `Reminders for those ${days} days were skipped. Next time, use Play in the message log to see them.`;
   toast(words, "notice", { name: "Open", does: () => at("#timeline-link").click() });
 }
 
