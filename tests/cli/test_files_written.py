@@ -106,7 +106,10 @@ async def decided(tmp_path):
     """A database with two decisions that were closed, the first one first, and one that is open."""
     url = sqlite_url(tmp_path)
     async with _world(url) as world:
-        opened = [await world.opened(title=title) for title in ("Flu clinics", "Winter pressures", "Wound clinic")]
+        opened = [
+            await world.opened(title=title, if_asked="different")
+            for title in ("Flu clinics", "Winter pressures", "Wound clinic")
+        ]
         for number, one in enumerate(opened[:2]):
             await world.close(one, at=DEADLINE + timedelta(hours=number))
         refs = [(await world.brief(one)).ref for one in opened]

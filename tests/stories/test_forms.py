@@ -130,9 +130,9 @@ async def test_ten_thousand_characters_are_refused_at_the_field(workspace):
     assert workspace.slack.view("U0LEAD") is not None
 
 
-async def test_a_member_who_may_not_open_is_told_the_clause(workspace):
+async def test_a_member_who_may_not_open_is_told_who_decides(workspace):
     await workspace.slack.command("U0GP", CHANNEL, "/quorate open")
-    assert "3.2.6" in str(workspace.slack.view("U0GP"))
+    assert "The Lead will decide whether to start this vote." in str(workspace.slack.view("U0GP"))
 
 
 async def test_a_class_without_money_takes_no_amount_and_one_with_money_needs_it(workspace):
