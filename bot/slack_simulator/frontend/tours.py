@@ -103,6 +103,8 @@ async def perform_cue(cast: Cast, clock: Clock, cue: Cue) -> None:
         return
     moment, reading = (await cast.read_facts())[cue["wait_until"]], await clock.read()
     if reading is None or datetime.fromisoformat(moment) > datetime.fromisoformat(reading["now"]):
+        if cue.get("settle"):  # A request that was sent after the jump would take the place of its own reminder.
+            await clock.move({"seconds": 0, "settle": True})
         await clock.move({"to": moment, "settle": cue.get("settle", False)})
 
 
