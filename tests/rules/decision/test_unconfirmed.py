@@ -36,6 +36,7 @@ def at_the_meeting(others, *acting, choice=Choice.FOR, **changes):
 )
 def test_seven_of_twelve_carry_it_and_the_seventh_is_nobody_whom_only_the_chair_vouches_for(others, result, code):
     outcome = decide(cluster(), at_the_meeting(others, "dental"))
+    assert outcome.awaits_deputy is (result is Result.UNDETERMINED)
     assert (outcome.result, outcome.votes_for) == (result, others + 1)
     assert outcome.waiting_for == ({Waiting.MEMBER} if result is Result.UNDETERMINED else frozenset())
     assert finding(outcome, code).facts == {"seats": ("dental",)}

@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.rules.parsing.agendas import AgendaLine, may_start_part_two, read_agenda
+from bot.rules.parsing.agendas import AgendaLine, is_part_two_marker, may_start_part_two, read_agenda
 
 
 @pytest.mark.parametrize(
@@ -28,3 +28,17 @@ def test_a_line_that_may_start_confidential_business_is_asked_about(title):
 @pytest.mark.parametrize("title", ["Part I", "Questions from the public"])
 def test_open_business_is_not_asked_about(title):
     assert not may_start_part_two(AgendaLine("", title))
+
+
+@pytest.mark.parametrize(
+    ("label", "title", "is_marker"),
+    [
+        ("", "Part II", True),
+        ("", "Part II: confidential", True),
+        ("9.", "Part II", False),
+        ("", "Confidential staffing report", False),
+        ("", "---", False),
+    ],
+)
+def test_a_marker_of_part_two_has_no_number_and_no_business_of_its_own(label, title, is_marker):
+    assert is_part_two_marker(AgendaLine(label, title)) is is_marker
