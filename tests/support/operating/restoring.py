@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import subprocess
 from contextlib import asynccontextmanager
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
@@ -22,6 +23,7 @@ from storage.facts import Act
 from storage.snapshot import open_snapshot
 from storage.store import open_store
 from tests.support.databases import postgres_url
+from tests.support.form_mode import choose_answers
 from tests.support.postgres import programs
 
 
@@ -97,6 +99,9 @@ async def start_vote(store, title: str, team: str = "T1", **more) -> Opened:
         date=(datetime.now(UTC).date() + timedelta(days=20)).isoformat(), can_ask=True, **more,
     )  # fmt: skip
     opened = await store.run(open_decision, command)
+    while answers := choose_answers(opened, "different"):
+        command = replace(command, act=act("U0LEAD", team), same_matter={**command.same_matter, **answers})
+        opened = await store.run(open_decision, command)
     assert isinstance(opened, Opened), opened
     return opened
 
