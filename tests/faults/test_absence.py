@@ -33,7 +33,7 @@ def _where(kind, tmp_path):
 async def _opened(world, moment):
     """A decision with ten of twelve votes, so that two are still owed."""
     day, _, time = moment.partition(" ")
-    decision = await world.opened(date=day, time=time)
+    decision = await world.opened(date=day, time=time, if_asked="different")
     await world.votes(decision, SEATS[:10])
     return decision
 

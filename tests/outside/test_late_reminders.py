@@ -91,7 +91,7 @@ async def test_only_the_newest_reminder_is_retried_and_not_for_someone_who_has_v
 
 async def test_a_retry_waits_out_quiet_hours_and_another_vote_does_not_replace_it(room):
     await room.world.opened()
-    await room.world.opened(title="A new boiler")
+    await room.world.opened(title="A new boiler", if_asked="different")
     await fail_to_deliver(room)
     assert await list_sent(room, november(24, 18)) == []
     assert await list_sent(room, november(25, 8) - SECOND) == []

@@ -24,7 +24,7 @@ async def start_urgent_vote(store):
     (body,) = await store.bodies()
     closes = datetime.now(UTC) + timedelta(minutes=65)
     command = OpenDecision(
-        act=Act(team=body.team, person="U0LEAD", request="", via="test"), body=body.id, title="A boiler", text="Why",
+        act=Act(team=body.team, person="U0LEAD", request="", via="test"), body=body.id, title="A boiler", text="Heat",
         decision_class="financial", channel=Channel.REMOTE, amount="900",
         date=f"{closes:%Y-%m-%d}", time=f"{closes:%H:%M}", zone="UTC", can_ask=True,
     )  # fmt: skip
