@@ -149,6 +149,34 @@ async def test_a_member_is_minuted_as_present_if_a_deputy_votes_on_the_only_item
     assert await audit(world, tmp_path) == ""
 
 
+@pytest.mark.parametrize("is_closed", [False, True])
+async def test_a_mistaken_tick_can_be_corrected_after_a_deputy_votes_on_the_only_item(world, tmp_path, is_closed):
+    meeting = await name_s151(world, is_arranged=False)
+    item = (await add(world, meeting, CHIEF, title="Vans")).item
+    await start(world, meeting, *OTHERS, S151, EXECUTIVE)
+    world.now += timedelta(minutes=5)
+    accepted(await world.do(take_item, TakeItem, SECRETARY, item=item))
+    business = Business(world, item, is_vote=False)
+    assert await business.rule(await business.declare(COUNCIL), CHIEF, Ruling.SEND_ALTERNATE)
+    decision = (await put(world, meeting, CHIEF, item)).decision
+    for voter in (COLLEAGUE, FINANCE):
+        await world.vote(decision, voter)
+    await close_vote(world, decision, CHIEF)
+    world.now += timedelta(minutes=5)
+    if is_closed:
+        await close(world, meeting)
+
+    if await correct(world, meeting, AttendanceChange(seat=EXECUTIVE, person=COUNCIL, state=PresenceState.EXPECTED)):
+        accepted(await confirm(world, meeting, CHIEF))
+
+    minutes = await (read_minutes if is_closed else close)(world, meeting)
+    (present,) = (line for line in minutes.splitlines() if line.startswith("Present:"))
+    assert "(Council Chief Executive;" not in present
+    assert "(Council s151 Officer; deputy for" in present
+    assert (await world.brief(decision)).outcome.votes_for == 2
+    assert await audit(world, tmp_path) == ""
+
+
 @pytest.mark.parametrize("why", ["absent", "interested", "ruling changed"])
 async def test_a_deputy_who_cannot_vote_instead_is_not_seated(world, why):
     meeting = await name_s151(world, is_arranged=False)
