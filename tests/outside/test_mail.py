@@ -641,13 +641,13 @@ async def test_an_outage_has_one_alert_a_day_which_quotes_the_latest_reply(room)
 
     room.slack.chat_update, room.box.replies = AsyncMock(), {"MAIL": "550 5.7.1 Not you"}
     for _ in range(2):
-        await room.world.opened()
+        await room.world.opened(if_asked="different")
         await room.deliver()
     room.box.replies = {"MAIL": "553 5.7.1 Not yours"}
     await room.deliver(minutes=15)
     await room.deliver(hours=24)
     assert await list_alerts() == [("553 5.7.1 Not yours", "")]
-    await room.world.opened()
+    await room.world.opened(if_asked="different")
     await room.deliver()
     assert len(room.told_secretary("Emails are paused")) == 2
 
