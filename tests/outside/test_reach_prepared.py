@@ -180,7 +180,9 @@ async def test_a_member_reaches_the_acts_of_a_vote_before_and_after_it_closes(co
     await committee.perform("objection")
     await committee.perform("objection-end", {"What is true?": "I withdraw my objection"})
 
-    await committee.open_vote(title="Falls classes", decision_class="planned", amount="900", plan_line="IMTP 4.2")
+    await committee.open_vote(
+        title="Falls classes", decision_class="planned", amount="900", plan_line="IMTP 4.2", text="Weekly."
+    )
     await committee.perform("vote-calling")
     await committee.perform("authority")
 
