@@ -32,7 +32,7 @@ def has_button(surface, action):
 
 
 def follow_guide(url):
-    """Take the demo's open vote through to ratification, and return the messages in its channel."""
+    """Take the demo's open vote through to ratification, and wait until its channel is told that it is final."""
 
     def reach(number):
         return wait_for(lambda: (step := call(url, "guide")["guide"])["number"] == number and step, f"step {number}")
@@ -66,4 +66,5 @@ def follow_guide(url):
     assert not call(url, "submit", {"as": chair, "view_id": meeting["id"], "values": values})["errors"]
     reach(8)
     call(url, "guide", {})
-    return [message["text"] for message in read_messages(reach(9))]
+    last = reach(9)
+    wait_for(lambda: any("Carried and final" in message["text"] for message in read_messages(last)), "the final result")
