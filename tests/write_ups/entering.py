@@ -249,7 +249,11 @@ def _enter_motion(entry: Entry, motion: Motion) -> None:
     service = put_decision if motion.hands is None else put_for_show_of_hands
     form = describe_motion(motion) | {"budget": _find_preset_budget(entry, entry.described.starts)}
     put = entry.attempt(service, PutDecision, SECRETARY, item=item, title=motion.subject, **form)
-    if put is None:
+    if put is None and "proxy-against" in entry.refusals[-1]:  # It is no consensus, so the room's agreement is counted.
+        form |= {"title": motion.subject, "consensus": "vote"}
+        put = entry.require(put_for_show_of_hands, PutDecision, SECRETARY, item=item, **form)
+        record_hands(entry, put.decision, dict.fromkeys(entry.described.committee.seats, "for"))
+    elif put is None:
         entry.require(finish_item, FinishItem, SECRETARY, item=item)
     elif motion.hands is not None:
         record_hands(entry, put.decision, motion.hands)
