@@ -116,10 +116,11 @@ async def test_a_late_motion_is_offered_the_budgets_of_its_meeting_and_shows_no_
 
 
 async def test_doctor_lists_spending_that_an_earlier_release_dated_in_the_wrong_year(world, monkeypatch):
-    meeting, _ = await called(world), await enter_two_budgets(world)
+    meeting, (old, _) = await called(world), await enter_two_budgets(world)
     await write_up(world, meeting, HELD + 2 * DAY)
     first, second = await matters(world, meeting)
-    await put(world, meeting, item=first.id, title="Rota", text="That we pay for a rota.", **SPENDING)
+    rota = {"title": "Rota", "text": "That we pay for a rota.", "budget": old}
+    assert (await put(world, meeting, item=first.id, **rota, **SPENDING)).decision
     world.now = datetime(2027, 4, 2, 10, tzinfo=UTC)
     with monkeypatch.context() as earlier_release:
         earlier_release.setattr("bot.services.meetings.tabling.date_at_meeting", lambda _, entered_at: entered_at)
