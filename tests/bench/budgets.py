@@ -73,7 +73,10 @@ async def _decide_spending(world: World) -> None:
     await world.people()
     await world.adopt()
     await enters(world, amount="9000000")
-    votes = [await start(world, amount="1000", text=f"That we fund group {number}.") for number in range(7)]
+    votes = [
+        await start(world, amount="1000", text=f"That we fund group {number}.", if_asked="different")
+        for number in range(7)
+    ]
     for vote in votes:
         await world.votes(vote, SEATS, Choice.AGAINST if vote == votes[0] else Choice.FOR)
     world.now += timedelta(days=7)
@@ -82,7 +85,7 @@ async def _decide_spending(world: World) -> None:
     _, refused, reduced, *others = votes
     for decision in (refused, reduced, *others):
         await signs(world, decision)
-    others.append(await finish(world, await start(world, amount="500", after=reduced)))
+    others.append(await finish(world, await start(world, amount="500", after=reduced, if_asked="different")))
     await signs(world, others[-1])
     await begin_meeting(world)
     for decision in others:

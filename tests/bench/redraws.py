@@ -6,7 +6,7 @@ import asyncio
 import tempfile
 import time
 from collections.abc import Callable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
@@ -58,7 +58,8 @@ async def measure(url: str) -> tuple[float, float, int]:
     await _run(store, send_copies)
     while claimed := await store.claim(MEMBERS, None, 60):
         for message in claimed:
-            await store.mark_sent(message, message.to, "1.0")
+            # The edit of a message with no hash is taken for a receipt, which the limit never delays.
+            await store.mark_sent(replace(message, sent_hash="earlier"), message.to, "1.0")
     delivery = Delivery(store, slack, Clock(), history=False)  # type: ignore[arg-type]  # it has the two calls in use
     running = asyncio.create_task(delivery.run())
     data = {"body_name": body.name, "by": people[0]}
