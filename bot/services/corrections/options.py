@@ -11,11 +11,11 @@ from bot.services.agenda.order import is_listed
 from bot.services.corrections.agreement import is_consensus
 from bot.services.corrections.business import can_restore, list_closed_motions, list_hands, list_own_votes
 from bot.services.corrections.ratifications import find_how, list_questions
-from bot.services.corrections.timeline import list_entries, list_history, load_timeline
+from bot.services.corrections.timeline import find_made_room, list_entries, list_history, load_timeline
 from bot.services.meetings.ratification import is_awaiting_ratification
 from bot.services.people.confidence import decision_told, is_item_hidden
 from bot.services.people.secretaries import list_implied_secretaries, map_secretary_lines
-from bot.services.people.stays import ARRIVED, load_attendance
+from bot.services.people.stays import ARRIVED
 from bot.services.record.disputes import disputed
 from bot.services.record.named_votes import can_name_voters, is_recorded_vote, was_agreed_without_count
 from bot.services.record.outcomes import list_motions
@@ -91,21 +91,21 @@ def list_attendance(tx: Transaction, meeting: MeetingFacts) -> list[Attender]:
         *((entry.seat, entry.person) for entry in list_history(tx, meeting.meeting.id) if entry.state in ARRIVED),
     ]
     is_open = meeting.sitting.closed_at is None
-    # A member who made room for a deputy is minuted as present, even if the deputy had the seat for every item.
-    stays = load_attendance(tx, meeting.meeting.id).stays
-    replaced = {(stay.seat, stay.person) for stay in stays if stay.handed_over and not stay.is_deputy}
     attenders = []
     for seat, person in dict.fromkeys(people):
         in_seat = PresenceState.PRESENT if holders.get(seat) == person else PresenceState.ACTING
         arrives_as = in_seat if seat in holders else PresenceState.ATTENDING
         entries = list_entries(tx, meeting.meeting.id, seat or person)
-        attended = {item for item, entry in timeline.map_occupants(entries).items() if entry.person == person}
+        arrivals = find_made_room(entries, person) | {
+            entry.id for entry in entries if entry.person == person and entry.state in ARRIVED
+        }
+        attended = {item for item, entry in timeline.map_occupants(entries).items() if entry.id in arrivals}
         own = [entry.state for entry in entries if entry.person == person]
         away = PresenceState.APOLOGIES if own[-1:] == [PresenceState.APOLOGIES] else PresenceState.EXPECTED
-        is_here = is_open and any(entry.person == person and entry.state in ARRIVED for entry in entries[-1:])
+        is_here = is_open and any(entry.id in arrivals for entry in entries[-1:])
         if not seat and person in implied:
             attended, is_here = set(timeline.items), is_open
-        has_come = bool(attended) or is_here or (seat, person) in replaced
+        has_come = bool(attended) or is_here
         missed = tuple(item for item in timeline.items if has_come and item not in attended)
         state = arrives_as if has_come else away
         has_left = not is_here if is_open and has_come else None

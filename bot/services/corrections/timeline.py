@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
+from itertools import pairwise
 from typing import TYPE_CHECKING
 
+from bot.rules.facts.record import Ruling
 from bot.services.agenda.order import is_listed
 from bot.services.corrections.early_answers import place_early_answers
+from bot.services.matters.shared_interests import list_item_interests
 from bot.services.people.at_meeting import JUST_AFTER
 from bot.services.people.item_times import list_item_times
 from bot.services.people.stays import ARRIVED, NOT_THERE
@@ -17,7 +20,7 @@ from storage.facts.meetings import StandingItem
 from storage.facts.record_corrections import CorrectionState
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Collection, Iterator, Mapping, Sequence
     from datetime import datetime
 
     from bot.services.people.meeting_facts import MeetingFacts
@@ -62,6 +65,14 @@ class Timeline:
         return occupants
 
 
+@dataclass(frozen=True, slots=True)
+class _Occupant:
+    person: str
+    state: PresenceState
+    is_beside_member: bool = False
+    """They are a deputy who votes instead of a member who is still at the meeting."""
+
+
 def load_timeline(tx: Transaction, meeting: MeetingFacts) -> Timeline:
     began = meeting.sitting.began_at or meeting.meeting.held_at
     moments = [
@@ -85,6 +96,15 @@ def list_entries(tx: Transaction, meeting: str, place: str) -> list[Presence]:
     return [entry for entry in list_history(tx, meeting) if (entry.seat or entry.person) == place]
 
 
+def find_made_room(entries: Sequence[Presence], member: str) -> set[str]:
+    """Return the IDs of the entries in which a deputy took the seat of a member who had not left."""
+    return {
+        entry.id
+        for before, entry in pairwise(entries)
+        if (before.person, before.state, entry.state) == (member, PresenceState.PRESENT, PresenceState.ACTING)
+    }
+
+
 def correct_attendance(
     tx: Transaction, meeting: MeetingFacts, timeline: Timeline, change: AttendanceChange, correction: RecordCorrection
 ) -> None:
@@ -97,23 +117,18 @@ def correct_attendance(
         later = [entry for entry in entries if entry.at > timeline.moments[-1][0]]
         if change.has_left or (change.has_left is None and timeline.moments[-2][1] in missed):
             missed.add(_ONWARDS)
-    occupants = {
-        item: (entry.person, entry.state)
-        for item, entry in timeline.map_occupants(entries).items()
-        if entry.person != change.person
-    }
-    if change.state in ARRIVED:
-        occupants |= {item: (change.person, change.state) for item in timeline.items if item not in missed}
     member = meeting.holders.get(change.seat) or change.person
-    rows = [(member, _find_reply(entries, change, member), timeline.began - JUST_AFTER)]
-    current, since = None, timeline.began
-    for at, item in timeline.moments:
-        occupant = occupants.get(item)
-        if occupant is not None and occupant != current:
-            rows.append((*occupant, min(since, at)))
-        elif occupant is None and current is not None:
-            rows.append((current[0], PresenceState.LEFT, min(since, at)))
-        current, since = occupant, at + JUST_AFTER
+    attended = [item for item in timeline.items if item not in missed and change.state in ARRIVED]
+    made_room = find_made_room(entries, member)
+    recorded = {
+        item: _Occupant(entry.person, entry.state, is_beside_member=entry.id in made_room)
+        for item, entry in timeline.map_occupants(entries).items()
+    }
+    occupants = _correct_occupants(tx, recorded, change, member, attended)
+    rows = [
+        (member, _find_reply(entries, change, member), timeline.began - JUST_AFTER),
+        *_list_movements(timeline, occupants, member),
+    ]
     recorders = {entry.person: entry.recorded_by for entry in entries if entry.state in ARRIVED}
     for person, state, at in rows:
         # Someone with no place who is `expected` on another's word has been invited, and so may read the papers.
@@ -136,6 +151,57 @@ def correct_attendance(
     data = {"meeting": meeting.meeting.id, "correction": correction.id, "of_seat": change.seat, **who}
     data_of_seat = {"state": change.state.value, "missed": list(change.missed), "attended": bool(occupants)}
     tx.log(meeting.body.id, "slack:meeting:presence-corrected", data | data_of_seat)
+
+
+def _correct_occupants(
+    tx: Transaction, recorded: Mapping[str, _Occupant], change: AttendanceChange, member: str, attended: Collection[str]
+) -> dict[str, _Occupant]:
+    """Return who had the seat for each item. Where a deputy may vote instead, neither displaces the other."""
+    occupants = dict.fromkeys(attended, _Occupant(change.person, change.state))
+    for item, was in recorded.items():
+        if was.person == change.person:
+            if was.is_beside_member:
+                occupants[item] = was if item in attended else _Occupant(member, PresenceState.PRESENT)
+        elif item not in attended:
+            occupants[item] = replace(was, is_beside_member=False) if change.person == member else was
+        elif was.is_beside_member or (member in (was.person, change.person) and _is_replaced(tx, item, member)):
+            deputy = was if change.person == member else occupants[item]
+            occupants[item] = replace(deputy, is_beside_member=True)
+    return occupants
+
+
+def _is_replaced(tx: Transaction, item_id: str, member: str) -> bool:
+    item = tx.item(item_id)
+    interests = list_item_interests(tx, item) if item else ()
+    return any(entry.declared_by == member and entry.ruling is Ruling.SEND_ALTERNATE for entry in interests)
+
+
+def _list_movements(
+    timeline: Timeline, occupants: Mapping[str, _Occupant], member: str
+) -> Iterator[tuple[str, PresenceState, datetime]]:
+    """Yield the arrivals and departures that give a seat these occupants, as the meeting would have recorded them."""
+    current, since = None, timeline.began
+    for at, item in timeline.moments:
+        if (occupant := occupants.get(item)) != current:
+            for person, state in _pass_seat(current, occupant, member):
+                yield person, state, min(since, at)
+        current, since = occupant, at + JUST_AFTER
+    if current is not None and current.is_beside_member and _ONWARDS not in timeline.items:
+        yield member, PresenceState.PRESENT, since
+
+
+def _pass_seat(old: _Occupant | None, new: _Occupant | None, member: str) -> Iterator[tuple[str, PresenceState]]:
+    """A deputy who votes instead takes the seat from its member and gives it back. Any other waits until they leave."""
+    seated = old.person if old else None
+    if seated != member and any(occupant and occupant.is_beside_member for occupant in (old, new)):
+        seated = member
+        yield member, PresenceState.PRESENT
+    if new is not None and new.person == seated:
+        return
+    if seated and (new is None or (seated == member and not new.is_beside_member)):
+        yield seated, PresenceState.LEFT
+    if new is not None:
+        yield new.person, new.state
 
 
 def _find_moment_made(

@@ -129,11 +129,7 @@ class ChangeForm:
             states.insert(1, (PresenceState.LEFT, self.words.say("departure-left"), ""))
             current = PresenceState.LEFT if attender.has_left else current
         fields = [who, form.picked(self._field("state", "correct-state"), states, entered=current)]
-        if (
-            len(self.options.items) > 1
-            or attender.missed
-            or (self.options.items and self.brief.sitting.state == "sitting")
-        ):
+        if len(self.options.items) > 1 or (self.options.items and self.brief.sitting.state == "sitting"):
             field = self._field("missed", "correct-missed", optional=True)
             fields.append(form.several(field, self._list_items(self.options.order), entered=attender.missed))
         if self.options.order and self.brief.sitting.state == "sitting":

@@ -8,8 +8,7 @@ import pytest
 
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.bodies.appointments import Appoint, appoint
-from bot.services.console.commands import FinishItem, finish_item
-from bot.services.console.starting import StartMeeting, read_ticks, start_meeting
+from bot.services.console.starting import read_ticks
 from bot.services.meetings.attendance import NoteOthers, guest_key, note_others
 from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.deputy_cover import NO_ONE
@@ -19,8 +18,19 @@ from bot.views.console.business import list_preset
 from bot.views.meetings.who_is_there import presence
 from storage.facts import PresenceState
 from storage.facts.record_corrections import AttendanceChange
-from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, partners
-from tests.services.meetings.helpers.one_line_each import close, open_form, read_minutes
+from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE
+from tests.services.meetings.helpers.one_line_each import (
+    EXECUTIVE,
+    OTHERS,
+    S151,
+    close,
+    find_occupant,
+    finish,
+    name_s151,
+    open_form,
+    read_minutes,
+    start,
+)
 from tests.support.services.alternates import naming
 from tests.support.services.corrections.correcting import confirm, correct
 from tests.support.services.meeting_world import HELD, LEAD, add, called, here, look, matters, put
@@ -30,38 +40,7 @@ from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import COLLEAGUE, OTHER, SEATS, SECRETARY
 from tests.support.services.write_up_world import audit
 
-EXECUTIVE, S151 = "council-chief-executive", "council-s151-officer"
-OTHERS = ("chief-operating-officer", "ccg-chief-finance-officer")
 WITHOUT_DENTIST = tuple(seat for seat in SEATS if seat != "dental")
-
-
-async def start(world, meeting, *present, **answers):
-    world.now = max(world.now, HELD)
-    answers = {
-        "can_ask": True,
-        "lists_secretaries": True,
-        "chair": OTHERS[0] if OTHERS[0] in present else "",
-        **answers,
-    }
-    accepted(await world.do(start_meeting, StartMeeting, SECRETARY, meeting=meeting, present=present, **answers))
-
-
-async def find_occupant(world, meeting, seat):
-    return (await world.look(lambda tx: tx.present_seats(meeting))).get(seat)
-
-
-async def finish(world, item):
-    world.now += timedelta(minutes=5)
-    accepted(await world.do(finish_item, FinishItem, SECRETARY, item=item))
-    world.now += timedelta(minutes=5)
-
-
-async def name_s151(world, *, is_arranged):
-    meeting, _ = await partners(world)
-    await naming.appoint(world, S151, COLLEAGUE)
-    scope = {"scope": "meeting", "meeting": meeting} if is_arranged else {}
-    await naming.answer(world, await naming.name(world, by=COUNCIL, authority=True, **scope))
-    return meeting
 
 
 @pytest.mark.parametrize(("also", "occupant"), [((), COLLEAGUE), ((EXECUTIVE,), COUNCIL)])

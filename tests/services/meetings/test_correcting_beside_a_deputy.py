@@ -1,0 +1,152 @@
+"""Correcting attendance keeps both a member and the deputy who voted instead of them on one item."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from bot.rules.facts.record import Ruling
+from bot.services.meetings.running import TakeItem, take_item
+from bot.services.read_models.correcting import CorrectingQuery, read_correcting
+from bot.text import words
+from bot.views.corrections.forms import ChangeForm, get_key
+from storage.facts import PresenceState
+from storage.facts.record_corrections import AttendanceChange
+from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE
+from tests.services.meetings.helpers.one_line_each import (
+    EXECUTIVE,
+    OTHERS,
+    S151,
+    close,
+    find_occupant,
+    finish,
+    name_s151,
+    read_minutes,
+    start,
+)
+from tests.support.services.corrections.correcting import confirm, correct, draft, get_count, read
+from tests.support.services.meeting_world import add, called, here, put
+from tests.support.services.meeting_world import close as close_vote
+from tests.support.services.participation.routes import Business
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY
+from tests.support.services.write_up_world import audit
+
+MEMBER = "(Council Chief Executive; representing City Council"
+
+
+async def hold(world, *titles, until=""):
+    """Take these items, numbered from 3, and stay on `until`. The deputy votes on Vans, which is carried 2 to 0."""
+    meeting = await name_s151(world, is_arranged=False)
+    items = {title: (await add(world, meeting, CHIEF, title=title)).item for title in titles}
+    await start(world, meeting, *OTHERS, S151, EXECUTIVE)
+    for title, item in items.items():
+        world.now += timedelta(minutes=5)
+        accepted(await world.do(take_item, TakeItem, SECRETARY, item=item))
+        if title == "Vans":
+            business = Business(world, item, is_vote=False)
+            assert await business.rule(await business.declare(COUNCIL), CHIEF, Ruling.SEND_ALTERNATE)
+            decision = (await put(world, meeting, CHIEF, item)).decision
+            for voter in (COLLEAGUE, FINANCE):
+                await world.vote(decision, voter)
+            await close_vote(world, decision, CHIEF)
+            world.now += timedelta(minutes=5)
+        if title == until:
+            break
+        await finish(world, item)
+    return meeting, items, decision
+
+
+def attended(*missed, has_left=None):
+    return AttendanceChange(
+        seat=EXECUTIVE, person=COUNCIL, state=PresenceState.PRESENT, missed=missed, has_left=has_left
+    )
+
+
+async def apply(world, meeting, change):
+    if await correct(world, meeting, change):
+        accepted(await confirm(world, meeting, CHIEF))
+    world.now += timedelta(minutes=5)
+
+
+async def read_member(world, meeting):
+    (row,) = (row for row in (await read(world, meeting)).options.attendance if row.person == COUNCIL)
+    return row.state, row.missed, row.has_left
+
+
+@pytest.mark.parametrize("titles", [("Vans",), ("Beds", "Vans")])
+@pytest.mark.parametrize("is_closed", [False, True])
+async def test_making_room_is_neither_an_absence_nor_a_departure(world, titles, is_closed):
+    meeting, _, _ = await hold(world, *titles, until="Vans")
+    if is_closed:
+        await close(world, meeting)
+    assert await read_member(world, meeting) == (PresenceState.PRESENT, (), None if is_closed else False)
+    assert (await draft(world, meeting, attended())).errors["state"].code == "correction-unchanged"
+
+
+@pytest.mark.parametrize(
+    ("titles", "missed", "times"),
+    [
+        (("Vans", "Rent"), ("Rent",), "except item 3; left after item 3"),
+        (("Beds", "Vans", "Rent"), ("Rent",), "except item 4; left after item 4"),
+        (("Beds", "Vans", "Rent"), ("Vans", "Rent"), "left after item 3"),
+        (("Beds", "Rent", "Vans"), ("Beds",), "from item 4; except item 5"),
+    ],
+)
+@pytest.mark.parametrize("is_closed", [False, True])
+async def test_the_deputys_vote_stands_when_the_members_times_are_corrected(
+    world, tmp_path, *, titles, missed, times, is_closed
+):
+    meeting, items, decision = await hold(world, *titles)
+    if is_closed:
+        await close(world, meeting)
+    missed = tuple(items[title] for title in missed)
+    if (last := items[titles[-1]]) in missed:  # They also missed the standing items at the end.
+        taken = (await read(world, meeting)).options.items
+        missed += taken[taken.index(last) + 1 :]
+
+    await apply(world, meeting, attended(*missed))
+
+    assert (await read_member(world, meeting))[1] == missed
+    assert await get_count(world, decision) == ("carried", 2, 0)
+    assert f"{MEMBER}; {times})" in await (read_minutes if is_closed else close)(world, meeting)
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_a_departure_can_be_moved_to_after_the_deputys_item(world):
+    meeting, items, decision = await hold(world, "Beds", "Vans", "Rent")
+    await apply(world, meeting, attended(items["Vans"], items["Rent"], has_left=True))
+    await apply(world, meeting, attended(items["Rent"], has_left=True))
+    assert await get_count(world, decision) == ("carried", 2, 0)
+    assert f"{MEMBER}; except item 4; left after item 4)" in await close(world, meeting)
+
+
+@pytest.mark.parametrize(("has_left", "occupant"), [(True, COLLEAGUE), (False, COUNCIL)])
+async def test_only_a_member_who_stays_gets_the_seat_back(world, has_left, occupant):
+    meeting, items, decision = await hold(world, "Beds", "Vans", "Rent", until="Vans")
+    await apply(world, meeting, attended(items["Beds"], has_left=has_left))
+    assert await find_occupant(world, meeting, EXECUTIVE) == COLLEAGUE
+    await finish(world, items["Vans"])
+    assert await find_occupant(world, meeting, EXECUTIVE) == occupant
+    assert await get_count(world, decision) == ("carried", 2, 0)
+
+
+async def test_the_member_stays_in_the_minutes_if_the_deputy_was_never_there(world):
+    meeting, _, decision = await hold(world, "Vans")
+    await close(world, meeting)
+    await apply(world, meeting, AttendanceChange(seat=EXECUTIVE, person=COLLEAGUE, state=PresenceState.EXPECTED))
+    assert MEMBER in next(line for line in (await read_minutes(world, meeting)).splitlines() if "Present:" in line)
+    assert (await get_count(world, decision))[0] != "carried"
+
+
+async def test_the_form_asks_about_no_items_before_any_is_taken(world):
+    meeting = await called(world)
+    await start(world, meeting, *(seat for seat in SEATS if seat != "dental"))
+    world.now += timedelta(minutes=5)
+    await here(world, meeting, "dental")
+    brief = await world.ask(read_correcting, CorrectingQuery, SECRETARY, meeting=meeting, reader=SECRETARY)
+    options = brief.correcting.options
+    (late,) = (row for row in options.attendance if row.person == PEOPLE["dental"])
+    blocks = ChangeForm(brief, options, {"subject": get_key(late)}, words()).render("attendance")["blocks"]
+    assert [block["block_id"] for block in blocks if block["type"] == "input"] == ["subject", "state"]
