@@ -75,8 +75,10 @@ _active = (
 )
 _SELECT_ACTIVE, _SELECT_ACTIVE_AFTER = Prepared(_active), Prepared(_active.where(_m.held_at > bindparam("after")))
 _with_sitting = MEETINGS.select().add_columns(*SITTINGS.columns).order_by(_m.held_at, _m.id)
+_ever_called = _with_sitting.outerjoin(SITTINGS.table, _same_meeting).where(*_in_body)
+_SELECT_EVER_CALLED = (Prepared(_ever_called),)
 # These are two queries because an OR across the two tables would join every meeting that was ever held.
-_recent = _with_sitting.outerjoin(SITTINGS.table, _same_meeting).where(*_in_body, _m.held_at > bindparam("after"))
+_recent = _ever_called.where(_m.held_at > bindparam("after"))
 _old_unapproved = _with_sitting.join(SITTINGS.table, _same_meeting).where(
     _s.body == bindparam("body"),
     text("sittings.minutes <> 'approved'"),
@@ -125,6 +127,10 @@ class MeetingQueries(OutcomeQueries):
         else:
             meetings = self.meetings_at_hand(body) if after >= self.now() - LATELY else self.meetings(body)
         return tuple(meeting for meeting in meetings if meeting.held_at > after)
+
+    def meetings_with_sittings(self, body: str) -> _WithSittings:
+        """Return a body's `meetings` and its `sittings`, in one query."""
+        return self._read_with_sittings(_SELECT_EVER_CALLED, body)
 
     def meetings_at_hand(self, body: str) -> tuple[Meeting, ...]:
         """Return a body's recent and future meetings, and older ones whose minutes are unapproved, earliest first.

@@ -124,7 +124,8 @@ def meetings_that_matter(tx: Transaction, body: Body) -> tuple[tuple[Meeting, ..
     rhythm = terms.meetings.rhythm
     if len(held) >= back and (rhythm is None or (rhythm.kind in held and rhythm.times_a_year is None)):
         return meetings, sittings
-    return tx.meetings(body.id), {sitting.meeting: sitting for sitting in tx.sittings(body.id)}
+    meetings, states = tx.meetings_with_sittings(body.id)
+    return meetings, {sitting.meeting: sitting for sitting in states}
 
 
 def _list_relevant_meetings(tx: Transaction, body: Body) -> Iterator[tuple[str, bool]]:
