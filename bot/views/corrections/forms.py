@@ -130,7 +130,8 @@ class ChangeForm:
             current = PresenceState.LEFT if attender.has_left else current
         fields = [who, form.picked(self._field("state", "correct-state"), states, entered=current)]
         if len(self.options.items) > 1 or (self.options.items and self.brief.sitting.state == "sitting"):
-            field = self._field("missed", "correct-missed", optional=True)
+            label = "correct-not-covered" if attender.arrives_as is PresenceState.ACTING else "correct-missed"
+            field = self._field("missed", label, optional=True)
             fields.append(form.several(field, self._list_items(self.options.order), entered=attender.missed))
         if self.options.order and self.brief.sitting.state == "sitting":
             field = self._field("left_after", "correct-left-after", optional=True)

@@ -182,7 +182,11 @@ def _describe_attendance(brief: MeetingBrief, change: AttendanceChange, words: W
         who = words.say("correct-deputy-for", who=who, member=member, **body_words(brief.terms))
     if change.state not in ARRIVED:
         return words.say(f"correct-was-{change.state}", who=who)
-    return words.say("correct-was-present", who=who, **_list_numbers(brief, change.missed, words))
+    missed = _list_numbers(brief, change.missed, words)
+    if change.state is PresenceState.ACTING:
+        cover = words.say("correct-stood-in", who=who, member=holder_of(brief.terms, change.seat, words), **missed)
+        return f"{cover} {words.say('correct-stood-down')}" if change.has_left else cover
+    return words.say("correct-was-present-then-left" if change.has_left else "correct-was-present", who=who, **missed)
 
 
 def _describe_interest(brief: MeetingBrief, change: InterestChange, words: Words) -> list[str]:

@@ -11,6 +11,7 @@ from bot.services.meetings.running import TakeItem, take_item
 from bot.services.read_models.correcting import CorrectingQuery, read_correcting
 from bot.text import words
 from bot.views.corrections.forms import ChangeForm, get_key
+from bot.views.corrections.wording import describe_change
 from storage.facts import PresenceState
 from storage.facts.record_corrections import AttendanceChange
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE
@@ -68,6 +69,18 @@ async def apply(world, meeting, change):
     if await correct(world, meeting, change):
         accepted(await confirm(world, meeting, CHIEF))
     world.now += timedelta(minutes=5)
+
+
+async def read_brief(world, meeting):
+    return await world.ask(read_correcting, CorrectingQuery, SECRETARY, meeting=meeting, reader=SECRETARY)
+
+
+async def read_labels(world, meeting, seat, person):
+    brief = await read_brief(world, meeting)
+    options = brief.correcting.options
+    (row,) = (row for row in options.attendance if (row.seat, row.person) == (seat, person))
+    blocks = ChangeForm(brief, options, {"subject": get_key(row)}, words()).render("attendance")["blocks"]
+    return {block["block_id"]: block["label"]["text"] for block in blocks if block["type"] == "input"}
 
 
 async def read_member(world, meeting):
@@ -145,8 +158,29 @@ async def test_the_form_asks_about_no_items_before_any_is_taken(world):
     await start(world, meeting, *(seat for seat in SEATS if seat != "dental"))
     world.now += timedelta(minutes=5)
     await here(world, meeting, "dental")
-    brief = await world.ask(read_correcting, CorrectingQuery, SECRETARY, meeting=meeting, reader=SECRETARY)
-    options = brief.correcting.options
-    (late,) = (row for row in options.attendance if row.person == PEOPLE["dental"])
-    blocks = ChangeForm(brief, options, {"subject": get_key(late)}, words()).render("attendance")["blocks"]
-    assert [block["block_id"] for block in blocks if block["type"] == "input"] == ["subject", "state"]
+    assert list(await read_labels(world, meeting, "dental", PEOPLE["dental"])) == ["subject", "state"]
+
+
+async def test_a_member_is_not_minuted_as_leaving_if_the_meeting_ended_on_the_deputys_item(world):
+    meeting, items, _ = await hold(world, "Beds", "Roof", "Vans", "Rent", until="Vans")
+    await close(world, meeting)
+    assert (await read(world, meeting)).options.items[-1] == items["Vans"]
+    await apply(world, meeting, attended(items["Beds"]))
+    assert f"{MEMBER}; from item 4; except item 5)" in await read_minutes(world, meeting)
+
+
+async def test_a_deputys_line_is_about_standing_in_and_the_preview_says_what_that_means_for_the_member(world):
+    meeting, items, _ = await hold(world, "Beds", "Vans", "Rent")
+    assert "stand in" in (await read_labels(world, meeting, EXECUTIVE, COLLEAGUE))["missed"]
+    assert (await read_labels(world, meeting, S151, COLLEAGUE))["missed"] == "Items missed"
+    change = AttendanceChange(seat=EXECUTIVE, person=COLLEAGUE, state=PresenceState.ACTING, missed=(items["Rent"],))
+    (line,) = describe_change(await read_brief(world, meeting), change, words())
+    assert "stood in, except on item 5." in line
+    assert line.endswith("is recorded as not taking part while they stood in.")
+
+
+@pytest.mark.parametrize(("has_left", "ending"), [(True, "and then left."), (False, "present throughout.")])
+async def test_the_preview_mentions_a_departure_after_the_latest_item(world, has_left, ending):
+    meeting, _, _ = await hold(world, "Vans")
+    (line,) = describe_change(await read_brief(world, meeting), attended(has_left=has_left), words())
+    assert line.endswith(ending)

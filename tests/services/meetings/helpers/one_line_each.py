@@ -2,6 +2,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 
+from bot.services.bodies.appointments import Appoint, appoint
 from bot.services.console.commands import FinishItem, finish_item
 from bot.services.console.reading import read_console
 from bot.services.console.starting import StartMeeting, start_meeting
@@ -10,7 +11,7 @@ from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
 from bot.views.papers.documents import drawn
-from tests.services.meetings.helpers.meeting_others import COUNCIL, partners
+from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, partners
 from tests.services.registers.written import lines
 from tests.support.services.alternates import naming
 from tests.support.services.meeting_world import HELD
@@ -60,7 +61,9 @@ async def finish(world, item):
 
 async def name_s151(world, *, is_arranged):
     meeting, _ = await partners(world)
-    await naming.appoint(world, S151, COLLEAGUE)
+    accepted(
+        await world.do(appoint, Appoint, CHIEF, body=world.body, place=f"seat:{S151}", person=COLLEAGUE, agreed="Yes")
+    )
     scope = {"scope": "meeting", "meeting": meeting} if is_arranged else {}
     await naming.answer(world, await naming.name(world, by=COUNCIL, authority=True, **scope))
     return meeting
