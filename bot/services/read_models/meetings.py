@@ -25,7 +25,7 @@ from bot.services.read_models.meeting import (
 )
 from bot.services.read_models.outside import told_outside
 from bot.services.registers.asked import Asked
-from storage.facts import Act, MandateKind, SittingState
+from storage.facts import Act, MandateKind, PresenceState, SittingState
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
@@ -45,6 +45,8 @@ class NamedMeeting:
     brief: MeetingBrief
     names: Mapping[str, str]
     outside: MeetingBrief | None = None
+    deputies_so_far: tuple[tuple[str, str], ...] = ()
+    """The seat and person of everyone who has deputised, even if they have since left or given the seat back."""
     awaited_deputies: tuple[tuple[str, str], ...] = ()
     """(seat, deputy) for each deputy who covers a meeting in progress, in a seat that is still empty."""
     covers: tuple[Cover, ...] = ()
@@ -176,12 +178,20 @@ def named_meeting(tx: Transaction, query: MeetingQuery) -> NamedMeeting | None:
     awaited = _list_awaited_deputies(tx, meeting) if meeting else ()
     covers = tuple(cover for cover in list_covers(tx, meeting) if cover.seat not in meeting.there) if meeting else ()
     secretaries = tuple(map_secretary_lines(tx, meeting)) if meeting else ()
-    known = tx.people([*_list_people(brief), *secretaries, *(person for _, person in awaited)])
+    entries = tx.comings(brief.meeting.id) if meeting else ()
+    acted = tuple((entry.seat, entry.person) for entry in entries if entry.state is PresenceState.ACTING)
+    known = tx.people([*_list_people(brief), *secretaries, *(person for _, person in (*awaited, *acted))])
     names = {person: profile.name for person, profile in known.items()}
     asked = Asked(body=brief.body, terms=brief.terms, now=brief.now, readers=Readers.OUTSIDE)
     outside = with_stored_minutes(tx, told_outside(tx, asked, brief), "", Readers.OUTSIDE)
     return NamedMeeting(
-        brief=brief, names=names, outside=outside, awaited_deputies=awaited, covers=covers, secretaries=secretaries
+        brief=brief,
+        names=names,
+        outside=outside,
+        awaited_deputies=awaited,
+        deputies_so_far=acted,
+        covers=covers,
+        secretaries=secretaries,
     )
 
 

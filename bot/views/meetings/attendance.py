@@ -112,8 +112,10 @@ def _offer_correction(call: NamedMeeting, everyone: list[tuple[str, str]], words
     brief = call.brief
     if brief.sitting.state != "sitting" or not everyone:
         return []
-    keys = {value: make_attender_key(*attender) for value, attender in map_attenders(call).items()}
-    choices = {f"{brief.meeting.id} attendance {keys[value]}": name for value, name in everyone}
+    attenders = map_attenders(call)
+    names = {attenders[value]: name for value, name in everyone}
+    names |= {(seat, who): _name_deputy(call, seat, who, words) for seat, who in call.deputies_so_far}
+    choices = {f"{brief.meeting.id} attendance {make_attender_key(*who)}": name for who, name in names.items()}
     field = form.question("mistake", "attendance-mistake", words, optional=True, action="meeting.mistake")
     reasons = [
         (HAS_MOVED, words.say("attendance-moved"), words.say("attendance-moved.hint")),
@@ -215,21 +217,14 @@ def _list_guests(call: NamedMeeting) -> list[tuple[str, str]]:
 
 def _list_deputies(call: NamedMeeting, words: Words) -> list[tuple[str, str]]:
     """Return a form option for each deputy who is present, and then for each who is still expected."""
-    terms = call.brief.terms
     there = [(f"{DEPUTY}{p.seat}", p.seat, p.person) for p in call.brief.presences if p.state == "acting"]
     awaited = [(f"{ARRIVING}{seat}:{who}", seat, who) for seat, who in call.awaited_deputies]
-    return [
-        (
-            key,
-            words.say(
-                "attendance-deputy",
-                name=own(call.names.get(who, ""), NAME),
-                seat=title_of(terms, seat),
-                **body_words(terms),
-            ),
-        )
-        for key, seat, who in (*there, *awaited)
-    ]
+    return [(key, _name_deputy(call, seat, who, words)) for key, seat, who in (*there, *awaited)]
+
+
+def _name_deputy(call: NamedMeeting, seat: str, who: str, words: Words) -> str:
+    terms, name = call.brief.terms, own(call.names.get(who, ""), NAME)
+    return words.say("attendance-deputy", name=name, seat=title_of(terms, seat), **body_words(terms))
 
 
 def chair_handed(brief: MeetingBrief, data: Data, words: Words) -> Message:
