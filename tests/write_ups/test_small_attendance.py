@@ -88,3 +88,11 @@ async def test_only_spending_stops_at_the_warning_about_spending_and_its_result_
     await screen.submit()
     await screen.tap_row("Rota", "Open")
     assert "£900 · Agreed" in screen.text
+
+
+@pytest.mark.parametrize(("present", "is_changed"), [(SIX, True), ((*SIX, "nursing"), False)])
+async def test_the_secretary_is_told_if_putting_a_slip_right_changes_a_result(write_up, present, is_changed):
+    _, screen = write_up
+    shown = await screen.fill_in("meeting.attendance", present=list(present), why="wrong")
+    (line,) = (line for line in shown.splitlines() if "Entry changed." in line)
+    assert ("This changes the result of “That the clinic move upstairs" in line) is is_changed

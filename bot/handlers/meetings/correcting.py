@@ -33,6 +33,7 @@ from bot.views.components import pages
 from bot.views.corrections import overview
 from bot.views.corrections.forms import ChangeForm
 from bot.views.corrections.settling import ACCEPT, render_doubt
+from bot.views.corrections.wording import name_decision
 from bot.views.votes import refused
 
 if TYPE_CHECKING:
@@ -124,13 +125,22 @@ async def submit_change(desk: HandlerContext, tap: Interaction) -> Answer:
 async def respond_to_draft(desk: HandlerContext, tap: Interaction, result: object, meeting: str) -> Answer:
     """Close the form if its change was a slip. Otherwise go on to any missing votes, or the preview."""
     if isinstance(result, Drafted) and result.is_saved:
-        done = (await desk.words(tap)).say("slip-changed")
+        done = await _describe_slip(desk, tap, result)
         return await confirm_meeting_form(desk, tap, done, meeting, motion=tap.entered("subject"))
     if isinstance(result, Drafted):
         return {"response_action": "update", "view": await _render_next(desk, tap, result)}
     if isinstance(result, MeetingReopened):
         return {"response_action": "update", "view": await render_current(desk, tap, meeting=meeting)}
     return await respond_to_meeting_form(desk, tap, result, "", meeting)
+
+
+async def _describe_slip(desk: HandlerContext, tap: Interaction, slip: Drafted) -> str:
+    """Confirm the change, and name any result that it altered, apart from the one that the form was about."""
+    words = await desk.words(tap)
+    others = [decision for decision in slip.changed_results if decision != tap.entered("subject")]
+    if others and (brief := await _read(desk, tap, slip.meeting)) is not None:
+        return words.say("slip-changed-results", count=len(others), first=name_decision(brief, others[0], words))
+    return words.say("slip-changed")
 
 
 async def _show_draft(desk: HandlerContext, tap: Interaction, result: object) -> Answer:

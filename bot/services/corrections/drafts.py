@@ -15,12 +15,12 @@ from bot.services.corrections.checks import UNCHANGED, check_change
 from bot.services.corrections.objections import list_objections
 from bot.services.corrections.sub_items import include_parts
 from bot.services.corrections.waiting import (
+    apply_if_slip,
     enter_corrections,
     fingerprint,
     get_permission,
     get_subject,
     list_waiting,
-    put_slip_right,
 )
 from bot.services.minutes.corrections import WORDS_LIMIT
 from bot.services.minutes.minutes import approved_already
@@ -100,6 +100,8 @@ class Drafted:
     needs_votes: bool = False
     is_saved: bool = False
     """It was a slip, and has been put right."""
+    changed_results: tuple[str, ...] = ()
+    """The IDs of the decisions whose results that changed. A slip has no preview to show them."""
 
 
 @service_result
@@ -166,13 +168,14 @@ def store_draft(
         return FieldErrors(errors={"for": problem})
     for earlier in replaced:
         tx.delete_draft_correction(earlier.id)
-    if not errors and _save_as_slip(tx, meeting, (*together, change)):
+    if not errors and (applied := _save_as_slip(tx, meeting, (*together, change))) is not None:
         refresh_drafts(tx, held)
-        return Drafted(meeting=held.id, is_saved=True)
+        changed = tuple(effect.decision for effect in applied.effects if effect.changes_result)
+        return Drafted(meeting=held.id, is_saved=True, changed_results=changed)
     return _report(tx, held.id, refresh_drafts(tx, held))
 
 
-def _save_as_slip(tx: Transaction, meeting: MeetingFacts, changes: Sequence[Change]) -> bool:
+def _save_as_slip(tx: Transaction, meeting: MeetingFacts, changes: Sequence[Change]) -> Preview | None:
     """Try the new changes by themselves first, because the actor may have abandoned their earlier drafts."""
     drafts = list_drafts(tx, meeting.meeting.id, tx.act.person)
     latest = [draft for draft in drafts if get_subject(draft.change) in map(get_subject, changes)]
@@ -181,7 +184,8 @@ def _save_as_slip(tx: Transaction, meeting: MeetingFacts, changes: Sequence[Chan
         since = max(times, default=drafts[0].at)
         latest = [draft for draft in drafts if draft.at >= since]
     can_stand_alone = latest != drafts and _check_numbers(tx, meeting.meeting, latest) is None
-    return (can_stand_alone and put_slip_right(tx, meeting, latest)) or put_slip_right(tx, meeting, drafts)
+    alone = apply_if_slip(tx, meeting, latest) if can_stand_alone else None
+    return alone or apply_if_slip(tx, meeting, drafts)
 
 
 def store_drafts(tx: Transaction, meeting: MeetingFacts, changes: Sequence[Change]) -> Drafted | Refusal | FieldErrors:

@@ -158,12 +158,17 @@ def _list_new_bars(tx: Transaction, meeting: MeetingFacts, own: Sequence[RecordC
 
 def put_slip_right(tx: Transaction, meeting: MeetingFacts, drafts: Sequence[RecordCorrection]) -> bool:
     """Apply drafts silently if they are a complete slip. Otherwise change nothing, and return False."""
+    return apply_if_slip(tx, meeting, drafts) is not None
+
+
+def apply_if_slip(tx: Transaction, meeting: MeetingFacts, drafts: Sequence[RecordCorrection]) -> Preview | None:
+    """Apply drafts that are a complete slip, and return their effects. Return None for any others."""
     if meeting.sitting.state is not SittingState.SITTING:
-        return False
+        return None
     held = meeting.meeting
     changes = [draft.change for draft in drafts]
     if {get_subject(row.change) for row in list_waiting(tx, held.id)} & set(map(get_subject, changes)):
-        return False
+        return None
     for tabled in tx.tabled_at(held.id):  # A rehearsal's locks end with it.
         tx.lock_decision(tabled.decision, exclusive=True)
     settled = (replace(draft, settled_by=tx.act.person, settled_at=tx.now()) for draft in drafts)
@@ -172,13 +177,13 @@ def put_slip_right(tx: Transaction, meeting: MeetingFacts, drafts: Sequence[Reco
         preview = _apply_slips(trial, meeting, slips)
         has_wrong_hold = leaves_wrong_hold(trial, meeting, preview)
     if has_wrong_hold or preview.missing or not is_slip(tx, meeting, changes, preview):
-        return False
+        return None
     with tx.without_messages():
         preview = _apply_slips(tx, meeting, slips)
     follow_entries(tx, held.id, changes, is_slip=True)
     tx.checkpoint(held.body)
     follow_slip(tx, meeting, changes, preview)
-    return True
+    return preview
 
 
 def _apply_slips(tx: Transaction, meeting: MeetingFacts, slips: Sequence[RecordCorrection]) -> Preview:

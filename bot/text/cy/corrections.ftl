@@ -76,7 +76,7 @@ correct-state-expected = Heb fod yno o gwbl
 correct-missed = Eitemau a gollwyd
     .hint = Ar gyfer rhywun a ddaeth yn hwyr, a gamodd allan neu a adawodd yn gynnar.
 correct-not-covered = Eitemau lle nad oedd yn dirprwyo
-    .hint = Dylech gynnwys eitemau lle’r oedd yn gwrando’n unig. Ar bob eitem arall, mae’n cymryd lle’r aelod yn y cofnod.
+    .hint = Dylech gynnwys eitemau lle’r oedd yn gwrando’n unig. Ar bob eitem arall, mae’n cymryd lle’r aelod. Os ychwanegwch eitem, gwiriwch gofnod yr aelod hefyd.
 correct-chair = Pwy gadeiriodd?
 correct-chair-items = Ar gyfer yr eitemau hyn yn unig
     .hint = Gadewch hwn yn wag ar gyfer y cyfarfod cyfan.
@@ -136,12 +136,12 @@ correct-was-present-then-left = { $count ->
     [one] Collodd { $who } eitem { $numbers }, a gadawodd yn gynnar.
    *[other] Collodd { $who } eitemau { $numbers }, a gadawodd yn gynnar.
 }
-correct-stood-in = { $count ->
+correct-deputised = { $count ->
     [0] Dirprwyodd { $who } ar bob eitem.
     [one] Dirprwyodd { $who }, ac eithrio ar eitem { $numbers }.
    *[other] Dirprwyodd { $who }, ac eithrio ar eitemau { $numbers }.
 } Cofnodir nad oedd { $member } yn cymryd rhan yn ystod y dirprwyo.
-correct-stood-down = Nid yw’n dirprwyo mwyach.
+correct-cover-ended = Mae’r dirprwyo wedi dod i ben.
 correct-was-apologies = Anfonodd { $who } ymddiheuriad, ac nid oedd yno o gwbl.
 correct-was-expected = Nid oedd { $who } yno o gwbl.
 correct-chaired = { $count ->

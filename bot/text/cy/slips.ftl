@@ -3,6 +3,10 @@
 change-decision = Newid penderfyniad
 change-ratification = Newid cadarnhad
 slip-changed = Newidiwyd y cofnod.
+slip-changed-results = Newidiwyd y cofnod. { $count ->
+    [one] Mae hyn yn newid canlyniad “{ $first }”. Gwiriwch ei fod yn gywir nawr.
+   *[other] Mae hyn yn newid { $count } o ganlyniadau, gan gynnwys canlyniad “{ $first }”. Gwiriwch eu bod yn gywir nawr.
+}
 slip-removed = Dilëwyd y penderfyniad.
 slip-back = Yn ôl i’r cynnig
 slip-which = Pa benderfyniad?

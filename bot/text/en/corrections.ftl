@@ -75,8 +75,8 @@ correct-state-apologies = Never there, and sent apologies
 correct-state-expected = Never there
 correct-missed = Items missed
     .hint = For someone who came late, stepped out or left early.
-correct-not-covered = Items on which they didn’t stand in
-    .hint = Include items that they only sat in on. On all others, they take the member’s place in the record.
+correct-not-covered = Items on which they didn’t deputise
+    .hint = Include items that they only sat in on. On all others, they replace the member. If you add an item, check the member’s entry too.
 correct-chair = Who was in the chair?
 correct-chair-items = Only for these items
     .hint = Leave this empty for the whole meeting.
@@ -136,12 +136,12 @@ correct-was-present-then-left = { $count ->
     [one] { $who } missed item { $numbers }, and left early.
    *[other] { $who } missed items { $numbers }, and left early.
 }
-correct-stood-in = { $count ->
-    [0] { $who } stood in on every item.
-    [one] { $who } stood in, except on item { $numbers }.
-   *[other] { $who } stood in, except on items { $numbers }.
-} { $member } is recorded as not taking part while they stood in.
-correct-stood-down = They no longer stand in.
+correct-deputised = { $count ->
+    [0] { $who } deputised on every item.
+    [one] { $who } deputised, except on item { $numbers }.
+   *[other] { $who } deputised, except on items { $numbers }.
+} { $member } is recorded as not taking part while replaced.
+correct-cover-ended = That cover has ended.
 correct-was-apologies = { $who } sent apologies, and was never there.
 correct-was-expected = { $who } was never there.
 correct-chaired = { $count ->

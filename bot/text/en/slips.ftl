@@ -3,6 +3,10 @@
 change-decision = Change decision
 change-ratification = Change ratification
 slip-changed = Entry changed.
+slip-changed-results = Entry changed. { $count ->
+    [one] This changes the result of “{ $first }”. Check that it is now right.
+   *[other] This changes { $count } results, including that of “{ $first }”. Check that they are now right.
+}
 slip-removed = Decision removed.
 slip-back = Back to the motion
 slip-which = Which decision?

@@ -184,8 +184,8 @@ def _describe_attendance(brief: MeetingBrief, change: AttendanceChange, words: W
         return words.say(f"correct-was-{change.state}", who=who)
     missed = _list_numbers(brief, change.missed, words)
     if change.state is PresenceState.ACTING:
-        cover = words.say("correct-stood-in", who=who, member=holder_of(brief.terms, change.seat, words), **missed)
-        return f"{cover} {words.say('correct-stood-down')}" if change.has_left else cover
+        cover = words.say("correct-deputised", who=who, member=holder_of(brief.terms, change.seat, words), **missed)
+        return f"{cover} {words.say('correct-cover-ended')}" if change.has_left else cover
     return words.say("correct-was-present-then-left" if change.has_left else "correct-was-present", who=who, **missed)
 
 

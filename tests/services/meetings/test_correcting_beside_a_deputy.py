@@ -8,10 +8,13 @@ import pytest
 
 from bot.rules.facts.record import Ruling
 from bot.services.meetings.running import TakeItem, take_item
+from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.correcting import CorrectingQuery, read_correcting
+from bot.services.read_models.meetings import named_meeting
 from bot.text import words
 from bot.views.corrections.forms import ChangeForm, get_key
 from bot.views.corrections.wording import describe_change
+from bot.views.meetings.attendance import attendance, make_attender_key
 from storage.facts import PresenceState
 from storage.facts.record_corrections import AttendanceChange
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE
@@ -169,14 +172,14 @@ async def test_a_member_is_not_minuted_as_leaving_if_the_meeting_ended_on_the_de
     assert f"{MEMBER}; from item 4; except item 5)" in await read_minutes(world, meeting)
 
 
-async def test_a_deputys_line_is_about_standing_in_and_the_preview_says_what_that_means_for_the_member(world):
+async def test_a_deputys_line_is_about_deputising_and_the_preview_says_what_that_means_for_the_member(world):
     meeting, items, _ = await hold(world, "Beds", "Vans", "Rent")
-    assert "stand in" in (await read_labels(world, meeting, EXECUTIVE, COLLEAGUE))["missed"]
+    assert "deputise" in (await read_labels(world, meeting, EXECUTIVE, COLLEAGUE))["missed"]
     assert (await read_labels(world, meeting, S151, COLLEAGUE))["missed"] == "Items missed"
     change = AttendanceChange(seat=EXECUTIVE, person=COLLEAGUE, state=PresenceState.ACTING, missed=(items["Rent"],))
     (line,) = describe_change(await read_brief(world, meeting), change, words())
-    assert "stood in, except on item 5." in line
-    assert line.endswith("is recorded as not taking part while they stood in.")
+    assert "deputised, except on item 5." in line
+    assert line.endswith("is recorded as not taking part while replaced.")
 
 
 @pytest.mark.parametrize(("has_left", "ending"), [(True, "and then left."), (False, "present throughout.")])
@@ -184,3 +187,12 @@ async def test_the_preview_mentions_a_departure_after_the_latest_item(world, has
     meeting, _, _ = await hold(world, "Vans")
     (line,) = describe_change(await read_brief(world, meeting), attended(has_left=has_left), words())
     assert line.endswith(ending)
+
+
+@pytest.mark.parametrize("until", ["Vans", "Rent"])
+async def test_a_deputys_entry_can_be_changed_before_and_after_they_give_the_seat_back(world, until):
+    meeting, _, _ = await hold(world, "Vans", "Rent", until=until)
+    form = attendance(await world.ask(named_meeting, MeetingQuery, SECRETARY, meeting=meeting), words())
+    (field,) = (block for block in form["blocks"] if block.get("block_id") == "mistake")
+    offered = [option["value"].split()[-1] for option in field["element"]["options"]]
+    assert offered.count(make_attender_key(EXECUTIVE, COLLEAGUE)) == 1
