@@ -17,6 +17,7 @@ from bot.services.people.current_meeting import is_in_progress
 from bot.services.people.in_body import bodies_for, body_asked
 from bot.services.people.meeting_facts import MeetingFacts, MeetingQuery
 from bot.services.people.secretaries import map_secretary_lines
+from bot.services.people.stays import load_attendance
 from bot.services.read_models.meeting import (
     brief_of_house,
     meeting_brief,
@@ -25,7 +26,7 @@ from bot.services.read_models.meeting import (
 )
 from bot.services.read_models.outside import told_outside
 from bot.services.registers.asked import Asked
-from storage.facts import Act, MandateKind, PresenceState, SittingState
+from storage.facts import Act, MandateKind, SittingState
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
@@ -178,8 +179,8 @@ def named_meeting(tx: Transaction, query: MeetingQuery) -> NamedMeeting | None:
     awaited = _list_awaited_deputies(tx, meeting) if meeting else ()
     covers = tuple(cover for cover in list_covers(tx, meeting) if cover.seat not in meeting.there) if meeting else ()
     secretaries = tuple(map_secretary_lines(tx, meeting)) if meeting else ()
-    entries = tx.comings(brief.meeting.id) if meeting else ()
-    acted = tuple((entry.seat, entry.person) for entry in entries if entry.state is PresenceState.ACTING)
+    stays = load_attendance(tx, brief.meeting.id).stays if meeting else ()
+    acted = tuple((stay.seat, stay.person) for stay in stays if stay.is_deputy)
     known = tx.people([*_list_people(brief), *secretaries, *(person for _, person in (*awaited, *acted))])
     names = {person: profile.name for person, profile in known.items()}
     asked = Asked(body=brief.body, terms=brief.terms, now=brief.now, readers=Readers.OUTSIDE)
