@@ -85,7 +85,7 @@ async def start_meeting(workspace):
     await workspace.slack.command(chair.user, GENERAL, "/quorate meeting new")
     await chair.submit(date=day, time="14:00", place="Town hall", matters="\n".join(ITEMS.values()))
     await workspace.move(to=f"{day}T14:00:00+00:00")
-    await chair.start()
+    await chair.start(chair=CHAIR)
     await chair.open_business()
     return chair
 

@@ -134,7 +134,7 @@ class Console:
         await self.press(action)
         return await self.submit(**values)
 
-    async def start(self, *present: str) -> str:
+    async def start(self, *present: str, chair: str = "") -> str:
         """Open the screen and start the meeting with these seats or names ticked, or with everyone."""
         await self.open()
         if not present:
@@ -154,9 +154,9 @@ class Console:
             self.taps -= len(secretary)
             left -= matches.keys()
         assert not left, f"not listed: {left}"
-        if self.field("in-chair"):  # Where two take turns to chair, it is the first one's turn.
+        if self.field("in-chair"):  # Where two take turns to chair, it is the first one's turn by default.
             errors = await self.try_submit()
-            return await self.submit(**{"in-chair": self.options("in-chair")[0]}) if errors else self.text
+            return await self.submit(**{"in-chair": chair or self.options("in-chair")[0]}) if errors else self.text
         return await self.submit()
 
     async def tie_organisations(self) -> str:
