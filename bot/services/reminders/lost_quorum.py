@@ -17,6 +17,7 @@ from bot.services.meetings.apologies import (
 )
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.attendance import list_apologies_ever, load_attendance_list
+from bot.services.people.chair_order import find_alternate_chairs
 from bot.services.people.clocks import when_awake
 from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import SittingState
@@ -85,17 +86,23 @@ def _list_possible_chairs(facts: MeetingFacts) -> list[str]:
     return [person for seat in (facts.stand_in, *facts.terms.may_preside) if (person := facts.holders.get(seat))]
 
 
+def _list_likely_chairs(tx: Transaction, facts: MeetingFacts) -> list[str]:
+    """Return the first in line for the chair who is coming. If Chairs take turns, it could be any of them."""
+    coming = [person for person in _list_possible_chairs(facts) if not sent_apologies(tx, facts, person)]
+    in_turn = {facts.holders.get(seat) for seat in find_alternate_chairs(facts)}
+    return [person for person in coming if person == coming[0] or {coming[0], person} <= in_turn]
+
+
 def _list_officers(
     tx: Transaction, facts: MeetingFacts, absent: Mapping[str, Absent], reminder_at: datetime
 ) -> Iterator[str]:
-    """Yield the person who will chair and the secretaries, unless it is too soon or another message tells them."""
+    """Yield those who may chair and the secretaries, unless it is too soon or another message tells them."""
     now = tx.now()
     recent = [request for request in list_requests(absent) if now < min(request.given_at + COVER_WAIT, reminder_at)]
     if recent and not will_be_inquorate(tx, facts, absent, recent):
         return
     has_own_warning = _has_own_warning(tx, facts, absent)
-    chairs = [person for person in _list_possible_chairs(facts) if not sent_apologies(tx, facts, person)]
-    for person in dict.fromkeys((*chairs[:1], *tx.officers(facts.body.id, SECRETARIAT))):
+    for person in dict.fromkeys((*_list_likely_chairs(tx, facts), *tx.officers(facts.body.id, SECRETARIAT))):
         is_told = has_own_warning and tx.has_message(make_key("chair-absent", facts.meeting.id, person))
         is_reminder_next = now < reminder_at <= when_awake(tx, person, facts.terms, now, facts.meeting.held_at)
         if not (is_told or is_reminder_next or sent_apologies(tx, facts, person)):

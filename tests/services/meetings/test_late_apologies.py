@@ -13,7 +13,7 @@ from bot.services.meetings.officer_cover import RecordAbsence, record_absence
 from bot.services.meetings.recorded_apologies import RecordApologies, record_apologies
 from storage.facts import PresenceState
 from tests.services.meetings.helpers.in_person import needing
-from tests.services.meetings.helpers.meeting_others import CHIEF, FINANCE, partners
+from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, partners
 from tests.support.outside.post_room import open_post_room, text_of
 from tests.support.services.alternates.naming import COLLEAGUE, answer, end, lodge, name
 from tests.support.services.deciding import adopt
@@ -111,10 +111,26 @@ async def test_a_partner_by_email_is_told_that_the_meeting_needs_them(tmp_path):
         await room.move_outside(FINANCE)
         await wait(world)
         await here(world, meeting, FINANCE, PresenceState.APOLOGIES)
-        assert await list_warned(world) == sorted([CHIEF, SECRETARY])
+        assert await list_warned(world) == sorted([CHIEF, COUNCIL, SECRETARY])
         emails = [" ".join(text_of(email).split()) for email in await room.deliver()]
         assert sum("not met for Clinical Commissioning Group" in email for email in emails) == 1
         assert len(room.told_secretary("will not be quorate")) == 1
+
+
+@pytest.mark.parametrize(
+    ("away", "warned"),
+    [
+        ((FINANCE,), (CHIEF, COUNCIL)),
+        ((CHIEF, FINANCE), (COUNCIL,)),
+        ((COUNCIL,), (CHIEF,)),
+    ],
+)
+async def test_each_alternate_chair_who_is_coming_is_warned(world, away, warned):
+    """The terms don't say whose turn it is."""
+    meeting, _ = await partners(world)
+    await wait(world)
+    await apologise(world, meeting, away)
+    assert await list_warned(world) == sorted([*warned, SECRETARY])
 
 
 @pytest.mark.parametrize("failure", ["declines", "withdraws", "sends apologies"])
