@@ -1,6 +1,6 @@
 ### A motion that the room agreed without a count, and that the rule for a vote decided.
 
-uncounted-figures = Cytunwyd heb gyfrif; { $present } yn bresennol{ $against ->
+uncounted-figures = Cytunwyd heb gyfrif pleidleisiau; { $present } yn bresennol{ $against ->
     [0] { "" }
    *[other] ; pleidleisiau drwy brocsi yn erbyn: { $against }
  }
