@@ -56,6 +56,13 @@ def return_seats(tx: Transaction, meeting: MeetingFacts, item: str, covers: Coll
     return _seat_deputies(tx, meeting, item, interests) if replaced else meeting
 
 
+def is_replaced(tx: Transaction, item_id: str, member: str) -> bool:
+    """Return whether a ruling lets a deputy vote instead of a member on an item."""
+    item = tx.item(item_id) if item_id else None
+    interests = list_item_interests(tx, item, (item.motion_covers or "").split()) if item else ()
+    return any(entry.declared_by == member and entry.ruling is Ruling.SEND_ALTERNATE for entry in interests)
+
+
 def _seat_deputies(
     tx: Transaction, meeting: MeetingFacts, item: str, interests: Collection[MatterInterest]
 ) -> MeetingFacts:

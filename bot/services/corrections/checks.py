@@ -22,7 +22,7 @@ from bot.services.meetings.tabling import is_fully_named
 from bot.services.people.at_meeting import open_at
 from bot.services.people.confidence import is_item_hidden
 from bot.services.people.stays import ARRIVED
-from storage.facts import DecisionState, ItemKind, ItemState
+from storage.facts import DecisionState, ItemKind, ItemState, PresenceState
 from storage.facts.record_corrections import (
     AttendanceChange,
     ChairChange,
@@ -84,13 +84,15 @@ def _check_attendance(tx: Transaction, meeting: MeetingFacts, change: Attendance
         return {"guest": error} if error else {}
     if current is None or (change.state in ARRIVED and change.state is not current.arrives_as):
         return _error("person", "correction-not-listed")
-    has_attended = set(change.missed) != set(items) or (change.has_left is False and meeting.sitting.closed_at is None)
-    if not (has_attended and set(change.missed) <= set(items)) or (change.missed and change.state not in ARRIVED):
+    has_item = set(change.missed) != set(items) or (change.has_left is False and meeting.sitting.closed_at is None)
+    is_possible = set(change.missed) <= set(items) and (has_item or change.state is not PresenceState.ACTING)
+    if not is_possible or (change.missed and change.state not in ARRIVED):
         return _error("missed", "correction-missed")
     is_same = (change.state, set(change.missed)) == (current.state, set(current.missed))
     if is_same and change.has_left in (None, current.has_left):
         return _error("state", UNCHANGED)
-    return _check_open_votes(tx, meeting, "state", change.seat)
+    seats = dict.fromkeys((change.seat, *(seat for seat, who in meeting.there.items() if who == change.person)))
+    return next(filter(None, (_check_open_votes(tx, meeting, "state", seat) for seat in seats)), {})
 
 
 def _check_open_votes(tx: Transaction, meeting: MeetingFacts, field: str, seat: str) -> _Errors:

@@ -15,7 +15,7 @@ from bot.services.corrections.timeline import find_made_room, list_entries, list
 from bot.services.meetings.ratification import is_awaiting_ratification
 from bot.services.people.confidence import decision_told, is_item_hidden
 from bot.services.people.secretaries import list_implied_secretaries, map_secretary_lines
-from bot.services.people.stays import ARRIVED
+from bot.services.people.stays import ARRIVED, find_attenders
 from bot.services.record.disputes import disputed
 from bot.services.record.named_votes import can_name_voters, is_recorded_vote, was_agreed_without_count
 from bot.services.record.outcomes import list_motions
@@ -91,6 +91,7 @@ def list_attendance(tx: Transaction, meeting: MeetingFacts) -> list[Attender]:
         *((entry.seat, entry.person) for entry in list_history(tx, meeting.meeting.id) if entry.state in ARRIVED),
     ]
     is_open = meeting.sitting.closed_at is None
+    came = find_attenders(tx, meeting.meeting.id)
     attenders = []
     for seat, person in dict.fromkeys(people):
         in_seat = PresenceState.PRESENT if holders.get(seat) == person else PresenceState.ACTING
@@ -105,7 +106,7 @@ def list_attendance(tx: Transaction, meeting: MeetingFacts) -> list[Attender]:
         is_here = is_open and any(entry.id in arrivals for entry in entries[-1:])
         if not seat and person in implied:
             attended, is_here = set(timeline.items), is_open
-        has_come = bool(attended) or is_here
+        has_come = bool(attended) or is_here or ((seat, person) in came and arrives_as is not PresenceState.ACTING)
         missed = tuple(item for item in timeline.items if has_come and item not in attended)
         state = arrives_as if has_come else away
         has_left = not is_here if is_open and has_come else None

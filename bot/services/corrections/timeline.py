@@ -6,13 +6,12 @@ from dataclasses import dataclass, replace
 from itertools import pairwise
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.record import Ruling
 from bot.services.agenda.order import is_listed
+from bot.services.alternates.seat_returns import is_replaced
 from bot.services.corrections.early_answers import place_early_answers
-from bot.services.matters.shared_interests import list_item_interests
 from bot.services.people.at_meeting import JUST_AFTER
 from bot.services.people.item_times import list_item_times
-from bot.services.people.stays import ARRIVED, NOT_THERE
+from bot.services.people.stays import ARRIVED, NOT_THERE, find_attenders
 from bot.services.record.outcomes import list_motions
 from storage.facts import ItemKind, Presence, PresenceState
 from storage.facts.around_meetings import Chairing
@@ -40,6 +39,13 @@ class Timeline:
 
     began: datetime
     moments: tuple[tuple[datetime, str], ...]
+    opening: tuple[datetime, ...] = ()
+    """When the welcome and the declarations were finished."""
+
+    @property
+    def opened(self) -> datetime:
+        """The end of the opening items that came before any business."""
+        return max((at for at in self.opening if self.began < at < self.moments[0][0]), default=self.began)
 
     @property
     def items(self) -> tuple[str, ...]:
@@ -53,7 +59,7 @@ class Timeline:
     def stop_at(self, moment: datetime) -> Timeline:
         """Return the timeline as it was at a moment during the meeting, followed by the time from then on."""
         past = [(at, item) for at, item in self.moments if at <= moment] or [(self.began, "")]
-        return Timeline(self.began, (*past, (max(moment, past[-1][0] + JUST_AFTER), _ONWARDS)))
+        return replace(self, moments=(*past, (max(moment, past[-1][0] + JUST_AFTER), _ONWARDS)))
 
     def map_occupants(self, entries: Sequence[Presence]) -> dict[str, Presence]:
         """Return, by item, the arrival of the last person who was in one seat for any of it."""
@@ -75,15 +81,18 @@ class _Occupant:
 
 def load_timeline(tx: Transaction, meeting: MeetingFacts) -> Timeline:
     began = meeting.sitting.began_at or meeting.meeting.held_at
+    items = list(filter(is_listed, tx.items(meeting.meeting.id)))
+    opening = [item for item in items if item.kind is ItemKind.DECLARATIONS or item.standing == StandingItem.WELCOME]
     moments = [
         (at, item.place, item.id)
-        for item in tx.items(meeting.meeting.id)
-        if is_listed(item) and item.kind is not ItemKind.DECLARATIONS and item.standing != StandingItem.WELCOME
+        for item in items
+        if item not in opening
         for at, _ in list_item_times(item, list_motions(tx, item), began)
     ]
     moments += [(at, item.place, item.id) for item, at in place_early_answers(tx, meeting)]
     closed = meeting.sitting.closed_at or max((at for at, _, _ in moments), default=began)
-    return Timeline(began, tuple((min(at, closed), item) for at, _, item in sorted(moments)) or ((closed, ""),))
+    in_order = tuple((min(at, closed), item) for at, _, item in sorted(moments)) or ((closed, ""),)
+    return Timeline(began, in_order, tuple(item.settled_at for item in opening if item.settled_at))
 
 
 def list_history(tx: Transaction, meeting: str) -> Sequence[Presence]:
@@ -108,27 +117,62 @@ def find_made_room(entries: Sequence[Presence], member: str) -> set[str]:
 def correct_attendance(
     tx: Transaction, meeting: MeetingFacts, timeline: Timeline, change: AttendanceChange, correction: RecordCorrection
 ) -> None:
-    """Replace a seat's entries with ones that have this person where the change says, and anyone else as before."""
-    entries = list_entries(tx, meeting.meeting.id, change.seat or change.person)
+    """Put a person where the change says. If it takes them away from an item, they did not deputise on it either."""
     missed = set(change.missed)
-    later: list[Presence] = []
     if (made_at := _find_moment_made(tx, meeting, timeline, correction)) is not None:
         timeline = timeline.stop_at(made_at)
-        later = [entry for entry in entries if entry.at > timeline.moments[-1][0]]
         if change.has_left or (change.has_left is None and timeline.moments[-2][1] in missed):
             missed.add(_ONWARDS)
-    member = meeting.holders.get(change.seat) or change.person
     attended = [item for item in timeline.items if item not in missed and change.state in ARRIVED]
+    before = _map_attended(tx, meeting, timeline, change.person)
+    _replace_entries(tx, meeting, timeline, change, correction, attended=attended)
+    covers = [seat for seat in before if meeting.holders.get(seat) not in (None, change.person)]
+    away = set() if change.seat in covers else set(before.get(change.seat, ())).difference(attended)
+    for seat in (seat for seat in covers if away.intersection(before[seat])):
+        kept = [item for item in before[seat] if item not in away]
+        state = PresenceState.ACTING if kept else PresenceState.EXPECTED
+        others = tuple(item for item in timeline.items if kept and item not in (*kept, _ONWARDS))
+        cover = replace(change, seat=seat, state=state, missed=others)
+        _replace_entries(tx, meeting, timeline, cover, correction, attended=kept)
+
+
+def _map_attended(tx: Transaction, meeting: MeetingFacts, timeline: Timeline, person: str) -> dict[str, list[str]]:
+    """Return the items for which a person had each seat or place."""
+    seats = dict.fromkeys(entry.seat for entry in list_history(tx, meeting.meeting.id) if entry.person == person)
+    occupants = {seat: timeline.map_occupants(list_entries(tx, meeting.meeting.id, seat or person)) for seat in seats}
+    return {seat: [item for item, entry in occupants[seat].items() if entry.person == person] for seat in seats}
+
+
+def _replace_entries(
+    tx: Transaction,
+    meeting: MeetingFacts,
+    timeline: Timeline,
+    change: AttendanceChange,
+    correction: RecordCorrection,
+    *,
+    attended: Collection[str],
+) -> None:
+    """Replace a seat's entries with ones that have this person at the items attended, and anyone else as before."""
+    entries = list_entries(tx, meeting.meeting.id, change.seat or change.person)
+    later = [entry for entry in entries if _ONWARDS in timeline.items and entry.at > timeline.moments[-1][0]]
+    member = meeting.holders.get(change.seat) or change.person
     made_room = find_made_room(entries, member)
     recorded = {
         item: _Occupant(entry.person, entry.state, is_beside_member=entry.id in made_room)
         for item, entry in timeline.map_occupants(entries).items()
     }
     occupants = _correct_occupants(tx, recorded, change, member, attended)
-    rows = [
-        (member, _find_reply(entries, change, member), timeline.began - JUST_AFTER),
-        *_list_movements(timeline, occupants, member),
-    ]
+    if change.person == member:
+        is_opening_only = change.state in ARRIVED and not attended and change.has_left is not False
+    else:
+        is_opening_only = _left_before_business(tx, meeting, timeline, change.seat, member)
+    rows = [(member, _find_reply(entries, change, member), timeline.began - JUST_AFTER)]
+    since = timeline.began
+    if is_opening_only:
+        arrival = change.state if change.person == member else PresenceState.PRESENT
+        rows += [(member, arrival, timeline.began), (member, PresenceState.LEFT, timeline.opened)]
+        since = timeline.opened + JUST_AFTER
+    rows += _list_movements(timeline, occupants, member, since)
     recorders = {entry.person: entry.recorded_by for entry in entries if entry.state in ARRIVED}
     for person, state, at in rows:
         # Someone with no place who is `expected` on another's word has been invited, and so may read the papers.
@@ -149,8 +193,16 @@ def correct_attendance(
         tx.add_presence(replace(entry, id=tx.new_id(), correction=correction.id))
     who = {"person": change.person} if tx.person(change.person) else {"guest": tx.text(change.person)}
     data = {"meeting": meeting.meeting.id, "correction": correction.id, "of_seat": change.seat, **who}
-    data_of_seat = {"state": change.state.value, "missed": list(change.missed), "attended": bool(occupants)}
+    is_filled = bool(occupants) or is_opening_only
+    data_of_seat = {"state": change.state.value, "missed": list(change.missed), "attended": is_filled}
     tx.log(meeting.body.id, "slack:meeting:presence-corrected", data | data_of_seat)
+
+
+def _left_before_business(tx: Transaction, meeting: MeetingFacts, timeline: Timeline, seat: str, member: str) -> bool:
+    """Return whether the record has a member at the meeting, but only before its first item of business."""
+    own = [entry for entry in list_entries(tx, meeting.meeting.id, seat) if entry.person == member]
+    has_left = bool(own) and own[-1].state is PresenceState.LEFT and own[-1].at < timeline.moments[0][0]
+    return has_left and (seat, member) in find_attenders(tx, meeting.meeting.id)
 
 
 def _correct_occupants(
@@ -164,23 +216,17 @@ def _correct_occupants(
                 occupants[item] = was if item in attended else _Occupant(member, PresenceState.PRESENT)
         elif item not in attended:
             occupants[item] = replace(was, is_beside_member=False) if change.person == member else was
-        elif was.is_beside_member or (member in (was.person, change.person) and _is_replaced(tx, item, member)):
+        elif was.is_beside_member or (member in (was.person, change.person) and is_replaced(tx, item, member)):
             deputy = was if change.person == member else occupants[item]
             occupants[item] = replace(deputy, is_beside_member=True)
     return occupants
 
 
-def _is_replaced(tx: Transaction, item_id: str, member: str) -> bool:
-    item = tx.item(item_id)
-    interests = list_item_interests(tx, item) if item else ()
-    return any(entry.declared_by == member and entry.ruling is Ruling.SEND_ALTERNATE for entry in interests)
-
-
 def _list_movements(
-    timeline: Timeline, occupants: Mapping[str, _Occupant], member: str
+    timeline: Timeline, occupants: Mapping[str, _Occupant], member: str, since: datetime
 ) -> Iterator[tuple[str, PresenceState, datetime]]:
     """Yield the arrivals and departures that give a seat these occupants, as the meeting would have recorded them."""
-    current, since = None, timeline.began
+    current = None
     for at, item in timeline.moments:
         if (occupant := occupants.get(item)) != current:
             for person, state in _pass_seat(current, occupant, member):

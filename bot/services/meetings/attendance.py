@@ -13,6 +13,7 @@ from bot.rules.conduct.acting import get_deputy_limit
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.terms.counting_seats import map_second_seats
 from bot.services.alternates.at_meetings import gives_way, may_act_here, named_since, put_out, take_seat, vouch
+from bot.services.alternates.seat_returns import is_replaced
 from bot.services.common.cover import list_meeting_cover
 from bot.services.common.messages import refresh_card
 from bot.services.common.permissions import not_met
@@ -84,7 +85,7 @@ class NoteOthers:
     meeting: str
     seats: Mapping[str, str] = field(default_factory=dict)
     departed: tuple[str, ...] = ()
-    """The seats or guests, among `Noted.doubts`, who are confirmed to have been there and left."""
+    """The seats or guests, such as those in `Noted.doubts`, who are confirmed to have been there and left."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -276,12 +277,7 @@ def note_others(tx: Transaction, command: NoteOthers) -> Noted | Refusal:
             if is_mistake and (seat, occupant) in attenders:
                 dispute_attendance(tx, meeting.meeting.id, seat, occupant)
             with _offer_freed_places(tx, meeting):
-                if occupant != holder and state is PresenceState.EXPECTED:
-                    set_aside_hands(tx, meeting.meeting.id, occupant)
-                    put_out(tx, meeting, seat, occupant, NEVER_THERE)
-                    was = tx.presence_of(meeting.meeting.id, seat, holder)
-                    state = was.state if was is not None and was.state is PresenceState.APOLOGIES else state
-                note(tx, meeting, seat, occupant if state is PresenceState.LEFT else holder, state, now)
+                _note_seat(tx, meeting, seat, state, now, has_occupant_left=seat in command.departed)
     removed = [seat for seat, state_name in changes.items() if state_name == PresenceState.LEFT]
     doubtful = list_doubtful_stays(tx, meeting.meeting.id) if removed or command.departed else ()
     stays = {stay.seat or guest_key(stay.person): stay for stay in doubtful}
@@ -289,6 +285,24 @@ def note_others(tx: Transaction, command: NoteOthers) -> Noted | Refusal:
         note(tx, meeting, stay.seat, stay.person, PresenceState.LEFT, now)
     doubts = tuple(seat for seat in removed if seat in stays)
     return replace(noted(tx, meeting, is_attendance_taken=True), doubts=doubts)
+
+
+def _note_seat(
+    tx: Transaction, meeting: MeetingFacts, seat: str, state: PresenceState, now: datetime, *, has_occupant_left: bool
+) -> None:
+    """Record a state for a seat's member. If a deputy has the seat, leaving or never being there applies to them."""
+    holder = meeting.holders[seat] or ""
+    occupant = meeting.there.get(seat, holder)
+    if occupant != holder and state is PresenceState.EXPECTED:
+        set_aside_hands(tx, meeting.meeting.id, occupant)
+        put_out(tx, meeting, seat, occupant, NEVER_THERE)
+        was = tx.presence_of(meeting.meeting.id, seat, holder)
+        state = was.state if was is not None and was.state is PresenceState.APOLOGIES else state
+    note(tx, meeting, seat, occupant if state is PresenceState.LEFT else holder, state, now)
+    displaces_deputy = state is PresenceState.PRESENT and occupant != holder and not has_occupant_left
+    if displaces_deputy and is_replaced(tx, meeting.sitting.item, holder):
+        # The member makes room at once, and so gets the seat back when the item ends.
+        note(tx, meeting, seat, occupant, PresenceState.ACTING, now)
 
 
 def _merge_second_seats(meeting: MeetingFacts, changes: Mapping[str, str]) -> dict[str, str]:

@@ -129,7 +129,7 @@ class ChangeForm:
             states.insert(1, (PresenceState.LEFT, self.words.say("departure-left"), ""))
             current = PresenceState.LEFT if attender.has_left else current
         fields = [who, form.picked(self._field("state", "correct-state"), states, entered=current)]
-        if len(self.options.items) > 1 or (self.options.items and self.brief.sitting.state == "sitting"):
+        if self.options.items:
             label = "correct-not-covered" if attender.arrives_as is PresenceState.ACTING else "correct-missed"
             field = self._field("missed", label, optional=True)
             fields.append(form.several(field, self._list_items(self.options.order), entered=attender.missed))

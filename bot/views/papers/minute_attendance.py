@@ -289,6 +289,7 @@ def _describe_times(stays: Sequence[Stay], brief: MeetingBrief, words: Words) ->
     since, until, is_timed = stays[0].since, stays[-1].until, not stays[-1].is_corrected
     details = []
     if since is not None and any(moment.at < since and not moment.is_vote_open for moment in moments):
+        since = next((moment.at for moment in moments if any(stay.covers(moment.at) for stay in stays)), since)
         first = next((moment.number for moment in moments if moment.at >= since), None)
         details.append(
             words.say("minute-from-item", number=brief.label(first).cited)

@@ -293,9 +293,8 @@ async def test_an_item_can_be_deferred_and_moved_afterwards(world):
 
 async def test_a_draft_is_checked_replaced_and_discarded(world):
     meeting, motion = await hold_meeting(world)
-    items = (await read(world, meeting)).options.items
     assert get_errors(await draft(world, meeting, was_there("gp"))) == {"state": "correction-unchanged"}
-    assert get_errors(await draft(world, meeting, was_there("gp", *items))) == {"missed": "correction-missed"}
+    assert get_errors(await draft(world, meeting, was_there("gp", "no-such-item"))) == {"missed": "correction-missed"}
     stranger = replace(was_there("senior-manager"), person="U99", state=PresenceState.ACTING)
     assert get_errors(await draft(world, meeting, stranger)) == {"person": "correction-not-listed"}
     assert get_errors(await draft(world, meeting, voted(motion, **{"senior-manager": "for"}))) == {

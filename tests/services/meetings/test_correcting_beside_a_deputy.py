@@ -7,6 +7,7 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Ruling
+from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.running import TakeItem, take_item
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.correcting import CorrectingQuery, read_correcting
@@ -22,6 +23,7 @@ from tests.services.meetings.helpers.one_line_each import (
     EXECUTIVE,
     OTHERS,
     S151,
+    carry_by_hands,
     close,
     find_occupant,
     finish,
@@ -30,7 +32,7 @@ from tests.services.meetings.helpers.one_line_each import (
     start,
 )
 from tests.support.services.corrections.correcting import confirm, correct, draft, get_count, read
-from tests.support.services.meeting_world import add, called, here, put
+from tests.support.services.meeting_world import add, called, here, matters, put
 from tests.support.services.meeting_world import close as close_vote
 from tests.support.services.participation.routes import Business
 from tests.support.services.secrecy.months import accepted
@@ -40,7 +42,7 @@ from tests.support.services.write_up_world import audit
 MEMBER = "(Council Chief Executive; representing City Council"
 
 
-async def hold(world, *titles, until=""):
+async def hold(world, *titles, until="", by_hands=False):
     """Take these items, numbered from 3, and stay on `until`. The deputy votes on Vans, which is carried 2 to 0."""
     meeting = await name_s151(world, is_arranged=False)
     items = {title: (await add(world, meeting, CHIEF, title=title)).item for title in titles}
@@ -52,9 +54,12 @@ async def hold(world, *titles, until=""):
             business = Business(world, item, is_vote=False)
             assert await business.rule(await business.declare(COUNCIL), CHIEF, Ruling.SEND_ALTERNATE)
             decision = (await put(world, meeting, CHIEF, item)).decision
-            for voter in (COLLEAGUE, FINANCE):
-                await world.vote(decision, voter)
-            await close_vote(world, decision, CHIEF)
+            if by_hands:
+                await carry_by_hands(world, decision)
+            else:
+                for voter in (COLLEAGUE, FINANCE):
+                    await world.vote(decision, voter)
+                await close_vote(world, decision, CHIEF)
             world.now += timedelta(minutes=5)
         if title == until:
             break
@@ -196,3 +201,100 @@ async def test_a_deputys_entry_can_be_changed_before_and_after_they_give_the_sea
     (field,) = (block for block in form["blocks"] if block.get("block_id") == "mistake")
     offered = [option["value"].split()[-1] for option in field["element"]["options"]]
     assert offered.count(make_attender_key(EXECUTIVE, COLLEAGUE)) == 1
+
+
+async def start_with_the_deputy(world):
+    """Take Beds, and then reach Vans, on which the absent member's deputy votes instead."""
+    meeting = await name_s151(world, is_arranged=True)
+    beds, vans, _ = [(await add(world, meeting, CHIEF, title=title)).item for title in ("Beds", "Vans", "Rent")]
+    business = Business(world, vans, is_vote=False)
+    assert await business.rule(await business.declare(COUNCIL), CHIEF, Ruling.SEND_ALTERNATE)
+    await start(world, meeting, *OTHERS, S151)
+    assert await find_occupant(world, meeting, EXECUTIVE) == COLLEAGUE
+    accepted(await world.do(take_item, TakeItem, SECRETARY, item=beds))
+    return meeting, beds, vans
+
+
+async def arrive(world, meeting, departed=()):
+    seats = {EXECUTIVE: "present"}
+    accepted(await world.do(note_others, NoteOthers, SECRETARY, meeting=meeting, seats=seats, departed=departed))
+    world.now += timedelta(minutes=5)
+
+
+async def test_a_member_who_arrives_during_the_deputys_item_takes_over_after_it(world, tmp_path):
+    meeting, beds, vans = await start_with_the_deputy(world)
+    await finish(world, beds)
+    accepted(await world.do(take_item, TakeItem, SECRETARY, item=vans))
+    await arrive(world, meeting)
+    assert await find_occupant(world, meeting, EXECUTIVE) == COLLEAGUE
+    decision = (await put(world, meeting, CHIEF, vans)).decision
+    for voter in (COLLEAGUE, FINANCE):
+        await world.vote(decision, voter)
+    await close_vote(world, decision, CHIEF)
+    await finish(world, vans)
+    assert await get_count(world, decision) == ("carried", 2, 0)
+    assert await find_occupant(world, meeting, EXECUTIVE) == COUNCIL
+    await finish(world, (await matters(world, meeting))[-1].id)
+    assert f"{MEMBER}; from item 5)" in await close(world, meeting)
+    assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize("has_deputy_left", [False, True])
+async def test_a_member_takes_over_at_once_on_another_item_or_if_the_deputy_left(world, has_deputy_left):
+    meeting, beds, vans = await start_with_the_deputy(world)
+    if has_deputy_left:
+        await finish(world, beds)
+        accepted(await world.do(take_item, TakeItem, SECRETARY, item=vans))
+    await arrive(world, meeting, (EXECUTIVE,) if has_deputy_left else ())
+    assert await find_occupant(world, meeting, EXECUTIVE) == COUNCIL
+
+
+def in_own_role(state=PresenceState.PRESENT, missed=()):
+    return AttendanceChange(seat=S151, person=COLLEAGUE, state=state, missed=missed)
+
+
+@pytest.mark.parametrize("is_closed", [False, True])
+@pytest.mark.parametrize("state", [PresenceState.EXPECTED, PresenceState.APOLOGIES])
+async def test_someone_who_was_never_there_did_not_deputise(world, tmp_path, state, is_closed):
+    meeting, _, decision = await hold(world, "Beds", "Vans", "Rent", by_hands=True)
+    if is_closed:
+        await close(world, meeting)
+    await apply(world, meeting, in_own_role(state))
+    assert (await get_count(world, decision))[0] == "inquorate"
+    minutes = await (read_minutes if is_closed else close)(world, meeting)
+    present = next(line for line in minutes.splitlines() if "Present:" in line)
+    assert MEMBER in present
+    assert COLLEAGUE not in present
+    assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize(("title", "result"), [("Beds", "carried"), ("Vans", "inquorate"), ("Rent", "carried")])
+async def test_a_deputy_loses_only_an_item_that_they_missed_in_their_own_role(world, title, result):
+    meeting, items, decision = await hold(world, "Beds", "Vans", "Rent", by_hands=True)
+    await close(world, meeting)
+    await apply(world, meeting, in_own_role(missed=(items[title],)))
+    assert (await get_count(world, decision))[0] == result
+
+
+async def test_a_vote_that_the_deputy_cast_is_not_dropped_through_their_own_line(world):
+    meeting, _, decision = await hold(world, "Beds", "Vans", "Rent")
+    await close(world, meeting)
+    assert await correct(world, meeting, in_own_role(PresenceState.EXPECTED))
+    assert (await read(world, meeting)).waiting.preview.set_aside == (COLLEAGUE,)
+    assert await get_count(world, decision) == ("undetermined", 2, 0)
+
+
+async def test_a_deputys_own_line_is_not_corrected_while_their_vote_is_open(world):
+    meeting, beds, _ = await start_with_the_deputy(world)
+    await world.vote((await put(world, meeting, CHIEF, beds)).decision, COLLEAGUE)
+    assert (await draft(world, meeting, in_own_role(PresenceState.EXPECTED))).errors["state"].code == "vote-still-open"
+
+
+async def test_not_deputising_leaves_someone_present_in_their_own_role(world):
+    meeting, _, _ = await hold(world, "Vans", by_hands=True)
+    await close(world, meeting)
+    items = (await read(world, meeting)).options.items
+    cover = AttendanceChange(seat=EXECUTIVE, person=COLLEAGUE, state=PresenceState.ACTING, missed=items)
+    assert (await draft(world, meeting, cover)).errors["missed"].code == "correction-missed"
+    await apply(world, meeting, AttendanceChange(seat=EXECUTIVE, person=COLLEAGUE, state=PresenceState.EXPECTED))
+    assert COLLEAGUE in next(line for line in (await read_minutes(world, meeting)).splitlines() if "Present:" in line)

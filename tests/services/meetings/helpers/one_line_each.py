@@ -17,6 +17,7 @@ from tests.support.services.alternates import naming
 from tests.support.services.meeting_world import HELD
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import COLLEAGUE, SECRETARY
+from tests.support.services.write_up_world import answer, record_hands
 
 EXECUTIVE, S151 = "council-chief-executive", "council-s151-officer"
 OTHERS = ("chief-operating-officer", "ccg-chief-finance-officer")
@@ -57,6 +58,12 @@ async def finish(world, item):
     world.now += timedelta(minutes=5)
     accepted(await world.do(finish_item, FinishItem, SECRETARY, item=item))
     world.now += timedelta(minutes=5)
+
+
+async def carry_by_hands(world, decision):
+    """Record every hand as For. The partners' unanimity needs a second person."""
+    await record_hands(world, decision)
+    accepted(await answer(world, CHIEF, decision))
 
 
 async def name_s151(world, *, is_arranged):
