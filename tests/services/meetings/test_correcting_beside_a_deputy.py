@@ -298,3 +298,16 @@ async def test_not_deputising_leaves_someone_present_in_their_own_role(world):
     assert (await draft(world, meeting, cover)).errors["missed"].code == "correction-missed"
     await apply(world, meeting, AttendanceChange(seat=EXECUTIVE, person=COLLEAGUE, state=PresenceState.EXPECTED))
     assert COLLEAGUE in next(line for line in (await read_minutes(world, meeting)).splitlines() if "Present:" in line)
+
+
+async def test_a_deputy_for_the_whole_meeting_keeps_the_items_that_they_did_not_miss(world):
+    meeting, beds, vans = await start_with_the_deputy(world)
+    decision = (await put(world, meeting, CHIEF, beds)).decision
+    await carry_by_hands(world, decision)
+    for item in (beds, vans):
+        await finish(world, item)
+    await close(world, meeting)
+    await apply(world, meeting, in_own_role(missed=(vans,)))
+    rows = (row for row in (await read(world, meeting)).options.attendance if row.person == COLLEAGUE)
+    assert {row.seat: row.missed for row in rows} == {S151: (vans,), EXECUTIVE: (vans,)}
+    assert await get_count(world, decision) == ("carried", 2, 0)
