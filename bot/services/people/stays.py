@@ -188,6 +188,10 @@ def _was_there(arrival: Presence, ending: Presence, business: Business) -> bool:
     # A seat passes straight to a deputy only under a ruling on its member's interest, which corrects no tick.
     if arrival.state is PresenceState.PRESENT and ending.state is PresenceState.ACTING:
         return True
+    # Nor does a member's arrival correct the tick of a deputy who was there for all the opening items.
+    is_handed_back = arrival.state is PresenceState.ACTING and ending.state is PresenceState.PRESENT
+    if is_handed_back and business.opening and all(arrival.at <= moment < ending.at for moment in business.opening):
+        return True
     return any(arrival.at < moment <= ending.at for moment in (*business.items, *business.motions))
 
 

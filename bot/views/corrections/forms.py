@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_take_chair
@@ -128,7 +129,8 @@ class ChangeForm:
         if self.brief.sitting.state == "sitting":
             states.insert(1, (PresenceState.LEFT, self.words.say("departure-left"), ""))
             current = PresenceState.LEFT if attender.has_left else current
-        fields = [who, form.picked(self._field("state", "correct-state"), states, entered=current)]
+        question = replace(self._field("state", "correct-state"), hint=self._explain_other_line(attender))
+        fields = [who, form.picked(question, states, entered=current)]
         if self.options.items:
             label = "correct-not-covered" if attender.arrives_as is PresenceState.ACTING else "correct-missed"
             field = self._field("missed", label, optional=True)
@@ -137,6 +139,16 @@ class ChangeForm:
             field = self._field("left_after", "correct-left-after", optional=True)
             fields.append(form.chosen(field, self._list_items(self.options.order)))
         return fields
+
+    def _explain_other_line(self, attender: Attender) -> str:
+        """Say which line covers what, for someone who is listed both as a deputy and in a role of their own."""
+        lines = {
+            row.arrives_as is PresenceState.ACTING for row in self.options.attendance if row.person == attender.person
+        }
+        if lines != {True, False}:
+            return ""
+        key = "correct-deputy-line" if attender.arrives_as is PresenceState.ACTING else "correct-own-line"
+        return self.words.say(key)
 
     def _list_chairs(self) -> list[tuple[str, str]]:
         """List the seats that could take the chair, named by their occupants. If all were empty, list them all."""

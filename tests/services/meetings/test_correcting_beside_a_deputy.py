@@ -6,7 +6,8 @@ from datetime import timedelta
 
 import pytest
 
-from bot.rules.facts.record import Ruling
+from bot.rules.facts.record import Choice, Ruling
+from bot.services.corrections.drafts import DraftVotes, draft_votes
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.running import TakeItem, take_item
 from bot.services.people.meeting_facts import MeetingQuery
@@ -17,7 +18,7 @@ from bot.views.corrections.forms import ChangeForm, get_key
 from bot.views.corrections.wording import describe_change
 from bot.views.meetings.attendance import attendance, make_attender_key
 from storage.facts import PresenceState
-from storage.facts.record_corrections import AttendanceChange
+from storage.facts.record_corrections import AttendanceChange, SeatVote
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE
 from tests.services.meetings.helpers.one_line_each import (
     EXECUTIVE,
@@ -83,12 +84,20 @@ async def read_brief(world, meeting):
     return await world.ask(read_correcting, CorrectingQuery, SECRETARY, meeting=meeting, reader=SECRETARY)
 
 
-async def read_labels(world, meeting, seat, person):
+async def read_fields(world, meeting, seat, person):
     brief = await read_brief(world, meeting)
     options = brief.correcting.options
     (row,) = (row for row in options.attendance if (row.seat, row.person) == (seat, person))
     blocks = ChangeForm(brief, options, {"subject": get_key(row)}, words()).render("attendance")["blocks"]
-    return {block["block_id"]: block["label"]["text"] for block in blocks if block["type"] == "input"}
+    return {block["block_id"]: block for block in blocks if block["type"] == "input"}
+
+
+async def read_labels(world, meeting, seat, person):
+    return {name: field["label"]["text"] for name, field in (await read_fields(world, meeting, seat, person)).items()}
+
+
+async def read_hint(world, meeting, seat, person):
+    return (await read_fields(world, meeting, seat, person))["state"].get("hint", {}).get("text", "")
 
 
 async def read_member(world, meeting):
@@ -310,4 +319,24 @@ async def test_a_deputy_for_the_whole_meeting_keeps_the_items_that_they_did_not_
     await apply(world, meeting, in_own_role(missed=(vans,)))
     rows = (row for row in (await read(world, meeting)).options.attendance if row.person == COLLEAGUE)
     assert {row.seat: row.missed for row in rows} == {S151: (vans,), EXECUTIVE: (vans,)}
+    assert await get_count(world, decision) == ("carried", 2, 0)
+
+
+async def test_each_of_a_deputys_two_lines_points_to_the_other(world):
+    meeting, items, decision = await hold(world, "Vans", "Rent", by_hands=True)
+    await close(world, meeting)
+    assert "also means that they didn’t deputise" in await read_hint(world, meeting, S151, COLLEAGUE)
+    assert "only about deputising" in await read_hint(world, meeting, EXECUTIVE, COLLEAGUE)
+    assert await read_hint(world, meeting, EXECUTIVE, COUNCIL) == ""
+
+    await apply(world, meeting, in_own_role(missed=(items["Vans"],)))
+    await apply(world, meeting, in_own_role())
+    assert (await get_count(world, decision))[0] == "inquorate"
+    others = tuple(item for item in (await read(world, meeting)).options.items if item != items["Vans"])
+    cover = AttendanceChange(seat=EXECUTIVE, person=COLLEAGUE, state=PresenceState.ACTING, missed=others)
+    assert (await draft(world, meeting, cover)).needs_votes
+    votes = (SeatVote(decision=decision, seat=EXECUTIVE, choice=Choice.FOR),)
+    accepted(await world.do(draft_votes, DraftVotes, SECRETARY, meeting=meeting, votes=votes))
+    assert await correct(world, meeting)
+    accepted(await confirm(world, meeting, CHIEF))
     assert await get_count(world, decision) == ("carried", 2, 0)

@@ -9,6 +9,7 @@ import pytest
 
 from bot.services.meetings.attendance import NoteActing, NoteOthers, note_acting, note_others
 from bot.services.meetings.running import TakeItem, take_item
+from bot.services.people.stays import find_attenders
 from bot.services.read_models.correcting import CorrectingQuery, read_correcting
 from bot.text import words
 from bot.views.corrections.forms import ChangeForm, get_key
@@ -36,14 +37,18 @@ LEFT = f"{MEMBER}; left after item 2)"
 PRESENT = AttendanceChange(seat=EXECUTIVE, person=COUNCIL, state=PresenceState.PRESENT)
 
 
+async def finish_opening(world, meeting):
+    for item in (await world.look(lambda tx: tx.items(meeting)))[:2]:
+        if item.settled_at is None:
+            await finish(world, item.id)
+
+
 async def hold(world, *, is_replaced=False):
     """Carry the only item by 2 hands to 0. If the member is replaced, they leave first and their deputy votes."""
     meeting = await name_s151(world, is_arranged=False)
     item = (await add(world, meeting, CHIEF, title="Beds")).item
     await start(world, meeting, *OTHERS, EXECUTIVE)
-    for opening in (await world.look(lambda tx: tx.items(meeting)))[:2]:
-        if opening.settled_at is None:
-            await finish(world, opening.id)
+    await finish_opening(world, meeting)
     if is_replaced:
         leaving = {"meeting": meeting, "seats": {EXECUTIVE: "left"}, "departed": (EXECUTIVE,)}
         accepted(await world.do(note_others, NoteOthers, SECRETARY, **leaving))
@@ -104,3 +109,17 @@ async def test_correcting_the_deputy_keeps_the_member_in_the_minutes(world):
     await close(world, meeting)
     await apply(world, meeting, AttendanceChange(seat=EXECUTIVE, person=COLLEAGUE, state=PresenceState.EXPECTED))
     assert LEFT in await read_minutes(world, meeting)
+
+
+@pytest.mark.parametrize("is_after", [False, True])
+async def test_a_deputy_is_minuted_if_the_member_arrives_after_the_opening_items(world, is_after):
+    """Until the declarations are over, the attendance list is still being put right."""
+    meeting = await name_s151(world, is_arranged=False)
+    await start(world, meeting, *OTHERS)
+    accepted(await world.do(note_acting, NoteActing, SECRETARY, meeting=meeting, seat=EXECUTIVE, person=COLLEAGUE))
+    world.now += timedelta(minutes=5)
+    if is_after:
+        await finish_opening(world, meeting)
+    accepted(await world.do(note_others, NoteOthers, SECRETARY, meeting=meeting, seats={EXECUTIVE: "present"}))
+    await finish_opening(world, meeting)
+    assert ((EXECUTIVE, COLLEAGUE) in await world.look(lambda tx: find_attenders(tx, meeting))) == is_after
