@@ -47,4 +47,7 @@ class Ratification:
     waits: bool = False
     """Whether the result depends on a pending ruling on an interest. The final result is stored as a new row."""
     voided_by: str | None = None
-    """If set, this row is no answer. It marks the correction that voided the meeting's earlier answers."""
+    """If set, this row is no answer. It marks the correction that voided the meeting's earlier answers.
+
+    If it has a `vote`, the meeting did vote, but decided nothing on the corrected record.
+    """

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import datetime
 from itertools import takewhile
 
@@ -98,6 +99,13 @@ class OutcomeQueries(MandateQueries):
     def meeting_answers(self, decision: str) -> tuple[Ratification, ...]:
         """Return all of a decision's ratification results, oldest first, including any that waited for a ruling."""
         return _drop_voided(self._all(RATIFICATIONS, _SELECT_RATIFICATIONS, decision=decision))
+
+    def undecided_answer(self, decision: str, meeting: str) -> Ratification | None:
+        """Return a meeting's answer that decides nothing since a correction, if nothing has been recorded after it."""
+        for row in self._all(RATIFICATIONS, _SELECT_RATIFICATIONS, decision=decision)[-1:]:
+            if row.voided_by and row.vote is not None and row.meeting == meeting:
+                return replace(row, voided_by=None)
+        return None
 
     def answer_given_at(self, answer: Ratification) -> datetime:
         """Return when a ratification result was given. One that waited for a ruling was stored again after it."""

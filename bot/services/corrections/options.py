@@ -10,13 +10,11 @@ from bot.rules.terms.counting_seats import map_second_seats
 from bot.services.agenda.order import is_listed
 from bot.services.corrections.agreement import is_consensus
 from bot.services.corrections.business import can_restore, list_closed_motions, list_hands, list_own_votes
-from bot.services.corrections.ratifications import find_how, list_questions
+from bot.services.corrections.ratifications import can_be_answered, find_how, list_questions
 from bot.services.corrections.timeline import find_made_room, list_entries, list_history, load_timeline
-from bot.services.meetings.ratification import is_awaiting_ratification
 from bot.services.people.confidence import decision_told, is_item_hidden
 from bot.services.people.secretaries import list_implied_secretaries, map_secretary_lines
 from bot.services.people.stays import ARRIVED, find_attenders
-from bot.services.record.disputes import disputed
 from bot.services.record.named_votes import can_name_voters, is_recorded_vote, was_agreed_without_count
 from bot.services.record.outcomes import list_motions
 from bot.services.record.ratification_casting import get_casting_vote
@@ -65,7 +63,7 @@ class Business:
     has_own_votes: bool = False
     """Members voted personally, so the wording and cost are fixed."""
     is_refused: bool = False
-    """Its entry was refused, so even the same answers are a change."""
+    """Its entry was refused or left undecided, so even the same answers are a change."""
     has_names: bool = False
     """The record says how each person voted, and the ballot was not secret, so it can be a recorded vote."""
     is_recorded: bool = False
@@ -126,7 +124,9 @@ def _find_second_seats(tx: Transaction, meeting: MeetingFacts) -> set[str]:
 
 def list_business(tx: Transaction, meeting: MeetingFacts, reader: str) -> list[Business]:
     """List the motions and ratifications that a person may read."""
-    questions = [question for question in list_questions(tx, meeting) if _can_be_answered(tx, question)]
+    questions = [
+        row for row in list_questions(tx, meeting) if row.entered or can_be_answered(tx, load_facts(tx, row.decision))
+    ]
     return [
         *(_describe_question(row) for row in questions if decision_told(tx, row.decision, reader) is row.decision),
         *(
@@ -135,13 +135,6 @@ def list_business(tx: Transaction, meeting: MeetingFacts, reader: str) -> list[B
             if decision_told(tx, motion, reader) is motion
         ),
     ]
-
-
-def _can_be_answered(tx: Transaction, question: Question) -> bool:
-    if question.answer is not None:
-        return True
-    facts = load_facts(tx, question.decision)
-    return is_awaiting_ratification(tx, facts) and disputed(tx, facts, "ratification") is None
 
 
 def _describe_question(question: Question) -> Business:
@@ -154,6 +147,7 @@ def _describe_question(question: Question) -> Business:
         ways=tuple(HowDecided),
         hands=question.hands,
         choices=choices,
+        is_refused=question.undecided is not None,
         takes_casting_vote=question.asked.terms.tie.casting_vote,
         casting=CastingReply(casting.choice or CastingReply.NOT_USED) if casting else None,
     )

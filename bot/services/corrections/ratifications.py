@@ -10,10 +10,12 @@ from bot.services.corrections.business import Recount
 from bot.services.corrections.early_answers import find_counting_time, map_reported
 from bot.services.corrections.timeline import list_history
 from bot.services.decisions.ratification import hold_answer, needs_confirming, release_answer
+from bot.services.meetings.ratification import is_awaiting_ratification
 from bot.services.meetings.ratification_hands import list_hands
 from bot.services.record.confirmation_requests import request_confirmations
 from bot.services.record.deputy_doubts import list_awaited_deputies
-from bot.services.record.meeting_entries import is_waiting, list_entries, read_held_answer
+from bot.services.record.disputes import disputed
+from bot.services.record.meeting_entries import find_entry, is_waiting, list_entries, read_held_answer
 from bot.services.record.proxy_doubts import list_awaited_on_answer
 from bot.services.record.ratification_casting import (
     apply_casting_reply,
@@ -35,6 +37,7 @@ if TYPE_CHECKING:
     from bot.rules.facts.record import CastingVote, MeetingVote, Proxy
     from bot.services.corrections.business import Edits
     from bot.services.people.meeting_facts import MeetingFacts
+    from bot.services.record.facts import DecisionFacts
     from bot.services.record.ratification_votes import MeetingAsked
     from bot.services.votes.show_of_hands import Hand
     from storage.facts import AgendaItem, Decision
@@ -57,11 +60,20 @@ class Question:
     """The entry that holds `answer`, if that is still to be confirmed."""
     is_early: bool = False
     """It was answered before the meeting was started in Quorate, so the attendance list may have changed since."""
+    undecided: Ratification | None = None
+    """An answer that a correction left without a quorum, or tied. Each later correction counts it again."""
+
+    @property
+    def entered(self) -> Ratification | None:
+        """What the meeting is said to have done, whether or not that decided the question."""
+        return self.answer or self.undecided
 
     @property
     def roll(self) -> MeetingVote:
         """The roll on which the answer was counted."""
-        vote = self.answer.vote if self.answer is not None else None
+        vote = self.entered.vote if self.entered is not None else None
+        if vote is not None and self.undecided is not None:
+            return vote
         if vote is None or not self.is_early:
             return self.asked.vote
         return replace(self.asked.vote, present=vote.present, acting=vote.acting, alternates=vote.alternates)
@@ -73,7 +85,7 @@ class Question:
     @property
     def choices(self) -> dict[str, Choice | None]:
         """How each seat and each free proxy voted, or would be counted as voting."""
-        vote = self.answer.vote if self.answer is not None else None
+        vote = self.entered.vote if self.entered is not None else None
         if vote is None:
             return {}
         own = {seat: None if seat in vote.not_voting else vote.get_choice(seat) for seat in vote.counted}
@@ -113,16 +125,40 @@ def _find_question(
         at = entered or tx.answer_given_at(answer)
     is_early = at < (meeting.sitting.began_at or at)
     until = find_counting_time(tx, meeting, decision.id) if is_early else min(at, closed)
-    reported = map_reported(list_history(tx, ident), answer) if is_early else {}
-    asked = asked_at(tx, load_facts(tx, decision), meeting.meeting, until=until, also_present=reported)
-    return Question(decision=decision, item=item, answer=answer, at=at, asked=asked, waiting=waiting, is_early=is_early)
+    undecided = _find_undecided(tx, decision, item) if answer is None else None
+    reported = map_reported(list_history(tx, ident), answer or undecided) if is_early else {}
+    return Question(
+        decision=decision,
+        item=item,
+        answer=answer,
+        at=at,
+        asked=asked_at(tx, load_facts(tx, decision), meeting.meeting, until=until, also_present=reported),
+        waiting=waiting,
+        is_early=is_early,
+        undecided=undecided,
+    )
+
+
+def _find_undecided(tx: Transaction, decision: Decision, item: AgendaItem | None) -> Ratification | None:
+    """Return an item's undecided answer, unless the meeting was reopened and came back to the item."""
+    if item is None or item.state is not ItemState.DEFERRED:
+        return None
+    answer = tx.undecided_answer(decision.id, item.meeting)
+    if answer is None or answer.at != item.settled_at:
+        return None
+    return answer if can_be_answered(tx, load_facts(tx, decision).without_hold) else None
+
+
+def can_be_answered(tx: Transaction, facts: DecisionFacts) -> bool:
+    return is_awaiting_ratification(tx, facts) and disputed(tx, facts, "ratification") is None
 
 
 def recount_ratification(tx: Transaction, before: Question, after: Question, edits: Edits, correction: str) -> Recount:
     """Store a new answer if the corrected record gives one. An answer that the meeting could not give is void."""
-    earlier = before.answer
+    earlier = before.entered
     how = edits.how or find_how(earlier)
     if how is HowDecided.NOT_PUT:
+        _keep_undecided(tx, before, None, correction)
         return _store_answer(tx, before, None, correction)
     start = earlier.vote if earlier is not None and earlier.vote is not None else before.asked.vote
     known = before.choices if how is HowDecided.COUNTED and find_how(earlier) is how else {}
@@ -141,7 +177,7 @@ def recount_ratification(tx: Transaction, before: Question, after: Question, edi
         if voter.seat not in edits.votes
     )
     if (
-        earlier is not None
+        before.answer is not None
         and not (edits.how or edits.votes or edits.proxies)
         and before.asked.vote == after.asked.vote
         and set(before.roll.counted) <= set(after.asked.vote.present)
@@ -150,24 +186,43 @@ def recount_ratification(tx: Transaction, before: Question, after: Question, edi
     vote = replace(vote, casting=_follow_casting_vote(tx, before, after, vote, edits))
     answers = (True, False) if how is HowDecided.COUNTED else (how is HowDecided.AGREED,)
     ratified = next((given for given in answers if judged_there(tx, after.decision, vote, ratified=given).met), None)
-    if _is_open_tie(tx, after.decision, vote) and not _is_open_tie(tx, after.decision, start):
+    if _is_open_tie(tx, after.decision, vote) and not (before.answer and _is_open_tie(tx, after.decision, start)):
         ratified = None  # As with a motion, a tie that a correction reveals decides nothing.
-    answer = None
-    if ratified is not None:
-        blank = Ratification(
-            team=tx.team,
-            decision=after.decision.id,
-            meeting=after.asked.meeting.id,
-            ratified=ratified,
-            recorded_by=edits.author,
-            note="",
-            at=after.at,
-        )
-        answer = replace(earlier or blank, ratified=ratified, vote=vote)
-        answer = replace(answer, recorded_by=_find_recorder(before, answer, edits))
-    givers = list_awaited_on_answer(tx, after.decision, answer) if answer and before.waiting is None else {}
-    recount = _store_answer(tx, before, answer, correction, is_slip=edits.is_slip)
+    blank = Ratification(
+        team=tx.team,
+        decision=after.decision.id,
+        meeting=after.asked.meeting.id,
+        ratified=False,
+        recorded_by=edits.author,
+        note="",
+        at=after.at,
+    )
+    answer = replace(earlier or blank, ratified=answers[0] if ratified is None else ratified, vote=vote)
+    answer = replace(answer, recorded_by=_find_recorder(before, answer, edits))
+    if ratified is None:
+        recount = _store_answer(tx, before, None, correction)
+        _keep_undecided(tx, before, answer, correction)
+        return replace(recount, missing=missing)
+    givers = list_awaited_on_answer(tx, after.decision, answer) if before.waiting is None else {}
+    _keep_undecided(tx, before, None, correction)
+    as_if_new = edits.is_slip or (edits.how is None and _was_never_confirmed(tx, before))
+    recount = _store_answer(tx, before, answer, correction, as_if_new=as_if_new)
     return replace(recount, missing=missing, givers=frozenset(givers.values()))
+
+
+def _was_never_confirmed(tx: Transaction, question: Question) -> bool:
+    """Return whether an undecided answer was still to be confirmed when a correction took it off the record."""
+    entry = find_entry(tx, question.asked.meeting, question.decision.id) if question.undecided else None
+    return entry is not None and not entry.is_correct
+
+
+def _keep_undecided(tx: Transaction, question: Question, answer: Ratification | None, correction: str) -> None:
+    """Keep an answer that decides nothing for a later correction to count again. None drops any that was kept."""
+    item = tx.item(question.item.id) if question.item else None
+    if answer is not None and answer != question.undecided and item is not None and item.settled_at is not None:
+        tx.add_ratification(replace(answer, at=item.settled_at, voided_by=correction))
+    elif answer is None and question.undecided is not None:
+        tx.add_ratification(replace(question.undecided, note="", vote=None, at=tx.now(), voided_by=correction))
 
 
 def _follow_casting_vote(
@@ -179,7 +234,7 @@ def _follow_casting_vote(
         return None
     if edits.casting is not None:
         return apply_casting_reply(casting, edits.casting)
-    recorded = get_casting_vote(before.answer)
+    recorded = get_casting_vote(before.entered)
     return replace(casting, choice=recorded.choice) if recorded and recorded.person == casting.person else None
 
 
@@ -190,7 +245,7 @@ def _is_open_tie(tx: Transaction, decision: Decision, vote: MeetingVote) -> bool
 def _find_recorder(before: Question, answer: Ratification, edits: Edits) -> str:
     """Return whose entry a corrected answer is. Correcting something else does not confirm one's own casting vote."""
     casting = get_casting_vote(answer)
-    if casting is not None and edits.casting is not None and casting != get_casting_vote(before.answer):
+    if casting is not None and edits.casting is not None and casting != get_casting_vote(before.entered):
         return edits.casting_author
     is_by_holder = casting is not None and is_casting_second_hand(answer) and casting.person == edits.author
     if before.waiting is None or answer == before.answer or is_by_holder:
@@ -275,11 +330,11 @@ def _enter_votes(
 
 
 def _store_answer(
-    tx: Transaction, question: Question, answer: Ratification | None, correction: str, *, is_slip: bool = False
+    tx: Transaction, question: Question, answer: Ratification | None, correction: str, *, as_if_new: bool = False
 ) -> Recount:
     """Replace an answer. It waits if the last one did, or if it depends on an unconfirmed deputy or casting vote.
 
-    After a slip, it waits only if it would have when first entered.
+    With `as_if_new`, it waits only if it would have when first entered.
     """
     decision, earlier, entry = question.decision, question.answer, question.waiting
     if answer == earlier:
@@ -291,7 +346,7 @@ def _store_answer(
     elif earlier is not None:
         void_answer(tx, decision, earlier, "correction", correction)
     if answer is not None:
-        if is_slip:
+        if as_if_new:
             must_wait = needs_confirming(tx, decision, meeting, answer)
         else:
             must_wait = entry is not None or bool(list_awaited_deputies(tx, decision, meeting, answer))

@@ -20,7 +20,6 @@ from tests.support.services.corrections.correcting import (
     never_there,
     read,
     voted,
-    was_there,
 )
 from tests.support.services.meeting_world import gathered, matters
 from tests.support.services.meetings.past_meetings import carry_vote, record_ratification
@@ -51,18 +50,6 @@ async def test_a_mistaken_answer_is_put_right_once_confirmed(world, tmp_path, wa
     assert (await get_result(world, decision))[0] != "carried", "Nothing may be spent meanwhile."
     accepted(await confirm(world, meeting))
     assert await get_result(world, decision) == result
-    assert await audit(world, tmp_path) == ""
-
-
-async def test_an_answer_that_lost_its_quorum_can_be_entered_again_with_the_attendance(world, tmp_path):
-    meeting, decision = await answer_ratification(world, present=6, ratified=True)
-    for change in (never_there("gp"), was_there("gp")):
-        if await correct(world, meeting, change):
-            accepted(await confirm(world, meeting))
-        assert await get_result(world, decision) == ("carried", "ratification", "signature")
-    assert await correct(world, meeting, ResultChange(decision=decision, how=HowDecided.AGREED))
-    accepted(await confirm(world, meeting))
-    assert await get_result(world, decision) == ("carried", "signature")
     assert await audit(world, tmp_path) == ""
 
 

@@ -11,17 +11,27 @@ from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import CastingReply, CastingVote, Choice, MeetingVote, Ruling
 from bot.services.conflicts.items_ahead import ItemsQuery, items_to_declare_on
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.corrections.drafts import DraftVotes, draft_votes
 from bot.services.decisions.entry_answers import AnswerEntries
 from bot.services.decisions.presence_counted import counted_as
 from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.minutes.write_up_answers import answer_write_up
 from bot.services.record.ratification_votes import on_record
 from bot.services.record.rules_input import load_facts
-from storage.facts.record_corrections import ChairChange
+from storage.facts.record_corrections import ChairChange, SeatVote
 from tests.services.meetings.helpers.ratification_roll import convene, give_proxies
 from tests.support.services.alternates.naming import meeting as next_meeting
 from tests.support.services.conflicts.item_conflicts import declare
-from tests.support.services.corrections.correcting import LEAD, confirm, correct, draft, list_told, voted
+from tests.support.services.corrections.correcting import (
+    LEAD,
+    confirm,
+    correct,
+    draft,
+    list_told,
+    never_there,
+    voted,
+    was_there,
+)
 from tests.support.services.deciding import adopt, casting_terms
 from tests.support.services.meeting_world import call
 from tests.support.services.meetings.roll import hand_over, name_deputy, seat_deputy
@@ -198,6 +208,33 @@ async def test_a_casting_vote_does_not_pass_to_a_corrected_chair(world):
     await correct_later(world, meeting, ChairChange(seat="gp"))
     assert await get_result(world, decision) == WAITING
     assert not await world.look(lambda tx: tx.meeting_entries(meeting))
+
+
+async def test_a_revealed_tie_is_counted_again_by_the_next_correction(world, tmp_path):
+    meeting, decision = await start(world)
+    accepted(await enter(world, decision, UNANSWERED, LEAD, against=FOUR[1:]))
+    await correct_later(world, meeting, voted(decision, gp="against"))
+    await correct(world, meeting, never_there(SEATS[-1]))
+    assert await get_result(world, decision) == WAITING, "It is still tied."
+    assert await correct(world, meeting, voted(decision, gp="for"))
+    accepted(await confirm(world, meeting))
+    assert await get_result(world, decision) == RATIFIED
+    assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize(("choice", "result"), [(Choice.FOR, RATIFIED), (Choice.AGAINST, REFUSED)])
+async def test_a_count_that_regains_its_quorum_needs_only_the_new_vote(world, choice, result):
+    """The others voted two for and two against, so the member who is put back decides it."""
+    meeting, decision = await start(world, 6)
+    accepted(await enter(world, decision, UNANSWERED, LEAD, against=tuple(SEATS[3:5]), not_voting=(SEATS[5],)))
+    await correct_later(world, meeting, never_there("gp"))
+    assert await get_result(world, decision) == WAITING
+    assert (await draft(world, meeting, was_there("gp"))).needs_votes
+    votes = (SeatVote(decision=decision, seat="gp", choice=choice),)
+    accepted(await world.do(draft_votes, DraftVotes, SECRETARY, meeting=meeting, votes=votes))
+    assert await correct(world, meeting)
+    accepted(await confirm(world, meeting))
+    assert await get_result(world, decision) == result
 
 
 async def test_a_tie_that_was_refused_without_the_question_stays_refused(world):

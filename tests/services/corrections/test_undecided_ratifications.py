@@ -1,0 +1,100 @@
+"""A ratification that one correction leaves without a quorum is counted again by the next."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from bot.services.meetings.running import CloseMeeting, close_meeting
+from storage.facts.record_corrections import HowDecided, ResultChange
+from tests.services.meetings.helpers.ratification_interests import records
+from tests.services.meetings.helpers.ratification_roll import carry, convene
+from tests.support.services import past_meeting_world as past
+from tests.support.services.corrections.correcting import LEAD, confirm, correct, draft, never_there, was_there
+from tests.support.services.meetings.past_meetings import carry_vote, record_ratification
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import SEATS
+from tests.support.services.write_up_world import audit, finish_meeting, get_result
+
+WAITING, RATIFIED, REFUSED = ("carried", "ratification", "signature"), ("carried", "signature"), ("not-ratified",)
+
+
+async def apply(world, meeting, *changes):
+    world.now += timedelta(minutes=5)
+    if await correct(world, meeting, *changes):
+        accepted(await confirm(world, meeting))
+
+
+async def lose_quorum(world, **answer):
+    """Six members, the quorum, answer a ratification. After the close, one is said never to have been there."""
+    decision, meeting = await carry(world)
+    await convene(world, meeting, 6)
+    accepted(await records(world, decision, **answer))
+    accepted(await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True))
+    await apply(world, meeting, never_there("gp"))
+    assert await get_result(world, decision) == WAITING
+    return meeting, decision
+
+
+@pytest.mark.parametrize(("ratified", "result"), [(True, RATIFIED), (False, REFUSED)])
+async def test_the_answer_comes_back_with_its_quorum_once_that_is_confirmed(world, tmp_path, ratified, result):
+    meeting, decision = await lose_quorum(world, ratified=ratified, note="After some debate.")
+    assert await correct(world, meeting, was_there("gp"))
+    assert await get_result(world, decision) != result
+    accepted(await confirm(world, meeting))
+    assert await get_result(world, decision) == result
+    assert (await world.look(lambda tx: tx.ratification(decision))).note == "After some debate."
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_it_stays_undecided_until_enough_members_are_back(world, tmp_path):
+    meeting, decision = await lose_quorum(world)
+    for change in (never_there(SEATS[2]), was_there("gp")):
+        await apply(world, meeting, change)
+        assert await get_result(world, decision) == WAITING
+    await apply(world, meeting, was_there(SEATS[8]))
+    assert await get_result(world, decision) == RATIFIED
+    vote = (await world.look(lambda tx: tx.ratification(decision))).vote
+    assert set(vote.present) == {*SEATS[:2], *SEATS[3:6], SEATS[8]}
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_an_answer_that_was_never_given_does_not_come_back(world, tmp_path):
+    meeting, decision = await lose_quorum(world)
+    await apply(world, meeting, ResultChange(decision=decision, how=HowDecided.NOT_PUT))
+    await apply(world, meeting, was_there("gp"))
+    assert await get_result(world, decision) == WAITING
+    await apply(world, meeting, ResultChange(decision=decision, how=HowDecided.AGREED))
+    assert await get_result(world, decision) == RATIFIED
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_an_open_meeting_takes_the_item_again_instead(world):
+    decision, meeting = await carry(world)
+    await convene(world, meeting, 6)
+    accepted(await records(world, decision))
+    for change in (never_there("gp"), was_there("gp")):
+        if not accepted(await draft(world, meeting, change)).is_saved:
+            await apply(world, meeting)
+    assert await get_result(world, decision) == WAITING
+    accepted(await records(world, decision))
+    assert await get_result(world, decision) == RATIFIED
+
+
+@pytest.mark.parametrize("was_confirmed", [True, False])
+async def test_an_answer_that_was_never_confirmed_is_still_to_be_confirmed(world, tmp_path, was_confirmed):
+    await past.set_up(world)
+    decision = await carry_vote(world)
+    meeting = await past.write_up(world, SEATS[:6])
+    accepted(await record_ratification(world, decision))
+    await finish_meeting(world, meeting)
+    if was_confirmed:
+        accepted(await past.answer(world, "lead", *await past.list_entry_ids(world, meeting)))
+    for change in (never_there("gp"), was_there("gp")):
+        await apply(world, meeting, change)
+    if not was_confirmed:
+        assert await get_result(world, decision) == ("carried", "ratification")
+        accepted(await past.answer(world, "lead", (await past.list_entry_ids(world, meeting))[-1]))
+    assert await get_result(world, decision) == ("carried",)
+    assert await audit(world, tmp_path) == ""
