@@ -244,6 +244,8 @@ class Preview:
     needs_second_person: bool = False
     lifting: tuple[str, ...] = ()
     """The corrections that would lift a bar on which their author may not rule. Someone who may has to agree."""
+    put_back: tuple[tuple[str, str], ...] = ()
+    """Each seat, with a person who has it again because the entry that displaced them is corrected."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
@@ -261,9 +262,13 @@ class MeetingQueries(OutcomeQueries):
             return tuple((entry.seat, entry.person, entry.state) for entry in self.comings(meeting))
         return tuple([row[:3] for row in rows])
 
-    def comings(self, meeting: str) -> tuple[Presence, ...]:
-        """Return all of a meeting's attendance records as corrected, including arrivals and departures, in order."""
-        return _apply_corrections(self._all(PRESENCES, _SELECT_PRESENCES, meeting=meeting))
+    def comings(self, meeting: str, *, without: Collection[str] = ()) -> tuple[Presence, ...]:
+        """Return all of a meeting's attendance records as corrected, including arrivals and departures, in order.
+
+        `without` has the IDs of corrections to ignore.
+        """
+        rows = self._all(PRESENCES, _SELECT_PRESENCES, meeting=meeting)
+        return _apply_corrections(tuple(row for row in rows if row.correction not in without) if without else rows)
 
     def sent_away(self, meeting: str, until: datetime | None = None) -> tuple[Presence, ...]:
         """Return the records in which someone else marked a person who had been present in a seat as no longer there.

@@ -12,6 +12,7 @@ from bot.services.agenda.deferred_parts import pass_on_deferral
 from bot.services.agenda.items import AFTER_A_VOTE
 from bot.services.agenda.order import is_listed
 from bot.services.common.currency import get_currency
+from bot.services.corrections.attendance import correct_attendance
 from bot.services.corrections.business import Edits, Recount, find_standing, list_closed_motions
 from bot.services.corrections.interests import correct_interest
 from bot.services.corrections.lifted_bars import map_lifting
@@ -19,7 +20,7 @@ from bot.services.corrections.motions import Poll, is_reworded, recount_motion, 
 from bot.services.corrections.objections import list_objections, list_overridden
 from bot.services.corrections.proxies import add_proxy_edits
 from bot.services.corrections.ratifications import Question, list_questions, recount_ratification
-from bot.services.corrections.timeline import correct_attendance, correct_chair, find_chair, load_timeline
+from bot.services.corrections.timeline import correct_chair, find_chair, load_timeline
 from bot.services.decisions.amounts import money_named
 from bot.services.matters.interests import has_interest
 from bot.services.people.at_meeting import open_at
@@ -90,7 +91,11 @@ def apply_corrections(tx: Transaction, held: Meeting, corrections: Sequence[Reco
     tx.update_record_correction(last, state=CorrectionState.APPLYING)
     edits: defaultdict[str, Edits] = defaultdict(lambda: Edits(author=corrections[-1].author, is_slip=is_slip))
     timeline = load_timeline(tx, meeting)
+    put_back = []
     for correction in corrections:
+        if isinstance(correction.change, AttendanceChange):
+            put_back += correct_attendance(tx, meeting, timeline, correction.change, correction)
+            continue
         agreed = (correction.author, *corrections[-1].agreed_by.split())
         lifted_by = next((person for person in agreed if person in rulers.get(correction.id, ())), "")
         _apply_change(tx, meeting, timeline, correction, edits, lifted_by=lifted_by)
@@ -128,7 +133,16 @@ def apply_corrections(tx: Transaction, held: Meeting, corrections: Sequence[Reco
         later=_list_later(tx, changed, effects, before.keys()),
         needs_second_person=has_new_confirmer or any(_needs_second_person(tx, effect, authors) for effect in effects),
         lifting=tuple(row.id for row in corrections if row.id in rulers and row.author not in rulers[row.id]),
+        put_back=_list_put_back(put_back, corrections),
     )
+
+
+def _list_put_back(
+    lines: Sequence[tuple[str, str]], corrections: Sequence[RecordCorrection]
+) -> tuple[tuple[str, str], ...]:
+    """Leave out anyone whose place in that seat has a correction of its own."""
+    named = {(row.change.seat, row.change.person) for row in corrections if isinstance(row.change, AttendanceChange)}
+    return tuple(line for line in dict.fromkeys(lines) if line not in named)
 
 
 def _list_givers(effect: Effect, recount: Recount, edits: Edits) -> tuple[str, ...]:
@@ -152,11 +166,9 @@ def _apply_change(
     *,
     lifted_by: str,
 ) -> None:
-    """Make a change to the meeting, or add one about a decision to `edits`."""
+    """Make a change to the meeting other than to its attendance, or add one about a decision to `edits`."""
     change = correction.change
     match change:
-        case AttendanceChange():
-            correct_attendance(tx, meeting, timeline, change, correction)
         case ChairChange():
             correct_chair(tx, meeting, timeline, change, correction)
         case InterestChange():

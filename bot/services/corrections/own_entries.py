@@ -71,8 +71,10 @@ def follow_entries(tx: Transaction, meeting_id: str, changes: Sequence[Change], 
     for change in entries:
         if isinstance(change, InterestChange):
             _follow_interest(tx, change, is_slip=is_slip)
-        elif change.seat in meeting.holders:
-            _update_open_votes(tx, meeting, change.seat)
+            continue
+        occupied = (seat for seat, person in meeting.there.items() if person == change.person)
+        for seat in sorted({change.seat, *occupied}.intersection(meeting.holders)):
+            _update_open_votes(tx, meeting, seat)
     on_time = {change.person for change in entries if isinstance(change, InterestChange) or not change.missed}
     _include_in_declarations(tx, meeting, on_time)
     noted(tx, meeting)

@@ -70,7 +70,7 @@ correct-who = Presenoldeb pwy sy’n anghywir?
 correct-new-guest = Gwestai nad yw ar y rhestr
 correct-guest = Enw’r gwestai
 correct-state = Beth sy’n wir?
-correct-own-line = Mae absenoldeb yma hefyd yn golygu nad oedd yn dirprwyo. I ddweud ei fod yn dirprwyo, dewiswch ei gofnod arall uchod.
+correct-own-line = Mae absenoldeb yma hefyd yn golygu nad oedd yn dirprwyo. I newid y dirprwyo’n unig, dewiswch ei gofnod arall uchod.
 correct-deputy-line = Mae’r cofnod hwn yn ymwneud â dirprwyo’n unig. Os nad oedd yn y cyfarfod, dewiswch ei gofnod arall uchod.
 correct-state-present = Yn bresennol
 correct-state-apologies = Heb fod yno, ac anfonodd ymddiheuriad
@@ -143,6 +143,8 @@ correct-deputised = { $count ->
     [one] Dirprwyodd { $who }, ac eithrio ar eitem { $numbers }.
    *[other] Dirprwyodd { $who }, ac eithrio ar eitemau { $numbers }.
 } Cofnodir nad oedd { $member } yn cymryd rhan yn ystod y dirprwyo.
+correct-deputy-put-back = Mae hyn hefyd yn cofnodi eto fod { $who } yn dirprwyo dros { $member }. Os yw hynny’n anghywir, cywirwch y cofnod hwnnw hefyd.
+correct-member-put-back = Mae hyn hefyd yn cofnodi eto fod { $who } yn bresennol. Os yw hynny’n anghywir, cywirwch y cofnod hwnnw hefyd.
 correct-cover-ended = Mae’r dirprwyo wedi dod i ben.
 correct-was-apologies = Anfonodd { $who } ymddiheuriad, ac nid oedd yno o gwbl.
 correct-was-expected = Nid oedd { $who } yno o gwbl.

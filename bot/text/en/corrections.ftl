@@ -70,7 +70,7 @@ correct-who = Whose attendance is wrong?
 correct-new-guest = A guest who is not listed
 correct-guest = Guest’s name
 correct-state = What is true?
-correct-own-line = An absence here also means that they didn’t deputise. To say that they did, choose their other entry above.
+correct-own-line = An absence here also means that they didn’t deputise. To change only their deputising, choose their other entry above.
 correct-deputy-line = This entry is only about deputising. If they weren’t at the meeting, choose their other entry above.
 correct-state-present = Present
 correct-state-apologies = Never there, and sent apologies
@@ -143,6 +143,8 @@ correct-deputised = { $count ->
     [one] { $who } deputised, except on item { $numbers }.
    *[other] { $who } deputised, except on items { $numbers }.
 } { $member } is recorded as not taking part while replaced.
+correct-deputy-put-back = This also puts { $who } back as deputising for { $member }. If that is wrong, correct that entry too.
+correct-member-put-back = This also puts { $who } back as present. If that is wrong, correct that entry too.
 correct-cover-ended = That cover has ended.
 correct-was-apologies = { $who } sent apologies, and was never there.
 correct-was-expected = { $who } was never there.

@@ -220,12 +220,20 @@ def _list_sides(brief: MeetingBrief, votes: Sequence[SeatVote], words: Words) ->
             yield words.say("colon", label=words.say(f"correct-side-{choice or 'none'}"), said=words.listing(names))
 
 
+def _describe_put_back(brief: MeetingBrief, seat: str, person: str, words: Words) -> str:
+    who = name_person(brief, person)
+    if person == brief.holders.get(seat):
+        return words.say("correct-member-put-back", who=who)
+    return words.say("correct-deputy-put-back", who=who, member=holder_of(brief.terms, seat, words.naming(brief.held)))
+
+
 def describe_effects(brief: MeetingBrief, corrections: CorrectionSet, words: Words) -> list[list[str]]:
     """Return the lines for each result that would change, and then those for everything else."""
     preview = corrections.preview
     changed = [effect for effect in preview.effects if effect.changes_result or effect.earlier_text is not None]
     recounted = sum(effect.before != effect.after for effect in preview.effects if effect not in changed)
     rest = [
+        *(_describe_put_back(brief, seat, person, words) for seat, person in preview.put_back),
         "" if changed else words.say("correct-no-result-changes"),
         words.say("correct-others-recounted" if changed else "correct-recounted", count=recounted) if recounted else "",
         words.say("correct-later", count=len(preview.later), refs=words.listing(preview.later))

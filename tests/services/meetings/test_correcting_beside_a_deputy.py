@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
@@ -14,8 +15,9 @@ from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.correcting import CorrectingQuery, read_correcting
 from bot.services.read_models.meetings import named_meeting
 from bot.text import words
+from bot.text.marks import person
 from bot.views.corrections.forms import ChangeForm, get_key
-from bot.views.corrections.wording import describe_change
+from bot.views.corrections.wording import describe_change, describe_effects
 from bot.views.meetings.attendance import attendance, make_attender_key
 from storage.facts import PresenceState
 from storage.facts.record_corrections import AttendanceChange, SeatVote
@@ -75,7 +77,7 @@ def attended(*missed, has_left=None):
 
 
 async def apply(world, meeting, change):
-    if await correct(world, meeting, change):
+    if not accepted(await draft(world, meeting, change)).is_saved and await correct(world, meeting):
         accepted(await confirm(world, meeting, CHIEF))
     world.now += timedelta(minutes=5)
 
@@ -330,13 +332,172 @@ async def test_each_of_a_deputys_two_lines_points_to_the_other(world):
     assert await read_hint(world, meeting, EXECUTIVE, COUNCIL) == ""
 
     await apply(world, meeting, in_own_role(missed=(items["Vans"],)))
-    await apply(world, meeting, in_own_role())
     assert (await get_count(world, decision))[0] == "inquorate"
-    others = tuple(item for item in (await read(world, meeting)).options.items if item != items["Vans"])
-    cover = AttendanceChange(seat=EXECUTIVE, person=COLLEAGUE, state=PresenceState.ACTING, missed=others)
-    assert (await draft(world, meeting, cover)).needs_votes
+    assert (await draft(world, meeting, in_own_role())).needs_votes
     votes = (SeatVote(decision=decision, seat=EXECUTIVE, choice=Choice.FOR),)
     accepted(await world.do(draft_votes, DraftVotes, SECRETARY, meeting=meeting, votes=votes))
     assert await correct(world, meeting)
     accepted(await confirm(world, meeting, CHIEF))
+    assert await get_count(world, decision) == ("carried", 2, 0)
+
+
+async def read_cover(world, meeting):
+    """Return the titles of the numbered items on which the deputy is recorded as deputising."""
+    (row,) = (
+        row
+        for row in (await read(world, meeting)).options.attendance
+        if (row.seat, row.person) == (EXECUTIVE, COLLEAGUE)
+    )
+    taken = (await read(world, meeting)).options.items
+    items = (item for item in await matters(world, meeting) if item.id in taken and item.id not in row.missed)
+    return [item.title for item in items] if row.state is PresenceState.ACTING else []
+
+
+async def hand_over(world, *, has_deputy_left=False, is_closed=True):
+    """The deputy takes Beds, and the member is ticked for Roof, Rent and Vans. Nothing is decided."""
+    meeting = await name_s151(world, is_arranged=True)
+    titles = ("Beds", "Roof", "Rent", "Vans")
+    items = {title: (await add(world, meeting, CHIEF, title=title)).item for title in titles}
+    await start(world, meeting, *OTHERS, S151)
+    for title, item in items.items():
+        accepted(await world.do(take_item, TakeItem, SECRETARY, item=item))
+        await finish(world, item)
+        if title == "Beds" and has_deputy_left:
+            accepted(await world.do(note_others, NoteOthers, SECRETARY, meeting=meeting, seats={EXECUTIVE: "left"}))
+        if title == "Beds":
+            await arrive(world, meeting)
+    if is_closed:
+        await close(world, meeting)
+    return meeting, items
+
+
+NEVER_CAME = AttendanceChange(seat=EXECUTIVE, person=COUNCIL, state=PresenceState.EXPECTED)
+EVERY_ITEM = ["Beds", "Roof", "Rent", "Vans"]
+
+
+@pytest.mark.parametrize("is_closed", [False, True])
+@pytest.mark.parametrize(
+    ("missed", "cover"),
+    [(None, EVERY_ITEM), (("Beds", "Roof"), ["Beds", "Roof"]), (("Beds", "Rent"), ["Beds"])],
+    ids=["never came", "came later", "stepped out"],
+)
+async def test_a_deputy_keeps_the_seat_until_the_member_really_came(world, tmp_path, *, missed, cover, is_closed):
+    meeting, items = await hand_over(world, is_closed=is_closed)
+    await apply(world, meeting, attended(*(items[title] for title in missed)) if missed else NEVER_CAME)
+    assert await read_cover(world, meeting) == cover
+    assert await find_occupant(world, meeting, EXECUTIVE) == (COUNCIL if missed else COLLEAGUE)
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_a_deputy_who_was_said_to_have_left_is_not_put_back(world):
+    meeting, _ = await hand_over(world, has_deputy_left=True)
+    await apply(world, meeting, NEVER_CAME)
+    assert await read_cover(world, meeting) == ["Beds"]
+
+
+async def test_a_deputy_is_not_put_back_on_an_item_that_they_missed_in_their_own_role(world):
+    meeting, items = await hand_over(world)
+    await apply(world, meeting, in_own_role(missed=(items["Rent"],)))
+    await apply(world, meeting, NEVER_CAME)
+    assert await read_cover(world, meeting) == ["Beds", "Roof", "Vans"]
+
+
+async def test_a_deputy_whose_own_entry_ended_their_cover_is_not_put_back(world):
+    meeting, items = await hand_over(world)
+    later = (await read(world, meeting)).options.items[2:]
+    await apply(
+        world, meeting, AttendanceChange(seat=EXECUTIVE, person=COLLEAGUE, state=PresenceState.ACTING, missed=later)
+    )
+    await apply(world, meeting, attended(items["Beds"], items["Roof"], items["Rent"]))
+    assert await read_cover(world, meeting) == ["Beds", "Roof"]
+
+
+async def test_a_deputy_who_voted_on_one_item_does_not_get_the_rest(world):
+    meeting, _, _ = await hold(world, "Beds", "Vans", "Rent")
+    await close(world, meeting)
+    await apply(world, meeting, NEVER_CAME)
+    assert await read_cover(world, meeting) == ["Vans"]
+
+
+async def test_undoing_a_correction_puts_back_the_deputy_whom_it_displaced(world):
+    meeting, items = await hand_over(world)
+    await apply(world, meeting, attended())
+    assert await read_cover(world, meeting) == []
+    await apply(world, meeting, attended(items["Beds"]))
+    assert await read_cover(world, meeting) == ["Beds"]
+
+
+async def test_undoing_a_correction_puts_back_the_member_whom_it_displaced(world):
+    meeting, _, _ = await hold(world, "Beds", "Vans", "Rent")
+    await close(world, meeting)
+    before, items = await read_member(world, meeting), (await read(world, meeting)).options.items
+    cover = AttendanceChange(seat=EXECUTIVE, person=COLLEAGUE, state=PresenceState.ACTING, missed=items[2:])
+    await apply(world, meeting, cover)
+    assert await read_member(world, meeting) != before
+    accepted(await draft(world, meeting, replace(cover, missed=(items[0], *items[2:]))))
+    assert await read_effects(world, meeting) == [f"This also puts {person(COUNCIL)} back as present."]
+    await correct(world, meeting)
+    assert await read_member(world, meeting) == before
+
+
+async def read_effects(world, meeting):
+    brief = await read_brief(world, meeting)
+    lines = [line for lines in describe_effects(brief, brief.correcting.drafts, words()) for line in lines]
+    return [line.partition(" If ")[0] for line in lines if "also puts" in line]
+
+
+async def test_the_preview_names_a_deputy_who_is_put_back_unless_they_are_corrected_too(world):
+    meeting, _ = await hand_over(world)
+    accepted(await draft(world, meeting, NEVER_CAME))
+    (line,) = await read_effects(world, meeting)
+    assert line.endswith("back as deputising for Council Chief Executive.")
+    accepted(await draft(world, meeting, replace(NEVER_CAME, person=COLLEAGUE)))
+    assert await read_effects(world, meeting) == []
+    await correct(world, meeting)
+    assert await read_cover(world, meeting) == []
+
+
+@pytest.mark.parametrize("is_closed", [False, True])
+async def test_a_deputys_cover_comes_back_with_their_own_attendance(world, tmp_path, is_closed):
+    meeting, items = await hand_over(world, is_closed=is_closed)
+    await apply(world, meeting, NEVER_CAME)
+    await apply(world, meeting, in_own_role(PresenceState.EXPECTED))
+    assert await read_cover(world, meeting) == []
+    await apply(world, meeting, in_own_role(missed=(items["Roof"],)))
+    assert await read_cover(world, meeting) == ["Beds", "Rent", "Vans"]
+    await apply(world, meeting, in_own_role())
+    assert await read_cover(world, meeting) == EVERY_ITEM
+    assert await find_occupant(world, meeting, EXECUTIVE) == COLLEAGUE
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_cover_that_was_removed_on_its_own_line_does_not_come_back(world):
+    meeting, _ = await hand_over(world)
+    await apply(world, meeting, replace(NEVER_CAME, person=COLLEAGUE))
+    await apply(world, meeting, in_own_role(PresenceState.EXPECTED))
+    await apply(world, meeting, in_own_role())
+    assert await read_cover(world, meeting) == []
+
+
+async def test_cover_that_comes_back_does_not_displace_a_member_who_has_arrived(world):
+    meeting, beds, _ = await start_with_the_deputy(world)
+    await finish(world, beds)
+    await apply(world, meeting, in_own_role(PresenceState.EXPECTED))
+    await arrive(world, meeting)
+    await apply(world, meeting, in_own_role())
+    assert await read_cover(world, meeting) == ["Beds"]
+    assert await find_occupant(world, meeting, EXECUTIVE) == COUNCIL
+
+
+async def test_a_deputy_who_is_put_back_can_vote_on_an_open_motion(world):
+    meeting, beds, vans = await start_with_the_deputy(world)
+    await finish(world, beds)
+    await apply(world, meeting, in_own_role(PresenceState.EXPECTED))
+    await apply(world, meeting, in_own_role())
+    decision = (await put(world, meeting, CHIEF, vans)).decision
+    await apply(world, meeting, in_own_role(PresenceState.EXPECTED))
+    await apply(world, meeting, in_own_role())
+    for voter in (COLLEAGUE, FINANCE):
+        await world.vote(decision, voter)
+    await close_vote(world, decision, CHIEF)
     assert await get_count(world, decision) == ("carried", 2, 0)
