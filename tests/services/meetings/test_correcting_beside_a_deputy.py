@@ -8,6 +8,7 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
+from bot.services.bodies.appointments import Appoint, appoint
 from bot.services.corrections.drafts import DraftVotes, draft_votes
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.running import TakeItem, take_item
@@ -34,6 +35,7 @@ from tests.services.meetings.helpers.one_line_each import (
     read_minutes,
     start,
 )
+from tests.support.services.alternates.acting_here import acts
 from tests.support.services.corrections.correcting import confirm, correct, draft, get_count, read
 from tests.support.services.meeting_world import add, called, here, matters, put
 from tests.support.services.meeting_world import close as close_vote
@@ -395,6 +397,17 @@ async def test_a_deputy_who_was_said_to_have_left_is_not_put_back(world):
     assert await read_cover(world, meeting) == ["Beds"]
 
 
+async def test_a_deputy_who_was_ticked_only_for_a_moment_is_not_put_back(world):
+    meeting = await name_s151(world, is_arranged=True)
+    items = [(await add(world, meeting, CHIEF, title=title)).item for title in ("Beds", "Roof")]
+    await start(world, meeting, *OTHERS, S151)
+    await arrive(world, meeting)
+    for item in items:
+        await finish(world, item)
+    await apply(world, meeting, attended(items[0]))
+    assert await read_cover(world, meeting) == []
+
+
 async def test_a_deputy_is_not_put_back_on_an_item_that_they_missed_in_their_own_role(world):
     meeting, items = await hand_over(world)
     await apply(world, meeting, in_own_role(missed=(items["Rent"],)))
@@ -484,20 +497,34 @@ async def test_cover_that_comes_back_does_not_displace_a_member_who_has_arrived(
     await finish(world, beds)
     await apply(world, meeting, in_own_role(PresenceState.EXPECTED))
     await arrive(world, meeting)
+    await finish(world, (await matters(world, meeting))[-1].id)
     await apply(world, meeting, in_own_role())
     assert await read_cover(world, meeting) == ["Beds"]
     assert await find_occupant(world, meeting, EXECUTIVE) == COUNCIL
 
 
+async def test_cover_for_one_item_does_not_come_back_for_the_items_that_were_taken_since(world):
+    meeting, items, decision = await hold(world, "Vans", "Rent", until="Vans", by_hands=True)
+    await apply(world, meeting, in_own_role(PresenceState.EXPECTED))
+    await finish(world, items["Rent"])
+    assert (await draft(world, meeting, in_own_role())).needs_votes
+    votes = (SeatVote(decision=decision, seat=EXECUTIVE, choice=Choice.FOR),)
+    accepted(await world.do(draft_votes, DraftVotes, SECRETARY, meeting=meeting, votes=votes))
+    assert await correct(world, meeting)
+    accepted(await confirm(world, meeting, CHIEF))
+    assert await read_cover(world, meeting) == ["Vans"]
+    assert await find_occupant(world, meeting, EXECUTIVE) == COUNCIL
+
+
 async def test_a_deputy_who_is_put_back_can_vote_on_an_open_motion(world):
-    meeting, beds, vans = await start_with_the_deputy(world)
-    await finish(world, beds)
-    await apply(world, meeting, in_own_role(PresenceState.EXPECTED))
-    await apply(world, meeting, in_own_role())
-    decision = (await put(world, meeting, CHIEF, vans)).decision
-    await apply(world, meeting, in_own_role(PresenceState.EXPECTED))
-    await apply(world, meeting, in_own_role())
-    for voter in (COLLEAGUE, FINANCE):
-        await world.vote(decision, voter)
-    await close_vote(world, decision, CHIEF)
-    assert await get_count(world, decision) == ("carried", 2, 0)
+    meeting = await called(world)
+    place = {"place": "attendee:finance", "person": COLLEAGUE, "agreed": "By the cluster"}
+    accepted(await world.do(appoint, Appoint, PEOPLE["lead"], body=world.body, **place))
+    await start(world, meeting, *SEATS[:7], "finance")
+    accepted(await acts(world, meeting, SEATS[-1]))
+    assert await find_occupant(world, meeting, SEATS[-1]) == COLLEAGUE
+    own_line = AttendanceChange(seat="finance", person=COLLEAGUE, state=PresenceState.ATTENDING)
+    await apply(world, meeting, replace(own_line, state=PresenceState.EXPECTED))
+    decision = (await put(world, meeting)).decision
+    await apply(world, meeting, own_line)
+    accepted(await world.vote(decision, COLLEAGUE))

@@ -30,7 +30,7 @@ from tests.services.meetings.helpers.unconfirmed_deputies import ALSO_AWAY, AWAY
 from tests.support.services.alternates.acting_here import acts
 from tests.support.services.alternates.alternate_confirmations import answers, asked
 from tests.support.services.alternates.naming import meeting as next_meeting
-from tests.support.services.corrections.correcting import confirm, correct, never_there, voted
+from tests.support.services.corrections.correcting import confirm, correct, never_there, voted, was_there
 from tests.support.services.deciding import adopt, casting_terms
 from tests.support.services.meeting_world import LEAD, gathered, look
 from tests.support.services.meetings.recorded_nominations import read_minutes
@@ -179,6 +179,21 @@ async def test_a_correction_that_makes_the_deputy_decisive_waits_for_the_member(
     assert await world.look(lambda tx: map_other_entries(tx, meeting)) == {}
     await answers(world, AWAY)
     assert list(await world.look(lambda tx: map_other_entries(tx, meeting))) != []
+    await verify(world, tmp_path)
+
+
+async def test_a_deputy_who_was_denied_meanwhile_does_not_give_an_answer_its_quorum_back(world, tmp_path):
+    decision, meeting = await meet(world, 6)
+    await records(world, decision)
+    await close(world, meeting)
+    assert await correct(world, meeting, never_there(SEATS[3]), never_there(SEATS[4]))
+    accepted(await confirm(world, meeting))
+    await answers(world, AWAY, sent=False)
+    assert not await correct(world, meeting, was_there(SEATS[3]))
+    assert await get_result(world, decision) == WAITING
+    assert await correct(world, meeting, was_there(SEATS[4]))
+    accepted(await confirm(world, meeting))
+    assert await count(world, decision) == (6, 0)
     await verify(world, tmp_path)
 
 
