@@ -9,7 +9,7 @@ from bot.rules.facts.record import Choice
 from bot.services.corrections.business import Recount
 from bot.services.corrections.early_answers import find_counting_time, map_reported
 from bot.services.corrections.timeline import list_history
-from bot.services.decisions.ratification import hold_answer, needs_confirming, release_answer
+from bot.services.decisions.ratification import drop_undecided, hold_answer, needs_confirming, release_answer
 from bot.services.meetings.ratification import is_awaiting_ratification
 from bot.services.meetings.ratification_hands import list_hands
 from bot.services.record.confirmation_requests import request_confirmations
@@ -123,9 +123,10 @@ def _find_question(
     at = (item and item.settled_at) or closed
     if answer is not None:
         at = entered or tx.answer_given_at(answer)
+    if (undecided := _find_undecided(tx, decision, ident) if answer is None else None) is not None:
+        at = undecided.at
     is_early = at < (meeting.sitting.began_at or at)
     until = find_counting_time(tx, meeting, decision.id) if is_early else min(at, closed)
-    undecided = _find_undecided(tx, decision, item) if answer is None else None
     reported = map_reported(list_history(tx, ident), answer or undecided) if is_early else {}
     return Question(
         decision=decision,
@@ -139,14 +140,9 @@ def _find_question(
     )
 
 
-def _find_undecided(tx: Transaction, decision: Decision, item: AgendaItem | None) -> Ratification | None:
-    """Return an item's undecided answer, unless the meeting was reopened and came back to the item."""
-    if item is None or item.state is not ItemState.DEFERRED:
-        return None
-    answer = tx.undecided_answer(decision.id, item.meeting)
-    if answer is None or answer.at != item.settled_at:
-        return None
-    return answer if can_be_answered(tx, load_facts(tx, decision).without_hold) else None
+def _find_undecided(tx: Transaction, decision: Decision, meeting: str) -> Ratification | None:
+    answer = tx.undecided_answer(decision.id, meeting)
+    return answer if answer and can_be_answered(tx, load_facts(tx, decision).without_hold) else None
 
 
 def can_be_answered(tx: Transaction, facts: DecisionFacts) -> bool:
@@ -158,7 +154,7 @@ def recount_ratification(tx: Transaction, before: Question, after: Question, edi
     earlier = before.entered
     how = edits.how or find_how(earlier)
     if how is HowDecided.NOT_PUT:
-        _keep_undecided(tx, before, None, correction)
+        drop_undecided(tx, before.decision, before.asked.meeting.id, correction)
         return _store_answer(tx, before, None, correction)
     start = earlier.vote if earlier is not None and earlier.vote is not None else before.asked.vote
     known = before.choices if how is HowDecided.COUNTED and find_how(earlier) is how else {}
@@ -201,10 +197,10 @@ def recount_ratification(tx: Transaction, before: Question, after: Question, edi
     answer = replace(answer, recorded_by=_find_recorder(before, answer, edits))
     if ratified is None:
         recount = _store_answer(tx, before, None, correction)
-        _keep_undecided(tx, before, answer, correction)
+        if answer != before.undecided:
+            tx.add_ratification(replace(answer, at=before.at, voided_by=correction))
         return replace(recount, missing=missing)
     givers = list_awaited_on_answer(tx, after.decision, answer) if before.waiting is None else {}
-    _keep_undecided(tx, before, None, correction)
     as_if_new = edits.is_slip or (edits.how is None and _was_never_confirmed(tx, before))
     recount = _store_answer(tx, before, answer, correction, as_if_new=as_if_new)
     return replace(recount, missing=missing, givers=frozenset(givers.values()))
@@ -214,15 +210,6 @@ def _was_never_confirmed(tx: Transaction, question: Question) -> bool:
     """Return whether an undecided answer was still to be confirmed when a correction took it off the record."""
     entry = find_entry(tx, question.asked.meeting, question.decision.id) if question.undecided else None
     return entry is not None and not entry.is_correct
-
-
-def _keep_undecided(tx: Transaction, question: Question, answer: Ratification | None, correction: str) -> None:
-    """Keep an answer that decides nothing for a later correction to count again. None drops any that was kept."""
-    item = tx.item(question.item.id) if question.item else None
-    if answer is not None and answer != question.undecided and item is not None and item.settled_at is not None:
-        tx.add_ratification(replace(answer, at=item.settled_at, voided_by=correction))
-    elif answer is None and question.undecided is not None:
-        tx.add_ratification(replace(question.undecided, note="", vote=None, at=tx.now(), voided_by=correction))
 
 
 def _follow_casting_vote(
@@ -382,6 +369,7 @@ def _update_item(tx: Transaction, meeting: MeetingFacts, question: Question, *, 
         return
     if is_answered or meeting.sitting.closed_at is not None:
         state = ItemState.DONE if is_answered else ItemState.DEFERRED
-        tx.update_item(item.id, state=state, settled_at=item.settled_at or question.at)
+        settled_at = None if question.undecided else item.settled_at
+        tx.update_item(item.id, state=state, settled_at=settled_at or question.at)
     else:
         tx.update_item(item.id, state=ItemState.ACCEPTED, settled_at=None, first_settled_at=None)

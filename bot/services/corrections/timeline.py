@@ -12,7 +12,7 @@ from bot.services.people.at_meeting import JUST_AFTER
 from bot.services.people.item_times import list_item_times
 from bot.services.people.stays import ARRIVED
 from bot.services.record.outcomes import list_motions
-from storage.facts import ItemKind, Presence, PresenceState
+from storage.facts import ItemKind, ItemState, Presence, PresenceState
 from storage.facts.around_meetings import Chairing
 from storage.facts.meetings import StandingItem
 
@@ -21,6 +21,7 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.services.people.meeting_facts import MeetingFacts
+    from storage.facts import AgendaItem
     from storage.facts.record_corrections import ChairChange, RecordCorrection
     from storage.transaction import Transaction
 
@@ -82,15 +83,21 @@ def load_timeline(tx: Transaction, meeting: MeetingFacts) -> Timeline:
     items = list(filter(is_listed, tx.items(meeting.meeting.id)))
     opening = [item for item in items if item.kind is ItemKind.DECLARATIONS or item.standing == StandingItem.WELCOME]
     moments = [
-        (at, item.place, item.id)
-        for item in items
-        if item not in opening
-        for at, _ in list_item_times(item, list_motions(tx, item), began)
+        (at, item.place, item.id) for item in items if item not in opening for at in _list_times(tx, item, began)
     ]
     moments += [(at, item.place, item.id) for item, at in place_early_answers(tx, meeting)]
     closed = meeting.sitting.closed_at or max((at for at, _, _ in moments), default=began)
     in_order = tuple((min(at, closed), item) for at, _, item in sorted(moments)) or ((closed, ""),)
     return Timeline(began, in_order, tuple(item.settled_at for item in opening if item.settled_at))
+
+
+def _list_times(tx: Transaction, item: AgendaItem, began: datetime) -> list[datetime]:
+    """A ratification that a correction left undecided keeps its place, although its item is no longer finished."""
+    is_undone = item.kind is ItemKind.RATIFICATION and item.state is not ItemState.DONE
+    answer = tx.undecided_answer(item.decision, item.meeting) if is_undone and item.decision else None
+    if answer is not None and answer.at >= began:
+        return [answer.at]
+    return [at for at, _ in list_item_times(item, list_motions(tx, item), began)]
 
 
 def list_history(tx: Transaction, meeting: str, *, without: Collection[str] = ()) -> Sequence[Presence]:

@@ -6,12 +6,14 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.meetings.running import CloseMeeting, close_meeting
+from storage.facts import ItemKind
 from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.services.meetings.helpers.ratification_interests import records
 from tests.services.meetings.helpers.ratification_roll import carry, convene
+from tests.services.meetings.helpers.unconfirmed_deputies import close
 from tests.support.services import past_meeting_world as past
-from tests.support.services.corrections.correcting import LEAD, confirm, correct, draft, never_there, was_there
+from tests.support.services.corrections.correcting import confirm, correct, draft, never_there, was_there
+from tests.support.services.meeting_world import attended
 from tests.support.services.meetings.past_meetings import carry_vote, record_ratification
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import SEATS
@@ -20,10 +22,11 @@ from tests.support.services.write_up_world import audit, finish_meeting, get_res
 WAITING, RATIFIED, REFUSED = ("carried", "ratification", "signature"), ("carried", "signature"), ("not-ratified",)
 
 
-async def apply(world, meeting, *changes):
+async def apply(world, meeting, change):
     world.now += timedelta(minutes=5)
-    if await correct(world, meeting, *changes):
+    if not accepted(await draft(world, meeting, change)).is_saved and await correct(world, meeting):
         accepted(await confirm(world, meeting))
+    world.now += timedelta(minutes=5)
 
 
 async def lose_quorum(world, **answer):
@@ -31,7 +34,7 @@ async def lose_quorum(world, **answer):
     decision, meeting = await carry(world)
     await convene(world, meeting, 6)
     accepted(await records(world, decision, **answer))
-    accepted(await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True))
+    await close(world, meeting)
     await apply(world, meeting, never_there("gp"))
     assert await get_result(world, decision) == WAITING
     return meeting, decision
@@ -70,16 +73,58 @@ async def test_an_answer_that_was_never_given_does_not_come_back(world, tmp_path
     assert await audit(world, tmp_path) == ""
 
 
-async def test_an_open_meeting_takes_the_item_again_instead(world):
+async def lose_quorum_while_open(world, **answer):
     decision, meeting = await carry(world)
     await convene(world, meeting, 6)
-    accepted(await records(world, decision))
-    for change in (never_there("gp"), was_there("gp")):
-        if not accepted(await draft(world, meeting, change)).is_saved:
-            await apply(world, meeting)
+    world.now += timedelta(minutes=5)
+    accepted(await records(world, decision, **answer))
+    await apply(world, meeting, never_there("gp"))
     assert await get_result(world, decision) == WAITING
-    accepted(await records(world, decision))
-    assert await get_result(world, decision) == RATIFIED
+    return meeting, decision
+
+
+@pytest.mark.parametrize("is_closed_first", [False, True])
+@pytest.mark.parametrize(("ratified", "result"), [(True, RATIFIED), (False, REFUSED)])
+async def test_an_answer_that_was_lost_during_the_meeting_comes_back(
+    world, tmp_path, *, ratified, result, is_closed_first
+):
+    meeting, decision = await lose_quorum_while_open(world, ratified=ratified)
+    if is_closed_first:
+        await close(world, meeting)
+    await apply(world, meeting, was_there("gp"))
+    assert await get_result(world, decision) == result
+    assert await past.list_agenda(world, meeting, ItemKind.RATIFICATION) == []
+    assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize("is_closed", [False, True])
+async def test_a_later_arrival_does_not_count_until_the_item_is_taken_again(world, is_closed):
+    meeting, decision = await lose_quorum_while_open(world)
+    await attended(world, meeting, SEATS[7:8])
+    if is_closed:
+        await close(world, meeting)
+    (item,) = (item.id for item in await world.look(lambda tx: tx.items(meeting)) if item.decision == decision)
+    await apply(world, meeting, was_there("gp", item))
+    assert await get_result(world, decision) == WAITING
+    if not is_closed:
+        accepted(await records(world, decision, ratified=False))
+        await apply(world, meeting, was_there("gp"))
+        assert await get_result(world, decision) == REFUSED
+
+
+async def test_an_answer_does_not_come_back_once_another_was_entered_and_refused(world):
+    await past.set_up(world)
+    decision = await carry_vote(world)
+    meeting = await past.write_up(world, SEATS[:6])
+    accepted(await record_ratification(world, decision))
+    await apply(world, meeting, never_there("gp"))
+    await attended(world, meeting, SEATS[7:8])
+    accepted(await record_ratification(world, decision, ratified=False))
+    accepted(await past.answer(world, "lead", (await past.list_entry_ids(world, meeting))[-1], is_correct=False))
+    entries = await past.list_entry_ids(world, meeting)
+    await apply(world, meeting, was_there("gp"))
+    assert await past.list_entry_ids(world, meeting) == entries
+    assert await get_result(world, decision) == ("carried", "ratification")
 
 
 @pytest.mark.parametrize("was_confirmed", [True, False])
