@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
+from itertools import pairwise
 from typing import TYPE_CHECKING
 
 from bot.services.alternates.seat_returns import is_replaced
 from bot.services.corrections.displaced import is_cover, map_displaced, map_regained_cover
 from bot.services.corrections.timeline import ONWARDS, find_made_room, list_entries, list_history
 from bot.services.people.at_meeting import JUST_AFTER
-from bot.services.people.stays import ARRIVED, NOT_THERE, find_attenders
+from bot.services.people.stays import ARRIVED, NOT_THERE, find_attenders, load_attendance
 from storage.facts import Presence, PresenceState
 from storage.facts.record_corrections import CorrectionState
 
@@ -45,19 +46,36 @@ def correct_attendance(
             missed.add(ONWARDS)
     attended = [item for item in timeline.items if item not in missed and change.state in ARRIVED]
     before = timeline.map_attended(list_history(tx, meeting.meeting.id), change.person)
-    displaced = map_displaced(tx, meeting, timeline, change, attended)
+    has_left_early = _is_without_items(change, attended) and not _came_last(tx, meeting, timeline, change, attended)
+    displaced = {} if has_left_early else map_displaced(tx, meeting, timeline, change, attended)
     regained = map_regained_cover(tx, meeting, timeline, change, attended)
     _replace_entries(tx, meeting, timeline, change, correction, attended=attended, displaced=displaced)
-    covers = [seat for seat in before | regained if is_cover(meeting, seat, change.person)]
-    away = set() if change.seat in covers else set(before.get(change.seat, ())).difference(attended)
-    for seat in (seat for seat in covers if seat in regained or away.intersection(before[seat])):
-        kept = [item for item in (*before.get(seat, ()), *regained.get(seat, ())) if item not in away]
+    for seat, kept in _follow_own_line(meeting, change, before, attended, regained).items():
         state = PresenceState.ACTING if kept else PresenceState.EXPECTED
         others = tuple(item for item in timeline.items if kept and item not in (*kept, ONWARDS))
         cover = replace(change, seat=seat, state=state, missed=others)
         _replace_entries(tx, meeting, timeline, cover, correction, attended=kept, displaced={})
     people = dict.fromkeys(entry.person for entry in displaced.values())
     return [*((change.seat, person) for person in people), *((seat, change.person) for seat in regained)]
+
+
+def _follow_own_line(
+    meeting: MeetingFacts,
+    change: AttendanceChange,
+    before: Mapping[str, Sequence[str]],
+    attended: Collection[str],
+    regained: Mapping[str, Sequence[str]],
+) -> dict[str, list[str]]:
+    """Return the items on which someone now deputises, for each seat that a change to their own role affects."""
+    if is_cover(meeting, change.seat, change.person):
+        return {}
+    away = set(before.get(change.seat, ())).difference(attended)
+    return {
+        seat: [item for item in (*before.get(seat, ()), *regained.get(seat, ())) if item not in away]
+        for seat in {**before, **regained}
+        if is_cover(meeting, seat, change.person)
+        if seat in regained or away.intersection(before[seat]) or (change.state not in ARRIVED and not before[seat])
+    }
 
 
 def _replace_entries(
@@ -84,17 +102,15 @@ def _replace_entries(
     }
     occupants = _correct_occupants(tx, recorded, change, member, attended)
     occupants |= {item: _Occupant(entry.person, entry.state) for item, entry in displaced.items()}
-    if change.person == member:
-        is_opening_only = change.state in ARRIVED and not attended and change.has_left is not False
+    is_last = _came_last(tx, meeting, timeline, change, attended)
+    if _is_without_items(change, attended) and not is_last:
+        opener: _Occupant | None = _Occupant(change.person, change.state)
     else:
-        is_opening_only = _left_before_business(tx, meeting, timeline, change.seat, member)
+        opener = _find_opener(tx, meeting, timeline, change)
     rows = [(member, _find_reply(entries, change, member), timeline.began - JUST_AFTER)]
-    since = timeline.began
-    if is_opening_only:
-        arrival = change.state if change.person == member else PresenceState.PRESENT
-        rows += [(member, arrival, timeline.began), (member, PresenceState.LEFT, timeline.opened)]
-        since = timeline.opened + JUST_AFTER
-    rows += _list_movements(timeline, occupants, member, since)
+    rows += _list_movements(timeline, opener, occupants, member)
+    if is_last:
+        rows.append((member, PresenceState.PRESENT, timeline.moments[-1][0] + JUST_AFTER))
     recorders = {entry.person: entry.recorded_by for entry in entries if entry.state in ARRIVED}
     for person, state, at in rows:
         # Someone with no place who is `expected` on another's word has been invited, and so may read the papers.
@@ -115,16 +131,43 @@ def _replace_entries(
         tx.add_presence(replace(entry, id=tx.new_id(), correction=correction.id))
     who = {"person": change.person} if tx.person(change.person) else {"guest": tx.text(change.person)}
     data = {"meeting": meeting.meeting.id, "correction": correction.id, "of_seat": change.seat, **who}
-    is_filled = bool(occupants) or is_opening_only
+    is_filled = bool(occupants) or opener is not None or is_last
     data_of_seat = {"state": change.state.value, "missed": list(change.missed), "attended": is_filled}
     tx.log(meeting.body.id, "slack:meeting:presence-corrected", data | data_of_seat)
 
 
-def _left_before_business(tx: Transaction, meeting: MeetingFacts, timeline: Timeline, seat: str, member: str) -> bool:
-    """Return whether the record has a member at the meeting, but only before its first item of business."""
-    own = [entry for entry in list_entries(tx, meeting.meeting.id, seat) if entry.person == member]
-    has_left = bool(own) and own[-1].state is PresenceState.LEFT and own[-1].at < timeline.moments[0][0]
-    return has_left and (seat, member) in find_attenders(tx, meeting.meeting.id)
+def _is_without_items(change: AttendanceChange, attended: Collection[str]) -> bool:
+    """Return whether a change has someone at the meeting, but for none of its business."""
+    return change.state in ARRIVED and not attended and change.has_left is not False
+
+
+def _find_opener(
+    tx: Transaction, meeting: MeetingFacts, timeline: Timeline, change: AttendanceChange
+) -> _Occupant | None:
+    """Return anyone else who had the seat at the meeting, but only before its first item of business."""
+    entries = list_entries(tx, meeting.meeting.id, change.seat or change.person)
+    occupants = {entry.person for entry in timeline.map_occupants(entries).values()}
+    made_room = find_made_room(entries, meeting.holders.get(change.seat) or "")
+    for entry, ending in pairwise(entries):
+        is_other = entry.person not in (change.person, *occupants) and entry.state in ARRIVED
+        is_early = ending.at <= timeline.moments[0][0] and ending.id not in made_room
+        if is_other and is_early and (entry.seat, entry.person) in find_attenders(tx, meeting.meeting.id):
+            return _Occupant(entry.person, entry.state)
+    return None
+
+
+def _came_last(
+    tx: Transaction, meeting: MeetingFacts, timeline: Timeline, change: AttendanceChange, attended: Collection[str]
+) -> bool:
+    """Return whether a seat's member took over from a deputy only after the last item of a meeting that is over."""
+    member = meeting.holders.get(change.seat)
+    if member is None or ONWARDS in timeline.items:
+        return False
+    stays = [stay for stay in load_attendance(tx, meeting.meeting.id).stays if stay.seat == change.seat]
+    arrival = next((stay.since for stay in stays if stay.person == member), None)
+    if arrival is None or not stays[0].is_deputy:
+        return False
+    return _is_without_items(change, attended) if change.person == member else arrival > timeline.moments[-1][0]
 
 
 def _correct_occupants(
@@ -145,10 +188,13 @@ def _correct_occupants(
 
 
 def _list_movements(
-    timeline: Timeline, occupants: Mapping[str, _Occupant], member: str, since: datetime
+    timeline: Timeline, opener: _Occupant | None, occupants: Mapping[str, _Occupant], member: str
 ) -> Iterator[tuple[str, PresenceState, datetime]]:
     """Yield the arrivals and departures that give a seat these occupants, as the meeting would have recorded them."""
-    current = None
+    current, since = opener, timeline.began
+    if opener is not None:
+        yield opener.person, opener.state, since
+        since = timeline.opened + JUST_AFTER
     for at, item in timeline.moments:
         if (occupant := occupants.get(item)) != current:
             for person, state in _pass_seat(current, occupant, member):

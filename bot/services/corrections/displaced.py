@@ -7,12 +7,12 @@ from typing import TYPE_CHECKING
 
 from bot.services.alternates.seat_returns import is_replaced
 from bot.services.corrections.timeline import list_history
-from bot.services.people.stays import ARRIVED, find_attenders
+from bot.services.people.stays import was_real_stay
 from storage.facts import PresenceState
 from storage.facts.record_corrections import AttendanceChange
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Sequence
+    from collections.abc import Callable, Collection, Sequence
 
     from bot.services.corrections.timeline import Timeline
     from bot.services.people.meeting_facts import MeetingFacts
@@ -32,19 +32,16 @@ def map_displaced(
 
     An absence after someone has arrived puts no one back, because the seat had really changed hands by then.
     """
-    if change.seat not in meeting.holders or (change.state in ARRIVED and not attended):
-        return {}
     history = list_history(tx, meeting.meeting.id)
     current = timeline.map_attended(history, change.person).get(change.seat, ())
-    given_up = [item for item in takewhile(lambda item: item not in attended, timeline.items) if item in current]
-    if not given_up:
+    given_up = [item for item in _list_items_before(timeline, attended) if item in current]
+    if change.seat not in meeting.holders or not given_up:
         return {}
-    entries = [entry for entry in _list_uncorrected(tx, meeting, change) if entry.seat == change.seat]
-    if _took_over_from_deputy(tx, meeting, entries, change.person):
-        entries = [entry for entry in entries if entry.person != change.person or entry.state not in ARRIVED]
+    trusted = _list_trusted(tx, meeting, lambda other: other.seat == change.seat and other.person != change.person)
+    entries = [entry for entry in trusted if entry.seat == change.seat]
     return {
         item: entry
-        for item, entry in timeline.map_occupants(entries).items()
+        for item, entry in _map_without_takeover(tx, timeline, entries, given_up).items()
         if item in given_up and entry.person != change.person and _was_free(meeting, timeline, history, entry, item)
     }
 
@@ -53,34 +50,54 @@ def map_regained_cover(
     tx: Transaction, meeting: MeetingFacts, timeline: Timeline, change: AttendanceChange, attended: Collection[str]
 ) -> dict[str, list[str]]:
     """Return, by seat, the items on which someone deputised until a correction said that they were not there."""
-    history, regained = list_history(tx, meeting.meeting.id), {}
-    for seat, items in timeline.map_attended(_list_uncorrected(tx, meeting, change), change.person).items():
-        if seat == change.seat or not is_cover(meeting, seat, change.person):
-            continue
+    history, person, regained = list_history(tx, meeting.meeting.id), change.person, {}
+    gained = set(attended).difference(timeline.map_attended(history, person).get(change.seat, ()))
+    if not gained or is_cover(meeting, change.seat, person):
+        return {}
+    trusted = _list_trusted(tx, meeting, lambda other: other.person == person and other.seat != change.seat)
+    for seat in dict.fromkeys(row.seat for row in trusted if (row.person, row.state) == (person, PresenceState.ACTING)):
+        held = timeline.map_attended(history, meeting.holders.get(seat) or "").get(seat, ())
+        entries = [entry for entry in trusted if entry.seat == seat]
+        recorded = _map_without_takeover(tx, timeline, entries, _list_items_before(timeline, held))
+        covered = (item for item, entry in recorded.items() if entry.person == person and item in gained)
         occupants = timeline.map_occupants([entry for entry in history if entry.seat == seat])
-        if lost := [item for item in items if item in attended and _has_room(tx, item, occupants.get(item))]:
-            regained[seat] = lost
+        if items := [item for item in covered if _has_room(tx, item, occupants.get(item))]:
+            regained[seat] = items
     return regained
 
 
-def _list_uncorrected(tx: Transaction, meeting: MeetingFacts, change: AttendanceChange) -> Sequence[Presence]:
-    """Return the attendance list as it would be without the earlier corrections to the same person and seat."""
-    earlier = {
-        row.id
-        for row in tx.record_corrections(meeting.meeting.id)
-        if isinstance(row.change, AttendanceChange)
-        if (row.change.seat, row.change.person) == (change.seat, change.person)
-    }
-    return list_history(tx, meeting.meeting.id, without=earlier)
+def _list_items_before(timeline: Timeline, items: Collection[str]) -> list[str]:
+    return list(takewhile(lambda item: item not in items, timeline.items))
 
 
-def _took_over_from_deputy(tx: Transaction, meeting: MeetingFacts, entries: Sequence[Presence], member: str) -> bool:
+def _list_trusted(
+    tx: Transaction, meeting: MeetingFacts, is_kept: Callable[[AttendanceChange], bool]
+) -> Sequence[Presence]:
+    """Return the attendance list as it would be with only some of its corrections."""
+    rows = tx.record_corrections(meeting.meeting.id)
+    ignored = {row.id for row in rows if isinstance(row.change, AttendanceChange) and not is_kept(row.change)}
+    return list_history(tx, meeting.meeting.id, without=ignored)
+
+
+def _map_without_takeover(
+    tx: Transaction, timeline: Timeline, entries: Sequence[Presence], items: Collection[str]
+) -> dict[str, Presence]:
+    """Return who had a seat for each item, if its member had not yet taken over from a deputy for these items."""
+    occupants = timeline.map_occupants(entries)
+    if _took_over_from_deputy(tx, entries):
+        others = timeline.map_occupants([entry for entry in entries if entry.state is not PresenceState.PRESENT])
+        occupants |= {item: others[item] for item in items if item in others}
+    return occupants
+
+
+def _took_over_from_deputy(tx: Transaction, entries: Sequence[Presence]) -> bool:
     """Return whether a member was first ticked in place of a deputy, whom no one had said to have left."""
-    first = next((entry for entry in entries if (entry.person, entry.state) == (member, PresenceState.PRESENT)), None)
-    deputy = next((before for before, entry in pairwise(entries) if entry is first and not entry.correction), None)
-    if deputy is None or deputy.state is not PresenceState.ACTING:
-        return False
-    return (deputy.seat, deputy.person) in find_attenders(tx, meeting.meeting.id)
+    first = next((entry for entry in entries if entry.state is PresenceState.PRESENT), None)
+    return any(
+        before.state is PresenceState.ACTING and was_real_stay(tx, before, entry)
+        for before, entry in pairwise(entries)
+        if entry is first and not entry.correction
+    )
 
 
 def _was_free(

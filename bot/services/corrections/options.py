@@ -104,7 +104,7 @@ def list_attendance(tx: Transaction, meeting: MeetingFacts) -> list[Attender]:
         is_here = is_open and any(entry.id in arrivals for entry in entries[-1:])
         if not seat and person in implied:
             attended, is_here = set(timeline.items), is_open
-        has_come = bool(attended) or is_here or ((seat, person) in came and arrives_as is not PresenceState.ACTING)
+        has_come = bool(attended) or is_here or (seat, person) in came
         missed = tuple(item for item in timeline.items if has_come and item not in attended)
         state = arrives_as if has_come else away
         has_left = not is_here if is_open and has_come else None

@@ -93,6 +93,11 @@ def find_attenders(tx: Transaction, meeting: str) -> set[tuple[str, str]]:
     return {(seat, person) for seat, person, state in history if state in ARRIVED}
 
 
+def was_real_stay(tx: Transaction, arrival: Presence, ending: Presence) -> bool:
+    """Return whether two consecutive entries for a seat record an attendance, and not a tick that was put right."""
+    return _was_there(arrival, ending, _load_business(tx, arrival.meeting, with_votes=False))
+
+
 def list_doubtful_stays(tx: Transaction, meeting: str) -> list[Stay]:
     """List the stays that ended before any business, and that may be either a departure or a corrected tick.
 

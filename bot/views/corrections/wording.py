@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from itertools import chain
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result, Waiting
@@ -124,11 +125,18 @@ def announce_change(brief: MeetingBrief, change: Change | None, words: Words) ->
     return describe_change(brief, change, words)
 
 
-def map_pending_attendance(brief: MeetingBrief) -> dict[tuple[str, str], bool]:
-    """Return whether each (seat, person) was present, according to the corrections that have yet to take effect."""
+def map_pending_attendance(brief: MeetingBrief, item: str = "") -> dict[tuple[str, str], bool]:
+    """Return whether each (seat, person) was present, according to the corrections that have yet to take effect.
+
+    With an `item`, anyone who is said to have missed it was not.
+    """
     correcting = get_correcting(brief)
-    changes = (row.change for row in (*correcting.waiting.corrections, *correcting.drafts.corrections))
-    return {(row.seat, row.person): row.state in ARRIVED for row in changes if isinstance(row, AttendanceChange)}
+    sets = correcting.waiting, correcting.drafts
+    changes = (
+        row.change for pending in sets for row in pending.corrections if isinstance(row.change, AttendanceChange)
+    )
+    present = {(row.seat, row.person): row.state in ARRIVED and item not in row.missed for row in changes}
+    return {line: True for pending in sets for line in pending.preview.put_back} | present
 
 
 def _name_chair(brief: MeetingBrief, change: ChairChange, words: Words) -> str:
@@ -144,7 +152,8 @@ def _name_voter(brief: MeetingBrief, vote: SeatVote, words: Words) -> str:
     ratifications = [entry.item.id for entry in brief.items if entry.item.decision == vote.decision]
     moments = [motion.closed_at or motion.opened_at for motion in motions] or _list_item_times(brief, ratifications)
     stays = [stay for stay in brief.attendance.stays if stay.seat == vote.seat and any(map(stay.covers, moments))]
-    return _name_occupant(brief, vote.seat, stays, words)
+    items = (entry.item.id for entry in brief.items for put in entry.put if put.decision.id == vote.decision)
+    return _name_occupant(brief, vote.seat, stays, words, next(chain(items, ratifications), ""))
 
 
 def _list_item_times(brief: MeetingBrief, items: Sequence[str]) -> list[datetime]:
@@ -152,9 +161,9 @@ def _list_item_times(brief: MeetingBrief, items: Sequence[str]) -> list[datetime
     return [moment.at for moment in list_moments(brief) if moment.number in numbers]
 
 
-def _name_occupant(brief: MeetingBrief, seat: str, stays: Iterable[Stay], words: Words) -> str:
+def _name_occupant(brief: MeetingBrief, seat: str, stays: Iterable[Stay], words: Words, item: str = "") -> str:
     """Name who was in a seat for those stays, after any pending corrections: its member, a deputy, or each in turn."""
-    present = {(stay.seat, stay.person): True for stay in stays} | map_pending_attendance(brief)
+    present = {(stay.seat, stay.person): True for stay in stays} | map_pending_attendance(brief, item)
     member, own_words = holder_of(brief.terms, seat, words), body_words(brief.terms)
     names = [
         member

@@ -21,7 +21,7 @@ from bot.views.corrections.forms import ChangeForm, get_key
 from bot.views.corrections.wording import describe_change, describe_effects
 from bot.views.meetings.attendance import attendance, make_attender_key
 from storage.facts import PresenceState
-from storage.facts.record_corrections import AttendanceChange, SeatVote
+from storage.facts.record_corrections import AttendanceChange, SeatVote, VotesChange
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE
 from tests.services.meetings.helpers.one_line_each import (
     EXECUTIVE,
@@ -528,3 +528,76 @@ async def test_a_deputy_who_is_put_back_can_vote_on_an_open_motion(world):
     decision = (await put(world, meeting)).decision
     await apply(world, meeting, own_line)
     accepted(await world.vote(decision, COLLEAGUE))
+
+
+@pytest.mark.parametrize("order", [(0, 1, 2), (0, 2, 1), (2, 0, 1)])
+async def test_corrections_to_a_member_and_their_deputy_agree_in_any_order(world, order):
+    meeting, _ = await hand_over(world)
+    changes = in_own_role(PresenceState.EXPECTED), in_own_role(), NEVER_CAME
+    for index in order:
+        await apply(world, meeting, changes[index])
+    assert await read_cover(world, meeting) == EVERY_ITEM
+
+
+async def hand_over_after_the_opening(world, *titles):
+    """The deputy is there for the welcome and the declarations. The member then takes over."""
+    meeting = await name_s151(world, is_arranged=True)
+    items = [(await add(world, meeting, CHIEF, title=title)).item for title in titles]
+    await start(world, meeting, *OTHERS, S151)
+    welcome, declarations = (await world.look(lambda tx: tx.items(meeting)))[:2]
+    await finish(world, welcome.id)
+    await finish(world, declarations.id)
+    await arrive(world, meeting)
+    return meeting, items
+
+
+async def read_present(world, meeting):
+    return next(line for line in (await read_minutes(world, meeting)).splitlines() if "Present:" in line)
+
+
+@pytest.mark.parametrize("seat", [EXECUTIVE, S151])
+async def test_a_deputy_for_the_opening_items_stays_until_their_own_entry_is_corrected(world, seat):
+    meeting, items = await hand_over_after_the_opening(world, "Beds", "Roof", "Rent")
+    for item in items:
+        await finish(world, item)
+    await close(world, meeting)
+    await apply(world, meeting, attended(items[1]))
+    assert f"{MEMBER}; from item 3; except item 4)" in await read_present(world, meeting)
+    assert "until the end of item 2" in await read_present(world, meeting)
+    await apply(world, meeting, replace(NEVER_CAME, seat=seat, person=COLLEAGUE))
+    assert f"{MEMBER}; except item 4)" in await read_present(world, meeting)
+    assert "deputy" not in await read_present(world, meeting)
+
+
+async def test_a_member_who_took_over_and_missed_every_item_came_last(world, tmp_path):
+    meeting, (beds,) = await hand_over_after_the_opening(world, "Beds")
+    decision = (await put(world, meeting, CHIEF, beds)).decision
+    await carry_by_hands(world, decision)
+    world.now += timedelta(minutes=5)
+    await close(world, meeting)
+    assert (await draft(world, meeting, attended(beds))).needs_votes
+    votes = (SeatVote(decision=decision, seat=EXECUTIVE, choice=Choice.FOR),)
+    accepted(await world.do(draft_votes, DraftVotes, SECRETARY, meeting=meeting, votes=votes))
+    assert not await correct(world, meeting)
+    assert await get_count(world, decision) == ("carried", 2, 0)
+    assert f"{MEMBER}; arrived late)" in await read_present(world, meeting)
+    await apply(world, meeting, replace(NEVER_CAME, person=COLLEAGUE))
+    assert f"{MEMBER}; arrived late)" in await read_present(world, meeting)
+    assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize("came_later", [False, True])
+async def test_the_preview_gives_a_vote_to_the_deputy_who_is_put_back(world, came_later):
+    meeting, beds, vans = await start_with_the_deputy(world)
+    await finish(world, beds)
+    await arrive(world, meeting)
+    rent = (await matters(world, meeting))[-1].id
+    decision = (await put(world, meeting, CHIEF, rent)).decision
+    await carry_by_hands(world, decision)
+    for item in (rent, vans):
+        await finish(world, item)
+    await close(world, meeting)
+    assert (await draft(world, meeting, attended(beds, rent) if came_later else NEVER_CAME)).needs_votes
+    votes = VotesChange(votes=(SeatVote(decision=decision, seat=EXECUTIVE, choice=Choice.FOR),))
+    _, line = describe_change(await read_brief(world, meeting), votes, words())
+    assert line == f"For: Person {COLLEAGUE} (deputy for Council Chief Executive)"
