@@ -16,6 +16,7 @@ from bot.services.record.spending_reports import is_spending
 from bot.services.record.unchecked_rules import list_awaited_rules
 from bot.services.record.withdrawn_actions import describe_withdrawal
 from storage.facts import ItemKind, ItemState, SittingState, StandingItem
+from storage.facts.record_corrections import Hold
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -32,14 +33,23 @@ def awaits_ratification(tx: Transaction, decision: Decision) -> bool:
 
 
 def plan_ratification(tx: Transaction, schedule: Schedule, decision: Decision) -> Move:
-    """Return what must change so that only the meeting that is to ratify a decision has it on its agenda."""
+    """Return what must change so that only the meeting that is to ratify a decision has it on its agenda.
+
+    A meeting that has begun keeps the item while a correction waits, because the correction may answer it.
+    """
     meetings = [entry for entry in schedule.list_receiving() if can_ratify_at(tx, decision, entry.meeting)]
     if (answer := ratified_since(tx, decision)) is not None:
         # An answer that was entered ahead of a meeting is put to that meeting when it begins.
         meetings = [entry for entry in meetings if entry.meeting.id == answer.meeting]
     is_due = awaits_ratification(tx, decision)
     items = _list_items(tx, decision, ItemKind.RATIFICATION)
-    return _plan_move(schedule, decision, ItemKind.RATIFICATION, items, meetings if is_due else [])
+    move = _plan_move(schedule, decision, ItemKind.RATIFICATION, items, meetings if is_due else [])
+    return _keep_if_begun(schedule, move) if decision.hold is Hold.CORRECTION else move
+
+
+def _keep_if_begun(schedule: Schedule, move: Move) -> Move:
+    ahead = (item for item in move.remove if schedule.by_id[item.meeting].state is not SittingState.SITTING)
+    return replace(move, remove=tuple(ahead))
 
 
 def plan_noting(tx: Transaction, schedule: Schedule, decision: Decision) -> Move:
@@ -66,8 +76,7 @@ def plan_confirmation(tx: Transaction, schedule: Schedule, decision: Decision) -
     ]
     is_due = bool(meetings and list_awaited_rules(tx, decision)) and not has_time_to_confirm(tx, decision, meetings[0])
     move = _plan_move(schedule, decision, ItemKind.STANDING, items, meetings if is_due else [])
-    ahead = tuple(item for item in move.remove if schedule.by_id[item.meeting].state is not SittingState.SITTING)
-    return replace(move, remove=ahead, standing=StandingItem.CONFIRMATION.value)
+    return replace(_keep_if_begun(schedule, move), standing=StandingItem.CONFIRMATION.value)
 
 
 def was_spendable(tx: Transaction, decision: Decision) -> bool:

@@ -363,13 +363,17 @@ def _announce_closure(tx: Transaction, meeting: MeetingFacts, closer: str) -> No
 def _complete_items(tx: Transaction, meeting: MeetingFacts, *, taken: bool) -> None:
     """Mark items that were decided or dealt with as done, so that only the rest move to the next agenda.
 
-    The current item is deferred if interests left it without a quorum, because the meeting did reach it.
+    The current item is deferred if interests left it without a quorum, because the meeting did reach it. So is a
+    ratification that a correction left undecided, which keeps the time at which it was taken.
     """
     for item in unsettled(tx.items(meeting.meeting.id)):
         if decided_under(tx, item) or ((taken or item.standing) and item.id == meeting.sitting.item):
             note_outcome(tx, meeting, item, find_imposed_state(tx, item) or ItemState.DONE, item.note)
         elif item.id == meeting.sitting.item and _has_lost_quorum(tx, meeting, item):
             note_outcome(tx, meeting, item, ItemState.DEFERRED, item.note)
+        elif item.decision and (answer := tx.undecided_answer(item.decision, item.meeting)) is not None:
+            note_outcome(tx, meeting, item, ItemState.DEFERRED, item.note)
+            tx.update_item(item.id, settled_at=answer.at)
 
 
 def _select_under_finished(tx: Transaction, meeting: MeetingFacts, parts: Iterable[str]) -> set[str]:

@@ -6,7 +6,8 @@ from datetime import timedelta
 
 import pytest
 
-from storage.facts import ItemKind
+from bot.services.agenda.coming import update_agendas
+from storage.facts import ItemKind, ItemState
 from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.services.meetings.helpers.ratification_interests import records
 from tests.services.meetings.helpers.ratification_roll import carry, convene
@@ -15,8 +16,9 @@ from tests.support.services import past_meeting_world as past
 from tests.support.services.corrections.correcting import confirm, correct, draft, never_there, was_there
 from tests.support.services.meeting_world import attended
 from tests.support.services.meetings.past_meetings import carry_vote, record_ratification
+from tests.support.services.meetings.proxy_world import write
 from tests.support.services.secrecy.months import accepted
-from tests.support.services.world import SEATS
+from tests.support.services.world import MEETING, SEATS
 from tests.support.services.write_up_world import audit, finish_meeting, get_result
 
 WAITING, RATIFIED, REFUSED = ("carried", "ratification", "signature"), ("carried", "signature"), ("not-ratified",)
@@ -95,6 +97,31 @@ async def test_an_answer_that_was_lost_during_the_meeting_comes_back(
     assert await get_result(world, decision) == result
     assert await past.list_agenda(world, meeting, ItemKind.RATIFICATION) == []
     assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize("is_closed", [False, True])
+@pytest.mark.parametrize("is_entered_again", [False, True])
+async def test_the_item_stays_on_the_agenda_while_its_correction_waits(world, *, is_entered_again, is_closed):
+    meeting, decision = await lose_quorum_while_open(world, ratified=False)
+    again = [ResultChange(decision=decision, how=HowDecided.REFUSED)] if is_entered_again else []
+    assert await correct(world, meeting, was_there("gp"), *again)
+
+    def refresh_agendas(tx):
+        update_agendas(tx, world.body)
+
+    await write(world, refresh_agendas)
+    if is_closed:
+        await close(world, meeting)
+    accepted(await confirm(world, meeting))
+    assert await get_result(world, decision) == REFUSED
+
+
+async def test_closing_keeps_the_time_that_places_an_undecided_ratification_in_the_minutes(world):
+    meeting, decision = await lose_quorum_while_open(world)
+    await close(world, meeting)
+    (item,) = (item for item in await world.look(lambda tx: tx.items(meeting)) if item.decision == decision)
+    assert item.state is ItemState.DEFERRED
+    assert timedelta(minutes=5) <= item.settled_at - MEETING < timedelta(minutes=6)
 
 
 @pytest.mark.parametrize("is_closed", [False, True])
