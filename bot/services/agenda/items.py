@@ -23,12 +23,13 @@ from bot.services.people.ruling_requests import forward_requests
 from bot.services.record.outcomes import list_motions
 from bot.services.record.referrals import is_referred, led_to
 from storage.facts import AgendaItem, ItemKind, ItemState
+from storage.facts.record_corrections import Hold
 
 if TYPE_CHECKING:
     from datetime import date, datetime
 
     from bot.rules.terms.parts import Terms
-    from storage.facts import Meeting, Sitting
+    from storage.facts import Decision, Meeting, Sitting
     from storage.transaction import Transaction
 
 
@@ -84,6 +85,12 @@ def is_other_business(item: AgendaItem) -> bool:
 def lies_ahead(item: AgendaItem) -> bool:
     """Return whether an item has yet to be taken."""
     return item.state in (ItemState.PROPOSED, ItemState.ACCEPTED)
+
+
+def is_held_ratification(item: AgendaItem, about: Decision | None) -> bool:
+    """Return whether a ratification can't be taken yet, because a correction that would change it is waiting."""
+    is_held = about is not None and about.hold is Hold.CORRECTION
+    return is_held and item.kind is ItemKind.RATIFICATION and lies_ahead(item)
 
 
 def too_late(house: MeetingFacts, item: AgendaItem) -> Finding | None:

@@ -13,7 +13,7 @@ from bot.services.meetings.running import ItemTaken
 from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
 from bot.services.record.outcomes import list_motions
-from storage.facts import ItemKind, ItemState
+from storage.facts import ItemState
 
 if TYPE_CHECKING:
     from storage.facts import AgendaItem
@@ -21,8 +21,8 @@ if TYPE_CHECKING:
 
 
 def can_undo_deferral(item: AgendaItem, *, has_result: bool) -> bool:
-    """A deferral that follows a vote may be what the rules require, and a ratification has its own procedure."""
-    return item.state is ItemState.DEFERRED and not has_result and item.kind is not ItemKind.RATIFICATION
+    """A deferral that follows a vote may be what the rules require."""
+    return item.state is ItemState.DEFERRED and not has_result
 
 
 def undo_deferral(tx: Transaction, command: OpenItem) -> ItemTaken | Refusal:

@@ -15,7 +15,7 @@ from bot.services.agenda.deferred_parts import pass_on_deferral
 from bot.services.agenda.drafts import save_meeting_drafts
 from bot.services.agenda.from_below import answer_below
 from bot.services.agenda.item_interests import announce_carried_rulings
-from bot.services.agenda.items import AFTER_A_VOTE, find_imposed_state, note_outcome
+from bot.services.agenda.items import AFTER_A_VOTE, find_imposed_state, is_held_ratification, note_outcome
 from bot.services.agenda.leftovers import next_agenda
 from bot.services.agenda.notes import NOTE_LIMIT, is_joined, merge_notes
 from bot.services.agenda.unfinished import is_unfinished
@@ -178,6 +178,8 @@ def settle_item(tx: Transaction, command: SettleItem) -> ItemSettled | Refusal |
         return FieldErrors(errors={"until": error})
     result = led_to(tx, item)
     outcome = command.outcome if result is None else AFTER_A_VOTE.get(result, command.outcome)
+    if is_held_ratification(item, tx.decision(item.decision) if item.kind is ItemKind.RATIFICATION else None):
+        outcome = ItemState.DEFERRED
     note_outcome(tx, meeting, item, ItemState.DONE if item.standing else outcome, note)
     until = command.until if outcome is ItemState.DEFERRED and result not in AFTER_A_VOTE else ""
     if until != (item.deferred_until or ""):

@@ -8,6 +8,7 @@ from bot.rules.conduct.acting import can_deputies_vote
 from bot.rules.facts.record import Channel, Ruling
 from bot.rules.terms.interests import NOT_DESCRIBED
 from bot.rules.terms.offices import is_named_after_office, map_offices
+from bot.services.agenda.items import is_held_ratification
 from bot.services.agenda.standing import is_welcome
 from bot.services.agenda.summons import Summoned
 from bot.services.console.starting import CHAIR_FIELD, read_ticks
@@ -288,6 +289,8 @@ def render_noting(console: Console, entered: Entered, words: Words) -> Middle:
     if item.summoned in (Summoned.NO, Summoned.UNKNOWN) and item.item.state is ItemState.ACCEPTED:
         return render_unsummoned(console, entered, words)
     lines, buttons = [dispute_line(item, brief.terms, words)], []
+    if is_held_ratification(item.item, item.about):
+        lines.append(words.say("corrected-held-why"))
     if item.unnamed is not None:
         lines += [words.why(item.unnamed, brief.terms, marked=True), words.bare(item.unnamed, brief.terms, "next")]
     if item.in_dispute is not None and item.in_dispute.ended is None:

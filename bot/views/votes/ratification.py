@@ -38,6 +38,7 @@ from bot.views.decisions.next_steps import on_whom
 from bot.views.decisions.result import result
 from bot.views.decisions.titles import by_names, in_short
 from bot.views.decisions.translation import read_in
+from storage.facts.record_corrections import Hold
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -192,6 +193,8 @@ def _describe_answer(brief: DecisionBrief, meeting: str, words: Words) -> str:
         return words.say("ratification-waits", seats=on_whom(brief, answered, words))
     if brief.dispute is not None and brief.dispute.overtaken:
         return words.say("ratification-not-needed")
+    if brief.hold is Hold.CORRECTION:
+        return words.say("corrected-held-why")
     has_fallen = brief.dispute is not None and brief.dispute.fallen == meeting
     is_asked = brief.asked_meeting is not None and brief.asked_meeting.id == meeting
     return words.say("ratification-moved") if meeting and (has_fallen or not is_asked) else ""

@@ -7,13 +7,21 @@ from datetime import timedelta
 import pytest
 
 from bot.services.agenda.coming import update_agendas
+from bot.services.console.opening_items import OpenItem
+from bot.services.console.undoing import undo_deferral
+from bot.services.corrections.waiting import DropCorrection, drop_correction
+from bot.services.meetings.running import TakeItem, take_item
+from bot.text import words
+from bot.views.console.business import render_noting
+from bot.views.console.parts import Entered
 from storage.facts import ItemKind, ItemState
 from storage.facts.record_corrections import HowDecided, ResultChange
+from tests.services.meetings.helpers.one_line_each import finish, open_form
 from tests.services.meetings.helpers.ratification_interests import records
 from tests.services.meetings.helpers.ratification_roll import carry, convene
 from tests.services.meetings.helpers.unconfirmed_deputies import close
 from tests.support.services import past_meeting_world as past
-from tests.support.services.corrections.correcting import confirm, correct, draft, never_there, was_there
+from tests.support.services.corrections.correcting import LEAD, confirm, correct, draft, never_there, read, was_there
 from tests.support.services.meeting_world import attended
 from tests.support.services.meetings.past_meetings import carry_vote, record_ratification
 from tests.support.services.meetings.proxy_world import write
@@ -114,6 +122,29 @@ async def test_the_item_stays_on_the_agenda_while_its_correction_waits(world, *,
         await close(world, meeting)
     accepted(await confirm(world, meeting))
     assert await get_result(world, decision) == REFUSED
+
+
+@pytest.mark.parametrize("is_confirmed", [False, True])
+async def test_moving_past_the_item_while_its_correction_waits_only_defers_it(world, tmp_path, is_confirmed):
+    meeting, decision = await lose_quorum_while_open(world)
+    assert await correct(world, meeting, was_there("gp"))
+    (item,) = (item.id for item in await world.look(lambda tx: tx.items(meeting)) if item.decision == decision)
+    accepted(await world.do(take_item, TakeItem, LEAD, item=item))
+    screen = render_noting(await open_form(world, meeting), Entered(), words())
+    assert "A correction to the minutes is waiting" in str(screen.blocks)
+    await finish(world, item)
+    assert (await world.look(lambda tx: tx.item(item))).state is ItemState.DEFERRED
+    if is_confirmed:
+        accepted(await confirm(world, meeting))
+    else:
+        (waiting,) = (await read(world, meeting)).waiting.corrections
+        accepted(await world.do(drop_correction, DropCorrection, LEAD, correction=waiting.id))
+        await attended(world, meeting, SEATS[7:8])
+        accepted(await world.do(undo_deferral, OpenItem, LEAD, item=item))
+        accepted(await records(world, decision))
+    assert await get_result(world, decision) == RATIFIED
+    assert (await world.look(lambda tx: tx.item(item))).state is ItemState.DONE
+    assert await audit(world, tmp_path) == ""
 
 
 async def test_closing_keeps_the_time_that_places_an_undecided_ratification_in_the_minutes(world):
