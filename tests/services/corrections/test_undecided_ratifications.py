@@ -16,13 +16,16 @@ from bot.views.console.business import render_noting
 from bot.views.console.parts import Entered
 from storage.facts import ItemKind, ItemState
 from storage.facts.record_corrections import HowDecided, ResultChange
+from tests.services.decisions.helpers.following_up import show
 from tests.services.meetings.helpers.one_line_each import finish, open_form
 from tests.services.meetings.helpers.ratification_interests import records
 from tests.services.meetings.helpers.ratification_roll import carry, convene
+from tests.services.meetings.helpers.record_outcome import AFTER
 from tests.services.meetings.helpers.unconfirmed_deputies import close
 from tests.support.services import past_meeting_world as past
 from tests.support.services.corrections.correcting import LEAD, confirm, correct, draft, never_there, read, was_there
 from tests.support.services.meeting_world import attended
+from tests.support.services.meetings.following import prompted
 from tests.support.services.meetings.past_meetings import carry_vote, record_ratification
 from tests.support.services.meetings.proxy_world import write
 from tests.support.services.secrecy.months import accepted
@@ -145,6 +148,14 @@ async def test_moving_past_the_item_while_its_correction_waits_only_defers_it(wo
     assert await get_result(world, decision) == RATIFIED
     assert (await world.look(lambda tx: tx.item(item))).state is ItemState.DONE
     assert await audit(world, tmp_path) == ""
+
+
+async def test_the_request_to_record_it_says_that_a_correction_is_waiting(world):
+    meeting, _ = await lose_quorum_while_open(world)
+    await prompted(world, AFTER)
+    assert await correct(world, meeting, was_there("gp"))
+    prompt, *_ = await world.parcels("ratification-prompt")
+    assert "A correction to the minutes is waiting" in str((await show(world, prompt)).blocks)
 
 
 async def test_closing_keeps_the_time_that_places_an_undecided_ratification_in_the_minutes(world):
