@@ -56,6 +56,7 @@ class EditLimit:
     _edited_at: dict[str, float] = field(default_factory=dict)
     """The messages edited in the last `SLOW_CARD_SECONDS`."""
     _urgent_at: float = 0.0
+    _channel_at: float = 0.0
     _paused_at: float = 0.0
     _paused_until: float = 0.0
 
@@ -70,6 +71,8 @@ class EditLimit:
             self._edited_at[ident] = now
             if priority is Priority.URGENT:
                 self._urgent_at = now
+            elif priority is Priority.CHANNEL:
+                self._channel_at = now
             return 0.0
         if priority is Priority.CHANNEL:
             return MAKE_WAY_SECONDS
@@ -89,13 +92,20 @@ class EditLimit:
         paused_until = self._paused_until if self._paused_at <= now else 0.0  # The clock may have gone back.
         if priority is Priority.URGENT:
             return paused_until
-        limit = MAX_UPDATES
-        expects_receipts = 0 <= now - self._urgent_at < MAKE_WAY_SECONDS
-        if priority is Priority.CHANNEL and not expects_receipts:
-            limit += KEPT_FOR_CHANNELS + KEPT_FOR_RECEIPTS
-        elif priority is Priority.CHANNEL and ident not in self._edited_at:
-            limit += KEPT_FOR_CHANNELS
-        return max(paused_until + MAKE_WAY_SECONDS, _find_free_time(self._made_at, limit))
+        if priority is Priority.CHANNEL:
+            free_at = self._find_channel_time(ident, now)
+        else:
+            free_at = _find_free_time(self._made_at, MAX_UPDATES)
+        return max(paused_until + MAKE_WAY_SECONDS, free_at)
+
+    def _find_channel_time(self, ident: str, now: float) -> float:
+        promised = MAX_UPDATES + KEPT_FOR_CHANNELS + KEPT_FOR_RECEIPTS
+        if len(self._made_at) > promised:
+            # Receipts have gone past the limit. Waiting for room would freeze a card until a minute after the last one.
+            return self._channel_at + SLOW_CARD_SECONDS if self._channel_at <= now else 0.0
+        if not 0 <= now - self._urgent_at < MAKE_WAY_SECONDS:
+            return _find_free_time(self._made_at, promised)
+        return _find_free_time(self._made_at, MAX_UPDATES + (0 if ident in self._edited_at else KEPT_FOR_CHANNELS))
 
     def _take_turn(self, ident: str, now: float) -> float:
         self._turns = {other: at for other, at in self._turns.items() if at > now}

@@ -28,7 +28,7 @@ from tests.support.cluster import open_cluster
 async def stand_in(delay: float) -> str:
     """Start a mock Slack API that accepts every call after `delay` seconds, and return its URL.
 
-    The server's `/calls` route lists the time and channel of each message call.
+    The server's `/calls` route lists the time, method and channel of each message call.
     """
     count = 0
     calls: list[dict] = []
@@ -40,7 +40,7 @@ async def stand_in(delay: float) -> str:
         if "chat." in request.path:
             channel = (await request.json()).get("channel") or channel
             if not request.path.endswith("postEphemeral"):  # A private receipt is not an update of the card.
-                calls.append({"at": time.time(), "channel": channel})
+                calls.append({"at": time.time(), "method": request.match_info["method"], "channel": channel})
         await asyncio.sleep(delay)
         answer = {
             "ok": True,

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import asyncio
+from datetime import UTC, datetime, timedelta
 
 import aiohttp
 import pytest
 
 from bot.app import Quorate
+from bot.clock import Clock
 from bot.settings import Settings
 from storage import tables as t
 from tests.bench import SECRET
@@ -20,23 +22,31 @@ from tests.support.waiting import until
 
 A_SECOND = 0.98
 """Slack's own clock and ours are two."""
+PROMISED_EDITS = 50
 
 
-async def _vote_all(database, members, seconds):
+async def _vote_all(database, members, seconds, edits_before_last_vote=0):
     slack = await stand_in(0)
     settings = Settings(
         slack_bot_token="xoxb-crowd", slack_signing_secret=SECRET, slack_api_url=slack, quorate_port=0,
         database_url=database, quorate_sweep_seconds=60,
     )  # fmt: skip
-    bot = Quorate(settings)
+    clock = Clock()
+    clock.move_to(datetime.now(UTC).replace(hour=12) + timedelta(days=1))  # No one is asked during quiet hours.
+    bot = Quorate(settings, clock=clock)
     await bot.start()
     decision = await seat(bot.store, members)
     await _card_settled(bot)
     idle = await lines(int(bot.url.rpartition(":")[2]), 16)
     people = crowd(members)
 
+    async def has_enough_edits():
+        return sum(call["method"] == "chat.update" for call in await _list_calls(slack)) >= edits_before_last_vote
+
     async def one(number):
         await asyncio.sleep(seconds * number / members)
+        if number == members - 1:
+            await until(has_enough_edits, "the edits before the last vote")
         line = idle.pop() if idle else (await lines(int(bot.url.rpartition(":")[2]), 1))[0]
         status = await line.ask(click(number, people=people, decision=decision, secret=SECRET))
         idle.append(line)
@@ -45,12 +55,16 @@ async def _vote_all(database, members, seconds):
     statuses = await asyncio.gather(*(one(number) for number in range(members)))
     voted = await rows(bot.store, t.Ballots, "seat", "cast_by", live=True)
     await _card_settled(bot)
-    async with aiohttp.ClientSession() as session, session.get(slack.replace("/api/", "/calls")) as answer:
-        calls = await answer.json()
+    calls = await _list_calls(slack)
     await bot.stop()
     assert set(statuses) == {200}, "a vote was not acknowledged"
     assert sorted(one["cast_by"] for one in voted) == sorted(people)
     return gaps(calls)
+
+
+async def _list_calls(slack):
+    async with aiohttp.ClientSession() as session, session.get(slack.replace("/api/", "/calls")) as answer:
+        return await answer.json()
 
 
 async def _card_settled(bot):
@@ -66,7 +80,8 @@ def _where(kind, tmp_path):
 
 @pytest.mark.parametrize("kind", ["sqlite", "postgresql"])
 async def test_of_many_who_vote_at_once_all_are_stored_and_the_card_is_drawn_at_most_once_a_second(tmp_path, kind):
-    between = await _vote_all(_where(kind, tmp_path), 100, 2.0)
+    # Each receipt replaces a request, so the card must show the last vote when Slack's promised edits are used up.
+    between = await _vote_all(_where(kind, tmp_path), 100, 2.0, edits_before_last_vote=PROMISED_EDITS + 1)
     assert between, "the card was drawn once: nothing is proved"
     assert min(between) >= A_SECOND
 

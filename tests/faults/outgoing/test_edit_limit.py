@@ -46,6 +46,23 @@ def test_a_card_slows_down_for_receipts_only_when_edits_are_scarce(earlier, edit
     assert seconds == edited_at
 
 
+@pytest.mark.parametrize(("receipts", "edited_at"), [(49, [2]), (50, []), (51, [0, 5, 10])])
+def test_once_receipts_pass_the_limit_channels_share_one_edit_every_five_seconds(receipts, edited_at):
+    limit = EditLimit()
+    for number in range(receipts):
+        limit.reserve(str(number), Priority.URGENT, NOW)
+    tries = [(second, card) for second in range(12) for card in ("one", "another")]
+    assert [second for second, card in tries if not limit.reserve(card, Priority.CHANNEL, NOW + second)] == edited_at
+    assert count_allowed(limit, Priority.OTHER, NOW + 20) == 0
+
+
+def test_a_card_waits_for_slack_even_when_receipts_have_passed_the_limit():
+    limit = EditLimit()
+    count_allowed(limit, Priority.URGENT, NOW)
+    limit.pause(30, NOW)
+    assert [count_allowed(limit, Priority.CHANNEL, NOW + seconds) for seconds in (31.9, 32)] == [0, 1]
+
+
 def test_urgent_edits_go_first_after_slack_refuses_one():
     limit = EditLimit()
     limit.pause(30, NOW)
@@ -57,8 +74,11 @@ def test_urgent_edits_go_first_after_slack_refuses_one():
 def test_edits_continue_if_the_clock_goes_back():
     limit = EditLimit()
     count_allowed(limit, Priority.URGENT, NOW)
+    count_allowed(limit, Priority.CHANNEL, NOW)
     limit.pause(30, NOW)
     assert count_allowed(limit, Priority.OTHER, NOW - 500) == 24
+    count_allowed(limit, Priority.URGENT, NOW - 500)
+    assert count_allowed(limit, Priority.CHANNEL, NOW - 500) == 1
 
 
 @pytest.mark.parametrize(
