@@ -17,7 +17,10 @@ from storage.store import Store
 
 
 async def open_cluster(store: Store, team: str) -> str:
-    """Adopt the demo's cluster in `team`, start a vote that stays open for months, and return its ID."""
+    """Adopt the demo's cluster in `team`, start a vote that stays open for months, and return its ID.
+
+    It closes at noon, so that its reminders are outside quiet hours even if the clocks change that night.
+    """
     story = read_yaml(demo.STORY.read_text(encoding="utf-8"), "demo.yaml").data
     bodies = [body | {"meetings": []} for body in story["bodies"] if body["key"] == "cluster"]
     (adopted,) = await adopt(store, team, read_bodies({"bodies": bodies}), Path("bot"))
@@ -26,7 +29,7 @@ async def open_cluster(store: Store, team: str) -> str:
         open_decision,
         OpenDecision(
             act=Act(team=team, person="U0LEAD", request="", via="test"), body=adopted.body, title="A clinic", text="Why",
-            decision_class="financial", channel=Channel.REMOTE, amount="12500", time="17:00",
+            decision_class="financial", channel=Channel.REMOTE, amount="12500", time="12:00",
             date=(datetime.now(UTC).date() + timedelta(days=300)).isoformat(), can_ask=True,
         ),
     )  # fmt: skip

@@ -72,7 +72,7 @@ async def open_another(store: Store, body: str, by: str = "U0LEAD", team: str = 
     date = (datetime.now(UTC).date() + timedelta(days=300)).isoformat()
     command = OpenDecision(
         act=Act(team=team, person=by, request="", via="test"), body=body, title=title, text=title,
-        decision_class="financial", channel=Channel.REMOTE, amount="12500", date=date, time="17:00", can_ask=True,
+        decision_class="financial", channel=Channel.REMOTE, amount="12500", date=date, time="12:00", can_ask=True,
     )  # fmt: skip
     opened = await store.run(open_decision, command)
     assert isinstance(opened, Opened), opened
