@@ -102,10 +102,14 @@ class OutcomeQueries(MandateQueries):
 
     def undecided_answer(self, decision: str, meeting: str) -> Ratification | None:
         """Return a meeting's answer that decides nothing since a correction, if nothing has been recorded after it."""
-        for row in self._all(RATIFICATIONS, _SELECT_RATIFICATIONS, decision=decision)[-1:]:
-            if row.voided_by and row.vote is not None and row.meeting == meeting:
-                return replace(row, voided_by=None)
-        return None
+        rows = self._all(RATIFICATIONS, _SELECT_RATIFICATIONS, decision=decision)
+        return self.left_undecided(decision, meeting) if rows and rows[-1].meeting == meeting else None
+
+    def left_undecided(self, decision: str, meeting: str) -> Ratification | None:
+        """Like `undecided_answer`, but even if another meeting has answered since."""
+        rows = self._all(RATIFICATIONS, _SELECT_RATIFICATIONS, decision=decision)
+        last = next((row for row in reversed(rows) if row.meeting == meeting), None)
+        return replace(last, voided_by=None) if last and last.voided_by and last.vote is not None else None
 
     def answer_given_at(self, answer: Ratification) -> datetime:
         """Return when a ratification result was given. One that waited for a ruling was stored again after it."""

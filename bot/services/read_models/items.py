@@ -34,6 +34,7 @@ from bot.services.record.named_votes import is_recorded_vote
 from bot.services.record.outcomes import ended, find_rescinded, opened_again, settled_by
 from bot.services.record.owing_votes import find_proxied_seats
 from bot.services.record.ratification_meetings import answer_at
+from bot.services.record.ratification_votes import count_undecided
 from bot.services.record.referrals import PASSED_ON, find_continued, list_referrals
 from bot.services.record.roll import find_unconfirmed_at, take_roll
 from bot.services.record.rules_input import load_facts
@@ -248,6 +249,8 @@ class ItemBrief:
     conditions: Conditions = NO_CONDITIONS
     dealt_with_under: str = ""
     """The ID of the heading whose motion dealt with it."""
+    undecided: Outcome | None = None
+    """The count behind this meeting's answer on ratification, if a correction left that without a quorum, or tied."""
 
     @property
     def status(self) -> DecisionStatus | None:
@@ -510,6 +513,7 @@ def _describe_item(tx: Transaction, item: AgendaItem, put: list[PutBrief]) -> It
         case "ratification":
             about = tx.decision(item.decision)
             facts = None if about is None else load_facts(tx, about)
+            is_left = item.state is ItemState.DEFERRED
             return ItemBrief(
                 item=item,
                 put=motions,
@@ -517,6 +521,7 @@ def _describe_item(tx: Transaction, item: AgendaItem, put: list[PutBrief]) -> It
                 spending=_find_status(tx, about, item.meeting) if about else None,
                 ratification=answer_at(tx, item.meeting, facts) if facts else None,
                 answered=answered(tx, facts) if facts else None,
+                undecided=count_undecided(tx, about, item.meeting) if about and is_left else None,
                 unconfirmed_entry=_find_unconfirmed_entry(tx, item),
                 has_entry=about is not None and find_entry(tx, tx.meeting(item.meeting), about.id) is not None,
                 **_describe_standing(tx, about),

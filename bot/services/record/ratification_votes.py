@@ -137,11 +137,21 @@ def count_refusal(tx: Transaction, decision: Decision, answer: Ratification) -> 
     """Return the count by which a meeting refused to ratify. None if it ratified, or if no count settled it."""
     if answer.ratified or answer.vote is None or not answer.vote.voted:
         return None
-    terms, judged, own_class = _find_rules(tx, decision, answer.vote)
-    outcome = judge_ratification_vote(
-        terms, judged, answer.vote, opened_as=own_class, edition=decision.edition, cost_pence=decision.rule_cost_pence
-    )
+    outcome = _count_vote(tx, decision, answer.vote)
     return None if outcome.result is Result.UNDETERMINED else outcome
+
+
+def count_undecided(tx: Transaction, decision: Decision, meeting: str) -> Outcome | None:
+    """Return the count behind a meeting's answer, if a correction left that answer without a quorum, or tied."""
+    answer = tx.left_undecided(decision.id, meeting)
+    return None if answer is None or answer.vote is None else _count_vote(tx, decision, answer.vote)
+
+
+def _count_vote(tx: Transaction, decision: Decision, vote: MeetingVote) -> Outcome:
+    terms, judged, own_class = _find_rules(tx, decision, vote)
+    return judge_ratification_vote(
+        terms, judged, vote, opened_as=own_class, edition=decision.edition, cost_pence=decision.rule_cost_pence
+    )
 
 
 def _find_rules(tx: Transaction, decision: Decision, vote: MeetingVote) -> tuple[Terms, str, str]:

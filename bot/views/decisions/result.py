@@ -124,6 +124,8 @@ def list_reasons(brief: DecisionBrief, outcome: Outcome) -> list[Finding]:
     )
     if brief.compromise:
         findings = [finding for finding in findings if finding.code not in {"failed-again", "may-escalate"}]
+    if brief.hold is not None:  # The rules treat a correction like an unconfirmed entry. The status says which it is.
+        findings = [finding for finding in findings if finding.code != "entry-unconfirmed"]
     if outcome.result is not Result.CARRIED:
         findings.sort(key=lambda finding: not is_unmet_reason(finding))
     return findings

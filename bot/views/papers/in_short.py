@@ -145,7 +145,7 @@ def _list_entries(item: ItemBrief, words: Words, unanswered: Container[str], mos
         entries.append((classify_ratification(item, item.answer), subject))
     if item.unconfirmed_entry is not None:
         entries.append(("unconfirmed", subject))
-    if not item.put and item.item.state.value in ("deferred", "referred"):
+    if not item.put and item.undecided is None and item.item.state.value in ("deferred", "referred"):
         entries.append((item.item.state.value, item_title(item, words)))
     return entries or ([("undecided", subject)] if item.item.id in unanswered else [])
 

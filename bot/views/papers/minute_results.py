@@ -469,7 +469,7 @@ def _describe_earlier_decision(item: ItemBrief, decision: Decision, brief: Meeti
         details.append(_describe_awaited_member(item, brief, words))
         return [_quote_decision(label, subject, decision, words), *_make_paragraph(details, words)]
     if _is_held_up(item, brief) or is_unanswered(item, brief):
-        details += [] if _is_held_up(item, brief) else [words.say("minute-unanswered")]
+        details += [] if _is_held_up(item, brief) else [_explain_no_answer(item, words)]
     elif item.item.kind is ItemKind.NOTING and item.item.state is ItemState.DONE:
         label = words.say("paper-result", result=words.say("minute-result-noted"))
         details.append(words.say("money-declined") if item.spending and item.spending.declined else "")
@@ -480,6 +480,14 @@ def _describe_earlier_decision(item: ItemBrief, decision: Decision, brief: Meeti
         return _make_paragraph([words.say("minute-answered-elsewhere")] if item.ratification else [], words)
     label = words.say("minute-no-decision-on")
     return [_quote_decision(label, subject, decision, words), *_make_paragraph(details, words)]
+
+
+def _explain_no_answer(item: ItemBrief, words: Words) -> str:
+    if item.undecided is None:
+        return words.say("minute-unanswered")
+    # If interests cost it the quorum, another sentence says so.
+    is_inquorate = item.undecided.quorate is False and item.lost_quorum is None
+    return words.say("minute-undecided.inquorate" if is_inquorate else "minute-undecided")
 
 
 def _describe_awaited_member(item: ItemBrief, brief: MeetingBrief, words: Words) -> str:
@@ -603,6 +611,8 @@ def _choose_ending(item: ItemBrief, brief: MeetingBrief) -> str:
     state, is_closed = item.item.state, brief.sitting.state is SittingState.CLOSED
     if item.minutes_of is not None:
         key = "minutes-item-not-approved" if is_closed else ""
+    elif item.undecided is not None:
+        key = ""  # It goes to the next meeting, but this one answered it and did not defer it.
     elif state in (ItemState.DEFERRED, ItemState.REFERRED):
         key = "minute-deferred" if state is ItemState.DEFERRED else "minute-referred"
     elif not item.put and _has_separate_parts(item, brief):

@@ -6,33 +6,40 @@ from datetime import timedelta
 
 import pytest
 
+from bot.rules.facts.record import Ruling
 from bot.services.agenda.coming import update_agendas
 from bot.services.console.opening_items import OpenItem
 from bot.services.console.undoing import undo_deferral
 from bot.services.corrections.waiting import DropCorrection, drop_correction
 from bot.services.meetings.running import TakeItem, take_item
+from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.read_models.meeting import meeting_brief
 from bot.text import words
 from bot.views.console.business import render_noting
 from bot.views.console.parts import Entered
+from bot.views.papers.in_short import in_short
+from bot.views.votes.explanation import explanation
 from storage.facts import ItemKind, ItemState
-from storage.facts.record_corrections import HowDecided, ResultChange
+from storage.facts.record_corrections import HowDecided, InterestChange, ResultChange
 from tests.services.decisions.helpers.following_up import show
-from tests.services.meetings.helpers.one_line_each import finish, open_form
+from tests.services.meetings.helpers.everybody_heard import sits
+from tests.services.meetings.helpers.one_line_each import finish, open_form, read_minutes
 from tests.services.meetings.helpers.ratification_interests import records
 from tests.services.meetings.helpers.ratification_roll import carry, convene
 from tests.services.meetings.helpers.record_outcome import AFTER
 from tests.services.meetings.helpers.unconfirmed_deputies import close
 from tests.support.services import past_meeting_world as past
 from tests.support.services.corrections.correcting import LEAD, confirm, correct, draft, never_there, read, was_there
-from tests.support.services.meeting_world import attended
+from tests.support.services.meeting_world import attended, called
 from tests.support.services.meetings.following import prompted
 from tests.support.services.meetings.past_meetings import carry_vote, record_ratification
 from tests.support.services.meetings.proxy_world import write
 from tests.support.services.secrecy.months import accepted
-from tests.support.services.world import MEETING, SEATS
-from tests.support.services.write_up_world import audit, finish_meeting, get_result
+from tests.support.services.world import MEETING, PEOPLE, SEATS
+from tests.support.services.write_up_world import audit, enter_motion, finish_meeting, get_result, start_write_up
 
 WAITING, RATIFIED, REFUSED = ("carried", "ratification", "signature"), ("carried", "signature"), ("not-ratified",)
+NOT_QUORATE = "The meeting was not quorate for this item, so its answer did not count"
 
 
 async def apply(world, meeting, change):
@@ -62,6 +69,43 @@ async def test_the_answer_comes_back_with_its_quorum_once_that_is_confirmed(worl
     assert await get_result(world, decision) == result
     assert (await world.look(lambda tx: tx.ratification(decision))).note == "After some debate."
     assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize("ratified", [True, False])
+async def test_the_minutes_give_the_lost_quorum_and_do_not_say_that_the_meeting_deferred_it(world, ratified):
+    meeting, decision = await lose_quorum(world, ratified=ratified)
+    minutes = await read_minutes(world, meeting)
+    assert NOT_QUORATE in minutes
+    summary = str(in_short(await world.ask(meeting_brief, MeetingQuery, LEAD, meeting=meeting), words()))
+    assert "No decision:" in summary
+    assert "deferred" not in (minutes + summary).lower()
+    await apply(world, meeting, ResultChange(decision=decision, how=HowDecided.NOT_PUT))
+    minutes = await read_minutes(world, meeting)
+    assert NOT_QUORATE not in minutes
+    assert "The meeting neither ratified nor refused it" in minutes
+
+
+async def test_the_minutes_say_once_that_an_interest_cost_it_the_quorum(world):
+    decision, meeting = await carry(world)
+    await convene(world, meeting, 6)
+    accepted(await records(world, decision))
+    await close(world, meeting)
+    (item,) = (item.id for item in await world.look(lambda tx: tx.items(meeting)) if item.decision == decision)
+    interest = {"person": PEOPLE["dental"], "ruling": Ruling.WITHDRAW, "interest_kind": "personal", "nature": "Kin"}
+    await apply(world, meeting, InterestChange(item=item, **interest))
+    minutes = await read_minutes(world, meeting)
+    assert "not quorate for this item, because of the interests declared (5 could take part, 6 required)" in minutes
+    assert minutes.count("not quorate for this item") == 1
+
+
+async def test_the_minutes_keep_that_reason_once_a_later_meeting_has_answered(world):
+    meeting, decision = await lose_quorum(world)
+    later = await sits(world, await called(world, date="2027-01-14"), at=MEETING + timedelta(days=35))
+    accepted(await records(world, decision))
+    assert await get_result(world, decision) == RATIFIED
+    assert NOT_QUORATE in await read_minutes(world, meeting)
+    await close(world, later)
+    assert NOT_QUORATE not in await read_minutes(world, later)
 
 
 async def test_it_stays_undecided_until_enough_members_are_back(world, tmp_path):
@@ -156,6 +200,20 @@ async def test_the_request_to_record_it_says_that_a_correction_is_waiting(world)
     assert await correct(world, meeting, was_there("gp"))
     prompt, *_ = await world.parcels("ratification-prompt")
     assert "A correction to the minutes is waiting" in str((await show(world, prompt)).blocks)
+
+
+async def test_a_vote_that_waits_for_a_correction_is_not_said_to_be_one_persons_entry(world):
+    meeting, decision = await lose_quorum(world)
+    assert await correct(world, meeting, was_there("gp"))
+    screen = str(explanation(await world.brief(decision, LEAD), words()))
+    assert "A correction to the minutes is to be confirmed" in screen
+    assert "One person recorded" not in screen
+
+
+async def test_one_persons_entry_is_said_to_be_so(world):
+    meeting = await start_write_up(world, chair_confirms=True)
+    decision = await enter_motion(world, meeting)
+    assert "One person recorded" in str(explanation(await world.brief(decision, LEAD), words()))
 
 
 async def test_closing_keeps_the_time_that_places_an_undecided_ratification_in_the_minutes(world):

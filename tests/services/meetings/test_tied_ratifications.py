@@ -19,6 +19,7 @@ from bot.services.minutes.write_up_answers import answer_write_up
 from bot.services.record.ratification_votes import on_record
 from bot.services.record.rules_input import load_facts
 from storage.facts.record_corrections import ChairChange, SeatVote
+from tests.services.meetings.helpers.one_line_each import read_minutes
 from tests.services.meetings.helpers.ratification_roll import convene, give_proxies
 from tests.support.services.alternates.naming import meeting as next_meeting
 from tests.support.services.conflicts.item_conflicts import declare
@@ -216,6 +217,7 @@ async def test_a_revealed_tie_is_counted_again_by_the_next_correction(world, tmp
     await correct_later(world, meeting, voted(decision, gp="against"))
     await correct(world, meeting, never_there(SEATS[-1]))
     assert await get_result(world, decision) == WAITING, "It is still tied."
+    assert "The meeting’s answer did not settle it" in await read_minutes(world, meeting)
     assert await correct(world, meeting, voted(decision, gp="for"))
     accepted(await confirm(world, meeting))
     assert await get_result(world, decision) == RATIFIED
