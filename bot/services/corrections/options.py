@@ -138,9 +138,9 @@ def list_business(tx: Transaction, meeting: MeetingFacts, reader: str) -> list[B
 
 
 def _describe_question(question: Question) -> Business:
-    how = find_how(question.answer)
+    how = find_how(question.entered)
     choices = question.choices if how is HowDecided.COUNTED else {}
-    casting = get_casting_vote(question.answer)
+    casting = get_casting_vote(question.entered)
     return Business(
         decision=question.decision,
         how=how,

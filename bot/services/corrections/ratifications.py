@@ -154,8 +154,7 @@ def recount_ratification(tx: Transaction, before: Question, after: Question, edi
     earlier = before.entered
     how = edits.how or find_how(earlier)
     if how is HowDecided.NOT_PUT:
-        drop_undecided(tx, before.decision, before.asked.meeting.id, correction)
-        return _store_answer(tx, before, None, correction)
+        return _mark_not_reached(tx, before, correction)
     start = earlier.vote if earlier is not None and earlier.vote is not None else before.asked.vote
     known = before.choices if how is HowDecided.COUNTED and find_how(earlier) is how else {}
     choices = known | edits.votes if how is HowDecided.COUNTED else {}
@@ -204,6 +203,15 @@ def recount_ratification(tx: Transaction, before: Question, after: Question, edi
     as_if_new = edits.is_slip or (edits.how is None and _was_never_confirmed(tx, before))
     recount = _store_answer(tx, before, answer, correction, as_if_new=as_if_new)
     return replace(recount, missing=missing, givers=frozenset(givers.values()))
+
+
+def _mark_not_reached(tx: Transaction, question: Question, correction: str) -> Recount:
+    """Remove whatever answer was entered. Its item keeps its time, in case the answer is entered again."""
+    drop_undecided(tx, question.decision, question.asked.meeting.id, correction)
+    recount = _store_answer(tx, question, None, correction)
+    if question.entered is not None and question.item is not None:
+        tx.update_item(question.item.id, state=ItemState.ACCEPTED)
+    return recount
 
 
 def _was_never_confirmed(tx: Transaction, question: Question) -> bool:

@@ -34,7 +34,6 @@ from bot.services.record.named_votes import is_recorded_vote
 from bot.services.record.outcomes import ended, find_rescinded, opened_again, settled_by
 from bot.services.record.owing_votes import find_proxied_seats
 from bot.services.record.ratification_meetings import answer_at
-from bot.services.record.ratification_votes import count_undecided
 from bot.services.record.referrals import PASSED_ON, find_continued, list_referrals
 from bot.services.record.roll import find_unconfirmed_at, take_roll
 from bot.services.record.rules_input import load_facts
@@ -43,6 +42,7 @@ from bot.services.record.spending import find_spending_status
 from bot.services.record.spending_reports import with_cost
 from bot.services.record.status_facts import read_conditions, read_outcome
 from bot.services.record.ties import needs_casting_vote
+from bot.services.record.undecided_answers import Undecided, explain_undecided
 from bot.services.record.unnamed_counts import map_count_voters
 from bot.services.record.voteless import find_voteless_present
 from storage.facts import DecisionState, ItemKind, ItemState, MinutesState, PlaceKind, SittingState, StepKind
@@ -249,8 +249,8 @@ class ItemBrief:
     conditions: Conditions = NO_CONDITIONS
     dealt_with_under: str = ""
     """The ID of the heading whose motion dealt with it."""
-    undecided: Outcome | None = None
-    """The count behind this meeting's answer on ratification, if a correction left that without a quorum, or tied."""
+    undecided: Undecided | None = None
+    """Set if a correction means that this meeting's answer on ratification decided nothing."""
 
     @property
     def status(self) -> DecisionStatus | None:
@@ -521,7 +521,7 @@ def _describe_item(tx: Transaction, item: AgendaItem, put: list[PutBrief]) -> It
                 spending=_find_status(tx, about, item.meeting) if about else None,
                 ratification=answer_at(tx, item.meeting, facts) if facts else None,
                 answered=answered(tx, facts) if facts else None,
-                undecided=count_undecided(tx, about, item.meeting) if about and is_left else None,
+                undecided=explain_undecided(tx, facts, item.meeting) if facts and is_left else None,
                 unconfirmed_entry=_find_unconfirmed_entry(tx, item),
                 has_entry=about is not None and find_entry(tx, tx.meeting(item.meeting), about.id) is not None,
                 **_describe_standing(tx, about),

@@ -141,10 +141,8 @@ def count_refusal(tx: Transaction, decision: Decision, answer: Ratification) -> 
     return None if outcome.result is Result.UNDETERMINED else outcome
 
 
-def count_undecided(tx: Transaction, decision: Decision, meeting: str) -> Outcome | None:
-    """Return the count behind a meeting's answer, if a correction left that answer without a quorum, or tied."""
-    answer = tx.left_undecided(decision.id, meeting)
-    return None if answer is None or answer.vote is None else _count_vote(tx, decision, answer.vote)
+def is_inquorate(tx: Transaction, decision: Decision, vote: MeetingVote) -> bool:
+    return _count_vote(tx, decision, vote).quorate is False
 
 
 def _count_vote(tx: Transaction, decision: Decision, vote: MeetingVote) -> Outcome:

@@ -180,6 +180,7 @@ item-state-accepted = ar yr agenda
 item-state-done = wedi’i thrafod
 item-state-ratified = cadarnhawyd
 item-state-not-ratified = heb ei gadarnhau
+item-state-undecided = dim penderfyniad
 item-state-deferred = gohiriwyd tan y cyfarfod nesaf
 item-state-referred = cyfeiriwyd
 item-state-not-taken = heb ei chynnwys ar yr agenda

@@ -179,6 +179,7 @@ item-state-accepted = on the agenda
 item-state-done = completed
 item-state-ratified = ratified
 item-state-not-ratified = not ratified
+item-state-undecided = no decision
 item-state-deferred = deferred to the next meeting
 item-state-referred = referred
 item-state-not-taken = left off the agenda

@@ -174,6 +174,8 @@ def describe_stop(item: ItemBrief, words: Words) -> str:
 
 def describe_outcome(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     """Describe an item's outcome in a few words. For a ratification, say how it stands now."""
+    if one.undecided is not None and brief.sitting.state == "closed":
+        return words.say("item-state-undecided")
     if one.answer is None or one.item.state != "done":
         return state_of_item(one.item, brief, words)
     status = name_ratification(one, one.answer, words)

@@ -17,6 +17,7 @@ from bot.rules.terms.by_class import as_for
 from bot.services.matters.headings import is_done_with_heading, list_parts
 from bot.services.meetings.running import is_split
 from bot.services.record.decision_status import FINAL, State, has_casting_vote
+from bot.services.record.undecided_answers import Undecided
 from bot.text import body_words, own
 from bot.text.marks import plainly
 from bot.text.urgent import choose_urgent_key
@@ -486,7 +487,7 @@ def _explain_no_answer(item: ItemBrief, words: Words) -> str:
     if item.undecided is None:
         return words.say("minute-unanswered")
     # If interests cost it the quorum, another sentence says so.
-    is_inquorate = item.undecided.quorate is False and item.lost_quorum is None
+    is_inquorate = item.undecided is Undecided.INQUORATE and item.lost_quorum is None
     return words.say("minute-undecided.inquorate" if is_inquorate else "minute-undecided")
 
 

@@ -10,13 +10,16 @@ from bot.rules.facts.record import Ruling
 from bot.services.agenda.coming import update_agendas
 from bot.services.console.opening_items import OpenItem
 from bot.services.console.undoing import undo_deferral
+from bot.services.corrections.options import list_business
 from bot.services.corrections.waiting import DropCorrection, drop_correction
-from bot.services.meetings.running import TakeItem, take_item
+from bot.services.meetings.running import SettleItem, TakeItem, settle_item, take_item
+from bot.services.people.at_meeting import load_meeting
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import meeting_brief
 from bot.text import words
 from bot.views.console.business import render_noting
 from bot.views.console.parts import Entered
+from bot.views.meetings.items import item_stands
 from bot.views.papers.in_short import in_short
 from bot.views.votes.explanation import explanation
 from storage.facts import ItemKind, ItemState
@@ -71,18 +74,52 @@ async def test_the_answer_comes_back_with_its_quorum_once_that_is_confirmed(worl
     assert await audit(world, tmp_path) == ""
 
 
+async def read_record(world, meeting):
+    """Return the minutes, the summary and the items as the meeting's card lists them."""
+    brief = await world.ask(meeting_brief, MeetingQuery, LEAD, meeting=meeting)
+    card = [item_stands(item, brief, words()) for item in brief.items]
+    return "\n".join([await read_minutes(world, meeting), str(in_short(brief, words())), *card])
+
+
 @pytest.mark.parametrize("ratified", [True, False])
 async def test_the_minutes_give_the_lost_quorum_and_do_not_say_that_the_meeting_deferred_it(world, ratified):
-    meeting, decision = await lose_quorum(world, ratified=ratified)
-    minutes = await read_minutes(world, meeting)
-    assert NOT_QUORATE in minutes
-    summary = str(in_short(await world.ask(meeting_brief, MeetingQuery, LEAD, meeting=meeting), words()))
-    assert "No decision:" in summary
-    assert "deferred" not in (minutes + summary).lower()
+    meeting, _ = await lose_quorum(world, ratified=ratified)
+    record = await read_record(world, meeting)
+    for text in (NOT_QUORATE, "No decision:", "– no decision"):
+        assert text in record
+    assert "deferred" not in record.lower()
+
+
+@pytest.mark.parametrize("is_undecided", [False, True])
+async def test_an_answer_corrected_to_not_reached_is_minuted_as_not_reached(world, tmp_path, is_undecided):
+    meeting, decision = await lose_quorum(world)
+    if not is_undecided:
+        await apply(world, meeting, was_there("gp"))
     await apply(world, meeting, ResultChange(decision=decision, how=HowDecided.NOT_PUT))
-    minutes = await read_minutes(world, meeting)
-    assert NOT_QUORATE not in minutes
-    assert "The meeting neither ratified nor refused it" in minutes
+    record = await read_record(world, meeting)
+    assert "Not reached at this meeting." in record
+    assert NOT_QUORATE not in record
+    assert "deferred" not in record.lower()
+    later = await called(world, date="2027-01-14")
+    assert decision in {item.decision for item in await world.look(lambda tx: tx.items(later))}
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_a_real_deferral_survives_a_correction_to_the_attendance(world):
+    decision, meeting = await carry(world)
+    await convene(world, meeting, 7)
+    (item,) = (item.id for item in await world.look(lambda tx: tx.items(meeting)) if item.decision == decision)
+    accepted(await world.do(settle_item, SettleItem, LEAD, item=item, outcome=ItemState.DEFERRED))
+    await close(world, meeting)
+    await apply(world, meeting, never_there("gp"))
+    assert "DEFERRED." in await read_minutes(world, meeting)
+
+
+@pytest.mark.parametrize(("ratified", "how"), [(True, HowDecided.AGREED), (False, HowDecided.REFUSED)])
+async def test_the_form_for_correcting_it_starts_on_the_answer_that_was_entered(world, ratified, how):
+    meeting, _ = await lose_quorum(world, ratified=ratified)
+    (business,) = await world.look(lambda tx: list_business(tx, load_meeting(tx, meeting, lock=False), LEAD))
+    assert business.how is how
 
 
 async def test_the_minutes_say_once_that_an_interest_cost_it_the_quorum(world):
@@ -98,7 +135,7 @@ async def test_the_minutes_say_once_that_an_interest_cost_it_the_quorum(world):
     assert minutes.count("not quorate for this item") == 1
 
 
-async def test_the_minutes_keep_that_reason_once_a_later_meeting_has_answered(world):
+async def test_once_a_later_meeting_has_answered_the_minutes_keep_that_reason_while_it_is_true(world):
     meeting, decision = await lose_quorum(world)
     later = await sits(world, await called(world, date="2027-01-14"), at=MEETING + timedelta(days=35))
     accepted(await records(world, decision))
@@ -106,6 +143,10 @@ async def test_the_minutes_keep_that_reason_once_a_later_meeting_has_answered(wo
     assert NOT_QUORATE in await read_minutes(world, meeting)
     await close(world, later)
     assert NOT_QUORATE not in await read_minutes(world, later)
+    await apply(world, meeting, was_there("gp"))
+    minutes = await read_minutes(world, meeting)
+    assert "not quorate" not in minutes
+    assert "The meeting’s answer did not settle it" in minutes
 
 
 async def test_it_stays_undecided_until_enough_members_are_back(world, tmp_path):
