@@ -16,7 +16,7 @@ from bot.views.decisions.conflicts import interests
 from bot.views.decisions.one_line import put_line
 from bot.views.decisions.status import label_status
 from bot.views.decisions.wording import reason_kept
-from bot.views.meetings.result_status import name_ratification
+from bot.views.meetings.result_status import name_held_answer, name_ratification
 from bot.views.meetings.who_is_there import who
 
 if TYPE_CHECKING:
@@ -174,7 +174,10 @@ def describe_stop(item: ItemBrief, words: Words) -> str:
 
 def describe_outcome(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     """Describe an item's outcome in a few words. For a ratification, say how it stands now."""
-    if one.undecided is not None and brief.sitting.state == "closed":
+    if held := name_held_answer(one, words):
+        return held[:1].lower() + held[1:]
+    was_refused = one.has_entry and one.answer is None and one.item.state == "done"
+    if (was_refused or one.undecided is not None) and brief.sitting.state == "closed":
         return words.say("item-state-undecided")
     if one.answer is None or one.item.state != "done":
         return state_of_item(one.item, brief, words)

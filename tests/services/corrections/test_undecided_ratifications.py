@@ -8,6 +8,7 @@ import pytest
 
 from bot.rules.facts.record import Ruling
 from bot.services.agenda.coming import update_agendas
+from bot.services.common.redaction import redact
 from bot.services.console.opening_items import OpenItem
 from bot.services.console.undoing import undo_deferral
 from bot.services.corrections.options import list_business
@@ -90,6 +91,13 @@ async def test_the_minutes_give_the_lost_quorum_and_do_not_say_that_the_meeting_
     assert "deferred" not in record.lower()
 
 
+async def test_a_reader_who_may_not_see_the_item_is_not_told_that_it_was_deferred(world):
+    meeting, decision = await lose_quorum(world)
+    brief = await world.ask(meeting_brief, MeetingQuery, LEAD, meeting=meeting)
+    (item,) = (item for item in brief.items if item.item.decision == decision)
+    assert item_stands(redact(item), brief, words()).endswith("– no decision")
+
+
 @pytest.mark.parametrize("is_undecided", [False, True])
 async def test_an_answer_corrected_to_not_reached_is_minuted_as_not_reached(world, tmp_path, is_undecided):
     meeting, decision = await lose_quorum(world)
@@ -103,6 +111,18 @@ async def test_an_answer_corrected_to_not_reached_is_minuted_as_not_reached(worl
     later = await called(world, date="2027-01-14")
     assert decision in {item.decision for item in await world.look(lambda tx: tx.items(later))}
     assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize(("is_correct", "status"), [(True, "– ratified"), (False, "– no decision")])
+async def test_the_card_does_not_call_an_unconfirmed_or_refused_entry_completed(world, is_correct, status):
+    await past.set_up(world)
+    decision = await carry_vote(world)
+    meeting = await past.write_up(world, SEATS[:6])
+    accepted(await record_ratification(world, decision))
+    await finish_meeting(world, meeting)
+    assert "– ratification to be confirmed" in await read_record(world, meeting)
+    accepted(await past.answer(world, "lead", *await past.list_entry_ids(world, meeting), is_correct=is_correct))
+    assert status in await read_record(world, meeting)
 
 
 async def test_a_real_deferral_survives_a_correction_to_the_attendance(world):
