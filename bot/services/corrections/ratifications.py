@@ -198,6 +198,7 @@ def recount_ratification(tx: Transaction, before: Question, after: Question, edi
         recount = _store_answer(tx, before, None, correction)
         if answer != before.undecided:
             tx.add_ratification(replace(answer, at=before.at, voided_by=correction))
+            recount = replace(recount, is_changed=True)
         return replace(recount, missing=missing)
     givers = list_awaited_on_answer(tx, after.decision, answer) if before.waiting is None else {}
     as_if_new = edits.is_slip or (edits.how is None and _was_never_confirmed(tx, before))
@@ -209,9 +210,11 @@ def _mark_not_reached(tx: Transaction, question: Question, correction: str) -> R
     """Remove whatever answer was entered. Its item keeps its time, in case the answer is entered again."""
     drop_undecided(tx, question.decision, question.asked.meeting.id, correction)
     recount = _store_answer(tx, question, None, correction)
-    if question.entered is not None and question.item is not None:
+    if question.entered is None:
+        return recount
+    if question.item is not None:
         tx.update_item(question.item.id, state=ItemState.ACCEPTED)
-    return recount
+    return replace(recount, is_changed=True)
 
 
 def _was_never_confirmed(tx: Transaction, question: Question) -> bool:

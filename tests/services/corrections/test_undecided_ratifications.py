@@ -125,6 +125,24 @@ async def test_the_card_does_not_call_an_unconfirmed_or_refused_entry_completed(
     assert status in await read_record(world, meeting)
 
 
+@pytest.mark.parametrize("how", [HowDecided.NOT_PUT, HowDecided.AGREED])
+@pytest.mark.parametrize("is_ruled_out", [False, True])
+async def test_a_ruled_out_chair_cannot_change_an_undecided_refusal_alone(world, tmp_path, how, is_ruled_out):
+    meeting, decision = await lose_quorum(world, ratified=False)
+    if is_ruled_out:
+        (item,) = (item.id for item in await world.look(lambda tx: tx.items(meeting)) if item.decision == decision)
+        interest = {"person": LEAD, "ruling": Ruling.WITHDRAW, "interest_kind": "personal", "nature": "Kin"}
+        await apply(world, meeting, InterestChange(item=item, **interest))
+    refusal = await world.look(lambda tx: tx.undecided_answer(decision, meeting))
+    assert await correct(world, meeting, ResultChange(decision=decision, how=how), by=LEAD) is is_ruled_out
+    if is_ruled_out:
+        assert await world.look(lambda tx: tx.undecided_answer(decision, meeting)) == refusal
+        accepted(await confirm(world, meeting, (await read(world, meeting)).waiting.confirmers[0]))
+    assert await world.look(lambda tx: tx.undecided_answer(decision, meeting)) != refusal
+    assert await get_result(world, decision) == WAITING
+    assert await audit(world, tmp_path) == ""
+
+
 async def test_a_real_deferral_survives_a_correction_to_the_attendance(world):
     decision, meeting = await carry(world)
     await convene(world, meeting, 7)
