@@ -33,6 +33,7 @@ INSTALL_SECTIONS = {
     "54304bfc": (GUIDE, "Install"),
     "963f4e5f": (GUIDE, "Install"),
     "59b114e9": (GUIDE, "Install"),
+    "1d05de31": (GUIDE, "Install"),
 }
 LEAVE_BUILD_FOLDER = {FIRST_RELEASE, "fab34837", "f93654ed"}
 """Installing these leaves their files in `build/`, and the upgrade must not install them again."""

@@ -20,6 +20,7 @@ from tests.released.helpers.released_names import (
     HERE,
     RELEASES,
     SECOND,
+    SEVENTH,
     SIXTH,
     THIRD,
 )
@@ -77,7 +78,7 @@ def run_python(code):
     return done.returncode, done.stderr
 
 
-@pytest.mark.parametrize("commit", [SECOND, THIRD, FOURTH, FIFTH, SIXTH])
+@pytest.mark.parametrize("commit", [SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH])
 def test_every_name_that_a_release_offered_works(commit):
     assert find_breaks(commit) == {}
 

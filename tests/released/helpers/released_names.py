@@ -5,6 +5,7 @@ from pathlib import Path
 
 HERE = Path(__file__).parents[1]
 FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH = "066c955", "fab34837", "f93654ed", "54304bfc", "963f4e5f", "59b114e9"
+SEVENTH = "1d05de31"
 
 
 def read_release(commit):
@@ -17,4 +18,4 @@ def read_release(commit):
     return modules
 
 
-RELEASES = {commit: read_release(commit) for commit in (FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH)}
+RELEASES = {commit: read_release(commit) for commit in (FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH)}

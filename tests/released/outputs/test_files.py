@@ -127,12 +127,16 @@ def test_commands_write_the_files_of_the_release(database, tmp_path, release):
     } == released
 
 
-def test_the_vocabulary_is_exactly_that_of_0_4_0_and_0_5_0(briefs):
-    assert record_vocabulary(briefs) == read_samples("0.4.0", "vocabulary") == read_samples("0.5.0", "vocabulary")
+def test_the_vocabulary_is_exactly_that_of_the_releases_since_0_4_0(briefs):
+    today = record_vocabulary(briefs)
+    for version in ("0.4.0", "0.5.0", "0.6.0"):
+        assert today == read_samples(version, "vocabulary"), version
 
 
-def test_the_files_are_exactly_those_of_0_4_0_and_0_5_0(database, tmp_path):
-    assert record_files(tmp_path, database) == read_samples("0.4.0", "files") == read_samples("0.5.0", "files")
+def test_the_files_are_exactly_those_of_the_releases_since_0_4_0(database, tmp_path):
+    today = record_files(tmp_path, database)
+    for version in ("0.4.0", "0.5.0", "0.6.0"):
+        assert today == read_samples(version, "files"), version
 
 
 def test_cases_that_0_1_could_not_tell_apart_get_its_values(briefs, monkeypatch):
