@@ -51,7 +51,7 @@ def empty_tables(url):
 
 
 def test_the_database_of_each_release_is_kept():
-    assert {"0025", "0062", "0085", "0110", "0130", "0139"} <= set(RELEASES)
+    assert {"0025", "0062", "0085", "0110", "0130", "0139", "0144"} <= set(RELEASES)
 
 
 @pytest.mark.parametrize(("release", "kind"), EACH)

@@ -12,6 +12,7 @@ from sqlalchemy import select
 
 from bot.evidence.bundle import Export, export
 from bot.evidence.verifier.main import verify as verify_file
+from bot.rules.parsing.agendas import SUB_ITEM
 from bot.services.bodies.erasure import Erase, WordsErased, erase
 from bot.services.read_models.explanation import VerifyQuery, verify
 from storage.database.connection import Prepared
@@ -110,6 +111,8 @@ async def test_no_short_column_holds_free_text_that_erasure_does_not_know(world)
             is_short = type(column.type).__name__ in ("AutoString", "String")
             if is_short and column.name not in known and f"{table.name}.{column.name}" not in NEVER_ERASED | NOT_WORDS:
                 values = await read_values(world, table.name, column.name)
+                if (table.name, column.name) == ("agendaitems", "label"):
+                    values = [value for value in values if value != SUB_ITEM]  # A fixed code, though not ASCII.
                 unknown += [f"{table.name}.{column.name}"] if find_free_text(values, column.name) else []
     assert unknown == []
 

@@ -66,6 +66,7 @@ POSTGRES_REPEATS = (
     "tests/outside/test_story.py",
     "tests/services/minutes/test_stored_earlier.py",
     "tests/simulation/test_lives.py",
+    "tests/storage/test_released_cover.py",
     "tests/storage/test_released_erasing.py",
     "tests/storage/test_released_go_on.py",
     "tests/storage/test_released_matters.py",
@@ -84,8 +85,8 @@ RELEASE_REPEATS = (
     "tests/storage/test_released_matters.py",
     "tests/storage/test_released_messages.py",
 )
-REPEATED_RELEASES = ("0085", "0110", "0130")
-LATEST_RELEASE = "0139"
+REPEATED_RELEASES = ("0085", "0110", "0130", "0139")
+LATEST_RELEASE = "0144"
 """There a test that CI runs on the latest release's database leaves these, which hold less, to the long tier."""
 
 SLOWEST = (

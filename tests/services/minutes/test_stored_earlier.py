@@ -29,6 +29,7 @@ from tests.services.minutes.stored_world import (
     send,
     text,
 )
+from tests.storage.released import fen
 from tests.storage.released.kept import EACH, opened
 from tests.storage.released.story import Told
 from tests.support.services.meeting_world import look
@@ -103,10 +104,11 @@ async def test_migrate_stores_the_minutes_of_a_released_database(kept, tmp_path)
         assert briefs
         assert all(brief.stored.copies.keys() == {"en", "cy"} for brief in briefs)
         approved = [brief.meeting.id for brief in briefs if brief.sitting.minutes is MinutesState.APPROVED]
-        assert len(approved) == (kept[0] >= "0062")
-        for meeting in approved:
-            minutes = await text(world, Held(meeting, "", "", "", ""))
-            assert ("The hall is free." in minutes, "reconstructed" in minutes) == (True, True)
+        minutes = [await text(world, Held(meeting, "", "", "", "")) for meeting in approved]
+        reconstructed = [content for content in minutes if "reconstructed" in content]
+        assert ["The hall is free." in content for content in reconstructed] == ([True] if kept[0] >= "0062" else [])
+        stored_by_release = [content for content in minutes if content not in reconstructed]
+        assert [fen.CORRECTION in content for content in stored_by_release] == ([True] if kept[0] >= "0144" else [])
     finally:
         await world.store.stop()
     assert await asyncio.to_thread(main, ["verify", "--database", url]) == 0

@@ -1,4 +1,4 @@
-"""Ten days of eleven bodies. The story fills every table and ends with unfinished business."""
+"""Ten days of twelve bodies. The story fills every table and ends with unfinished business."""
 
 from __future__ import annotations
 
@@ -16,6 +16,7 @@ from bot.services.decisions.signature import Sign, sign
 from tests.storage.released import (
     coast,
     council,
+    fen,
     founding,
     hall,
     harbour,
@@ -86,12 +87,9 @@ async def play(world):
     moor_business = await moor.begin(world)
     election = await council.begin(world)
     coast_business = await coast.begin(world)
+    fen_business = await fen.begin(world)
 
-    await world.goes_to(TOMORROW)
-    await founding.confirm(world)
-    await voting.hurry(world)
-    await voting.leave_open(world)
-    await voting.talk(world)
+    await play_second_day(world)
     await world.goes_to(meeting.PARTNERS_MET)
     await meeting.copy(world, partners)
 
@@ -114,6 +112,7 @@ async def play(world):
     await moor.finish(world, *moor_business)
     await council.finish(world, *election)
     await coast.finish(world, *coast_business)
+    await fen.finish(world, *fen_business)
 
     with world.within(valley_body):
         await world.goes_to(valley.SECOND_MEETING)
@@ -134,6 +133,14 @@ async def set_up(world):
     await founding.settle_in(world)
     await founding.change_terms(world)
     await voting.name_others(world)
+
+
+async def play_second_day(world):
+    await world.goes_to(TOMORROW)
+    await founding.confirm(world)
+    await voting.hurry(world)
+    await voting.leave_open(world)
+    await voting.talk(world)
 
 
 async def hold_cluster_meeting(world, held, room, clinic):
