@@ -14,8 +14,10 @@ from bot.services.common.to_rule import ToRule
 from bot.services.duties.duty import NO_DAY, Duty
 from bot.services.duties.owners import BodyPeople
 from bot.services.duties.reading_ahead import meetings_that_matter
+from bot.services.people.at_meeting import load_meeting
 from bot.services.people.confidence import to_everybody
 from bot.services.people.held_meetings import is_held
+from bot.services.people.looking_at_meetings import presides_or_will
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.parents import goes_up
@@ -137,14 +139,20 @@ class BodyThatDay(BodyPeople):
         return self.owed(name, meeting.id, on, owners, act, **fields)
 
     def running(self, house: MeetingFacts) -> tuple[str, ...]:
-        """Return the people who can run a meeting: the person chairing it, the Chair and the secretaries."""
+        """Return who can run a meeting: the person who chairs it or is to do so, the Chair and the secretaries."""
         chair = self.holders.get(self.terms.may_preside[0]) if self.terms.may_preside else None
-        people = (house.presider, chair, *self.tx.officers(self.body.id, SECRETARIAT))
+        people = (presides_or_will(house), chair, *self.tx.officers(self.body.id, SECRETARIAT))
         return tuple(dict.fromkeys(person for person in people if person))
 
     def house(self, meeting: Meeting, *, with_attendance: bool = True) -> MeetingFacts:
-        """Return the facts of a meeting. Leaving out the attendance saves reading it."""
+        """Return the facts of a meeting. Leaving out the attendance saves reading it.
+
+        They are loaded in full only while someone has, or is to take, the chair. Until then the snapshot is enough.
+        """
         sitting = self.sittings.get(meeting.id)
+        has_chair = sitting is not None and bool(sitting.presiding) and sitting.closed_at is None
+        if has_chair and (facts := load_meeting(self.tx, meeting.id, lock=False)) is not None:
+            return facts
         unknown = Sitting(
             team=meeting.team, meeting=meeting.id, body=self.body.id, called_by="", called_at=meeting.held_at
         )

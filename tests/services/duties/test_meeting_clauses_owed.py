@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import UTC, date, datetime, timedelta
 
+from bot.services.alternates.standing_in import NameStandIn, name_stand_in
 from bot.services.duties.settled import SayDutyDone, say_duty_done
 from bot.services.meetings.apologies import ShareView, share_view
 from bot.services.meetings.beginning import Begin, begin
@@ -111,3 +112,15 @@ async def begin_again(world, meeting):
 async def closed(world, meeting):
     answer = await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True, log="")
     assert type(answer).__name__ == "MeetingClosed", answer
+
+
+async def test_c21_a_lead_who_has_named_a_member_has_no_chair_to_find_and_he_is_asked_to_start(world):
+    meeting = await called(world)
+    await here(world, meeting, "lead", PresenceState.APOLOGIES)
+    assert f"chair-cover:{meeting}" in await owed(world, HELD)
+    await world.do(name_stand_in, NameStandIn, LEAD, meeting=meeting, person=PEOPLE["gp"])
+    assert f"chair-cover:{meeting}" not in await owed(world, HELD)
+    world.now = HELD - timedelta(hours=1)
+    assert PEOPLE["gp"] in (await owed(world))[f"begin:{meeting}"].helpers
+    await here(world, meeting, "gp", PresenceState.APOLOGIES)
+    assert f"chair-cover:{meeting}" in await owed(world, HELD)
