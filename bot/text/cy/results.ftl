@@ -342,10 +342,9 @@ kind-personal = personol
 kind-indirect = anuniongyrchol
 ruling-asked-as = Chi sy’n dyfarnu yn lle { Y($chair) }: { $role }.
 ruling-effect = Os na chaiff { $name } bleidleisio, bydd angen { $needed } o { $base } o blaid yn lle { $needed_now } o { $base_now }.
-ruling-effect-quorum = Os na chaiff { $name } bleidleisio, ni fydd cworwm{ $cover ->
-    [yes] { " " }oni bai bod { $alternate } yn pleidleisio yn lle’r aelod
-   *[no] { "" }
- }.
+ruling-effect-quorum = Os na chaiff { $name } bleidleisio, ni fydd cworwm.
+ruling-effect-quorum-unless = Os na chaiff { $name } bleidleisio, ni fydd cworwm oni bai bod { $alternate } yn pleidleisio yn lle’r aelod.
+ruling-effect-quorum-stand-in = Os na chaiff { $name } bleidleisio, bydd { Y($chair) } yn cael cais i enwi aelod i weithredu, er mwyn cael cworwm.
 ruling-after-close = Mae’r bleidlais wedi cau, ac mae’r canlyniad yn dibynnu ar eich dyfarniad.
 ruling-for-ratification = Mae’r cadarnhau ({ $date }) yn dibynnu ar eich dyfarniad.
 button-take-part = Caiff bleidleisio

@@ -373,10 +373,9 @@ kind-personal = personal
 kind-indirect = indirect
 ruling-asked-as = You rule in place of the { CAP($chair) }, as { $role }.
 ruling-effect = If { $name } can’t vote, the proposal needs { $needed } of { $base } in favour instead of { $needed_now } of { $base_now }.
-ruling-effect-quorum = If { $name } can’t vote, the vote can’t be quorate{ $cover ->
-    [yes] { " " }unless { A($alternate) } votes instead
-   *[no] { "" }
- }.
+ruling-effect-quorum = If { $name } can’t vote, the vote can’t be quorate.
+ruling-effect-quorum-unless = If { $name } can’t vote, the vote can’t be quorate unless { A($alternate) } votes instead.
+ruling-effect-quorum-stand-in = If { $name } can’t vote, the { CAP($chair) } would then be asked to name a member to stand in, for the quorum.
 ruling-after-close = Voting has closed, and the result depends on your ruling.
 ruling-for-ratification = The ratification on { $date } depends on your ruling.
 button-take-part = Can vote

@@ -54,18 +54,27 @@ def rulings(brief: DecisionBrief, words: Words) -> list[str]:
     ]
 
 
-def if_barred(brief: DecisionBrief, seat: str, words: Words) -> list[str]:
-    """Explain how recusing a seat would change the votes needed, and whether it would prevent a decision."""
+def if_barred(brief: DecisionBrief, seat: str, words: Words, *, name: str = "") -> list[str]:
+    """Explain how recusing a seat would change the votes needed, and whether it would prevent a decision.
+
+    With the member's `name`, this is one sentence that can stand alone, and the quorum comes before the majority.
+    """
     effect = next((ruling for ruling in (brief.outlook.rulings if brief.outlook else ()) if ruling.seat == seat), None)
     if effect is None:
         return []
     out, part = effect.if_recused, effect.if_taking_part
     sums = {"needed": out.needed, "base": out.base, "needed_now": part.needed, "base_now": part.base}
     same = (out.needed, out.base) == (part.needed, part.base)
-    lines = [] if same or None in sums.values() else [words.say("ruling-sum", **sums)]
+    lines = (
+        []
+        if same or None in sums.values()
+        else [words.say("ruling-effect" if name else "ruling-sum", name=name, **sums)]
+    )
     if part.reachable and not out.reachable:
         can_name = _can_be_stood_in_for(brief, seat) and (out.base is None or out.base >= (out.quorum or 0))
         suffix = "-stand-in" if can_name else _get_alternate_suffix(brief)
+        if name:
+            return [words.say(f"ruling-effect-quorum{suffix}", name=name, **body_words(brief.terms))]
         lines.append(words.say(f"ruling-ends-it{suffix}", **body_words(brief.terms)))
     return lines
 
@@ -109,4 +118,6 @@ def prospects(brief: DecisionBrief, words: Words) -> list[str]:
         return []
     if outlook.nothing_more_needed:
         return [words.say("needed-nothing-more")]
-    return [words.say("needed-settled")] if outlook.can_change is False else []
+    # The forecast tries only the votes that can be cast now, and a stand-in or a deputy may still join.
+    may_be_joined = out_of_reach(outlook.missing) or any(seat.awaits_alternate for seat in brief.seats)
+    return [words.say("needed-settled")] if outlook.can_change is False and not may_be_joined else []

@@ -17,7 +17,7 @@ from bot.views.decisions import buttons
 from bot.views.decisions.conflicts import after_close, many_recused
 from bot.views.decisions.in_error import render_answer_buttons
 from bot.views.decisions.layout import Heading, Part, Quote, compose, get_first_name, get_title
-from bot.views.decisions.prospects import no_way
+from bot.views.decisions.prospects import if_barred, no_way
 from bot.views.decisions.titles import by_names
 from bot.views.decisions.wording import running, until
 from bot.views.votes.earlier_rulings import change_button
@@ -198,7 +198,10 @@ def _list_notes(brief: DecisionBrief, conflict: ConflictBrief, words: Words) -> 
         role = words.say("ruling-asked-too", who=by_names(brief, [conflict.asked or ""], words))
     elif conflict.asked_as not in ("", "chair", "alternate-chair"):
         role = words.say("ruling-asked-as", role=words.say(f"role-{conflict.asked_as}", **own_words), **own_words)
-    return [*(_describe_effect(brief, conflict, words) if running(brief) else [_describe_stakes(brief, words)]), role]
+    if not running(brief):
+        return [_describe_stakes(brief, words), role]
+    name = get_first_name(brief, conflict.declared_by)
+    return [*(if_barred(brief, conflict.seat, words, name=name) if conflict.of_member else ()), role]
 
 
 def _list_rulings(brief: DecisionBrief, conflict: ConflictBrief, words: Words) -> list[Block]:
@@ -214,21 +217,6 @@ def _render_details_button(brief: DecisionBrief, words: Words) -> Block:
     if running(brief):
         return buttons.about(brief, "decision.needed", words.say("button-details"), words)
     return buttons.how_decided(brief, words)
-
-
-def _describe_effect(brief: DecisionBrief, conflict: ConflictBrief, words: Words) -> list[str]:
-    """Say what barring the member does to the majority and the quorum."""
-    forecasts = brief.outlook.rulings if brief.outlook is not None and conflict.of_member else ()
-    forecast = next((forecast for forecast in forecasts if forecast.seat == conflict.seat), None)
-    if forecast is None:
-        return []
-    barred, now, name = forecast.if_recused, forecast.if_taking_part, get_first_name(brief, conflict.declared_by)
-    if now.reachable and not barred.reachable:
-        cover = "yes" if can_deputies_vote(brief.terms) else "no"
-        return [words.say("ruling-effect-quorum", name=name, cover=cover, **body_words(brief.terms))]
-    sums = {"needed": barred.needed, "base": barred.base, "needed_now": now.needed, "base_now": now.base}
-    is_same = (barred.needed, barred.base) == (now.needed, now.base)
-    return [] if is_same or None in sums.values() else [words.say("ruling-effect", name=name, **sums)]
 
 
 def _describe_stakes(brief: DecisionBrief, words: Words) -> str:
