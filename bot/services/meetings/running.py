@@ -253,7 +253,7 @@ def take_item(tx: Transaction, command: TakeItem) -> ItemTaken | Refusal:
 def can_reopen(item: AgendaItem, outcomes: Iterable[Outcome | None]) -> bool:
     """Return whether a meeting can go back to an item, given the outcomes of its motions.
 
-    It can't if the item has moved on to another meeting or committee, or if a result is still to be settled.
+    It can't if the item has moved on to another meeting or committee, or a result awaits a ruling or a casting vote.
     But after a split vote has passed it on, the meeting can still try a compromise, or put a separate motion.
     """
     outcomes = list(outcomes)
@@ -261,7 +261,7 @@ def can_reopen(item: AgendaItem, outcomes: Iterable[Outcome | None]) -> bool:
         return True
     if item.state is not ItemState.DONE or item.kind not in (ItemKind.MATTER, ItemKind.STANDING):
         return False
-    results, questions = filter(None, outcomes), A_WORD - {Waiting.CONFIRMATION}
+    results, questions = filter(None, outcomes), A_WORD - {Waiting.CONFIRMATION, Waiting.MEMBER}
     return all(not is_referred_to_parent(result) and result.waiting_for.isdisjoint(questions) for result in results)
 
 
