@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
 from typing import Any
 
@@ -80,11 +80,21 @@ def _add_cover(meeting: NamedMeeting, tap: Interaction, added: set[str]) -> tupl
         seat = tap.entered(COVER + who) or (plain.seat if plain else "")
         if covers and not seat and _find_element(tap, COVER + who):
             unanswered.append(COVER + who)
+        if not (covers or has_own_role) and attenders[value][0] in ticks:  # Their member has come too.
+            ticks = (ticks - {value}) | {guest_key(who)}
         if covers and seat and not has_own_role:
             ticks.remove(value)
             ticks |= {guest_key(who)} if seat == NO_ONE else set()
         ticks |= {ARRIVING + cover.key for cover in covers if cover.seat == seat}
     return ticks, unanswered
+
+
+def _map_staying_deputies(meeting: NamedMeeting, present: set[str], added: set[str]) -> dict[str, str]:
+    """Map each seat whose member was just ticked to its deputy, if they are still ticked and have no other line."""
+    attenders = views.map_attenders(meeting)
+    acting = {seat: attenders[DEPUTY + seat][1] for seat in added if DEPUTY + seat in present & attenders.keys()}
+    others = {row.person for row in meeting.brief.presences if row.state in ("present", "attending")}
+    return {seat: who for seat, who in acting.items() if who not in others}
 
 
 async def note_attendance(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -108,16 +118,18 @@ async def note_attendance(desk: HandlerContext, tap: Interaction) -> Answer:
     excused = _add_other_capacities(meeting, tap, (was_present - present) & away)
     gone = _add_other_capacities(meeting, tap, gone)
     was_present |= gone | excused
+    staying = _map_staying_deputies(meeting, present, added)
     if tap.entered(views.WHY) == views.WAS_WRONG:
         states = dict.fromkeys((was_present - present) | (was_away - away), PresenceState.EXPECTED)
         states |= dict.fromkeys(away - was_away, PresenceState.APOLOGIES)
         states |= dict.fromkeys(present - was_present, PresenceState.PRESENT)
-        return await _correct_lists(desk, tap, meeting, states)
+        return await _correct_lists(desk, tap, meeting, states, staying.values())
     seats = {seat.removeprefix(DEPUTY): "left" for seat in was_present - present}
     seats |= {seat.removeprefix(DEPUTY): "expected" for seat in excused}
     seats |= dict.fromkeys(was_away - away, "expected") | dict.fromkeys(away - was_away, "apologies")
     arriving = {value for value in present if value.startswith(ARRIVING)}
     seats |= dict.fromkeys(present - was_present - arriving, "present")
+    seats |= {guest_key(who): "present" for seat, who in staying.items() if (seat, who) in meeting.ruled_deputies}
     _, never_there = _read_ticked(tap, NEVER_THERE)
     seats |= {seat.removeprefix(DEPUTY): "expected" for seat in never_there - away}
     departed = tuple(seat.removeprefix(DEPUTY) for seat in sorted(gone) if tap.entered(views.WHY) == views.HAS_MOVED)
@@ -169,9 +181,17 @@ def _check_changes(tap: Interaction, both: set[str], gone: set[str], words: Word
 
 
 async def _correct_lists(
-    desk: HandlerContext, tap: Interaction, meeting: NamedMeeting, states: Mapping[str, PresenceState]
+    desk: HandlerContext,
+    tap: Interaction,
+    meeting: NamedMeeting,
+    states: Mapping[str, PresenceState],
+    staying: Collection[str],
 ) -> Answer:
+    """`staying` has the deputies who were in attendance after all, because their member was there."""
     attenders = views.map_attenders(meeting)
+    deputies = {guest_key(who): ("", who) for who in (*staying, *(who for _, who in meeting.awaited_deputies))}
+    attenders = deputies | attenders
+    states = {**states, **dict.fromkeys(map(guest_key, staying), PresenceState.PRESENT)}
     if not states.keys() <= attenders.keys():
         return await respond_to_draft(desk, tap, refuse_unknown("step-changed"), tap.value)
     ticks = tuple((*attenders[value], state) for value, state in sorted(states.items()))

@@ -349,12 +349,12 @@ def _plan_start(console: Console, tap: Interaction, words: Words) -> Plan:
 
 
 def _check_deputies(console: Console, tap: Interaction, ticks: Ticks, words: Words) -> Mistake | None:
-    """Check that no member is there with their deputy, that no one covers two, and that each question is answered."""
+    """Check that the absent member is not ticked, that no one covers two, and that each question is answered."""
     groups = {name: value for name, value in tap.all_entered.items() if name.startswith(f"{PRESENT}.")}
     fields = {key: name for name, value in groups.items() for key in value.split(",") if key}
     for entry in console.expected:
         facts = {"name": own(entry.name), **body_words(console.meeting.terms)}
-        if entry.key in fields and entry.key in {tap.entered("absent"), *ticks.seats.values()}:
+        if entry.key in fields and entry.key == tap.entered("absent"):
             return Mistake(fields[entry.key], plainly(words.say("console-member-and-deputy", **facts)))
         stated = [fields[cover.key] for cover in entry.covers if cover.key in fields]
         if len(stated) > 1 or (stated and entry.person == tap.entered("deputy")):

@@ -14,11 +14,12 @@ from bot.services.console.notes import SaveNotes, save_notes
 from bot.services.corrections.opening_list import correct_opening_list
 from bot.services.meetings.attendance import NoteActing, Noted, NoteOthers, guest_key, note_acting, note_others
 from bot.services.meetings.beginning import Begin, Preside, begin, preside
-from bot.services.meetings.deputy_cover import NO_ONE, Cover, find_plain_cover, list_covers
+from bot.services.meetings.deputy_cover import Cover, find_plain_cover, list_covers
 from bot.services.people.at_meeting import list_notified_seats, load_meeting, store_presence
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.chair_order import find_alternate_chairs, has_equal_chairs, rank_chairs
 from bot.services.people.on_decision import SECRETARIAT
+from bot.services.people.recusals import find_replaced_at
 from bot.services.people.room import THERE
 from bot.services.people.secretaries import map_secretary_lines
 from bot.services.record.roll import list_mandates
@@ -144,7 +145,7 @@ def read_ticks(lines: Sequence[Expected], ticked: Collection[str], answers: Mapp
     ticks = Ticks({}, {})
     for line in sorted(lines, key=lambda row: (not row.is_deputy, not any(cover.is_arranged for cover in row.covers))):
         free = [cover for cover in line.covers if cover.seat not in {*ticked, *ticks.seats.values()}]
-        stated = [cover for cover in line.covers if cover.key in ticked]
+        stated = [cover for cover in line.covers if cover.key in ticked and cover.seat not in ticked]
         if not stated and line.key not in ticked:
             continue
         if stated and (stated[0].key != line.key or not free):  # An older form has a line for each seat.
@@ -159,11 +160,14 @@ def read_ticks(lines: Sequence[Expected], ticked: Collection[str], answers: Mapp
 
 
 def _list_arrived(meeting: MeetingFacts, expected: Sequence[Expected], command: StartMeeting) -> list[Expected]:
-    """Return an entry for each capacity in which someone who was ticked is there."""
+    """Return an entry for each capacity in which someone who was ticked is there. No one covers a ticked member."""
     ticked = {meeting.holders.get(key) or key for key in command.present}  # Either of a member's roles will do.
     arrived = [entry for entry in expected if (meeting.holders.get(entry.key) or entry.key) in ticked]
     lines = list_once(meeting, expected)
     keys = {*command.present, *(seat for seat, member in meeting.holders.items() if member in ticked)}
+    beside = {entry.person for entry in arrived if entry.is_deputy and entry.seat in keys}
+    arrived = [entry for entry in arrived if not (entry.is_deputy and entry.seat in keys)]
+    arrived += [line for line in lines if line.person in beside and not line.is_deputy]
     stated = {entry.person: entry.seat for entry in arrived if entry.is_deputy}
     seats = {**read_ticks(lines, keys, command.covers).seats, **stated, **command.covers}
     by_key = {entry.key: entry for entry in expected}
@@ -177,15 +181,20 @@ def _list_arrived(meeting: MeetingFacts, expected: Sequence[Expected], command: 
         arrived += [
             replace(line, key=cover.key, seat=cover.seat, is_deputy=True, shares_chair=False)
             for cover in line.covers
-            if cover.seat == seats[line.person]
+            if cover.seat == seats[line.person] and cover.seat not in keys
         ]
     return list({entry.key: by_key.get(entry.key, entry) for entry in arrived}.values())
 
 
 def _list_deputies(tx: Transaction, meeting: MeetingFacts, away: set[str], reader: str) -> Iterator[Mandate]:
-    """Yield who can be ticked. A standing deputy is listed only if their member is away, or they start the meeting."""
+    """Yield who can be ticked.
+
+    A standing deputy is listed only if their member is away or is replaced by a ruling, or they start the meeting.
+    """
+    replaced = find_replaced_at(tx, meeting.meeting.id)
     for mandate in list_mandates(tx, meeting):
-        is_sent = not mandate.is_standing or mandate.seat in away or mandate.person == reader
+        is_needed = mandate.seat in away or mandate.given_by in replaced
+        is_sent = not mandate.is_standing or is_needed or mandate.person == reader
         if (
             mandate.kind is MandateKind.ALTERNATE
             and is_sent
@@ -236,8 +245,9 @@ def start_meeting(tx: Transaction, command: StartMeeting) -> Noted | Refusal | F
     present = tx.present_seats(command.meeting)
     if not lists_secretaries and not any(entry in arrived for entry in own):
         seats = _mark_absent_secretary(tx, meeting, own) | seats
+    attending = {entry.person for entry in expected if entry.key in command.present} - {row.person for row in arrived}
     for line in list_once(meeting, expected):
-        if line.is_deputy and line.key in command.present and command.covers.get(line.person) == NO_ONE:
+        if line.is_deputy and line.person in attending:
             store_presence(tx, meeting, "", line.person, PresenceState.ATTENDING, now=tx.now())
     arrived = [entry for entry in arrived if present.get(entry.seat) != entry.person]
     seats |= {entry.key: PresenceState.PRESENT.value for entry in arrived if not entry.is_deputy}

@@ -6,8 +6,8 @@ from dataclasses import dataclass, replace
 from itertools import pairwise
 from typing import TYPE_CHECKING
 
-from bot.services.alternates.seat_returns import is_replaced
-from bot.services.corrections.displaced import is_cover, map_displaced, map_regained_cover
+from bot.services.alternates.seat_returns import follow_rulings, is_replaced
+from bot.services.corrections.displaced import is_cover, map_displaced, map_regained_cover, map_ruled_cover
 from bot.services.corrections.timeline import ONWARDS, find_made_room, list_entries, list_history
 from bot.services.people.at_meeting import JUST_AFTER
 from bot.services.people.stays import ARRIVED, NOT_THERE, find_attenders, load_attendance
@@ -37,7 +37,8 @@ def correct_attendance(
 ) -> list[tuple[str, str]]:
     """Put a person where the change says. If it takes them away from an item, they did not deputise on it either.
 
-    Return each (seat, person) that is put back, because the change undoes what had taken them out of that seat.
+    Return each (seat, person) that is put back, because the change undoes what had taken them out of that seat,
+    or because it brings together a member and the deputy whom a ruling lets vote instead.
     """
     missed = set(change.missed)
     if (made_at := _find_moment_made(tx, meeting, timeline, correction)) is not None:
@@ -51,12 +52,31 @@ def correct_attendance(
     regained = map_regained_cover(tx, meeting, timeline, change, attended)
     _replace_entries(tx, meeting, timeline, change, correction, attended=attended, displaced=displaced)
     for seat, kept in _follow_own_line(meeting, change, before, attended, regained).items():
-        state = PresenceState.ACTING if kept else PresenceState.EXPECTED
-        others = tuple(item for item in timeline.items if kept and item not in (*kept, ONWARDS))
-        cover = replace(change, seat=seat, state=state, missed=others)
-        _replace_entries(tx, meeting, timeline, cover, correction, attended=kept, displaced={})
+        _replace_cover(tx, meeting, timeline, replace(change, seat=seat), correction, items=kept)
+    gained = [item for item in attended if item not in before.get(change.seat, ())]
+    ruled = map_ruled_cover(tx, meeting, timeline, change, gained)
+    for (seat, deputy), items in ruled.items():
+        _replace_cover(tx, meeting, timeline, replace(change, seat=seat, person=deputy), correction, items=items)
+    if ONWARDS in gained and not is_cover(meeting, change.seat, change.person):
+        follow_rulings(tx, meeting.body.id)
     people = dict.fromkeys(entry.person for entry in displaced.values())
-    return [*((change.seat, person) for person in people), *((seat, change.person) for seat in regained)]
+    return [*((change.seat, person) for person in people), *((seat, change.person) for seat in regained), *ruled]
+
+
+def _replace_cover(
+    tx: Transaction,
+    meeting: MeetingFacts,
+    timeline: Timeline,
+    line: AttendanceChange,
+    correction: RecordCorrection,
+    *,
+    items: Collection[str],
+) -> None:
+    """Make the person on this line the deputy in its seat for exactly these items."""
+    state = PresenceState.ACTING if items else PresenceState.EXPECTED
+    others = tuple(item for item in timeline.items if items and item not in (*items, ONWARDS))
+    cover = replace(line, state=state, missed=others)
+    _replace_entries(tx, meeting, timeline, cover, correction, attended=items, displaced={})
 
 
 def _follow_own_line(

@@ -76,7 +76,7 @@ def _error(field: str, code: str) -> _Errors:
 
 def _check_attendance(tx: Transaction, meeting: MeetingFacts, change: AttendanceChange) -> _Errors:
     items = load_timeline(tx, meeting).items
-    listed = {(row.seat, row.person): row for row in list_attendance(tx, meeting)}
+    listed = {(row.seat, row.person): row for row in list_attendance(tx, meeting, with_every_deputy=True)}
     current = listed.get((change.seat, change.person))
     is_new_guest = not change.seat and change.state is change.state.ATTENDING and tx.person(change.person) is None
     if current is None and is_new_guest:

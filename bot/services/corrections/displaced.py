@@ -5,9 +5,13 @@ from __future__ import annotations
 from itertools import pairwise, takewhile
 from typing import TYPE_CHECKING
 
+from bot.rules.facts.record import Ruling
 from bot.services.alternates.seat_returns import is_replaced
-from bot.services.corrections.timeline import list_history
+from bot.services.corrections.timeline import find_chair, list_history
+from bot.services.matters.shared_interests import list_item_interests
+from bot.services.people.recusals import find_replaced_at
 from bot.services.people.stays import was_real_stay
+from bot.services.record.ratification_roll import list_named_deputies
 from storage.facts import PresenceState
 from storage.facts.record_corrections import AttendanceChange
 
@@ -64,6 +68,46 @@ def map_regained_cover(
         if items := [item for item in covered if _has_room(tx, item, occupants.get(item))]:
             regained[seat] = items
     return regained
+
+
+def map_ruled_cover(
+    tx: Transaction, meeting: MeetingFacts, timeline: Timeline, change: AttendanceChange, gained: Collection[str]
+) -> dict[tuple[str, str], list[str]]:
+    """Return all the items of each (seat, deputy) who now votes under a ruling, as they would have at the meeting.
+
+    `gained` has the items that a change, which is already stored, adds for the deputy or for their member.
+    """
+    replaced = find_replaced_at(tx, meeting.meeting.id) if gained else set()
+    if not replaced or is_cover(meeting, change.seat, change.person):
+        return {}
+    history, ruled = list_history(tx, meeting.meeting.id), {}
+    filled: set[tuple[str, str]] = set()
+    for seat, deputy in list_named_deputies(tx, meeting):
+        member = meeting.holders.get(seat) or ""
+        if member not in replaced or change.person not in (member, deputy):
+            continue
+        places = timeline.map_attended(history, deputy)
+        own = {item for place, items in places.items() if not is_cover(meeting, place, deputy) for item in items}
+        busy = {item for place, items in places.items() if is_cover(meeting, place, deputy) for item in items}
+        together = (own - busy).intersection(gained, timeline.map_attended(history, member).get(seat, ()))
+        free = (item for item in together if filled.isdisjoint({(seat, item), (deputy, item)}))
+        if items := [item for item in free if _can_vote_instead(tx, timeline, item, member, deputy)]:
+            ruled[seat, deputy] = [*places.get(seat, ()), *items]
+            filled |= {(taken, item) for taken in (seat, deputy) for item in items}
+    return ruled
+
+
+def _can_vote_instead(tx: Transaction, timeline: Timeline, item_id: str, member: str, deputy: str) -> bool:
+    """The deputy must have no interest and must not have given the ruling. Neither person may be in the chair."""
+    item = tx.item(item_id)
+    if item is None or not is_replaced(tx, item_id, member):
+        return False
+    interests = list_item_interests(tx, item, (item.motion_covers or "").split())
+    barring = [interest for interest in interests if interest.ruling is not Ruling.TAKE_PART]
+    if any(row.declared_by == deputy or (row.declared_by, row.ruled_by) == (member, deputy) for row in barring):
+        return False
+    ended_at = max(at for at, other in timeline.moments if other == item_id)
+    return find_chair(tx, item.meeting, item_id, ended_at) not in (member, deputy)
 
 
 def _list_items_before(timeline: Timeline, items: Collection[str]) -> list[str]:

@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
+from bot.services.alternates.seat_returns import follow_rulings
 from bot.services.common.fields import FieldErrors
 from bot.services.corrections.checks import UNCHANGED, check_change
 from bot.services.corrections.drafts import Drafted, build_draft, load_for_correction, store_drafts
@@ -36,7 +37,7 @@ def correct_ticks(tx: Transaction, command: CorrectTicks) -> Drafted | Refusal |
     meeting = load_for_correction(tx, command.meeting)
     if isinstance(meeting, Refusal):
         return meeting
-    arrivals = {(row.seat, row.person): row.arrives_as for row in list_attendance(tx, meeting)}
+    arrivals = {(row.seat, row.person): row.arrives_as for row in list_attendance(tx, meeting, with_every_deputy=True)}
     changes = []
     for seat, person, ticked in command.ticks:
         state = ticked if ticked in NOT_THERE else arrivals.get((seat, person), ticked)
@@ -54,14 +55,18 @@ def correct_ticks(tx: Transaction, command: CorrectTicks) -> Drafted | Refusal |
 
 
 def save_attendance(tx: Transaction, command: NoteOthers) -> Noted | Refusal:
-    """Undo each mistaken tick that is a slip, and record everything else as `note_others` does."""
+    """Undo each mistaken tick that is a slip, record everything else as `note_others` does, and follow the rulings."""
     seats = dict(command.seats)
     changes = _list_mistakes(tx, command)
     if changes and not _is_refused(tx, command):
         for change in changes:
             if _undo_tick(tx, command.meeting, change):
                 del seats[change.seat]
-    return note_others(tx, replace(command, seats=seats))
+    result = note_others(tx, replace(command, seats=seats))
+    arrivals = {seat for seat, state in seats.items() if state == PresenceState.PRESENT} - set(command.departed)
+    if isinstance(result, Noted) and arrivals and (meeting := tx.meeting(command.meeting)) is not None:
+        follow_rulings(tx, meeting.body)
+    return result
 
 
 def _list_mistakes(tx: Transaction, command: NoteOthers) -> list[AttendanceChange]:

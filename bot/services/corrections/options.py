@@ -75,21 +75,28 @@ class Business:
         return self.is_motion and not self.has_own_votes
 
 
-def list_attendance(tx: Transaction, meeting: MeetingFacts) -> list[Attender]:
-    """List the members of the day, their named deputies, the attendees, the secretaries and anyone else who came."""
+def list_attendance(tx: Transaction, meeting: MeetingFacts, *, with_every_deputy: bool = False) -> list[Attender]:
+    """List the members of the day, their named deputies, the attendees, the secretaries and anyone else who came.
+
+    A deputy with no role of their own is also listed as in attendance, if their member came. `with_every_deputy` drops
+    that condition, for changes that are made together with the member's.
+    """
     timeline, holders = load_timeline(tx, meeting), meeting.holders
     seconds, secretaries = _find_second_seats(tx, meeting), map_secretary_lines(tx, meeting)
     implied = list_implied_secretaries(tx, meeting, secretaries)
     seats = (seat.id for seat in meeting.terms.seats if seat.id not in seconds)
+    came, deputies = find_attenders(tx, meeting.meeting.id), list_named_deputies(tx, meeting)
+    with_role = {*holders.values(), *tx.attendees(meeting.body.id).values()}
+    beside = (who for seat, who in deputies if with_every_deputy or (seat, holders.get(seat)) in came)
     people = [
         *((seat, person) for seat in seats if (person := holders.get(seat))),
-        *list_named_deputies(tx, meeting),
+        *deputies,
         *tx.attendees(meeting.body.id).items(),
         *(("", person) for person in secretaries),
+        *(("", person) for person in beside if person not in with_role),
         *((entry.seat, entry.person) for entry in list_history(tx, meeting.meeting.id) if entry.state in ARRIVED),
     ]
     is_open = meeting.sitting.closed_at is None
-    came = find_attenders(tx, meeting.meeting.id)
     attenders = []
     for seat, person in dict.fromkeys(people):
         in_seat = PresenceState.PRESENT if holders.get(seat) == person else PresenceState.ACTING

@@ -13,7 +13,7 @@ from bot.rules.conduct.acting import get_deputy_limit
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.terms.counting_seats import map_second_seats
 from bot.services.alternates.at_meetings import gives_way, may_act_here, named_since, put_out, take_seat, vouch
-from bot.services.alternates.seat_returns import is_replaced
+from bot.services.alternates.seat_returns import follow_rulings, is_replaced
 from bot.services.common.cover import list_meeting_cover
 from bot.services.common.messages import refresh_card
 from bot.services.common.permissions import not_met
@@ -48,6 +48,7 @@ from bot.services.people.ruling_requests import forward_meeting_requests
 from bot.services.people.secretaries import map_secretary_lines
 from bot.services.people.stays import NOT_THERE, find_attenders, list_doubtful_stays
 from bot.services.record.displaced_votes import ask_freed_deputies, void_displaced_votes
+from bot.services.record.roll import list_mandates
 from bot.services.record.rules_input import load_facts
 from bot.services.record.second_votes import would_displace_vote
 from bot.services.record.voteless import find_seats_over_limit
@@ -158,6 +159,8 @@ def _start_deputising(tx: Transaction, meeting: MeetingFacts, seat: str, state: 
     if state is PresenceState.ACTING:
         named_since(tx, meeting, seat, person, now)
         _seat_deputy(tx, meeting, seat, person, now)
+    elif state in (PresenceState.PRESENT, PresenceState.ATTENDING):
+        follow_rulings(tx, meeting.body.id)
 
 
 def _seat_deputy(tx: Transaction, meeting: MeetingFacts, seat: str, person: str, now: datetime) -> None:
@@ -322,7 +325,8 @@ def _find_places(tx: Transaction, meeting: MeetingFacts) -> dict[str, str]:
     """Map the form key of each attendee, and of each listed person with no place, such as the secretary, to them."""
     entries = load_attendance_list(tx, meeting.meeting.id).entries
     others = {guest_key(entry.person): entry.person for entry in entries if not entry.seat}
-    deputies = (mandate.person for mandate in list_meeting_cover(tx, meeting.meeting, MandateKind.ALTERNATE))
+    deputies = [mandate.person for mandate in list_meeting_cover(tx, meeting.meeting, MandateKind.ALTERNATE)]
+    deputies += [mandate.person for mandate in list_mandates(tx, meeting) if mandate.kind is MandateKind.ALTERNATE]
     others |= {guest_key(person): person for person in (*map_secretary_lines(tx, meeting), *deputies)}
     return tx.attendees(meeting.body.id) | others
 
@@ -387,6 +391,11 @@ def note(tx: Transaction, house: MeetingFacts, seat: str, person: str, state: Pr
     other_seats = [other for other, who in house.there.items() if who == person and other != seat]
     if state is PresenceState.LEFT and len(other_seats) == 1 and _is_member_and_deputy(house, person):
         note(tx, replace(house, there={}), other_seats[0], person, state, now)
+    elif state is PresenceState.LEFT and person == tx.act.person and house.holders.get(seat) not in (None, person):
+        # A deputy who votes under a ruling is also in attendance.
+        for entry in load_attendance_list(tx, house.meeting.id).entries:
+            if (entry.person, entry.state) == (person, PresenceState.ATTENDING):
+                store_presence(tx, house, entry.seat, person, state, now=now)
 
 
 def _is_member_and_deputy(meeting: MeetingFacts, person: str) -> bool:

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from bot.services.people.at_meeting import list_notified_seats
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.proxy_instructions import load_instructions
+from bot.services.people.recusals import find_replaced_at
 from bot.services.record.roll import list_mandates
 from storage.facts import MandateKind
 
@@ -31,6 +32,8 @@ class Cover:
     """The member is known to be away, and this deputy covers that absence."""
     has_proxy_votes: bool = False
     """The member lodged proxy votes, which do not count if a deputy is there."""
+    has_ruling: bool = False
+    """A ruling lets a deputy vote instead of the member on an item of this meeting."""
 
     @property
     def key(self) -> str:
@@ -52,8 +55,15 @@ def list_covers(tx: Transaction, meeting: MeetingFacts) -> list[Cover]:
         if proxy.kind is MandateKind.PROXY
         if proxy.instruction or load_instructions(tx, proxy, meeting.meeting.id).voted_items
     }
+    replaced = find_replaced_at(tx, meeting.meeting.id)
     return [
-        Cover(seat=seat, person=person, is_arranged=(seat, person) in arranged, has_proxy_votes=seat in lodged)
+        Cover(
+            seat=seat,
+            person=person,
+            is_arranged=(seat, person) in arranged,
+            has_proxy_votes=seat in lodged,
+            has_ruling=meeting.holders.get(seat) in replaced,
+        )
         for seat, person in dict.fromkeys((row.seat, row.person) for row in deputies)
         if seat in list_notified_seats(tx, meeting, person)
     ]

@@ -10,13 +10,14 @@ from bot.rules.decision.lodged import can_cast_free_proxy
 from bot.rules.decision.quorum import Quorum, resolve_rules
 from bot.rules.engine.decide import judge_votes
 from bot.rules.facts.findings import Finding
-from bot.rules.facts.record import Ballot, Capacity, Choice, Record
+from bot.rules.facts.record import Ballot, Capacity, Choice, Record, Ruling
 from bot.rules.terms.by_class import as_for
 from bot.services.agenda.next_attempts import attempt_now
 from bot.services.people.at_meeting import without_unconfirmed_nominee
 from bot.services.people.meeting_facts import MeetingFacts
+from bot.services.people.stays import load_attendance
 from bot.services.people.unconfirmed_alternates import unsent
-from bot.services.record.ratification_roll import load_as_held
+from bot.services.record.ratification_roll import list_named_deputies, load_as_held
 from bot.services.record.roll import assemble_roll, take_roll
 from bot.services.record.rules_input import build_record, load_facts
 
@@ -101,7 +102,8 @@ def find_lost_quorum(
     tx: Transaction, meeting: Meeting, item: AgendaItem, interests: Iterable[MatterInterest | ItemConflict]
 ) -> Quorum | None:
     """Return the quorum on an item when it ended, if it was missed and would have been met but for these interests."""
-    held = load_as_held(tx, meeting, item.settled_at)
+    interests = tuple(interests)
+    held = _with_ruled_deputies(tx, load_as_held(tx, meeting, item.settled_at), item, interests)
     kind = next(iter(held.terms.classes))
     attempt = attempt_now(tx, held, item, kind)
 
@@ -111,6 +113,23 @@ def find_lost_quorum(
 
     quorum = count(interests)
     return quorum if quorum.met is False and count(()).met else None
+
+
+def _with_ruled_deputies(
+    tx: Transaction, meeting: MeetingFacts, item: AgendaItem, interests: Iterable[MatterInterest | ItemConflict]
+) -> MeetingFacts:
+    """Count each deputy in the room whom a ruling let vote. A seat goes back to its member as the item ends."""
+    rulers = {entry.declared_by: entry.ruled_by for entry in interests if entry.ruling is Ruling.SEND_ALTERNATE}
+    if not rulers:
+        return meeting
+    ended_at, there = item.settled_at or tx.now(), dict(meeting.there)
+    in_room = {stay.person for stay in load_attendance(tx, item.meeting).stays if stay.covers(ended_at)}
+    in_room -= {who for seat, who in there.items() if who != meeting.holders.get(seat)}
+    for seat, deputy in list_named_deputies(tx, meeting):
+        if there.get(seat) in rulers and deputy in in_room - {rulers[there[seat]], meeting.at_item(item.id).presider}:
+            there[seat] = deputy
+            in_room.remove(deputy)
+    return replace(meeting, there=there)
 
 
 def quorum_on(tx: Transaction, house: MeetingFacts, decision: Decision) -> Quorum:

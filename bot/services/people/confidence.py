@@ -11,7 +11,7 @@ from bot.services.common.roles import Role
 from bot.services.common.visibility import Shown, can_see
 from bot.services.matters.interests import MatterInterest, list_interests
 from bot.services.people.addresses import find_unconfirmed, is_unconfirmed_on
-from bot.services.people.covered_business import list_covered_at_meeting, list_covered_on_decision
+from bot.services.people.covered_business import list_covered_on_decision, list_covered_on_item
 from bot.services.people.on_decision import SECRETARIAT, seats_of
 from bot.services.people.seats import signs_for
 from storage.facts import DecisionState
@@ -129,7 +129,7 @@ def _can_read_item(tx: Transaction, item: AgendaItem, person: str) -> bool:
 def _list_covered_on_item(tx: Transaction, item: AgendaItem, person: str) -> set[str]:
     if find_unconfirmed(tx, item.body, person) is not None:
         return set()
-    return list_covered_at_meeting(tx, item.body, item.meeting, person)
+    return list_covered_on_item(tx, item, person)
 
 
 def _has_own_role(tx: Transaction, body: str, person: str) -> bool:

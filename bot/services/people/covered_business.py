@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass, replace
 from datetime import datetime
 
 from bot.rules.facts.record import Channel
@@ -9,9 +10,10 @@ from bot.services.common.cover import MEETING_LENGTH, list_cover_at, list_curren
 from bot.services.people.at_meeting import has_changed_hands, load_meeting
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import check_period, get_seat_holders
-from bot.services.people.recusals import recusals_on
+from bot.services.people.recusals import find_replaced_members, recusals_on
 from bot.services.people.stays import load_attendance
 from storage.facts import (
+    AgendaItem,
     Decision,
     DecisionState,
     Mandate,
@@ -22,6 +24,17 @@ from storage.facts import (
     SittingState,
 )
 from storage.transaction import Transaction
+
+
+@dataclass(frozen=True, slots=True)
+class _Place:
+    """A deputy's place at a meeting. With `needs_ruling` the member is there too, and keeps all other business."""
+
+    deputy: str
+    seat: str
+    member: str
+    needs_ruling: bool
+    has_acted: bool = False
 
 
 def list_current_deputies(tx: Transaction, body: str) -> set[str]:
@@ -38,14 +51,23 @@ def list_covered_on_decision(tx: Transaction, decision: Decision, deputy: str) -
     """Return the members for whom a deputy covers a decision, or a meeting that is to ratify or note it."""
     tabled = tx.tabled(decision.id)
     members = _list_nominators(tx, decision, deputy, at_meeting=tabled is not None)
-    meetings = {item.meeting for item in tx.matter_items(decision.matter) if item.decision == decision.id}
+    items = [item for item in tx.matter_items(decision.matter) if item.decision == decision.id]
     if tabled is not None:
-        meetings.add(tabled.meeting)
+        own = tx.item(tabled.item)
+        items += [replace(own, motion_covers=tabled.covers)] if own else []
     elif deputy in list_current_deputies(tx, decision.body):
         ended_at = get_end_time(decision)
         cover = list_cover_at(tx, decision.body, ended_at or tx.now(), MandateKind.ALTERNATE)
         members |= {entry.given_by for entry in cover if entry.person == deputy and _was_accepted_by(entry, ended_at)}
-    return members.union(*(list_covered_at_meeting(tx, decision.body, meeting, deputy) for meeting in meetings))
+    return members.union(*(list_covered_on_item(tx, item, deputy) for item in items if item.body == decision.body))
+
+
+def list_covered_on_item(tx: Transaction, item: AgendaItem, deputy: str) -> set[str]:
+    """Return the members for whom a deputy covers an item. Beside a member who came, that takes a ruling."""
+    facts = load_meeting(tx, item.meeting, lock=False)
+    places = [place for place in (_list_places(tx, facts) if facts else ()) if place.deputy == deputy]
+    replaced = find_replaced_members(tx, item) if any(place.needs_ruling for place in places) else set()
+    return {place.member for place in places if not place.needs_ruling or place.member in replaced}
 
 
 def list_covered_at_meeting(tx: Transaction, body: str, meeting: str, deputy: str) -> set[str]:
@@ -56,24 +78,36 @@ def list_covered_at_meeting(tx: Transaction, body: str, meeting: str, deputy: st
 
 def map_meeting_deputies(tx: Transaction, facts: MeetingFacts) -> dict[str, set[str]]:
     """Map each deputy who covers or covered a meeting to their members. This lasts until the member leaves."""
-    state, stays = facts.sitting.state, load_attendance(tx, facts.meeting.id).stays
+    deputies: dict[str, set[str]] = {}
+    for place in _list_places(tx, facts):
+        if place.has_acted or not place.needs_ruling:
+            deputies.setdefault(place.deputy, set()).add(place.member)
+    return deputies
+
+
+def _list_places(tx: Transaction, facts: MeetingFacts) -> list[_Place]:
+    state, attendance = facts.sitting.state, load_attendance(tx, facts.meeting.id)
     if state is SittingState.STOOD_DOWN:
-        return {}
+        return []
     over_at = (
         None if state is SittingState.SITTING else facts.sitting.closed_at or facts.meeting.held_at + MEETING_LENGTH
     )
-    came = {stay.person for stay in stays}
-    places = [(stay.person, stay.seat, facts.holders.get(stay.seat)) for stay in stays if stay.is_deputy]
-    places += [
-        (mandate.person, mandate.seat, mandate.given_by)
-        for mandate in list_meeting_cover(tx, facts.meeting, MandateKind.ALTERNATE)
-        if mandate.given_by not in came and _was_accepted_by(mandate, over_at)
+    came, was_run = {stay.person for stay in attendance.stays}, facts.sitting.began_at is not None
+    places = [
+        _Place(stay.person, stay.seat, member, was_run and attendance.is_beside_member(stay), has_acted=True)
+        for stay in attendance.stays
+        if stay.is_deputy and (member := facts.holders.get(stay.seat))
     ]
-    deputies: dict[str, set[str]] = {}
-    for deputy, seat, member in places:
-        if member and facts.in_post.get(seat) == member and not has_changed_hands(tx, facts, seat):
-            deputies.setdefault(deputy, set()).add(member)
-    return deputies
+    places += [
+        _Place(mandate.person, mandate.seat, mandate.given_by, needs_ruling=mandate.given_by in came)
+        for mandate in list_meeting_cover(tx, facts.meeting, MandateKind.ALTERNATE)
+        if _was_accepted_by(mandate, over_at)
+    ]
+    return [
+        place
+        for place in places
+        if facts.in_post.get(place.seat) == place.member and not has_changed_hands(tx, facts, place.seat)
+    ]
 
 
 def list_covered_meetings(tx: Transaction, body: str, deputy: str) -> list[str]:

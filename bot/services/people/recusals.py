@@ -7,7 +7,9 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Ruling
 from bot.services.matters.entries import choose_seat
+from bot.services.matters.headings import list_parts
 from bot.services.matters.interests import awaits_answer, list_interests
+from bot.services.matters.shared_interests import list_item_interests
 from storage.facts import AgendaItem, Conflict, Decision, DecisionState, InError, ItemKind
 
 if TYPE_CHECKING:
@@ -78,8 +80,16 @@ def find_recusal_range(tx: Transaction, decision: str) -> tuple[Recusals, Recusa
 
 
 def recusals_on_item(tx: Transaction, meeting: MeetingFacts, item: str) -> Recusals:
-    """Return the seats and people that are barred from the agenda item with this ID."""
-    return recusals(as_conflict(meeting, entry) for entry in tx.item_conflicts(meeting.meeting.id, item))
+    """Return the seats and people that are barred from the agenda item with this ID.
+
+    A motion under a heading can cover its parts, so there is also room for a deputy who may vote on one of those.
+    """
+    entries = tx.item_conflicts(meeting.meeting.id)
+    own = recusals(as_conflict(meeting, entry) for entry in entries if entry.item == item)
+    replacing = [entry for entry in entries if entry.item != item and entry.ruling is Ruling.SEND_ALTERNATE]
+    parts = {part.id for part in list_parts(tx.items(meeting.meeting.id), item)} if item and replacing else set()
+    on_parts = recusals(as_conflict(meeting, entry) for entry in replacing if entry.item in parts)
+    return replace(own, for_alternates=own.for_alternates | (on_parts.for_alternates - own.seats))
 
 
 def list_declared_on(tx: Transaction, decision: str) -> tuple[Conflict, ...]:
@@ -185,3 +195,14 @@ def find_stopped_deputies(
         for conflict in stopping
         if conflict.declared_by == member and not (conflict.bars_seat and conflict.seat == seat)
     )
+
+
+def find_replaced_members(tx: Transaction, item: AgendaItem) -> set[str]:
+    """Return the members instead of whom a ruling lets a deputy vote on an item, or on the parts that it covers."""
+    interests = list_item_interests(tx, item, (item.motion_covers or "").split())
+    return {interest.declared_by for interest in interests if interest.ruling is Ruling.SEND_ALTERNATE}
+
+
+def find_replaced_at(tx: Transaction, meeting: str) -> set[str]:
+    """Return the members instead of whom a ruling lets a deputy vote on any item of a meeting."""
+    return {entry.declared_by for entry in tx.item_conflicts(meeting) if entry.ruling is Ruling.SEND_ALTERNATE}

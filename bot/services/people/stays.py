@@ -57,6 +57,18 @@ class Attendance:
     apologies: Mapping[str, str]
     """The seat or place of each person."""
 
+    def find_broken_seats(self) -> set[str]:
+        """Return the seats that someone left or handed over, other than to a deputy and back under a ruling."""
+        lent = [stay for stay in self.stays if stay.handed_over and self.is_beside_member(stay)]
+        handovers = {(stay.seat, moment) for stay in lent for moment in (stay.since, stay.until)}
+        ended = (stay for stay in self.stays if stay.until is not None)
+        return {stay.seat for stay in ended if not (stay.handed_over and (stay.seat, stay.until) in handovers)}
+
+    def is_beside_member(self, stay: Stay) -> bool:
+        """Return whether a deputy had the seat only because its member, who had not left, made room under a ruling."""
+        own = (other for other in self.stays if other.seat == stay.seat and not other.is_deputy)
+        return stay.is_deputy and any(other.handed_over and other.until == stay.since for other in own)
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Business:

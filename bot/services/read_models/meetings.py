@@ -50,6 +50,10 @@ class NamedMeeting:
     """The seat and person of everyone who has deputised, even if they have since left or given the seat back."""
     awaited_deputies: tuple[tuple[str, str], ...] = ()
     """(seat, deputy) for each deputy who covers a meeting in progress, in a seat that is still empty."""
+    spare_deputies: tuple[tuple[str, str], ...] = ()
+    """The same for a seat that someone else is in. Such a deputy can be in attendance."""
+    ruled_deputies: tuple[tuple[str, str], ...] = ()
+    """(seat, deputy) for each deputy whom a ruling lets vote on an item of the meeting."""
     covers: tuple[Cover, ...] = ()
     """The cover that is possible in those empty seats, including that of deputies who are only named."""
     secretaries: tuple[str, ...] = ()
@@ -176,12 +180,14 @@ def named_meeting(tx: Transaction, query: MeetingQuery) -> NamedMeeting | None:
     if brief is None:
         return None
     meeting = load_meeting(tx, brief.meeting.id, lock=False) if brief.sitting.state is SittingState.SITTING else None
-    awaited = _list_awaited_deputies(tx, meeting) if meeting else ()
-    covers = tuple(cover for cover in list_covers(tx, meeting) if cover.seat not in meeting.there) if meeting else ()
+    there, possible = (meeting.there, list_covers(tx, meeting)) if meeting else ({}, [])
+    expected = _list_expected_deputies(tx, meeting, possible) if meeting else ()
+    awaited = tuple((seat, person) for seat, person in expected if seat not in there)
+    covers = tuple(cover for cover in possible if cover.seat not in there)
     secretaries = tuple(map_secretary_lines(tx, meeting)) if meeting else ()
     stays = load_attendance(tx, brief.meeting.id).stays if meeting else ()
     acted = tuple((stay.seat, stay.person) for stay in stays if stay.is_deputy)
-    known = tx.people([*_list_people(brief), *secretaries, *(person for _, person in (*awaited, *acted))])
+    known = tx.people([*_list_people(brief), *secretaries, *(person for _, person in (*expected, *acted))])
     names = {person: profile.name for person, profile in known.items()}
     asked = Asked(body=brief.body, terms=brief.terms, now=brief.now, readers=Readers.OUTSIDE)
     outside = with_stored_minutes(tx, told_outside(tx, asked, brief), "", Readers.OUTSIDE)
@@ -190,19 +196,19 @@ def named_meeting(tx: Transaction, query: MeetingQuery) -> NamedMeeting | None:
         names=names,
         outside=outside,
         awaited_deputies=awaited,
+        spare_deputies=tuple((seat, person) for seat, person in expected if there.get(seat, person) != person),
+        ruled_deputies=tuple((cover.seat, cover.person) for cover in possible if cover.has_ruling),
         deputies_so_far=acted,
         covers=covers,
         secretaries=secretaries,
     )
 
 
-def _list_awaited_deputies(tx: Transaction, meeting: MeetingFacts) -> tuple[tuple[str, str], ...]:
-    cover = ((m.seat, m.person) for m in list_meeting_cover(tx, meeting.meeting, MandateKind.ALTERNATE))
-    return tuple(
-        (seat, person)
-        for seat, person in dict.fromkeys(cover)
-        if seat not in meeting.there and seat in list_notified_seats(tx, meeting, person)
-    )
+def _list_expected_deputies(tx: Transaction, meeting: MeetingFacts, covers: Sequence[Cover]) -> list[tuple[str, str]]:
+    """Return (seat, deputy) for those who cover the meeting, and for those whom a ruling lets vote on an item."""
+    deputies = [(m.seat, m.person) for m in list_meeting_cover(tx, meeting.meeting, MandateKind.ALTERNATE)]
+    deputies += [(cover.seat, cover.person) for cover in covers if cover.has_ruling]
+    return [(seat, who) for seat, who in dict.fromkeys(deputies) if seat in list_notified_seats(tx, meeting, who)]
 
 
 def _list_people(brief: MeetingBrief) -> Iterator[str]:

@@ -96,7 +96,7 @@ def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
     attended = record_attendance(tx, house)
     stays = attended.attendance.stays if attended.attendance else ()
     late, _ = _find_arrivals(tx, house, without=not_sent(tx.sendings(house.meeting.id)))
-    moved = {*late, *(stay.seat for stay in stays if stay.until is not None)}
+    moved = {*late, *(attended.attendance.find_broken_seats() if attended.attendance else ())}
     chair, item_chairs = find_chairs(tx, house, stays)
     following = next(iter(tx.meetings(house.body.id, after=house.meeting.held_at)), None)
     return replace(

@@ -144,6 +144,7 @@ correct-deputised = { $count ->
    *[other] Dirprwyodd { $who }, ac eithrio ar eitemau { $numbers }.
 } Cofnodir nad oedd { $member } yn cymryd rhan yn ystod y dirprwyo.
 correct-deputy-put-back = Mae hyn hefyd yn cofnodi eto fod { $who } yn dirprwyo dros { $member }. Os yw hynny’n anghywir, cywirwch y cofnod hwnnw hefyd.
+    .ruled = Mae hyn hefyd yn cofnodi bod { $who } yn dirprwyo dros { $member }. Os yw hynny’n anghywir, cywirwch y cofnod hwnnw hefyd.
 correct-member-put-back = Mae hyn hefyd yn cofnodi eto fod { $who } yn bresennol. Os yw hynny’n anghywir, cywirwch y cofnod hwnnw hefyd.
 correct-cover-ended = Mae’r dirprwyo wedi dod i ben.
 correct-was-apologies = Anfonodd { $who } ymddiheuriad, ac nid oedd yno o gwbl.

@@ -144,6 +144,7 @@ correct-deputised = { $count ->
    *[other] { $who } deputised, except on items { $numbers }.
 } { $member } is recorded as not taking part while replaced.
 correct-deputy-put-back = This also puts { $who } back as deputising for { $member }. If that is wrong, correct that entry too.
+    .ruled = This also records { $who } as deputising for { $member }. If that is wrong, correct that entry too.
 correct-member-put-back = This also puts { $who } back as present. If that is wrong, correct that entry too.
 correct-cover-ended = That cover has ended.
 correct-was-apologies = { $who } sent apologies, and was never there.

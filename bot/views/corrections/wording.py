@@ -6,7 +6,7 @@ from itertools import chain
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result, Waiting
-from bot.rules.facts.record import Choice
+from bot.rules.facts.record import Choice, Ruling
 from bot.rules.parsing.motion_titles import get_full_title
 from bot.services.people.stays import ARRIVED
 from bot.text.marks import own, own_lines, person, strong
@@ -233,7 +233,9 @@ def _describe_put_back(brief: MeetingBrief, seat: str, person: str, words: Words
     who = name_person(brief, person)
     if person == brief.holders.get(seat):
         return words.say("correct-member-put-back", who=who)
-    return words.say("correct-deputy-put-back", who=who, member=holder_of(brief.terms, seat, words.naming(brief.held)))
+    rulings = ((conflict.seat, conflict.ruling) for entry in brief.items for conflict in entry.declared)
+    key = "correct-deputy-put-back.ruled" if (seat, Ruling.SEND_ALTERNATE) in rulings else "correct-deputy-put-back"
+    return words.say(key, who=who, member=holder_of(brief.terms, seat, words.naming(brief.held)))
 
 
 def describe_effects(brief: MeetingBrief, corrections: CorrectionSet, words: Words) -> list[list[str]]:

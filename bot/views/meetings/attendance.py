@@ -62,7 +62,7 @@ def attendance(call: NamedMeeting, words: Words) -> Block:
     deputy = button("meeting.acting", words.say("button-acting", **body_words(call.brief.terms)), call.brief.meeting.id)
     others = [deputy] if call.brief.terms.alternates is not None else []
     others += invite(call.brief, words)
-    everyone = [*_list_deputies(call, words), *members]
+    everyone = [*_list_deputies(call, words), *members, *_list_spare_deputies(call, members, words)]
     lines = _list_once(call, everyone, present, words)
     lists = ((present_field, lines, present), (apologies_field, absent, apologies))
     return form.sheet(
@@ -133,7 +133,7 @@ def map_attenders(call: NamedMeeting) -> dict[str, tuple[str, str]]:
     attenders = {place: (place, who) for place, who in {**brief.holders, **brief.attendees}.items() if who}
     attenders |= {f"{ARRIVING}{seat}:{who}": (seat, who) for seat, who in call.awaited_deputies}
     attenders |= {ARRIVING + cover.key: (cover.seat, cover.person) for cover in call.covers}
-    attenders |= {guest_key(who): ("", who) for who in call.secretaries}
+    attenders |= {guest_key(who): ("", who) for who in (*call.secretaries, *(who for _, who in call.spare_deputies))}
     for entry in brief.presences:
         if not entry.seat:
             attenders[guest_key(entry.person)] = ("", entry.person)
@@ -220,6 +220,14 @@ def _list_deputies(call: NamedMeeting, words: Words) -> list[tuple[str, str]]:
     there = [(f"{DEPUTY}{p.seat}", p.seat, p.person) for p in call.brief.presences if p.state == "acting"]
     awaited = [(f"{ARRIVING}{seat}:{who}", seat, who) for seat, who in call.awaited_deputies]
     return [(key, _name_deputy(call, seat, who, words)) for key, seat, who in (*there, *awaited)]
+
+
+def _list_spare_deputies(call: NamedMeeting, members: list[tuple[str, str]], words: Words) -> list[tuple[str, str]]:
+    """Return a form option for each deputy who could be in attendance beside their member, and has no other."""
+    attenders = map_attenders(call)
+    listed = {attenders[value][1] for value, _ in (*members, *_list_deputies(call, words))}
+    spare = {who: seat for seat, who in call.spare_deputies if who not in listed}
+    return [(guest_key(who), _name_deputy(call, seat, who, words)) for who, seat in spare.items()]
 
 
 def _name_deputy(call: NamedMeeting, seat: str, who: str, words: Words) -> str:

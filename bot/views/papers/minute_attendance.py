@@ -44,9 +44,11 @@ def list_attendance(brief: MeetingBrief, words: Words) -> list[Part]:
     """Return a line for each group that has anyone in it, and then whether the meeting was quorate."""
     vacant = [seat for seat in brief.terms.seats if _is_vacant(seat.id, brief)]
     has_numbered_vacancy = any(seat.kind for seat in vacant)
+    present = _group_present(brief)
+    deputies = [_describe_deputy(stays, brief, words) for stays in present if _is_only_attending(stays, brief)]
     groups = {
-        "present": [_describe_member(stays, brief, words) for stays in _group_present(brief)],
-        "attending": _list_attending(brief, words),
+        "present": [_describe_member(stays, brief, words) for stays in present if not _is_only_attending(stays, brief)],
+        "attending": [*deputies, *_list_attending(brief, words)],
         "apologies": _list_apologies(brief, words),
         "absent": [_describe_absent(seat, brief, words) for seat in _find_absent(brief)],
         "proxies": _list_proxies(brief, words),
@@ -145,10 +147,30 @@ def _describe_deputy(stays: Sequence[Stay], brief: MeetingBrief, words: Words) -
     for group in sorted(_group_stays(stays, ()), key=lambda group: group[0].is_deputy):
         roles = _describe_capacity(group[0], brief, words)
         if roles and group[0].is_deputy and (own_times := _describe_times(group, brief, words)) != times:
-            roles[-1] = ", ".join([roles[-1], *own_times])
+            roles[-1] = ", ".join([roles[-1], *(_describe_ruled_items(group, brief, words) or own_times)])
         details += roles
     details += [line for stay in stays if stay.is_deputy for line in _describe_represented(stay.seat, brief, words)]
     return _add_details(name_person(who, brief, words), [*dict.fromkeys(details), *times], words)
+
+
+def _describe_ruled_items(stays: Sequence[Stay], brief: MeetingBrief, words: Words) -> list[str]:
+    """Name the items on which a deputy voted instead of a member who was there, unless they also covered an absence."""
+    if not all(map(brief.attendance.is_beside_member, stays)):
+        return []
+    taken = {moment.number for moment in list_moments(brief) if any(stay.covers(moment.at) for stay in stays)}
+    member = brief.holders.get(stays[0].seat)
+    numbers = [
+        brief.label(number).cited
+        for number, entry in brief.agenda
+        if number in taken and (entry.put or any(conflict.declared_by == member for conflict in entry.declared))
+    ]
+    return [words.say("minute-for-items", count=len(numbers), numbers=words.listing(numbers))] if numbers else []
+
+
+def _is_only_attending(stays: Sequence[Stay], brief: MeetingBrief) -> bool:
+    """Return whether a deputy was in attendance beside their member, and had the seat only under a ruling."""
+    seated = [stay for stay in stays if stay.seat in brief.terms.seat_ids]
+    return len(seated) < len(stays) and all(map(brief.attendance.is_beside_member, seated))
 
 
 def _find_chair_seat(brief: MeetingBrief) -> str:
@@ -387,7 +409,7 @@ def _describe_quorum(brief: MeetingBrief, words: Words) -> str:
     """
     stays = [stay for stay in brief.attendance.stays if stay.seat in brief.terms.seat_ids]
     throughout = brief.minuted.was_always_quorate or not any(_describe_times([stay], brief, words) for stay in stays)
-    quorum, present = brief.quorum, _group_present(brief)
+    quorum, present = brief.quorum, [group for group in _group_present(brief) if not _is_only_attending(group, brief)]
     stayed = sum(any(stay.until is None and stay in stays for stay in group) for group in present)
     if not present or quorum.met is None or counts_partners(quorum):
         return quorum_line(brief, quorum, words, over=True, throughout=throughout)

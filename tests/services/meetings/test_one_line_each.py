@@ -101,8 +101,8 @@ async def test_a_deputy_in_the_room_votes_instead_for_that_item_only(world, tmp_
     await finish(world, third)
     minutes = await close(world, meeting)
     assert "(Council s151 Officer; deputy for" in minutes
-    assert ", from item" in minutes
-    assert "; from item" not in minutes
+    assert ", for item 5;" in minutes
+    assert "from item" not in minutes
     assert await audit(world, tmp_path) == ""
 
 

@@ -1,0 +1,254 @@
+"""A member and her deputy both attend. The deputy counts, and reads what is confidential, only under a ruling."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from bot.rules.facts.findings import Refusal, Waiting
+from bot.rules.facts.record import Choice, Ruling
+from bot.services.agenda.sub_items import set_heading
+from bot.services.console.commands import FinishItem, finish_item
+from bot.services.console.opening_items import OpenItem, open_item
+from bot.services.console.steps import Stage
+from bot.services.corrections.drafts import DraftVotes, draft_votes
+from bot.services.corrections.mistaken_ticks import save_attendance
+from bot.services.meetings.attendance import NoteOthers, guest_key
+from bot.services.meetings.everybody import NobodyDeclares, nobody_declares
+from bot.services.meetings.running import TakeItem, take_item
+from bot.services.people.confidence import decision_told, is_item_hidden
+from storage.facts import ItemState, PresenceState
+from storage.facts.record_corrections import AttendanceChange, SeatVote
+from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, partners
+from tests.services.meetings.helpers.one_line_each import (
+    EXECUTIVE,
+    OTHERS,
+    S151,
+    carry_by_hands,
+    close,
+    find_occupant,
+    finish,
+    name_s151,
+    open_form,
+    read_minutes,
+    start,
+)
+from tests.support.services.alternates import naming
+from tests.support.services.alternates.acting_here import acts
+from tests.support.services.corrections.correcting import confirm, correct, draft, get_count, read
+from tests.support.services.meeting_world import HELD, LEAD, add, called, here, look, matters, put
+from tests.support.services.meeting_world import close as close_vote
+from tests.support.services.participation.routes import Business, carry
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import COLLEAGUE, MEETING, PEOPLE, SEATS, SECRETARY, Query
+from tests.support.services.write_up_world import audit, enter_motion, record_hands
+
+DEPUTY = f"{EXECUTIVE}:{COLLEAGUE}"
+TITLES = ("Beds", "Vans", "Rent")
+
+
+async def prepare(world, *, has_seat=False, is_arranged=False, **item):
+    """The partnership needs both partners (clause 4.2). The Council's one voter is replaced on Vans, item 4."""
+    if has_seat:
+        meeting = await name_s151(world, is_arranged=is_arranged)
+    else:
+        meeting, _ = await partners(world)
+        scope = {"scope": "meeting", "meeting": meeting} if is_arranged else {}
+        await naming.answer(world, await naming.name(world, by=COUNCIL, authority=True, **scope))
+    items = [(await add(world, meeting, CHIEF, title=title, **item)).item for title in TITLES]
+    business = Business(world, items[1], is_vote=False)
+    assert await business.rule(await business.declare(COUNCIL), CHIEF, Ruling.SEND_ALTERNATE)
+    return meeting, items
+
+
+async def take(world, item):
+    world.now += timedelta(minutes=5)
+    accepted(await world.do(take_item, TakeItem, SECRETARY, item=item))
+
+
+async def list_readable(world, items):
+    return await world.look(lambda tx: [item for item in items if not is_item_hidden(tx, item, COLLEAGUE)])
+
+
+def get_line(minutes, label):
+    return next((line for line in minutes.splitlines() if line.startswith(label)), "")
+
+
+@pytest.mark.parametrize(("has_seat", "days_late"), [(False, 0), (False, 3), (True, 0)])
+async def test_both_are_ticked_and_the_deputy_counts_on_her_item_only(world, tmp_path, has_seat, days_late):
+    meeting, items = await prepare(world, has_seat=has_seat, is_arranged=not days_late)
+    world.now = HELD + timedelta(days=days_late)
+    await start(world, meeting, *OTHERS, EXECUTIVE, S151 if has_seat else DEPUTY)
+    accepted(await world.do(nobody_declares, NobodyDeclares, SECRETARY, meeting=meeting))
+    for title, item in zip(TITLES, items, strict=True):
+        await take(world, item)
+        assert await find_occupant(world, meeting, EXECUTIVE) == (COLLEAGUE if title == "Vans" else COUNCIL)
+        assert (await open_form(world, meeting)).step.stage is not Stage.NOT_QUORATE
+        if title == "Vans":
+            decision = (await put(world, meeting, SECRETARY, item)).decision
+            await carry_by_hands(world, decision)
+            assert await get_count(world, decision) == ("carried", 2, 0)
+        await finish(world, item)
+    minutes = await close(world, meeting)
+    assert ", for item 4" in get_line(minutes, "Present:" if has_seat else "In attendance:")
+    assert "from item" not in minutes
+    assert "The meeting was quorate (2 partners present, 2 required)." in minutes
+    assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize("is_arranged", [False, True])
+async def test_she_reads_and_votes_on_no_other_confidential_business(world, is_arranged):
+    meeting, items = await prepare(world, is_arranged=is_arranged, confidential="Commercial")
+    await start(world, meeting, *OTHERS, EXECUTIVE, DEPUTY)
+    motions = []
+    for title, item in zip(TITLES, items, strict=True):
+        await take(world, item)
+        wording = {"title": title, "text": f"That we pay for {title}.", "if_asked": "different"}
+        motions.append((await put(world, meeting, CHIEF, item, **wording)).decision)
+        assert isinstance(await world.vote(motions[-1], COLLEAGUE), Refusal) is (title != "Vans")
+        assert set(await list_readable(world, items)) <= {items[1]}
+        for voter in (FINANCE, COUNCIL):
+            await world.vote(motions[-1], voter)
+        await close_vote(world, motions[-1], CHIEF)
+        await finish(world, item)
+    await close(world, meeting)
+    assert await list_readable(world, items) == [items[1]]
+    stored = await world.look(lambda tx: [tx.decision(motion) for motion in motions])
+    shown = await world.look(lambda tx: [row.id for row in stored if decision_told(tx, row, COLLEAGUE) is row])
+    assert shown == [motions[1]]
+
+
+async def test_a_ruling_on_a_heading_gives_her_its_parts(world):
+    meeting, items = await prepare(world, confidential="Commercial")
+    beds, vans, rent = items
+    await world.store.run(lambda tx, _: set_heading(tx, tx.item(rent), tx.item(vans)), Query(act=world.act(CHIEF, "")))
+    await start(world, meeting, *OTHERS, EXECUTIVE, DEPUTY)
+    await take(world, rent)
+    assert await find_occupant(world, meeting, EXECUTIVE) == COLLEAGUE
+    await take(world, beds)
+    assert await find_occupant(world, meeting, EXECUTIVE) == COUNCIL
+    assert await list_readable(world, items) == [vans, rent]
+
+
+async def test_she_votes_on_a_heading_whose_motion_covers_her_part(world):
+    meeting, (beds, vans, _) = await prepare(world)
+    await world.store.run(lambda tx, _: set_heading(tx, tx.item(vans), tx.item(beds)), Query(act=world.act(CHIEF, "")))
+    await start(world, meeting, *OTHERS, EXECUTIVE, DEPUTY)
+    accepted(await world.do(nobody_declares, NobodyDeclares, SECRETARY, meeting=meeting))
+    await take(world, beds)
+    assert (await open_form(world, meeting)).step.stage is not Stage.NOT_QUORATE
+    decision = accepted(await put(world, meeting, SECRETARY, beds, covers=(vans,))).decision
+    await carry_by_hands(world, decision)
+    assert await get_count(world, decision) == ("carried", 2, 0)
+    await finish(world, beds)
+    assert ", for item" in get_line(await close(world, meeting), "In attendance:")
+
+
+@pytest.mark.parametrize("has_come", [True, False])
+async def test_a_deferral_is_put_down_to_the_quorum_only_if_she_was_not_there(world, has_come):
+    meeting, (_, vans, _) = await prepare(world)
+    await start(world, meeting, *OTHERS, EXECUTIVE, *([DEPUTY] if has_come else []))
+    await take(world, vans)
+    world.now += timedelta(minutes=5)
+    accepted(await world.do(finish_item, FinishItem, SECRETARY, item=vans, outcome=ItemState.DEFERRED))
+    await close(world, meeting)
+    (entry,) = (entry for entry in (await look(world, meeting)).items if entry.item.id == vans)
+    assert (entry.lost_quorum is None) is has_come
+
+
+async def test_she_is_the_sixth_on_a_ratification(world):
+    """The cluster's quorum is six (clause 3.1.1)."""
+    await naming.answer(world, await naming.name(world))
+    item = await carry(world)
+    business = Business(world, item.id, is_vote=False)
+    assert await business.rule(await business.declare(PEOPLE["dental"]), LEAD, Ruling.SEND_ALTERNATE)
+    world.now = MEETING
+    five = [seat for seat in SEATS if seat != "dental"][:5]
+    await start(world, item.meeting, *five, "dental", f"dental:{COLLEAGUE}")
+    accepted(await world.do(nobody_declares, NobodyDeclares, SECRETARY, meeting=item.meeting))
+    await take(world, item.id)
+    console = await open_form(world, item.meeting)
+    assert console.step.stage is Stage.RATIFICATION
+    assert (console.ratification.people["dental"], len(console.ratification.vote.counted)) == (COLLEAGUE, 6)
+
+
+@pytest.mark.parametrize("by", [SECRETARY, COLLEAGUE])
+async def test_a_deputy_who_arrives_during_her_item_counts_at_once_and_not_after_she_leaves(world, by):
+    meeting, (beds, vans, _) = await prepare(world)
+    await start(world, meeting, *OTHERS, EXECUTIVE)
+    await take(world, vans)
+    assert (await open_form(world, meeting)).step.stage is Stage.NOT_QUORATE
+    if by == SECRETARY:
+        accepted(
+            await world.do(save_attendance, NoteOthers, by, meeting=meeting, seats={guest_key(COLLEAGUE): "present"})
+        )
+    else:
+        accepted(await here(world, meeting, COLLEAGUE))
+    assert await find_occupant(world, meeting, EXECUTIVE) == COLLEAGUE
+    accepted(await here(world, meeting, COLLEAGUE, PresenceState.LEFT))
+    await take(world, beds)
+    accepted(await here(world, meeting, COUNCIL))
+    await take(world, vans)
+    assert await find_occupant(world, meeting, EXECUTIVE) == COUNCIL
+
+
+async def hold_without_the_deputy(world, *, is_interested=False):
+    """The cluster carries its second item, on which the dentist is replaced, 6 to 0. The first is carried 7 to 0."""
+    meeting = await called(world)
+    await naming.answer(world, await naming.name(world, scope="meeting", meeting=meeting))
+    business = Business(world, (await matters(world, meeting))[1].id, is_vote=False)
+    assert await business.rule(await business.declare(PEOPLE["dental"]), LEAD, Ruling.SEND_ALTERNATE)
+    if is_interested:
+        assert await business.rule(await business.declare(COLLEAGUE), LEAD, Ruling.SPEAK)
+    await start(world, meeting, *[seat for seat in SEATS if seat != "dental"][:6], "dental")
+    motions = []
+    for item in await matters(world, meeting):
+        await take(world, item.id)
+        motions.append(
+            accepted(await put(world, meeting, SECRETARY, item.id, title=item.title, text=item.title)).decision
+        )
+        await record_hands(world, motions[-1])
+        await finish(world, item.id)
+    await close(world, meeting)
+    return meeting, motions
+
+
+IN_ATTENDANCE = AttendanceChange(seat="", person=COLLEAGUE, state=PresenceState.ATTENDING)
+
+
+async def test_a_correction_puts_her_in_attendance_and_counts_her_on_her_item(world, tmp_path):
+    """With her the majority is of 12 and not of 11, so it takes seven."""
+    meeting, (first, second) = await hold_without_the_deputy(world)
+    assert ("", COLLEAGUE) in [(row.seat, row.person) for row in (await read(world, meeting)).options.attendance]
+    accepted(await draft(world, meeting, IN_ATTENDANCE))
+    vote = SeatVote(decision=second, seat="dental", choice=Choice.AGAINST)
+    accepted(await world.do(draft_votes, DraftVotes, SECRETARY, meeting=meeting, votes=(vote,)))
+    if await correct(world, meeting):
+        accepted(await confirm(world, meeting))
+    assert [await get_count(world, motion) for motion in (first, second)] == [("carried", 7, 0), ("lost", 6, 1)]
+    minutes = await read_minutes(world, meeting)
+    assert ", for item" in get_line(minutes, "In attendance:")
+    assert "from item" not in minutes
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_a_correction_does_not_seat_a_deputy_who_has_an_interest_too(world):
+    meeting, _ = await hold_without_the_deputy(world, is_interested=True)
+    if await correct(world, meeting, IN_ATTENDANCE):
+        accepted(await confirm(world, meeting))
+    assert "deputy for" not in get_line(await read_minutes(world, meeting), "In attendance:")
+
+
+async def test_an_item_takes_a_second_decision_while_a_deputy_is_unconfirmed(world):
+    meeting = await called(world)
+    world.now = HELD + timedelta(days=3)
+    await start(world, meeting, *SEATS[:5])
+    accepted(await acts(world, meeting, SEATS[5], by=SECRETARY))
+    first = await enter_motion(world, meeting)
+    assert Waiting.MEMBER in (await world.brief(first)).outcome.waiting_for
+    item = (await matters(world, meeting))[0].id
+    await finish(world, item)
+    accepted(await world.do(open_item, OpenItem, SECRETARY, item=item, to_decide=True))
+    second = await enter_motion(world, meeting, title="Posters", text="That we print posters.", if_asked="different")
+    assert Waiting.MEMBER in (await world.brief(second)).outcome.waiting_for
