@@ -1,4 +1,4 @@
-"""The form for a decision's title, which is now part of Change this vote."""
+"""The form for a decision's title, which is now part of Edit proposal."""
 
 from __future__ import annotations
 

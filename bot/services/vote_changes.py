@@ -1,4 +1,4 @@
-"""Change this vote: its title, its deadline and its papers, with a note to members. The votes are kept."""
+"""Edit proposal: its title, its deadline and its papers, with a note to members. The votes are kept."""
 
 from __future__ import annotations
 

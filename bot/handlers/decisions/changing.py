@@ -1,4 +1,4 @@
-"""Slack handlers for Change this vote. Extend deadline, Edit title and `/quorate extend` open the same form."""
+"""Slack handlers for Edit proposal. Extend deadline, Edit title and `/quorate extend` open the same form."""
 
 from __future__ import annotations
 

@@ -15,6 +15,7 @@ from bot.handlers.core.meeting_answers import (
     render_agenda_page,
     resolve_meeting,
     respond_to_meeting_form,
+    show_result_page,
 )
 from bot.handlers.core.naming import build_ephemeral
 from bot.handlers.core.typed_words import with_words
@@ -220,7 +221,12 @@ AHEAD = (PresenceState.APOLOGIES, PresenceState.EXPECTED)
 async def note_me(desk: HandlerContext, tap: Interaction) -> Answer:
     """Record the user's own attendance from a button (present, apologies, coming or left), and confirm privately."""
     state = _STATE_BY_ACTION[tap.name]
-    result = await desk.run(note_self, NoteSelf(act=tap.act, meeting=tap.value, state=state))
+    is_on_agenda = state is PresenceState.EXPECTED and tap.view.get("callback_id") == "page.agenda"
+    act = tap.act_on_page if is_on_agenda else tap.act
+    result = await desk.run(note_self, NoteSelf(act=act, meeting=tap.value, state=state))
+    if is_on_agenda:
+        await show_result_page(desk, tap, result, "noted-expected")
+        return None
     is_shown = state in AHEAD and await _will_show_reply(desk, tap)
     if not (is_shown or isinstance(result, Refusal)):
         await desk.send_ephemeral(tap, (await desk.words(tap)).say(f"noted-{state.value}"))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.handlers.core.answers import respond_to_form
-from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.context import Answer, HandlerContext, get_meeting_below
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import RUN, refresh_current_modal, respond_to_meeting_form, show_result_page
 from bot.handlers.votes.declaring import open_form
@@ -73,7 +73,10 @@ async def submit_ruling_form(desk: HandlerContext, tap: Interaction) -> Answer:
         return {"response_action": "errors", "errors": {"ruling": (await desk.words(tap)).say("change-ruling-choose")}}
     conflict = tap.entered("part") or tap.value
     command = ChangeRuling(act=tap.act, conflict=conflict, ruling=ruling, reason=tap.entered("reason"))
-    return await respond_to_form(desk, tap, await desk.run(change_ruling, command), "change-ruling-done")
+    result = await desk.run(change_ruling, command)
+    if meeting := get_meeting_below(tap):
+        return await respond_to_meeting_form(desk, tap, result, "change-ruling-done", meeting)
+    return await respond_to_form(desk, tap, result, "change-ruling-done")
 
 
 async def ask_for_item(desk: HandlerContext, tap: Interaction) -> Answer:

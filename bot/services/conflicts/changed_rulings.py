@@ -20,6 +20,8 @@ from bot.services.people.item_rulings import list_part_entries
 from storage.facts import Act, Conflict, Decision, ItemConflict
 
 if TYPE_CHECKING:
+    from collections.abc import Iterable
+
     from bot.rules.facts.record import Ruling
     from bot.rules.terms.parts import Terms
     from storage.transaction import Transaction
@@ -81,6 +83,11 @@ def find_ruling_to_change(tx: Transaction, query: RulingQuery) -> RulingToChange
         needs_reason=is_reason_needed(tx, occasion.matter, entry),
         parts=_name_parts(tx, query),
     )
+
+
+def list_changeable_rulings(tx: Transaction, entries: Iterable[str]) -> tuple[str, ...]:
+    """Return the IDs of those interests for which the actor would get the form that changes a ruling."""
+    return tuple(entry for entry in entries if find_ruling_to_change(tx, RulingQuery(act=tx.act, conflict=entry)))
 
 
 def _name_parts(tx: Transaction, query: RulingQuery) -> tuple[tuple[str, str], ...]:

@@ -10,6 +10,7 @@ from bot.rules.forecast.ratified import RULING_NEEDED
 from bot.services.agenda.appointment_motions import looks_like_appointment
 from bot.services.common.fields import parse_amount
 from bot.services.common.permissions import PERMISSIONS
+from bot.services.conflicts.changed_rulings import list_changeable_rulings
 from bot.services.console.elections import Incoming, find_unrecorded_election, list_incoming, may_carry
 from bot.services.console.heading_parts import find_current_item
 from bot.services.console.note_drafts import TypedHands, find_draft, find_hands_draft, find_motion_draft
@@ -84,6 +85,8 @@ class Console:
     """The seats whose vote on the open motion can still be cast or recorded."""
     unheard: Unheard | None = None
     ratification: MeetingAsked | None = None
+    rulings_to_change: tuple[str, ...] = ()
+    """The IDs of the interests in the item whose ruling the reader may change."""
     is_out_of_reach: bool = False
     """The meeting is quorate, but can't ratify the decision even if everyone present agrees."""
     hands: ShowOfHands | None = None
@@ -209,6 +212,8 @@ def read_console(tx: Transaction, query: MeetingQuery) -> Console | None:
         return replace(console, moving=list_moving(tx, query.meeting))
     if console.is_hidden:
         return console
+    ruled = (conflict.id for conflict in (item.declared if item else ()) if conflict.ruling)
+    console = replace(console, rulings_to_change=list_changeable_rulings(tx, ruled))
     if any(entry.item.heading for entry in shown.items) and (heading := find_current_item(tx, meeting)):
         console = replace(console, untouched_parts=list_untouched_parts(tx, meeting, heading))
     if step.stage is Stage.NOT_QUORATE and console.item is not None:

@@ -14,6 +14,7 @@ from bot.services.agenda.upload_readers import list_signatory_uploads
 from bot.services.alternates.vote_stand_ins import describe_stand_in, list_candidates
 from bot.services.common.currency import with_own_currency
 from bot.services.common.messages import get_body
+from bot.services.conflicts.changed_rulings import list_changeable_rulings
 from bot.services.decisions.casting_vote import awaits_chair
 from bot.services.decisions.chairs_action import find_rejection, list_denied_links
 from bot.services.decisions.money import money_brief
@@ -150,6 +151,7 @@ def brief_of(
     )
     brief = _add_item_uploads(tx, decision, _add_correcting(tx, brief))
     brief = _add_stand_in(tx, facts, brief) if names and decision.state is DecisionState.OPEN else brief
+    brief = _add_rulings_to_change(tx, brief) if has_outlook and certainty and reader == tx.act.person else brief
     return decision_shown(tx, _add_interest_notes(tx, decision, brief), decision, reader or tx.act.person)
 
 
@@ -169,6 +171,13 @@ def _add_stand_in(tx: Transaction, facts: DecisionFacts, brief: DecisionBrief) -
     if stand_in is not None and brief.reader is not None and brief.reader.is_chair:
         stand_in = replace(stand_in, candidates=list_candidates(tx, facts, brief.reader.person.id))
     return replace(brief, stand_in=stand_in)
+
+
+def _add_rulings_to_change(tx: Transaction, brief: DecisionBrief) -> DecisionBrief:
+    if brief.reader is None:
+        return brief
+    changeable = list_changeable_rulings(tx, (conflict.id for conflict in brief.conflicts if conflict.ruling))
+    return replace(brief, reader=replace(brief.reader, rulings_to_change=changeable))
 
 
 def _add_correcting(tx: Transaction, brief: DecisionBrief) -> DecisionBrief:

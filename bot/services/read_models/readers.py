@@ -117,6 +117,8 @@ class ReaderBrief:
     """The IDs of the decision and proxies that the message being rendered leaves to another live request."""
     register_matches: tuple[RegisterMatch, ...] = ()
     """For an officer, the undeclared matches in the register of interests while the vote is open."""
+    rulings_to_change: tuple[str, ...] = ()
+    """The IDs of the interests in an open vote whose ruling the reader may change. It is read only for Details."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -18,9 +18,9 @@ finding-papers-of-motion = Papurau ei eitem ar yr agenda yw papurau cynnig
 finding-papers-with-interest = Ni allwch newid y papurau, am eich bod wedi’ch eithrio o’r bleidlais gyfrinachol hon
     .next = Gofynnwch i’r ysgrifennydd.
 
-## Change this vote
+## Edit proposal
 
-title-change = Golygu’r bleidlais
+title-change = Golygu’r cynnig
 change-date = Dyddiad cau
     .hint = Mae’r bleidlais yn cau: { $moment }. Gallwch ei hymestyn unwaith, hyd at { $latest } fan bellaf.
 change-note = Nodyn i’r aelodau

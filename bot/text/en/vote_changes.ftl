@@ -18,9 +18,9 @@ finding-papers-of-motion = A motion’s papers are those of its agenda item
 finding-papers-with-interest = You can’t change the papers, because you are ruled out of this confidential vote
     .next = Ask the secretary.
 
-## Change this vote
+## Edit proposal
 
-title-change = Change this vote
+title-change = Edit proposal
 change-date = Closing date
     .hint = Voting closes { $moment }. You can extend it once, to { $latest } at the latest.
 change-note = Note to members

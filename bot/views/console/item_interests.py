@@ -13,6 +13,7 @@ from bot.views.components.blocks import Block, section
 from bot.views.console.parts import name_person
 from bot.views.decisions.register_matches import describe_matches
 from bot.views.meetings.items import declared_on
+from bot.views.votes.earlier_rulings import list_change_buttons
 
 if TYPE_CHECKING:
     from bot.services.console.reading import Console
@@ -38,6 +39,12 @@ def render_interests(console: Console, words: Words) -> list[Block]:
         lines.append(words.say("item-recused", seats=words.listing(barred)))
     lines.append(describe_matches(console.register_matches.get(item.item.id, ()), words))
     return [section(*lines)] if any(lines) else []
+
+
+def offer_ruling_change(console: Console, words: Words) -> list[Block]:
+    declared = console.item.declared if console.item else ()
+    changeable = (conflict for conflict in declared if conflict.id in console.rulings_to_change)
+    return list_change_buttons({row.id: name_person(console, row.declared_by, words) for row in changeable}, words)
 
 
 def _list_withdrawing(item: ItemBrief) -> list[str]:

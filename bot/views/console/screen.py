@@ -27,7 +27,7 @@ from bot.views.components.form import Field
 from bot.views.console import business, motions, summons
 from bot.views.console.change_ratification import offer_ratification_change
 from bot.views.console.earlier_decisions import offer_earlier_decisions
-from bot.views.console.item_interests import render_interests
+from bot.views.console.item_interests import offer_ruling_change, render_interests
 from bot.views.console.parts import MAX_NAME, Entered, Middle, get_item, get_motion, render_details
 from bot.views.console.position import Mode, Position
 from bot.views.decisions.funding import describe_balance
@@ -308,6 +308,7 @@ def _render_controls(console: Console, middle: Middle, entered: Entered, words: 
         button("console.declare", words.say("button-declare-interest"), meeting) if item is not None else None,
         _offer_change(console, words) or earlier,
         *middle.menu,
+        *offer_ruling_change(console, words),
         *offer_ratification_change(brief.items if is_free and not is_alone else (), brief, words),
         summons.offer_correction(item, words, summons.get_message_prefix(brief))
         if is_free and not console.is_hidden

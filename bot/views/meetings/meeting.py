@@ -219,14 +219,19 @@ def coming(brief: MeetingBrief, words: Words) -> tuple[str, list[Block]]:
     meeting, away = brief.meeting.id, away_button(brief, words)
     if brief.sitting.state != "called":
         return "", [away] if brief.has_dispersed else [button("meeting.here", words.say("button-here"), meeting), away]
-    reader = brief.reader.person if brief.reader is not None else ""
-    match next((presence.state.value for presence in brief.presences if reader and presence.person == reader), ""):
+    match get_reply(brief):
         case "apologies":
             return words.say("absent-sent"), [button("meeting.come", words.say("button-will-come"), meeting)]
         case "expected":
             return words.say("you-said-expected"), [away]
         case _:
             return "", [away, button("meeting.come", words.say("button-will-come"), meeting)]
+
+
+def get_reply(brief: MeetingBrief) -> str:
+    """Return the state of the reader's own attendance, or "" if nothing is recorded."""
+    reader = brief.reader.person if brief.reader is not None else ""
+    return next((presence.state.value for presence in brief.presences if reader and presence.person == reader), "")
 
 
 def away_button(brief: MeetingBrief, words: Words) -> Block:

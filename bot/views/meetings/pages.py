@@ -33,6 +33,7 @@ from bot.views.meetings.forecast import describe_forecast
 from bot.views.meetings.items import listed_title
 from bot.views.meetings.meeting import (
     coming,
+    get_reply,
     heading,
     kind_of,
     render_buttons,
@@ -92,6 +93,7 @@ def agenda(brief: MeetingBrief, words: Words, said: str = "", *, showing: str = 
     )
     blocks = [section(said)] if said else []
     blocks += [header(heading(brief, words)), rich(*(paragraph(line) for line in spaced(lines)))]
+    blocks += _render_apologies(brief, words)
     blocks += render_opening_words(brief)
     blocks += rows or [rich(paragraph(words.say("agenda-empty")))]
     blocks += recalled(brief, words)[:1]  # Its button is among the controls.
@@ -100,6 +102,14 @@ def agenda(brief: MeetingBrief, words: Words, said: str = "", *, showing: str = 
     notes = [describe_next(brief, words, is_waiting=is_waiting), *(describe_consent(brief, words) or notice)]
     blocks += [context(line) for line in notes if line]
     return _render_page("page.agenda", words.say("title-agenda"), blocks, brief, words)
+
+
+def _render_apologies(brief: MeetingBrief, words: Words) -> list[Block]:
+    """Show the reader's own apologies, with the button that withdraws them."""
+    if get_reply(brief) != "apologies" or brief.missed:
+        return []
+    reply, buttons = coming(brief, words)
+    return [section(reply, accessory=buttons[0])] if reply else []
 
 
 def meetings(briefs: tuple[MeetingBrief, ...], words: Words, calls: str = "", *, asks: str = "") -> Message:

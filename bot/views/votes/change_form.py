@@ -1,4 +1,4 @@
-"""The form Change this vote, its confirmation, and the message that tells members of a change."""
+"""The form Edit proposal, its confirmation, and the message that tells members of a change."""
 
 from __future__ import annotations
 

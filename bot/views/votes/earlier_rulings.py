@@ -16,6 +16,8 @@ from bot.views.components.rulers import name_directors
 from bot.views.decisions.layout import Heading, compose
 
 if TYPE_CHECKING:
+    from collections.abc import Mapping
+
     from bot.services.conflicts.changed_rulings import RulingToChange
     from bot.text import Words
 
@@ -77,6 +79,15 @@ def _compose_list(heading: Heading, lines: list[str], items: list[Data], words: 
 
 def change_button(conflict: str, words: Words) -> Block:
     return actions("change-ruling", button("ruling.change", words.say("title-change-ruling"), conflict))
+
+
+def list_change_buttons(names: Mapping[str, str], words: Words) -> list[Block]:
+    """Return a button for each ruling, given the member's name by its ID. If there are several, each says whose."""
+    label = words.say("title-change-ruling")
+    return [
+        button("ruling.change", words.say("colon", label=label, said=name) if len(names) > 1 else label, conflict)
+        for conflict, name in names.items()
+    ]
 
 
 def render_form(current: RulingToChange | None, words: Words, *, is_for_part: bool = False) -> Block:

@@ -6,7 +6,18 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.periods import discussion
 from bot.text import Words, body_words, holder_of, own_lines, strong
-from bot.views.components.blocks import PIECE, Block, context, header, paragraph, quote, rich, section, spaced
+from bot.views.components.blocks import (
+    PIECE,
+    Block,
+    context,
+    header,
+    paragraph,
+    quote,
+    rich,
+    section,
+    select_menu,
+    spaced,
+)
 from bot.views.components.form import modal
 from bot.views.decisions import buttons
 from bot.views.decisions.card import list_public_votes, list_voting_rules
@@ -31,6 +42,7 @@ from bot.views.decisions.titles import by_names, listed
 from bot.views.decisions.turnout import list_quorum_risks, name_office
 from bot.views.decisions.vote_blocks import format_title
 from bot.views.decisions.wording import clause_of
+from bot.views.votes.earlier_rulings import list_change_buttons
 from bot.views.votes.further_buttons import acts
 
 if TYPE_CHECKING:
@@ -62,6 +74,7 @@ def render_details(brief: DecisionBrief, words: Words, *, changing: bool = False
         "details-if-carried": _describe_next_steps(brief, words),
         "rule-voting": _list_unusual_rules(brief, words),
     }
+    controls = {"result-declared": _offer_ruling_change(brief, words)}
     matches = describe_matches(brief.reader.register_matches, words) if brief.reader else ""
     blocks = [
         header(format_title(brief, words)),
@@ -69,7 +82,11 @@ def render_details(brief: DecisionBrief, words: Words, *, changing: bool = False
         *_render_own_vote(brief, words, changing=changing),
         *acts(brief, words),
         *([section(matches)] if matches else []),
-        *(section(strong(words.say(key)), *listed(lines, words)) for key, lines in labelled.items() if any(lines)),
+        *(
+            section(strong(words.say(key)), *listed(lines, words), accessory=controls.get(key))
+            for key, lines in labelled.items()
+            if any(lines)
+        ),
         *(block for label, text in rows(brief, words) for block in _render_long(label, text.split("\n"))),
         *_render_long(words.say("details-background"), list_background(brief, words)),
         *_render_proposal(brief, words),
@@ -149,6 +166,13 @@ def _list_waiting(brief: DecisionBrief, words: Words) -> list[str]:
 
 def _list_interests(brief: DecisionBrief, words: Words) -> list[str]:
     return [*list_interest_rulings(brief, words), *rulings(brief, words), many_recused(brief, words)]
+
+
+def _offer_ruling_change(brief: DecisionBrief, words: Words) -> Block | None:
+    changeable = brief.reader.rulings_to_change if brief.reader else ()
+    names = {row.id: by_names(brief, [row.declared_by], words) for row in brief.conflicts if row.id in changeable}
+    choices = list_change_buttons(names, words)
+    return select_menu(words.say("title-change-ruling"), *choices) if len(choices) > 1 else next(iter(choices), None)
 
 
 def _list_cover(brief: DecisionBrief, words: Words) -> list[str]:

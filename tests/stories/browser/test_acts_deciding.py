@@ -86,7 +86,7 @@ def around_the_open_one(day: str) -> tuple[Step, ...]:
             sees=("Objection recorded",),
         ),
         Step(who=DENTIST, types="/quorate votes", sees=("Your votes", "you said it is incorrect")),
-        Step(who=LEAD, types=f"/quorate extend {REF}", shows=("Change this vote",)),
+        Step(who=LEAD, types=f"/quorate extend {REF}", shows=("Edit proposal",)),
         Step(who=LEAD, on=(REF, "in favour ("), taps="decision.needed", keeps=True, shows=("Vote details",)),
         Step(who=LEAD, at=OPEN, taps="decision.change", fills={"time": "18:00"}, sees=("Voting now closes",)),
         Step(who=LEAD, types="/quorate withdraw", fills={"reason": "Not yet."}, sees=("Proposal withdrawn",)),

@@ -1,4 +1,4 @@
-"""A vote's papers on the page, from the proposal to a restart, and the other routes to Change this vote."""
+"""A vote's papers on the page, from the proposal to a restart, and the other routes to Edit proposal."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Papers on a vote, and Change this vote, as people use them in Slack and on the web page."""
+"""Papers on a vote, and Edit proposal, as people use them in Slack and on the web page."""
 
 from __future__ import annotations
 

@@ -74,7 +74,7 @@ def test_moving_to_a_vote_keeps_its_confirmation_and_further_tools_go_in_the_men
     *_, remind, move_on, more = controls(render_details(brief, SAY)["blocks"])
     assert (remind["action_id"], move_on["action_id"], "confirm" in move_on) == ("vote.remind", "consensus.vote", True)
     labels = [option["text"]["text"] for option in more["options"]]
-    assert labels[:3] == ["Withdraw proposal", "Comment", "Change this vote"]
+    assert labels[:3] == ["Withdraw proposal", "Comment", "Edit proposal"]
 
 
 @pytest.mark.parametrize(("state", "is_covered"), [(b.OfferState.ACCEPTED, True), (b.OfferState.OFFERED, False)])
