@@ -8,13 +8,13 @@ from dataclasses import replace
 from bot.rules.facts.findings import Finding
 from bot.services.alternates.mandate_spans import MEETING, PERIOD
 from bot.services.alternates.overview import ActingBrief
-from bot.services.meetings.absences import DEPUTY, PROXY, VOTE
+from bot.services.meetings.absences import DEPUTY, PROXY, VIEWS_ONLY, VOTE
 from bot.services.read_models.away import Absence, AwayBrief, add_standing_options, add_vote_cover, list_items_ahead
 from bot.services.read_models.decision import DecisionBrief
 from bot.services.read_models.meeting import MeetingBrief
 from bot.text import Words
 from bot.views.components.blocks import Block
-from bot.views.people.away import VIEWS_ONLY, render_form
+from bot.views.people.away import render_form
 from bot.views.votes import refused
 from bot.views.votes.decision_forms import no_seat
 

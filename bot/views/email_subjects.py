@@ -24,6 +24,7 @@ _KINDS_BY_TOPIC = {
     "deputy": (
         *("alternate-answered", "alternate-ended", "alternate-noted", "alternate-confirmed", "deputy-voted"),
         *("deputy-away", "cover-requested", "cover-ended-by-officer", "mandate-answered", "mandate-ended"),
+        *("cover-changed", "cover-held"),
         *("return-noted", "return-answered", "address-check-news"),
         *("proxy-answered", "proxy-void", "proxy-at-risk", "proxy-period-at-risk", "proxy-holder-away"),
         *("proxy-votes", "proxy-votes-disowned"),

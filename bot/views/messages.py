@@ -261,6 +261,8 @@ RENDER: Mapping[str, Render] = {
     "mandate-offer": mandates.offer,
     "mandate-answered": mandates.answered,
     "mandate-ended": mandates.ended,
+    "cover-changed": mandates.render_changed_cover,
+    "cover-held": mandates.render_held_cover,
     "standing-question": mandates.standing_question,
     "deputy-voted": _require_decision(receipts.deputy_voted),
     "absence-recorded": officer_cover.absence_recorded,

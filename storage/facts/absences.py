@@ -1,9 +1,14 @@
-"""A member's absence for a period, whether or not anyone covers it."""
+"""A member's absence for a period, and what has been entered about the cover for an absence."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
+from enum import StrEnum
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from storage.facts import Meeting
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -19,7 +24,7 @@ class Absence:
     """The member, or the officer who recorded it for them."""
     reason: str = ""
     cover: str | None = None
-    """The ID of the mandate that was arranged with it. The absence outlasts cover that someone else ends."""
+    """The ID of the mandate that the member arranged with it. The absence outlasts its cover."""
     meetings: str = ""
     """The IDs of the meetings for which it sent apologies, separated by commas."""
     ended_at: datetime | None = None
@@ -29,8 +34,46 @@ class Absence:
     def meeting_ids(self) -> tuple[str, ...]:
         return tuple(filter(None, self.meetings.split(",")))
 
+    @property
+    def is_one_day(self) -> bool:
+        """A day has 25 hours when the clocks go back."""
+        return self.ends_at is not None and self.ends_at - self.begins_at <= timedelta(hours=25)
+
     def includes(self, at: datetime) -> bool:
         return self.begins_at <= at and not self.is_over(at)
 
     def is_over(self, at: datetime) -> bool:
         return any(end is not None and end <= at for end in (self.ends_at, self.ended_at))
+
+    def keeps_from(self, meeting: Meeting) -> bool:
+        """Return whether it includes a meeting for which it sent no apologies. Any that it sent can be withdrawn."""
+        return self.includes(meeting.held_at) and meeting.id not in self.meeting_ids
+
+
+class CoverAnswer(StrEnum):
+    AWAY = "away"
+    """The absence, apologies or ruling was entered, so a named deputy may be called."""
+    DEPUTY = "deputy"
+    """The member chose one of their named deputies."""
+    NO_ONE = "no-one"
+    """The member chose no deputy although they had one, or they or an officer ended the cover."""
+    DECLINED = "declined"
+    """A deputy declined, gave up the cover or left."""
+    ATTENDING = "attending"
+    """The member will attend a meeting after all."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CoverChoice:
+    """One entry about a member's cover. `subject` is the ID of an absence, a meeting, a vote or an interest."""
+
+    team: str
+    id: str
+    body: str
+    member: str
+    subject: str
+    answer: CoverAnswer
+    deputy: str | None = None
+    authority: bool | None = None
+    said_by: str
+    at: datetime

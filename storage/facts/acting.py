@@ -74,6 +74,18 @@ class Mandate:
     moved_seat: str | None = None
     moved_holder: str | None = None
     """The two seats after a change of office. Queries return these as `seat` and `holder`."""
+    called_for: str | None = None
+    """The absence, meeting or interest for which a named deputy was called. Such cover follows the facts."""
+    item: str | None = None
+    """The only item of `meeting` that it covers, with its parts, because a ruling lets a deputy vote on that."""
+    exceptions: str | None = None
+    """The IDs of the meetings and votes that a period leaves out, separated by commas."""
+    takes_over: bool | None = None
+    """Whether a newly named deputy is to cover the member's present absences. None if the member was not asked."""
+
+    @property
+    def exception_ids(self) -> frozenset[str]:
+        return frozenset(self.exceptions.split(",") if self.exceptions else ())
 
     @property
     def is_for_absence(self) -> bool:

@@ -4,7 +4,7 @@ They describe the schema only: queries use SQLAlchemy Core, not the ORM. A chang
 `storage.migrations`.
 """
 
-from storage.tables.absences import Absences
+from storage.tables.absences import Absences, CoverChoices
 from storage.tables.acting import Mandates, ProxyInstructions, ProxyVotes
 from storage.tables.addresses import AccountLinks, AddressChanges, Addresses, Browsers, Codes
 from storage.tables.around import (
@@ -103,6 +103,7 @@ __all__ = [
     "Contacts",
     "Corrections",
     "Counters",
+    "CoverChoices",
     "Decisions",
     "Denials",
     "Disclosures",

@@ -1,4 +1,4 @@
-"""The table of members' absences for a period."""
+"""The tables of members' absences for a period, and of choices about cover."""
 
 from __future__ import annotations
 
@@ -6,7 +6,8 @@ from datetime import datetime
 
 from sqlalchemy import Index, Text, UniqueConstraint
 
-from storage.columns import Instant
+from storage.columns import Instant, Words
+from storage.facts.absences import CoverAnswer
 from storage.tables.base import Row, column, number, owned
 
 
@@ -24,3 +25,18 @@ class Absences(Row, table=True):
     meetings: str
     ended_at: datetime | None = column(Instant(), nullable=True)
     __table_args__ = (UniqueConstraint("team", "id"), owned("bodies", "body"), Index(None, "team", "body"))
+
+
+class CoverChoices(Row, table=True):
+    number: int | None = number()
+    team: str
+    id: str
+    body: str
+    member: str
+    subject: str
+    answer: CoverAnswer = column(Words(CoverAnswer))
+    deputy: str | None
+    authority: bool | None
+    said_by: str
+    at: datetime = column(Instant())
+    __table_args__ = (UniqueConstraint("team", "id"), owned("bodies", "body"), Index(None, "team", "subject"))

@@ -42,6 +42,10 @@ class Mandates(Row, table=True):
     recorded_by: str | None
     moved_seat: str | None
     moved_holder: str | None
+    called_for: str | None
+    item: str | None
+    exceptions: str | None
+    takes_over: bool | None
     __table_args__ = (
         UniqueConstraint("team", "id"),
         owned("bodies", "body"),

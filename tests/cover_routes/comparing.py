@@ -129,8 +129,9 @@ class Comparison:
     def _compare_meeting(self, scope: Scope, meeting: str) -> Differences:
         papers = _without_secretary(self.expected.list_sent_papers(scope))
         for meaning in (Meaning.NOTICE, Meaning.AGENDA):
+            # A preloaded meeting exists from the start, so anyone who ever covered its day may have had its notice.
             is_optional = meaning is Meaning.NOTICE and scope is Scope.MEETING and self.story.is_preloaded
-            people = People(frozenset(), papers.allowed) if is_optional else papers
+            people = People(frozenset(), papers.allowed.union(self.expected.covered_days)) if is_optional else papers
             sent, about = self._list_recipients(meaning, meeting) & OUTSIDERS, f"({scope}'s {meaning.name.lower()})"
             yield from _compare_people(people, sent, "papers not sent", "papers wrongly sent", about)
         yield from self._compare_readers(scope, meeting, OTHER_ITEM)

@@ -102,9 +102,13 @@ class Player:
         self._name_deputy(self.story.deputy, votes=(self.vote,) if is_ticked else ())
 
     def _name_second_deputy(self) -> None:
-        has_field = "takes_over" in NameDeputy.__dataclass_fields__
-        is_asked = has_field and is_asked_about_taking_over(self.story, self.entered)
-        self._name_deputy(SECOND_DEPUTY, **({"takes_over": self.story.takes_over} if is_asked else {}))
+        """The form asks about an absence with one question, and about each open vote with a tick."""
+        if not is_asked_about_taking_over(self.story, self.entered):
+            self._name_deputy(SECOND_DEPUTY)
+            return
+        is_for_vote = self.story.absence is Scope.VOTE or self.story.ruled_on is Scope.VOTE
+        votes = (self.vote,) if is_for_vote and self.story.takes_over else ()
+        self._name_deputy(SECOND_DEPUTY, takes_over=self.story.takes_over, votes=votes)
 
     def _name_deputy(self, deputy: str, **answers) -> None:
         form = {"body": self.workspace.body, "person": deputy, "authority": self.authority}

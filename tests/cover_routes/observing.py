@@ -9,6 +9,8 @@ from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
 from bot.services.alternates.overview import ActingBrief, ActingQuery, MandateLine, read_cover_list
 from bot.services.decisions.vote_reminders import list_vote_reminders
+from bot.services.meetings.apologies import load_absent
+from bot.services.people.at_meeting import load_meeting
 from bot.services.people.confidence import decision_told, item_told
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import meeting_brief
@@ -64,6 +66,8 @@ def list_messages(workspace: Workspace) -> list[Message]:
 def _read_meaning(kind: str, data: dict) -> Meaning:
     if kind == "mandate-offer" and data.get("only_when_away"):
         return Meaning.OTHER  # It asks them to be a named deputy.
+    if kind == "cover-changed":
+        return Meaning.DEPUTISING if data["is_needed"] else Meaning.RELEASED
     return MEANINGS.get(kind, Meaning.UNKNOWN)
 
 
@@ -118,7 +122,7 @@ def find_counted(workspace: Workspace, meeting: str, seat: str) -> str:
     """Return whom the secretary's forecast counts in a seat. Every other member is expected to come."""
     tx, committee = workspace.read(SECRETARY), workspace.committee
     brief = meeting_brief(tx, MeetingQuery(act=tx.act, meeting=meeting, reader=SECRETARY))
-    quorum, absent = brief.forecast.quorum, brief.around.absent.get(seat)
+    quorum, absent = brief.forecast.quorum, load_absent(tx, load_meeting(tx, meeting, lock=False)).get(seat)
     everyone = committee.voters if committee is PMG else committee.seats
     if quorum is not None and quorum.present < len(everyone):
         return NO_ONE

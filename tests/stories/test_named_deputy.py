@@ -25,7 +25,7 @@ async def test_a_member_names_a_deputy_goes_away_and_comes_back(away):
     await away.send(MEMBER, person=DEPUTY)
     await workspace.answer(DEPUTY, "Will you be Siân Maddocks’s deputy?", "mandate.accept")
     await workspace.told(MEMBER, "Dr Ffion Morris is your named deputy")
-    assert "Your deputy: Dr Ffion Morris" in await read_home(away, MEMBER)
+    assert "Named deputy: Dr Ffion Morris" in await read_home(away, MEMBER)
     assert "Named deputy for Siân Maddocks" in await read_home(away, DEPUTY)
     await away.enter(MEMBER, "/apologies")
     assert away.presets(MEMBER)[1:] == [away.targets["meeting"], "deputy"]

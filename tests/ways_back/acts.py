@@ -75,6 +75,7 @@ _UNDONE = {
     "revoke_proxy > give_proxy": "votes/test_proxies.py::test_the_grantor_takes_it_back_until_the_close_and_the_holder_is_told",
     "report_absence > come_back": "participation/test_deputies.py::test_an_absence_needs_no_acceptance_or_last_day_and_ends_when_the_member_is_back",
     "record_absence > come_back": "participation/test_stored_absences.py::test_coming_back_from_cover_ends_the_absence_and_tells_the_officer",
+    "start_held_cover > end_mandate": "participation/test_called_deputies.py::test_only_the_member_starts_cover_that_rests_on_the_deputys_own_entry[absence]",
     "come_back > report_absence": "test_undoing.py::test_someone_who_is_back_too_soon_goes_away_again",
     "answer_standing > report_absence": "participation/test_deputies.py::test_a_standing_deputy_votes_as_before_until_the_member_who_is_asked_once_changes_it",
     "answer_return > note_acting": "test_undoing.py::test_a_deputy_takes_the_seat_back_from_a_member_who_did_not_return",

@@ -221,10 +221,10 @@ AHEAD = (PresenceState.APOLOGIES, PresenceState.EXPECTED)
 async def note_me(desk: HandlerContext, tap: Interaction) -> Answer:
     """Record the user's own attendance from a button (present, apologies, coming or left), and confirm privately."""
     state = _STATE_BY_ACTION[tap.name]
-    is_on_agenda = state is PresenceState.EXPECTED and tap.view.get("callback_id") == "page.agenda"
-    act = tap.act_on_page if is_on_agenda else tap.act
+    is_in_window = state is PresenceState.EXPECTED and tap.view.get("callback_id") in ("page.agenda", "away.send")
+    act = tap.act_on_page if is_in_window else tap.act
     result = await desk.run(note_self, NoteSelf(act=act, meeting=tap.value, state=state))
-    if is_on_agenda:
+    if is_in_window:
         await show_result_page(desk, tap, result, "noted-expected")
         return None
     is_shown = state in AHEAD and await _will_show_reply(desk, tap)

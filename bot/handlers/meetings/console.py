@@ -324,7 +324,8 @@ async def redraw(desk: HandlerContext, tap: Interaction) -> Answer:
 async def tick_everyone(desk: HandlerContext, tap: Interaction) -> Answer:
     """Tick everyone who is not known to be away. Nothing is recorded until the meeting is started."""
     console = await desk.read(read_console, MeetingQuery(act=tap.act, meeting=tap.value))
-    expected = [entry for entry in console.expected if not (entry.is_away or entry.is_only_named)] if console else []
+    listed = console.expected if console else ()
+    expected = [entry for entry in listed if not (entry.is_away or entry.is_on_leave or entry.is_only_named)]
     keys = [entry.key for entry in expected if entry.key not in list_apologies(read_entered(tap))]
     others = {name: value for name, value in tap.all_entered.items() if not name.startswith(f"{PRESENT}.")}
     await _redraw_with(desk, tap, {**others, f"{PRESENT}.0": ",".join(keys)})

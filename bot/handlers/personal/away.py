@@ -15,6 +15,7 @@ from bot.handlers.personal.proxy_votes import open_for_officer
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
 from bot.rules.parsing.references import body_typed
+from bot.services.alternates.cover_answers import StartHeldCover, start_held_cover
 from bot.services.alternates.mandate_answers import EndMandate, end_mandate
 from bot.services.alternates.mandate_spans import MEETING, PERIOD
 from bot.services.alternates.nominations import CancelNomination, cancel_nomination
@@ -24,6 +25,7 @@ from bot.services.meetings.absences import (
     DEPUTY,
     NO_ONE,
     PROXY,
+    VIEWS_ONLY,
     VOTE,
     AbsenceRecorded,
     LaterStepRefusedError,
@@ -49,13 +51,7 @@ from bot.views.components.fields import AUTHORITY, FREE
 from bot.views.components.person_field import EMAIL
 from bot.views.meetings.apologies import render_apologies_form
 from bot.views.meetings.proxy_votes import check_later_votes, read_votes
-from bot.views.people.away import (
-    UNTIL_BACK,
-    VIEWS_ONLY,
-    render_confirmation,
-    render_form,
-    render_naming_form,
-)
+from bot.views.people.away import TAKES_OVER, UNTIL_BACK, render_confirmation, render_form, render_naming_form
 
 _FIELD_BY_REFUSAL = FIELD_BY_REFUSAL | dict.fromkeys(("stand-in-is-a-member", "stand-in-is-away"), "chair")
 _FIELD_BY_REFUSAL |= dict.fromkeys(("already-named", "already-your-deputy", "rules-on-the-seat"), "person")
@@ -234,6 +230,12 @@ async def on_back(desk: HandlerContext, tap: Interaction) -> Answer:
     return None
 
 
+async def on_start_cover(desk: HandlerContext, tap: Interaction) -> Answer:
+    body, subject, deputy = tap.value.split()
+    await desk.run(start_held_cover, StartHeldCover(act=tap.act, body=body, subject=subject, person=deputy))
+    return None
+
+
 async def open_naming(desk: HandlerContext, tap: Interaction) -> Answer:
     """Open "Name your deputy". A typed vote or period is an absence, so that opens "I'm away" instead."""
     typed = await read_typed(desk, tap, DEPUTY)
@@ -276,6 +278,7 @@ async def submit_naming(desk: HandlerContext, tap: Interaction) -> Answer:
         seat=tap.entered("seat"),
         authority=AUTHORITY.get(tap.entered("authority")),
         votes=tuple(filter(None, tap.entered("votes").split(","))),
+        takes_over=TAKES_OVER.get(tap.entered("takes_over")),
     )
     try:
         result = await run_for_person(desk, tap, name_deputy, command)
@@ -296,6 +299,7 @@ ACTIONS = {
     "away.change": redraw_form,
     "away.end": end_cover,
     "away.back": on_back,
+    "cover.start": on_start_cover,
     "deputy.name": open_naming,
     "deputy.committee": redraw_naming,
     "away.cancel": cancel_request,

@@ -3,31 +3,43 @@
 from __future__ import annotations
 
 from bot.services.alternates.mandate_spans import Span, meet, span_of
-from bot.services.common.cover import list_current_cover
+from bot.services.common.cover import is_in_force, list_current_cover
 from bot.services.people.away import describe_missed_meetings, list_absences
-from storage.facts import MandateKind, Meeting, OfferState
+from storage.facts import Mandate, MandateKind, Meeting, OfferState
 from storage.facts.absences import Absence
 from storage.message_keys import make_key
 from storage.transaction import Transaction
 
 
-def describe_deputy(tx: Transaction, absence: Absence) -> dict[str, object]:
-    """Return the message data that says who deputises during an absence that its member reported."""
+def find_deputy(tx: Transaction, absence: Absence) -> Mandate | None:
+    """Return the deputy whom the member asked to cover an absence, or else the first who covers any of its days."""
     period = Span(begins_at=absence.begins_at, ends_at=absence.ends_at)
     current = list_current_cover(tx, absence.body, MandateKind.ALTERNATE, with_requests=True)
     deputies = [cover for cover in current if cover.given_by == absence.person and meet(tx, span_of(cover), period)]
-    chosen = next((cover for cover in deputies if cover.id == absence.cover), None)
+    periods = [cover for cover in deputies if cover.begins_at or cover.id == absence.cover]
+    return min(periods, key=lambda cover: (cover.id != absence.cover, cover.begins_at), default=None)
+
+
+def describe_deputy(tx: Transaction, absence: Absence) -> dict[str, object]:
+    """Return the message data that says who deputises during an absence."""
+    period = Span(begins_at=absence.begins_at, ends_at=absence.ends_at)
+    current = list_current_cover(tx, absence.body, MandateKind.ALTERNATE, with_requests=True)
+    has_deputy = any(cover.given_by == absence.person and meet(tx, span_of(cover), period) for cover in current)
+    deputy = find_deputy(tx, absence)
+    profile = tx.person(deputy.person) if deputy else None
+    is_called = deputy is not None and deputy.called_for and is_in_force(deputy, max(absence.begins_at, tx.now()))
     return {
-        "person": chosen.person if chosen else "",
-        "is_covered": chosen is not None and chosen.state is OfferState.ACCEPTED,
-        "has_other_deputy": chosen is None and bool(deputies),
+        "mandate": deputy.id if deputy and is_called else "",
+        "person": deputy.person if deputy else "",
+        "name": profile.name if profile else "",
+        "is_covered": deputy is not None and deputy.state is OfferState.ACCEPTED,
+        "has_other_deputy": deputy is None and has_deputy,
     }
 
 
 def follow_cover(tx: Transaction, body: str, member: str) -> None:
     for absence in list_absences(tx, body, member):
-        if absence.recorded_by == member:
-            tx.amend_message(make_key("absence-recorded", absence.id, member), describe_deputy(tx, absence))
+        tx.amend_message(make_key("absence-recorded", absence.id, member), describe_deputy(tx, absence))
 
 
 def follow_move(tx: Transaction, meeting: Meeting) -> None:
@@ -35,9 +47,10 @@ def follow_move(tx: Transaction, meeting: Meeting) -> None:
     absences = [absence for absence in tx.absences(meeting.body) if meeting.id in absence.meeting_ids]
     for absence in absences:
         keys = [make_key("absence-recorded", absence.id, absence.person)]
-        if absence.cover:
+        called = [cover.id for cover in tx.mandates(meeting.body) if cover.called_for == absence.id]
+        for cover in filter(None, (absence.cover, *called)):
             kinds = ("absence-recorded", "cover-requested", "mandate-answered")
-            keys += [make_key(kind, absence.cover, absence.person) for kind in kinds]
+            keys += [make_key(kind, cover, absence.person) for kind in kinds]
         for key in keys:
             message = tx.parcel(key)
             if message is not None and "apologies" in message.data:

@@ -10,7 +10,15 @@ from bot.rules.conduct.acting import are_deputies_voteless
 from bot.rules.conduct.votes import find_barring_seat, may_give_proxy
 from bot.rules.facts.record import Channel
 from bot.services.alternates.offers import end_nomination, end_proxies, nominations_for
-from bot.services.common.cover import MEETING_LENGTH, lasts, list_cover_at, list_cover_moments, list_register
+from bot.services.common.cover import (
+    MEETING_LENGTH,
+    NOT_NEEDED,
+    is_in_force,
+    lasts,
+    list_cover_at,
+    list_cover_moments,
+    list_register,
+)
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify
 from bot.services.interests.suggestions import suggest_to_alternate
@@ -63,11 +71,12 @@ def carry_over(tx: Transaction, decision: Decision, meeting: str | None = None, 
     at = judged_as_of(held, decision.opened_at) if held else decision.opened_at
     mandates = list_cover_at(tx, decision.body, at, meeting=meeting)
     if held is not None:
+        mandates = [mandate for mandate in mandates if held.id not in mandate.exception_ids]
         mandates += [m for m in list_ended_since(tx, held, tx.sitting(held.id)) if m.kind is MandateKind.PROXY]
     if held is not None and meeting is None:  # How a proxy votes depends on the item, which is not known yet.
         mandates = [mandate for mandate in mandates if mandate.kind is not MandateKind.PROXY]
     _apply_mandates(tx, decision, holders, _instruct(tx, decision, mandates), decision.opened_at, set_aside=set_aside)
-    _call_named_deputies(tx, decision)
+    call_named_deputies(tx, decision)
 
 
 def renew_proxy(tx: Transaction, motion: Decision, mandate: Mandate) -> None:
@@ -109,15 +118,19 @@ def _has_member_come(tx: Transaction, decision: Decision, mandate: Mandate) -> b
     return facts is not None and facts.there.get(mandate.seat) == mandate.given_by
 
 
-def _call_named_deputies(tx: Transaction, decision: Decision) -> list[Mandate]:
+def call_named_deputies(tx: Transaction, decision: Decision) -> list[Mandate]:
     """Give a vote between meetings to the first named deputy of each member for whom a ruling lets a deputy vote."""
     seats = recusals_on(tx, decision.id).for_alternates if decision.channel is Channel.REMOTE else ()
+    if not seats:
+        return []
     called = []
-    for mandate in _reseat(tx, decision, list_register(tx, decision.body)) if seats else ():
+    declined = {(n.seat, n.person) for n in tx.nominations(decision=decision.id) if n.state is OfferState.DECLINED}
+    for mandate in _reseat(tx, decision, list_register(tx, decision.body)):
         is_free = mandate.seat in seats and not nominations_for(tx, decision, mandate.seat)
+        is_free = is_free and (mandate.seat, mandate.person) not in declined
         if is_free and mandate.authority is not False and _is_needed(tx, decision, mandate):
             holders = get_seat_holders(tx, decision, tx.electorate(decision.id))
-            renewable = list_ended_by_rulings(tx, decision)
+            renewable = list_ended_by_rulings(tx, decision) | list_ended_for(tx, decision, "replaced")
             called += _apply_mandates(tx, decision, holders, [mandate], tx.now(), renewable=renewable)
     return called
 
@@ -147,17 +160,35 @@ def join_open_votes(tx: Transaction, body: str) -> None:
         _join_vote(tx, decision_id, mandates)
 
 
-def _join_vote(tx: Transaction, decision_id: str, mandates: list[Mandate]) -> None:
+def leave_vote(tx: Transaction, decision_id: str, cover: Mandate) -> None:
+    """Take an open vote back from a deputy whose cover now leaves it out, unless they have cast it."""
+    if (decision := tx.lock_decision(decision_id, exclusive=True)) is None:
+        return
+    for nomination in tx.nominations(decision=decision_id):
+        is_live = nomination.mandate == cover.id and nomination.state in LIVE_OFFER_STATES
+        if is_live and tx.live_ballot(decision_id, nomination.seat) is None:
+            end_nomination(tx, decision, nomination, NOT_NEEDED)
+
+
+def rejoin_vote(tx: Transaction, decision_id: str, cover: Mandate) -> None:
+    """Give an open vote to a deputy whose cover no longer leaves it out."""
+    if is_in_force(cover, tx.now()):
+        earlier = (n for n in tx.nominations(decision=decision_id) if n.mandate == cover.id)
+        _join_vote(tx, decision_id, [cover], frozenset(n.id for n in earlier if n.state is OfferState.ENDED))
+
+
+def _join_vote(
+    tx: Transaction, decision_id: str, mandates: list[Mandate], renewable: frozenset[str] = frozenset()
+) -> None:
     decision = tx.lock_decision(decision_id, exclusive=True)
     now = tx.now()
     if decision is None or decision.state is not DecisionState.OPEN or (decision.closes_at or now) <= now:
         return
     holders = get_seat_holders(tx, decision, tx.electorate(decision_id))
     mandates = _carry_cover(tx, decision, reseat_cover(tx, mandates, holders))
-    carried = _apply_mandates(
-        tx, decision, holders, [mandate for mandate in mandates if _is_needed(tx, decision, mandate)], now
-    )
-    carried += _call_named_deputies(tx, decision)
+    needed = [mandate for mandate in mandates if _is_needed(tx, decision, mandate)]
+    carried = _apply_mandates(tx, decision, holders, needed, now, renewable=renewable)
+    carried += call_named_deputies(tx, decision)
     for mandate in carried:
         if mandate.kind is MandateKind.ALTERNATE:
             suggest_to_alternate(tx, decision, mandate.person, now)
@@ -188,20 +219,22 @@ def restore_mandates(tx: Transaction, decision: Decision, earlier: Recusals) -> 
         holders = get_seat_holders(tx, decision, tx.electorate(decision.id))
         _apply_mandates(tx, decision, holders, freed, now, renewable=list_ended_by_rulings(tx, decision))
     _release_named_deputies(tx, decision, earlier.for_alternates - ruled.for_alternates)
-    for mandate in _call_named_deputies(tx, decision):
+    for mandate in call_named_deputies(tx, decision):
         suggest_to_alternate(tx, decision, mandate.person, now)
 
 
 def list_ended_by_rulings(tx: Transaction, decision: Decision) -> frozenset[str]:
-    """Return the IDs of the nominations and proxies that a ruling ended. Only the audit log keeps the reason."""
+    return list_ended_for(tx, decision, "recused", "holder-recused", "ruling-changed")
+
+
+def list_ended_for(tx: Transaction, decision: Decision, *reasons: str) -> frozenset[str]:
+    """Return the IDs of the nominations and proxies that ended for these reasons, which only the audit log keeps."""
     events = (
         (key, json.loads(event.bytes)["data"])
         for kind, key in (("alternate", "nomination"), ("proxy", "proxy"))
         for event in tx.entries_of(decision.body, f"slack:{kind}:ended")
     )
-    return frozenset(
-        data[key] for key, data in events if data.get("why") in ("recused", "holder-recused", "ruling-changed")
-    )
+    return frozenset(data[key] for key, data in events if data.get("why") in reasons)
 
 
 def begin_mandates(tx: Transaction, command: BeginMandates) -> bool:
@@ -268,6 +301,7 @@ def _apply_mandates(
         for mandate in _carry_cover(tx, decision, reseat_cover(tx, mandates, holders))
         if mandate.state is OfferState.ACCEPTED
         and mandate.id not in applied_ids
+        and decision.id not in mandate.exception_ids
         and holders.get(mandate.seat) == mandate.given_by
         if not _is_barred(mandate, ruled)
     ]

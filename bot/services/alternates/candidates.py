@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.votes import may_deputise_from, may_nominate_alternate
 from bot.rules.facts.findings import Finding
-from bot.services.alternates.nominations import seat_settled
+from bot.services.alternates.vote_deputies import seat_settled
 from bot.services.common.cover import list_asked_deputies
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.permissions import check_timing, not_met

@@ -33,11 +33,6 @@ def end_absences(tx: Transaction, body: Body, absences: Sequence[Absence]) -> No
     forward_body_requests(tx, body.id)
 
 
-def end_absence_with_cover(tx: Transaction, body: Body, cover: Mandate) -> None:
-    """End the absence for which cover was arranged, because its member has cancelled the cover or taken over."""
-    end_absences(tx, body, [away for away in list_absences(tx, body.id, cover.given_by) if away.cover == cover.id])
-
-
 def end_leavers_absences(tx: Transaction, body_id: str, person: str) -> None:
     """End the absences of someone who has just left a seat, unless they hold another."""
     if person not in tx.holders(body_id).values() and (body := tx.body(body_id)) is not None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import are_deputies_voteless, get_deputy_limit
@@ -50,11 +50,13 @@ def on_record(tx: Transaction, mandate: Mandate) -> dict[str, object]:
         "begins_at": mandate.begins_at.isoformat() if mandate.begins_at else None,
         "ends_at": mandate.ends_at.isoformat() if mandate.ends_at else None,
         **_describe_origin(mandate),
+        **({"exceptions": sorted(mandate.exception_ids)} if mandate.exceptions else {}),
     }
 
 
 def _describe_origin(mandate: Mandate) -> dict[str, object]:
     facts = {"only_when_away": mandate.only_when_away, "presumed": mandate.presumed, "recorded_by": mandate.recorded_by}
+    facts |= {"called_for": mandate.called_for, "item": mandate.item, "takes_over": mandate.takes_over}
     return {name: value for name, value in facts.items() if value}
 
 
@@ -91,6 +93,10 @@ def told_of(tx: Transaction, body: Body, mandate: Mandate) -> dict[str, object]:
         and (limit := get_deputy_limit(terms))
     ):
         data["limit"] = limit
+    if mandate.item and (item := tx.item(mandate.item)) is not None and item.confidential is None:
+        data["item_title"] = item.title
+    if left_out := _list_meetings_left_out(tx, mandate):
+        data["left_out"] = " ".join(held_at.isoformat() for held_at in left_out)
     if cut_short := list_cut_short(tx, mandate):
         data["cuts_short_until"] = max(other.ends_at for other in cut_short if other.ends_at).isoformat()
     moments = {
@@ -99,6 +105,15 @@ def told_of(tx: Transaction, body: Body, mandate: Mandate) -> dict[str, object]:
         "ends_at": mandate.ends_at,
     }
     return data | {name: at.isoformat() for name, at in moments.items() if at is not None}
+
+
+def _list_meetings_left_out(tx: Transaction, mandate: Mandate) -> list[datetime]:
+    """Return when the meetings are that a period leaves out, unless the same deputy covers them separately."""
+    if not mandate.exceptions:
+        return []
+    own = (cover for cover in tx.mandates_of(mandate.person) if cover.given_by == mandate.given_by and not cover.item)
+    meetings = map(tx.meeting, mandate.exception_ids - {cover.meeting for cover in own if cover.kind is mandate.kind})
+    return sorted(meeting.held_at for meeting in meetings if meeting)
 
 
 def list_cut_short(tx: Transaction, mandate: Mandate) -> list[Mandate]:
@@ -208,7 +223,9 @@ def tell_mandate(
     """Queue a message about a mandate to one person. With `anew`, update the existing message instead."""
     if mandate.begins_at and not mandate.ended_at and kind == get_confirmation_kind(mandate):
         absences = list_absences(tx, body.id, mandate.given_by)
-        if absence := next((away for away in absences if away.cover == mandate.id), None):
+        if absence := next(
+            (away for away in absences if away.id == mandate.called_for or away.cover == mandate.id), None
+        ):
             more |= describe_missed_meetings(tx, absence)
     tx.post(
         kind,

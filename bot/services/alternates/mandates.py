@@ -22,22 +22,24 @@ from bot.services.alternates.mandate_messages import (
 )
 from bot.services.alternates.mandate_spans import Span, meet, read_span, span_of
 from bot.services.alternates.standing_in import NameStandIn, StandInNamed, name_stand_in
-from bot.services.common.cover import has_expired, list_current_cover, list_meeting_cover, list_register
+from bot.services.common.cover import has_expired, lasts, list_current_cover, list_meeting_cover, list_register
 from bot.services.common.fields import FieldErrors
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.address_checks import request_address_checks
 from bot.services.people.at_meeting import days_off
 from bot.services.people.came import sent_enough
+from bot.services.people.cover_choices import record_choice
 from bot.services.people.in_body import may_sit
 from bot.services.people.meeting_notices import send_missed_notices
 from bot.services.people.on_decision import actor_without_seat
 from bot.services.people.ruling_requests import forward_body_requests
 from storage.facts import Act, Mandate, MandateKind, OfferState
+from storage.facts.absences import CoverAnswer
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Collection, Iterator
 
     from bot.rules.terms.parts import Terms
     from storage.facts import Body
@@ -64,6 +66,10 @@ class NameAlternate:
     authority: bool | None = None
     is_with_apologies: bool = False
     """Whether the message about the member's apologies will confirm this cover."""
+    takes_over: bool | None = None
+    """For the scope NAMED, whether they are to cover the member's present absences once they accept."""
+    will_cover: bool = False
+    """For the scope NAMED, whether their request should say that accepting starts cover."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -115,13 +121,42 @@ def name_alternate(tx: Transaction, command: NameAlternate) -> MandateGiven | St
             alone = Finding(code="stand-in-for-a-meeting", met=False, reading="entry")
             return FieldErrors(errors={"scope": alone})
         return name_stand_in(tx, NameStandIn(act=command.act, meeting=span.meeting, person=command.person))
-    if asks_for_authority(terms) and command.authority is None:
-        missing = Finding(code="authority-missing", met=False, reading="entry")
-        return FieldErrors(errors={"authority": missing})
-    finding = cannot_act(tx, body, seat, command.person, span)
-    if finding is not None:
-        return refuse_in(tx, "alternate-naming", finding, body=body.id)
+    if (problem := check_deputy(tx, body, seat, command, span)) is not None:
+        return problem
+    if (span.meeting or span.begins_at) and (cover := find_deputy_cover(tx, command, span)) is not None:
+        return MandateGiven(mandate=cover.id, body=body.id, kind=cover.kind, seat=cover.seat, person=cover.person)
+    if span.meeting is not None:
+        record_choice(tx, body.id, command.act.person, span.meeting, CoverAnswer.AWAY)
     return _add_deputy(tx, body, seat, command, span)
+
+
+def check_deputy(
+    tx: Transaction, body: Body, seat: str, command: NameAlternate, span: Span
+) -> Refusal | FieldErrors | None:
+    """Return why a member can't have this deputy. Cover for which a named deputy was called gives way to it."""
+    if asks_for_authority(tx.terms(body.terms)) and command.authority is None:
+        return FieldErrors(errors={"authority": Finding(code="authority-missing", met=False, reading="entry")})
+    called = {m.id for m in list_current_cover(tx, body.id) if m.called_for and m.given_by == command.act.person}
+    finding = cannot_act(tx, body, seat, command.person, span, ignoring=called)
+    return None if finding is None else refuse_in(tx, "alternate-naming", finding, body=body.id)
+
+
+def find_deputy_cover(tx: Transaction, command: NameAlternate, span: Span) -> Mandate | None:
+    """Return the same deputy's cover, or the member's earlier request to them, if it includes the whole span."""
+    wanted = (command.act.person, command.person, command.authority)
+    for mandate in list_current_cover(tx, command.body, MandateKind.ALTERNATE, with_requests=True):
+        is_same = (mandate.given_by, mandate.person, mandate.authority) == wanted
+        if is_same and command.seat in ("", mandate.seat) and _is_span_covered(tx, mandate, span):
+            return mandate
+    return None
+
+
+def _is_span_covered(tx: Transaction, mandate: Mandate, span: Span) -> bool:
+    if span.meeting is not None:
+        meeting = tx.meeting(span.meeting)
+        return meeting is not None and lasts(mandate, meeting.held_at, meeting.id)
+    lasts_to_end = mandate.ends_at is None or (span.ends_at is not None and span.ends_at <= mandate.ends_at)
+    return lasts_to_end and lasts(mandate, span.begins_at or tx.now(), None)
 
 
 def _add_deputy(tx: Transaction, body: Body, seat: str, command: NameAlternate, span: Span) -> MandateGiven:
@@ -141,17 +176,18 @@ def _add_deputy(tx: Transaction, body: Body, seat: str, command: NameAlternate, 
         begins_at=span.begins_at,
         ends_at=span.ends_at,
         only_when_away=span.only_when_away,
+        takes_over=command.takes_over if span.only_when_away else None,
     )
     if mandate.is_for_absence and list_register(tx, body.id, seat, mandate.person):
         return start_cover(tx, body, mandate, is_with_apologies=command.is_with_apologies)
-    return offer_mandate(tx, body, mandate, "slack:alternate:named")
+    return offer_mandate(tx, body, mandate, "slack:alternate:named", will_cover=command.will_cover)
 
 
 def start_cover(tx: Transaction, body: Body, mandate: Mandate, *, is_with_apologies: bool = False) -> MandateGiven:
     """Store cover by a named deputy, which needs no second acceptance."""
     mandate = replace(mandate, state=OfferState.ACCEPTED, answered_at=tx.now(), presumed=True)
     given = offer_mandate(tx, body, mandate, "slack:alternate:named")
-    if mandate.recorded_by is None and not is_with_apologies:
+    if not is_with_apologies:
         tell_mandate(tx, "mandate-answered", body, mandate, mandate.given_by)
     put_into_effect(tx, mandate)
     return given
@@ -202,11 +238,13 @@ def give_standing_proxy(tx: Transaction, command: GiveStandingProxy) -> MandateG
     return offer_mandate(tx, body, mandate, "slack:proxy:given")
 
 
-def offer_mandate(tx: Transaction, body: Body, mandate: Mandate, event: str) -> MandateGiven:
+def offer_mandate(
+    tx: Transaction, body: Body, mandate: Mandate, event: str, *, will_cover: bool = False
+) -> MandateGiven:
     tx.add_mandate(mandate)
     tx.log(body.id, event, on_record(tx, mandate))
-    choice = describe_instruction(tx, body, mandate)
-    tell_mandate(tx, "mandate-offer", body, mandate, mandate.person, anew=False, **choice)
+    details = describe_instruction(tx, body, mandate) | ({"will_cover": True} if will_cover else {})
+    tell_mandate(tx, "mandate-offer", body, mandate, mandate.person, anew=False, **details)
     refresh_mandate_messages(tx, body, mandate)
     retire_replaced_requests(tx, mandate)
     if list_cut_short(tx, mandate):  # Whichever form they used, the member is warned and can cancel.
@@ -233,15 +271,20 @@ def seat_in(tx: Transaction, body: Body, terms: Terms, person: str, meant: str =
     )
 
 
-def cannot_act(tx: Transaction, body: Body, seat: str, person: str, span: Span, *, but: str = "") -> Finding | None:
-    """Return why the person cannot be the seat's alternate during `span`, or None. `but` is a mandate to ignore."""
+def cannot_act(
+    tx: Transaction, body: Body, seat: str, person: str, span: Span, *, but: str = "", ignoring: Collection[str] = ()
+) -> Finding | None:
+    """Return why the person cannot be the seat's alternate during `span`, or None.
+
+    `but` is the request that they are accepting. The mandates in `ignoring` are no obstacle either.
+    """
     terms = tx.terms(body.terms)
     if not may_sit(tx.person(person)):
         return not_met(terms, "not-in-workspace", "alternates", person=person)
     own_seats = (name for name, holder in sorted(tx.holders(body.id).items()) if holder == person)
     barring_seat = find_barring_seat(terms, own_seats, seat)
     current = list_current_cover(tx, body.id, MandateKind.ALTERNATE, with_requests=True)
-    alike = [m for m in current if m.person == person and m.id != but]
+    alike = [m for m in current if m.person == person and m.id not in (but, *ignoring)]
     if span.only_when_away and any(m.seat == seat and not m.is_for_absence for m in alike):
         return not_met(terms, "already-your-deputy", "alternates", person=person)
     named = [m for m in alike if meet(tx, span_of(m), span)]

@@ -7,17 +7,19 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Ruling
 from bot.services.alternates.at_meetings import may_act_here, named_since
+from bot.services.common.cover import list_item_cover
+from bot.services.matters.headings import find_scope
 from bot.services.matters.shared_interests import (
     list_item_interests,
 )
 from bot.services.people.at_meeting import list_notified_seats, load_meeting, open_at, store_presence
 from bot.services.people.attendance import load_attendance_list
-from bot.services.people.recusals import list_declared_at
+from bot.services.people.recusals import find_replaced_members, list_declared_at
 from bot.services.record.outcomes import ended
 from bot.services.record.roll import list_mandates
 from bot.services.record.rules_input import load_facts
 from bot.services.record.ties import find_casting_voter, needs_casting_vote
-from storage.facts import MandateKind, PresenceState, SittingState
+from storage.facts import Mandate, MandateKind, PresenceState, SittingState
 
 if TYPE_CHECKING:
     from collections.abc import Collection
@@ -59,8 +61,7 @@ def return_seats(tx: Transaction, meeting: MeetingFacts, item: str, covers: Coll
 def is_replaced(tx: Transaction, item_id: str, member: str) -> bool:
     """Return whether a ruling lets a deputy vote instead of a member on an item."""
     item = tx.item(item_id) if item_id else None
-    interests = list_item_interests(tx, item, (item.motion_covers or "").split()) if item else ()
-    return any(entry.declared_by == member and entry.ruling is Ruling.SEND_ALTERNATE for entry in interests)
+    return item is not None and member in find_replaced_members(tx, item)
 
 
 def _seat_deputies(
@@ -68,23 +69,35 @@ def _seat_deputies(
 ) -> MeetingFacts:
     """Seat each replaced member's first deputy who is present, has no interest and did not give the ruling.
 
+    One who was called for an item comes first. If they gave the ruling, it was the member who called them.
     A member who is in the chair hands it over first, because it would otherwise pass to the deputy with the seat.
     """
     rulers = {entry.declared_by: entry.ruled_by for entry in interests if entry.ruling is Ruling.SEND_ALTERNATE}
     interested = {entry.declared_by for entry in interests if entry.ruling is not Ruling.TAKE_PART}
     free = set(load_attendance_list(tx, meeting.meeting.id).present.values()) - interested
     at_item = replace(meeting, sitting=replace(meeting.sitting, item=item))
-    for mandate in sorted(list_mandates(tx, meeting), key=lambda mandate: (mandate.only_when_away, mandate.rank)):
+    called = [cover for cover in list_item_cover(tx, meeting.body.id, meeting.meeting.id) if _is_for(tx, cover, item)]
+    others = sorted(list_mandates(tx, meeting), key=lambda mandate: (mandate.only_when_away, mandate.rank))
+    for mandate in (*called, *others):
         seat, member, deputy = mandate.seat, mandate.given_by, mandate.person
         if mandate.kind is not MandateKind.ALTERNATE or member not in rulers or at_item.there.get(seat) != member:
             continue
-        if deputy not in free or deputy == rulers[member] or at_item.presider in (member, deputy):
+        if (
+            deputy not in free
+            or (deputy == rulers[member] and not mandate.item)
+            or at_item.presider in (member, deputy)
+        ):
             continue
         if seat in list_notified_seats(tx, at_item, deputy) and may_act_here(tx, at_item, seat, deputy) is None:
             named_since(tx, at_item, seat, deputy, tx.now())
             store_presence(tx, at_item, seat, deputy, PresenceState.ACTING, now=tx.now())
             at_item = replace(at_item, there={**at_item.there, seat: deputy})
     return replace(meeting, there=at_item.there)
+
+
+def _is_for(tx: Transaction, cover: Mandate, item_id: str) -> bool:
+    item = tx.item(item_id)
+    return item is not None and cover.item in (item.id, *(heading.id for heading in find_scope(tx, item).headings))
 
 
 def _list_displaced(tx: Transaction, meeting: MeetingFacts) -> dict[str, str]:

@@ -6,7 +6,8 @@ from dataclasses import dataclass, replace
 
 from bot.rules.facts.findings import Refusal
 from bot.services.alternates.applied_mandates import BeginMandates, join_open_votes
-from bot.services.alternates.mandate_answers import MandateAnswered, end_on_open_votes, found_mandate
+from bot.services.alternates.ending_mandates import end_on_open_votes
+from bot.services.alternates.mandate_answers import MandateAnswered, found_mandate
 from bot.services.alternates.mandate_messages import offer_change, on_record, refresh_mandate_messages, tell_mandate
 from bot.services.common.cover import ENDED_ON_REQUEST, is_current, list_current_cover, list_register
 from bot.services.common.permissions import not_met

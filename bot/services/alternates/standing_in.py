@@ -16,7 +16,7 @@ from bot.services.people.at_meeting import (
     retell_at,
     unfit_at,
 )
-from bot.services.people.attendance import load_attendance_list
+from bot.services.people.chair_order import find_absentees
 from storage.facts import Act, SittingState
 from storage.facts.around_meetings import Chairing
 from storage.queries.inbox import service_result
@@ -82,5 +82,5 @@ def _check_stand_in(tx: Transaction, meeting: MeetingFacts, seat: str, person: s
         return not_met(meeting.terms, "no-stand-in", "membership")
     if not seat or seat == meeting.terms.chair:
         return not_met(meeting.terms, "stand-in-is-a-member", "stand-in", person=person)
-    away = seat in load_attendance_list(tx, meeting.meeting.id, meeting.holders).apologies
+    away = person in find_absentees(tx, meeting)
     return not_met(meeting.terms, "stand-in-is-away", "stand-in", person=person) if away else None

@@ -7,13 +7,16 @@ from dataclasses import replace
 from datetime import datetime
 
 from bot.rules.facts.record import Channel
-from bot.services.alternates.applied_mandates import LIMIT
+from bot.services.alternates.applied_mandates import LIMIT, call_named_deputies
+from bot.services.alternates.cover_answers import record_ending
 from bot.services.alternates.mandate_messages import refresh_mandate_messages, tell_mandate
 from bot.services.alternates.offers import end_choices_of, end_nomination, end_proxy
+from bot.services.alternates.settling_cover import settle_cover
 from bot.services.alternates.vote_stand_ins import end_leavers_stand_in
 from bot.services.common.cover import HOLDER_LEFT, MEMBER_LEFT, is_current, list_meeting_cover
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify
+from bot.services.people.cover_choices import record_choice
 from bot.services.people.held_meetings import list_held
 from bot.services.people.moves import find_seat
 from storage.facts import (
@@ -28,6 +31,7 @@ from storage.facts import (
     PlaceKind,
     SittingState,
 )
+from storage.facts.absences import CoverAnswer
 from storage.message_keys import make_key
 from storage.transaction import Transaction
 
@@ -67,6 +71,8 @@ def _end_cover(tx: Transaction, body: str, person: str, seats: set[str], *, as_d
         _end_proxies(tx, decision, person, own)
         _end_nominations(tx, decision, person, own, as_deputy=as_deputy)
         end_leavers_stand_in(tx, decision, own)
+        call_named_deputies(tx, decision)
+    settle_cover(tx, body)
 
 
 def _end_mandates(tx: Transaction, body_id: str, person: str, seats: set[str], *, as_deputy: bool) -> None:
@@ -116,6 +122,8 @@ def _end_mandate(tx: Transaction, body: Body, mandate: Mandate, why: str, at: da
     if is_accepted or why == HOLDER_LEFT:  # Otherwise the request itself says that it has ended.
         other = mandate.person if why == MEMBER_LEFT else mandate.given_by
         tell_mandate(tx, "mandate-ended", body, ended, other, why=why, was=mandate.state.value)
+    if why == HOLDER_LEFT:
+        record_ending(tx, mandate, is_refusal=False)
     refresh_mandate_messages(tx, body, ended)
     for kind, person in (("mandate-offer", mandate.person), ("mandate-answered", mandate.given_by)):
         if tx.parcel(make_key(kind, mandate.id, person)) is not None:
@@ -153,3 +161,4 @@ def _end_nominations(tx: Transaction, decision: Decision, person: str, seats: se
         if not is_given and tx.live_ballot(decision.id, nomination.seat) is None:
             data = {"nomination": nomination.id, "why": HOLDER_LEFT, "seat": nomination.seat}
             notify(tx, "alternate-ended", decision, nomination.nominated_by, nomination.id, data=data)
+            record_choice(tx, decision.body, nomination.nominated_by, decision.id, CoverAnswer.DECLINED, deputy=person)

@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.days.local_times import begins as day_begins
 from bot.rules.facts.findings import Finding
-from bot.services.alternates.mandate_answers import end_for_later
+from bot.services.alternates.ending_mandates import end_for_later
 from bot.services.bodies.appointments import tell_role_removed
 from bot.services.bodies.holders import Place, SettlePlaces, Term, enrol, leave, places_due, today
 from bot.services.bodies.left_rules import notify_left_rules

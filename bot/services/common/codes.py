@@ -530,8 +530,6 @@ CODES: Mapping[str, str] = {
     "cover-in-own-vote": "The cover applies to an open vote in which the officer has a vote. Facts: ref.",
     "cover-in-own-meeting": "The cover applies to a running meeting at which the officer has a vote.",
     "absent-not-a-member": "The absent person is not another member of the body.",
-    "absent-already-covered": "The absent member already has cover in that period.",
-    "absent-own-cover": "The officer is the absent member's deputy.",
     "absence-over": "The absence has already ended.",
     "cover-not-started": "The person is a deputy for a period or meeting that has not started. Facts: seat, day.",
     "cover-period-over": "The period of a deputy or proxy is over. Facts: seat, day (its last).",

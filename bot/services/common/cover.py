@@ -13,6 +13,8 @@ from storage.transaction import Transaction
 
 ENDED_ON_REQUEST = "ended"
 """The reason stored when a person ends cover. Unlike a change of terms, this also applies to open votes."""
+NOT_NEEDED = "not-needed"
+"""The reason stored when a deputy is released, because the member will attend or has other cover."""
 MEMBER_LEFT, HOLDER_LEFT = "member-left", "holder-left"
 """The reasons stored when the person who gave cover leaves, and when the person who held it does."""
 MEETING_LENGTH = timedelta(days=1)
@@ -74,6 +76,12 @@ def list_meeting_cover(
         for mandate in tx.mandates(meeting.body, kind)
         if (with_requests or mandate.state is OfferState.ACCEPTED) and lasts(mandate, meeting.held_at, meeting.id)
     ]
+
+
+def list_item_cover(tx: Transaction, body: str, meeting: str) -> list[Mandate]:
+    """Return the deputies who are called for single items of a meeting."""
+    deputies = list_accepted_cover(tx, body, MandateKind.ALTERNATE)
+    return [mandate for mandate in deputies if mandate.item and mandate.meeting == meeting]
 
 
 def list_accepted_cover(tx: Transaction, body: str, kind: MandateKind | None = None) -> list[Mandate]:
@@ -162,4 +170,6 @@ def is_in_force(mandate: Mandate, at: datetime) -> bool:
 
 def lasts(mandate: Mandate, at: datetime, meeting: str | None) -> bool:
     """Return whether a mandate applies to a decision opened at `at`, which is put to `meeting` if one is given."""
-    return is_in_force(mandate, at) if mandate.meeting is None else mandate.meeting == meeting
+    if mandate.meeting is not None:
+        return mandate.meeting == meeting and mandate.item is None
+    return is_in_force(mandate, at) and meeting not in mandate.exception_ids

@@ -17,6 +17,7 @@ from bot.services.meetings.beginning import Begin, Preside, begin, preside
 from bot.services.meetings.deputy_cover import Cover, find_plain_cover, list_covers
 from bot.services.people.at_meeting import list_notified_seats, load_meeting, store_presence
 from bot.services.people.attendance import load_attendance_list
+from bot.services.people.away import find_away
 from bot.services.people.chair_order import find_alternate_chairs, has_equal_chairs, rank_chairs
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.recusals import find_replaced_at
@@ -46,6 +47,8 @@ class Expected:
     is_deputy: bool = False
     is_away: bool = False
     """They have sent apologies or a deputy."""
+    is_on_leave: bool = False
+    """They are recorded as away, perhaps without apologies."""
     is_recorded: bool = False
     """They were already reported to have been present."""
     is_only_named: bool = False
@@ -96,6 +99,7 @@ def list_expected(tx: Transaction, meeting: MeetingFacts, reader: str) -> tuple[
     deputies = dict.fromkeys((mandate.seat, mandate.person) for mandate in mandates)
     covering = {(mandate.seat, mandate.person) for mandate in mandates if not mandate.only_when_away}
     deputised = {seat for seat, person in covering if person != reader}
+    on_leave = find_away(tx, meeting.body.id, meeting.meeting)
     rows: list[tuple[str, str, str, bool]] = []
     unlisted = meeting.unlisted_seats
     for seat in meeting.terms.seats:
@@ -116,6 +120,7 @@ def list_expected(tx: Transaction, meeting: MeetingFacts, reader: str) -> tuple[
             seat=seat,
             is_deputy=is_deputy,
             is_away=not is_deputy and (seat or person) in away | deputised,
+            is_on_leave=not is_deputy and person in on_leave,
             is_recorded=(seat, person) in recorded,
             is_only_named=(seat, person) not in covering if is_deputy else not secretaries.get(person, True),
             is_secretary=not seat and person in secretaries,

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from bot.services.alternates.applied_mandates import LIMIT, BeginMandates, begin_mandates
 from bot.services.alternates.mandate_messages import retire_past_cover
 from bot.services.alternates.offers import end_nomination, end_proxy
+from bot.services.alternates.settling_cover import settle_cover
 from bot.services.common.messages import notify
 from bot.services.decisions.proposals import warn_proposers
 from bot.services.people.on_decision import find_expired_mandate
@@ -23,11 +24,12 @@ PERIOD_OVER = "period-over"
 
 
 def update_cover(tx: Transaction, command: BeginMandates) -> bool:
-    """Bring the deputies and proxies of open votes up to date, after a period has begun or ended."""
+    """Bring deputies and proxies up to date, after a period has begun or ended or the facts have changed."""
     tx.lock_mandates(command.body)
     listed = tx.decisions(body=command.body, state=DecisionState.OPEN, limit=LIMIT)
     locked = (tx.lock_decision(ident, exclusive=True) for ident in sorted(decision.id for decision in listed))
     ended = [(decision, _end_expired(tx, decision)) for decision in locked if decision is not None]
+    settle_cover(tx, command.body)
     begin_mandates(tx, command)
     for decision, nominations in ended:
         _ask_members_again(tx, decision, nominations)

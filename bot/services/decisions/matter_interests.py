@@ -9,8 +9,9 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.record import Channel
+from bot.rules.facts.record import Channel, Ruling
 from bot.services.agenda.item_interests import apply_to_item
+from bot.services.alternates.settling_cover import settle_cover
 from bot.services.decisions.casting_vote import EndTie, end_due_tie
 from bot.services.decisions.late_interests import warn_of_later_bars
 from bot.services.decisions.ruling_effects import carry_out_ruling, rule_after_close, too_late_to_rule
@@ -24,6 +25,7 @@ from bot.services.matters.shared_interests import (
     list_ruled_matters,
 )
 from bot.services.people.bars import find_recorded_lift
+from bot.services.people.cover_choices import record_choice
 from bot.services.people.on_decision import seats_of
 from bot.services.people.presiding import Presiding, presiding_over
 from bot.services.people.ruling_requests import forward_requests
@@ -31,11 +33,11 @@ from bot.services.record.awaited_rulings import forward_awaited
 from bot.services.record.ruling_notices import announce_earlier_ruling
 from bot.services.votes.calling import call_vote_if_opposed, start_as_vote_if_contested
 from storage.facts import Conflict, DecisionState, InError, ItemConflict, MatterRuling
+from storage.facts.absences import CoverAnswer
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from bot.rules.facts.record import Ruling
     from bot.services.matters.interests import MatterInterest
     from storage.facts import AgendaItem, Decision
     from storage.transaction import Transaction
@@ -82,6 +84,9 @@ def record_ruling(
         request_rulings(tx, matter)
     if ruling.recuses:
         warn_of_later_bars(tx, occasion.matter)
+    if ruling is Ruling.SEND_ALTERNATE:
+        record_choice(tx, occasion.body, entry.declared_by, interest, CoverAnswer.AWAY)
+    settle_cover(tx, occasion.body)
 
 
 def _apply_to_closed_votes(tx: Transaction, matter: str, entry: Conflict | ItemConflict, ruling: Ruling) -> None:

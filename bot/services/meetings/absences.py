@@ -8,23 +8,28 @@ from datetime import datetime
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
+from bot.rules.conduct.acting import asks_for_authority
 from bot.rules.facts.findings import Refusal
 from bot.services.alternates.absence_messages import describe_deputy
 from bot.services.alternates.absent_holders import warn_of_absence, warn_of_missed_vote
-from bot.services.alternates.mandate_answers import end
+from bot.services.alternates.cover_answers import choose_deputy, choose_no_one
+from bot.services.alternates.ending_mandates import end
 from bot.services.alternates.mandate_messages import get_confirmation_kind, tell_mandate
-from bot.services.alternates.mandate_spans import MEETING, PERIOD, STANDING, UNTIL_BACK, Span, read_span
+from bot.services.alternates.mandate_spans import MEETING, PERIOD, STANDING, UNTIL_BACK, Span, meet, read_span, span_of
 from bot.services.alternates.mandates import (
     GiveStandingProxy,
     MandateGiven,
     NameAlternate,
+    check_deputy,
+    find_deputy_cover,
     give_standing_proxy,
     name_alternate,
 )
 from bot.services.alternates.nominations import AlternateNominated, NominateAlternate, nominate_alternate
+from bot.services.alternates.settling_cover import settle_cover
 from bot.services.alternates.standing_in import NameStandIn, StandInNamed, name_stand_in
 from bot.services.alternates.vote_stand_ins import NameVoteStandIn, VoteStandInNamed, name_vote_stand_in
-from bot.services.common.cover import lasts, list_current_cover, list_meeting_cover, list_register
+from bot.services.common.cover import ENDED_ON_REQUEST, lasts, list_current_cover, list_meeting_cover, list_register
 from bot.services.common.fields import FieldErrors
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify, notify_about_body
@@ -32,16 +37,17 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.decisions.proposals import warn_proposers
 from bot.services.meetings.apologies import ShareView, ViewGiven, sent_apologies, share_view
 from bot.services.meetings.attendance import NoteSelf, note_self
-from bot.services.meetings.proxy_votes import ProxyVotesLodged, check_items, find_proxy, lodge_own_votes
+from bot.services.meetings.proxy_votes import ProxyVotesLodged, check_items, find_proxy, has_begun, lodge_own_votes
 from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.people.away import describe_missed_meetings, list_absences
+from bot.services.people.cover_choices import record_choice
 from bot.services.people.proxy_instructions import load_instructions
 from bot.services.people.proxy_vote_receipts import has_apologies_message
 from bot.services.record.awaited_rulings import forward_all_requests
 from bot.services.votes.proxies import GiveProxy, ProxyGiven, give_proxy
 from bot.services.votes.statements import ShareViews, Stated, share_views
-from storage.facts import Act, MandateKind, OfferState, PresenceState, SittingState
-from storage.facts.absences import Absence
+from storage.facts import Act, OfferState, PresenceState, SittingState
+from storage.facts.absences import Absence, CoverAnswer
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -54,6 +60,8 @@ VOTE = "vote"
 DEPUTY, PROXY, NO_ONE = "deputy", "proxy", "none"
 STAND_IN = "stand-in"
 """The cover in which another member stands in for the Chair on one vote."""
+VIEWS_ONLY = "views"
+"""In place of a type of cover, for a member who came to share views. It leaves their cover as it is."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -130,29 +138,84 @@ def report_absence(tx: Transaction, command: ReportAbsence) -> AbsenceRecorded |
     if body is None:
         return refuse_unknown("no-such-body")
     kind, _, target_id = command.target.partition(":")
-    zone = tx.terms(body.terms).time_zone
-    absence = None
-    is_with_apologies = False
+    outcome: AbsenceRecorded | Refusal | FieldErrors
     if kind == VOTE:
-        outcome = AbsenceRecorded(zone=zone)
-        deputy: Nomination | Mandate | None = _find_deputy_for_vote(tx, command, target_id)
-        steps = _run_vote_steps(tx, command, target_id, is_new=deputy is None)
+        outcome = _report_missed_vote(tx, body, command, target_id)
     else:
-        request = _build_deputy_request(tx, body, command)
-        span = read_span(tx, body, request, tx.now(), standing=True)
-        if isinstance(span, FieldErrors):
-            return span
-        meetings = _lock_meetings(tx, body, span)
-        apologies = tuple(meeting.meeting.held_at for meeting in meetings)
-        outcome = AbsenceRecorded(zone=zone, apologies=apologies, is_standing=request.scope == STANDING)
-        outcome = replace(outcome, has_message=any(_will_confirm(tx, meeting) for meeting in meetings))
-        is_with_apologies = kind == MEETING and outcome.has_message
-        request = replace(request, is_with_apologies=is_with_apologies)
-        deputy = _find_deputy_for_span(tx, command, span)
-        absence = build_absence(tx, body, command.act.person, span, meetings)
-        steps = _run_meeting_steps(tx, command, request, meetings, is_new=deputy is None)
+        outcome = _report_time_away(tx, body, command)
+    if not isinstance(outcome, AbsenceRecorded):
+        return outcome
+    outcome = replace(outcome, has_warned_givers=_warn_proxy_givers(tx, body, command))
+    names = {person: user.name for person, user in tx.people([outcome.asked, outcome.chair]).items()}
+    outcome = replace(outcome, has_message=outcome.has_message or bool(outcome.request))
+    return replace(outcome, asked_name=names.get(outcome.asked, ""), chair_name=names.get(outcome.chair, ""))
+
+
+def _report_missed_vote(
+    tx: Transaction, body: Body, command: ReportAbsence, decision: str
+) -> AbsenceRecorded | Refusal | FieldErrors:
+    outcome = AbsenceRecorded(zone=tx.terms(body.terms).time_zone)
+    deputy = _find_deputy_for_vote(tx, command, decision)
     if deputy is not None:
         outcome = replace(outcome, asked=deputy.person, is_covered=deputy.state is OfferState.ACCEPTED)
+    return _run_steps(tx, body, outcome, _run_vote_steps(tx, command, decision, is_new=deputy is None))
+
+
+def _report_time_away(tx: Transaction, body: Body, command: ReportAbsence) -> AbsenceRecorded | Refusal | FieldErrors:
+    """Record an absence from a meeting or for a period. A named deputy is called by `settle_cover`, not asked here."""
+    request = _build_deputy_request(tx, body, command)
+    span = read_span(tx, body, request, tx.now(), standing=True)
+    if isinstance(span, FieldErrors):
+        return span
+    meetings = _lock_meetings(tx, body, span)
+    tx.lock_mandates(body.id)
+    absence = build_absence(tx, body, command.act.person, span, meetings)
+    subject = absence.id if absence else _find_meeting_ahead(tx, span, meetings)
+    deputy = find_deputy_cover(tx, request, span) if command.cover == DEPUTY else None
+    named = _find_named_deputy(tx, body, command) if subject and (deputy is None or deputy.called_for) else None
+    if named and not deputy and (problem := check_deputy(tx, body, named.seat, request, span)) is not None:
+        return problem
+
+    blank = AbsenceRecorded(
+        zone=tx.terms(body.terms).time_zone,
+        asked=deputy.person if deputy else "",
+        is_covered=deputy is not None and deputy.state is OfferState.ACCEPTED,
+        apologies=tuple(meeting.meeting.held_at for meeting in meetings),
+        is_standing=request.scope == STANDING,
+        has_message=any(_will_confirm(tx, meeting) for meeting in meetings),
+    )
+    request = replace(request, is_with_apologies=bool(span.meeting) and blank.has_message)
+    steps = _run_meeting_steps(tx, command, request, meetings, is_new=not (deputy or named))
+    outcome = _run_steps(tx, body, blank, steps, is_with_apologies=request.is_with_apologies)
+    if not isinstance(outcome, AbsenceRecorded):
+        return outcome
+    if absence is not None:
+        arranged = deputy.id if deputy and not named else outcome.request.partition(":")[2]
+        absence = replace(absence, cover=arranged or None)
+        store_absence(tx, absence)
+    _replace_earlier_cover(tx, body, span, outcome.request, named)
+    if subject and command.cover != VIEWS_ONLY:
+        _record_choices(tx, body, command, subject, named)
+
+    earlier = {cover.id for cover in tx.mandates(body.id)}
+    if (refusal := _send_apologies(tx, body, span, meetings)) is not None:
+        if subject or outcome != blank:
+            raise LaterStepRefusedError(refusal)
+        return refusal
+    cover = [m for m in tx.mandates(body.id) if m.given_by == command.act.person and meet(tx, span_of(m), span)]
+    called = next((m for m in cover if m.called_for and m.id not in earlier), None)
+    if called is not None:
+        outcome = replace(outcome, asked=called.person, is_covered=True, request=f"mandate:{called.id}")
+    if absence is None:
+        is_covered = any(lasts(m, held_at, span.meeting) for m in cover for held_at in outcome.apologies)
+        return replace(outcome, keeps_cover=is_covered and command.cover in (NO_ONE, VIEWS_ONLY))
+    has_message = called is not None or _confirm_period(tx, body, absence, outcome)
+    return replace(outcome, has_message=has_message, is_period=True, begins_at=span.begins_at, ends_at=span.ends_at)
+
+
+def _run_steps(
+    tx: Transaction, body: Body, outcome: AbsenceRecorded, steps: Iterator[object], *, is_with_apologies: bool = False
+) -> AbsenceRecorded | Refusal | FieldErrors:
     for index, result in enumerate(steps):
         if isinstance(result, Refusal | FieldErrors):
             if index:
@@ -161,17 +224,56 @@ def report_absence(tx: Transaction, command: ReportAbsence) -> AbsenceRecorded |
         outcome = _add_result(outcome, result)
         is_covered = confirm_request(tx, body, result, is_with_apologies=is_with_apologies)
         outcome = replace(outcome, is_covered=is_covered or outcome.is_covered)
-    if kind == MEETING:
-        outcome = replace(outcome, keeps_cover=_replace_earlier_cover(tx, body, command, outcome.request))
-    if absence is not None:
-        absence = replace(absence, cover=deputy.id if deputy else outcome.request.partition(":")[2] or None)
-        store_absence(tx, absence)
-        outcome = replace(outcome, has_message=_confirm_period(tx, body, absence, outcome))
-        outcome = replace(outcome, is_period=True, begins_at=absence.begins_at, ends_at=absence.ends_at)
-    outcome = replace(outcome, has_warned_givers=_warn_proxy_givers(tx, body, command))
-    names = {person: user.name for person, user in tx.people([outcome.asked, outcome.chair]).items()}
-    outcome = replace(outcome, has_message=outcome.has_message or bool(outcome.request))
-    return replace(outcome, asked_name=names.get(outcome.asked, ""), chair_name=names.get(outcome.chair, ""))
+    return outcome
+
+
+def _find_meeting_ahead(tx: Transaction, span: Span, meetings: list[MeetingFacts]) -> str:
+    """Return the ID of the one meeting that a member will miss, if it is not yet due to start."""
+    if span.meeting and meetings and not has_begun(tx, meetings[0]) and meetings[0].seats_of(tx.act.person):
+        return span.meeting
+    return ""
+
+
+def _find_named_deputy(tx: Transaction, body: Body, command: ReportAbsence) -> Mandate | None:
+    """Return the naming of the deputy whom the member chose on the form, if there is one."""
+    register = list_register(tx, body.id, command.seat, command.person) if command.person else []
+    return next((named for named in register if command.cover == DEPUTY and named.given_by == tx.act.person), None)
+
+
+def _record_choices(tx: Transaction, body: Body, command: ReportAbsence, subject: str, named: Mandate | None) -> None:
+    """Store the choice of cover. "No one" from a member who has no deputy lets one who is named later cover."""
+    member = command.act.person
+    if subject == command.target.partition(":")[2]:  # An absence for a period has stored this already.
+        record_choice(tx, body.id, member, subject, CoverAnswer.AWAY)
+    has_deputy = any(m.given_by == member and not m.is_for_absence for m in list_current_cover(tx, body.id))
+    if named is not None:
+        authority = command.authority if asks_for_authority(tx.terms(body.terms)) else None
+        choose_deputy(tx, named, subject, authority)
+    elif command.cover == NO_ONE and has_deputy:
+        choose_no_one(tx, body.id, subject)
+
+
+def _send_apologies(tx: Transaction, body: Body, span: Span, meetings: list[MeetingFacts]) -> Refusal | None:
+    """Call any named deputy and send apologies, so that officers are not warned of an empty chair that is filled."""
+    unsent = [meeting for meeting in meetings if not sent_apologies(tx, meeting, tx.act.person)]
+    if not (span.meeting and unsent):  # New apologies for one meeting call the deputy, and confirm that.
+        settle_cover(tx, body.id)
+    for meeting in unsent:
+        apologies = NoteSelf(act=tx.act, meeting=meeting.meeting.id, state=PresenceState.APOLOGIES)
+        if isinstance(result := note_self(tx, apologies, is_for_period=not span.meeting), Refusal):
+            return result
+    return None
+
+
+def _replace_earlier_cover(tx: Transaction, body: Body, span: Span, request: str, named: Mandate | None) -> None:
+    """End the member's own arrangement for this one meeting, if they have asked someone else instead."""
+    meeting = tx.meeting(span.meeting) if span.meeting else None
+    cover = list_meeting_cover(tx, meeting, with_requests=True) if meeting else []
+    own = [mandate for mandate in cover if mandate.given_by == tx.act.person and mandate.meeting]
+    new = named or next((mandate for mandate in own if f"mandate:{mandate.id}" == request), None)
+    for mandate in own:
+        if new and mandate.id != new.id and mandate.seat == new.seat and not mandate.called_for:
+            end(tx, body, mandate, ENDED_ON_REQUEST)
 
 
 def _confirm_period(tx: Transaction, body: Body, absence: Absence, outcome: AbsenceRecorded) -> bool:
@@ -216,6 +318,7 @@ def store_absence(tx: Transaction, absence: Absence) -> None:
     """Store an absence, pass on the rulings that wait for the member, and warn those whose proposals must wait."""
     tx.lock_mandates(absence.body)
     tx.add_absence(absence)
+    record_choice(tx, absence.body, absence.person, absence.id, CoverAnswer.AWAY)
     facts = {"absence": absence.id, "given_by": absence.person, **describe_period(absence)}
     tx.log(absence.body, "slack:absence:stored", facts)
     forward_all_requests(tx, absence.body)
@@ -234,18 +337,6 @@ def _warn_proxy_givers(tx: Transaction, body: Body, command: ReportAbsence) -> b
         return vote is not None and warn_of_missed_vote(tx, vote, command.act.person)
     span = read_span(tx, body, _build_deputy_request(tx, body, command), tx.now(), standing=True)
     return isinstance(span, Span) and warn_of_absence(tx, body, command.act.person, span)
-
-
-def _replace_earlier_cover(tx: Transaction, body: Body, command: ReportAbsence, request: str) -> bool:
-    """End the cover for this one meeting that a new request replaces. Return whether any remains despite "No one"."""
-    meeting = tx.meeting(command.target.partition(":")[2])
-    cover = list_meeting_cover(tx, meeting, with_requests=True) if meeting else []
-    own = [mandate for mandate in cover if mandate.given_by == command.act.person]
-    new = next((mandate for mandate in own if f"mandate:{mandate.id}" == request), None)
-    for mandate in own:
-        if new and mandate.id != new.id and (mandate.seat, mandate.meeting) == (new.seat, new.meeting):
-            end(tx, body, mandate, "ended")
-    return bool(own) and command.cover == NO_ONE
 
 
 def _will_confirm(tx: Transaction, meeting: MeetingFacts) -> bool:
@@ -293,10 +384,7 @@ def _run_vote_steps(tx: Transaction, command: ReportAbsence, decision: str, *, i
 def _run_meeting_steps(
     tx: Transaction, command: ReportAbsence, request: NameAlternate, meetings: list[MeetingFacts], *, is_new: bool
 ) -> Iterator[object]:
-    """Record each part of the form for an absence from meetings, and yield its result.
-
-    Apologies come last, so that officers are not warned of an empty chair that this form fills.
-    """
+    """Record each arrangement on the form for an absence from meetings, and yield its result."""
     act = command.act
     if command.cover == DEPUTY and is_new:
         yield name_alternate(tx, request)
@@ -306,10 +394,6 @@ def _run_meeting_steps(
         yield name_stand_in(tx, NameStandIn(act=act, meeting=request.meeting, person=command.chair))
     if request.meeting and command.views.strip():
         yield share_view(tx, ShareView(act=act, meeting=request.meeting, words=command.views, item=command.item))
-    for meeting in meetings:
-        if not sent_apologies(tx, meeting, act.person):
-            apologies = NoteSelf(act=act, meeting=meeting.meeting.id, state=PresenceState.APOLOGIES)
-            yield note_self(tx, apologies, is_for_period=not request.meeting)
 
 
 def _run_proxy_steps(
@@ -390,24 +474,6 @@ def _find_deputy_for_vote(tx: Transaction, command: ReportAbsence, decision: str
     wanted = (DEPUTY, command.act.person, command.person, command.authority)
     live = (n for n in tx.nominations(decision=decision) if n.state in LIVE_OFFER_STATES)
     return next((n for n in live if (command.cover, n.nominated_by, n.person, n.authority) == wanted), None)
-
-
-def _find_deputy_for_span(tx: Transaction, command: ReportAbsence, span: Span) -> Mandate | None:
-    """Return the member's earlier request to the same deputy, if it covers the whole absence."""
-    wanted = (DEPUTY, command.act.person, command.person, command.authority)
-    for mandate in list_current_cover(tx, command.body, MandateKind.ALTERNATE, with_requests=True):
-        is_same = (command.cover, mandate.given_by, mandate.person, mandate.authority) == wanted
-        if is_same and command.seat in ("", mandate.seat) and _is_span_covered(tx, mandate, span):
-            return mandate
-    return None
-
-
-def _is_span_covered(tx: Transaction, mandate: Mandate, span: Span) -> bool:
-    if span.meeting is not None:
-        meeting = tx.meeting(span.meeting)
-        return meeting is not None and lasts(mandate, meeting.held_at, meeting.id)
-    lasts_to_end = mandate.ends_at is None or (span.ends_at is not None and span.ends_at <= mandate.ends_at)
-    return lasts_to_end and lasts(mandate, span.begins_at or tx.now(), None)
 
 
 def _add_result(outcome: AbsenceRecorded, result: object) -> AbsenceRecorded:

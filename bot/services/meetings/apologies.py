@@ -21,6 +21,7 @@ from bot.services.people.at_meeting import (
     unfit_at,
 )
 from bot.services.people.attendance import load_attendance_list
+from bot.services.people.chair_order import find_absentees
 from bot.services.people.looking_at_meetings import presides_or_will
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import SECRETARIAT
@@ -108,9 +109,11 @@ def arranged(tx: Transaction, house: MeetingFacts, seat: str) -> Absent:
 
 
 def load_absent(tx: Transaction, meeting: MeetingFacts) -> dict[str, Absent]:
-    """Return the cover of each member who has sent apologies, by seat."""
+    """Return the cover of each member who has sent apologies or will be away, by seat."""
     apologies = load_attendance_list(tx, meeting.meeting.id, meeting.holders).apologies
-    return {seat: arranged(tx, meeting, seat) for seat in apologies if seat in meeting.holders}
+    others = sorted(find_absentees(tx, meeting).difference(apologies.values()))
+    seats = [*apologies, *(seat for member in others for seat in meeting.seats_of(member)[:1])]
+    return {seat: arranged(tx, meeting, seat) for seat in seats if seat in meeting.holders}
 
 
 def list_requests(absent: Mapping[str, Absent]) -> list[Mandate]:
@@ -228,10 +231,10 @@ def _find_officers_to_warn(tx: Transaction, meeting: MeetingFacts, chair: str) -
 
 
 def chair_is_covered(tx: Transaction, house: MeetingFacts) -> bool:
-    """Return whether someone who may chair, or was named to, has not sent apologies or has a confirmed alternate."""
-    away = load_attendance_list(tx, house.meeting.id, house.holders).apologies
+    """Return whether someone who may chair, or was named to, will be there or has a confirmed alternate."""
+    away = find_absentees(tx, house)
     eligible = [seat for seat in (*house.officers.values(), house.stand_in) if house.holders.get(seat) is not None]
-    return any(seat not in away or arranged(tx, house, seat).accepted for seat in eligible)
+    return any(house.holders[seat] not in away or arranged(tx, house, seat).accepted for seat in eligible)
 
 
 def share_view(tx: Transaction, command: ShareView) -> ViewGiven | Refusal | FieldErrors:

@@ -14,6 +14,7 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.terms.counting_seats import map_second_seats
 from bot.services.alternates.at_meetings import gives_way, may_act_here, named_since, put_out, take_seat, vouch
 from bot.services.alternates.seat_returns import follow_rulings, is_replaced
+from bot.services.alternates.settling_cover import settle_cover
 from bot.services.common.cover import list_meeting_cover
 from bot.services.common.messages import refresh_card
 from bot.services.common.permissions import not_met
@@ -41,9 +42,12 @@ from bot.services.people.at_meeting import (
     unfit_at,
 )
 from bot.services.people.attendance import load_attendance_list
+from bot.services.people.chair_order import find_absentees
+from bot.services.people.cover_choices import record_choice
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import dispersed
 from bot.services.people.proxy_notices import update_proxy_notices
+from bot.services.people.proxy_vote_receipts import has_apologies_message
 from bot.services.people.ruling_requests import forward_meeting_requests
 from bot.services.people.secretaries import map_secretary_lines
 from bot.services.people.stays import NOT_THERE, find_attenders, list_doubtful_stays
@@ -53,6 +57,7 @@ from bot.services.record.rules_input import load_facts
 from bot.services.record.second_votes import would_displace_vote
 from bot.services.record.voteless import find_seats_over_limit
 from storage.facts import Act, MandateKind, PresenceState, SittingState
+from storage.facts.absences import CoverAnswer
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -120,34 +125,48 @@ def note_self(tx: Transaction, command: NoteSelf, *, is_for_period: bool = False
     if meeting is None:
         return refuse_unknown("no-such-meeting-here")
     person = command.act.person
-    finding = unfit_at(tx, "presence", meeting, person)
-    if finding is None and command.state is PresenceState.EXPECTED:
-        finding = out_of_phase(meeting, Phase.AHEAD)
-    elif finding is None and command.state is not PresenceState.APOLOGIES:
-        finding = _check_timing(meeting, tx.now())
     seat, state = own_place(tx, meeting, person, command.state)
-    finding = finding or _check_seat_free(meeting, seat, person)
-    if finding is None and command.state is PresenceState.PRESENT:
-        covered = _find_seat_to_cover(tx, meeting, person) if state is PresenceState.PRESENT else ""
-        finding = _check_other_role(tx, meeting, covered or seat, person)
+    finding = _check_own_reply(tx, meeting, command, seat, state)
     if finding is not None:
         return refuse_at(tx, "presence", finding, meeting)
 
     now = tx.now()
     is_back = command.state is PresenceState.EXPECTED and sent_apologies(tx, meeting, person)
     is_repeat = command.state is PresenceState.APOLOGIES and sent_apologies(tx, meeting, person)
+    was_away = state is PresenceState.EXPECTED and person in find_absentees(tx, meeting)
     if not meeting.stored:
         meeting = change(tx, meeting, called_at=now)
+    if was_away and not is_for_period:
+        record_choice(tx, meeting.body.id, person, meeting.meeting.id, CoverAnswer.ATTENDING)
     with _offer_freed_places(tx, meeting):
-        note(tx, meeting, seat, person, state, now)
+        if is_for_period:
+            note(tx, meeting, seat, person, state, now)
+        else:
+            note_reply(tx, meeting, seat, person, state, now)
     if seat and state is PresenceState.APOLOGIES:
         ask_absent(tx, meeting, seat, person, is_for_period=is_for_period, is_repeat=is_repeat)
     if seat and is_back and not is_for_period:
         welcome_back(tx, meeting, seat, person)
     _start_deputising(tx, meeting, seat, state, now)
-    if state is PresenceState.EXPECTED and not is_back:
+    if state is PresenceState.EXPECTED and not was_away:
         limit_to_own_messages(tx, meeting, person)
     return noted(tx, meeting)
+
+
+def _check_own_reply(
+    tx: Transaction, meeting: MeetingFacts, command: NoteSelf, seat: str, state: PresenceState
+) -> Finding | None:
+    person = command.act.person
+    finding = unfit_at(tx, "presence", meeting, person)
+    if finding is None and command.state is PresenceState.EXPECTED:
+        finding = out_of_phase(meeting, Phase.AHEAD)
+    elif finding is None and command.state is not PresenceState.APOLOGIES:
+        finding = _check_timing(meeting, tx.now())
+    finding = finding or _check_seat_free(meeting, seat, person)
+    if finding is None and command.state is PresenceState.PRESENT:
+        covered = _find_seat_to_cover(tx, meeting, person) if state is PresenceState.PRESENT else ""
+        finding = _check_other_role(tx, meeting, covered or seat, person)
+    return finding
 
 
 def _start_deputising(tx: Transaction, meeting: MeetingFacts, seat: str, state: PresenceState, now: datetime) -> None:
@@ -301,7 +320,7 @@ def _note_seat(
         put_out(tx, meeting, seat, occupant, NEVER_THERE)
         was = tx.presence_of(meeting.meeting.id, seat, holder)
         state = was.state if was is not None and was.state is PresenceState.APOLOGIES else state
-    note(tx, meeting, seat, occupant if state is PresenceState.LEFT else holder, state, now)
+    note_reply(tx, meeting, seat, occupant if state is PresenceState.LEFT else holder, state, now)
     displaces_deputy = state is PresenceState.PRESENT and occupant != holder and not has_occupant_left
     if displaces_deputy and is_replaced(tx, meeting.sitting.item, holder):
         # The member makes room at once, and so gets the seat back when the item ends.
@@ -396,6 +415,20 @@ def note(tx: Transaction, house: MeetingFacts, seat: str, person: str, state: Pr
         for entry in load_attendance_list(tx, house.meeting.id).entries:
             if (entry.person, entry.state) == (person, PresenceState.ATTENDING):
                 store_presence(tx, house, entry.seat, person, state, now=now)
+
+
+def note_reply(  # noqa: PLR0917 - as for `note`
+    tx: Transaction, meeting: MeetingFacts, seat: str, person: str, state: PresenceState, now: datetime
+) -> None:
+    """Store a change in attendance. Before the meeting, a member's apologies call their named deputy."""
+    is_ahead = meeting.sitting.state is SittingState.CALLED and tx.now() < meeting.meeting.held_at
+    is_member_ahead = is_ahead and meeting.holders.get(seat) == person
+    if is_member_ahead and state is PresenceState.APOLOGIES and not sent_apologies(tx, meeting, person):
+        record_choice(tx, meeting.body.id, person, meeting.meeting.id, CoverAnswer.AWAY)
+    note(tx, meeting, seat, person, state, now)
+    if is_member_ahead:
+        is_confirmed = person != tx.act.person or not has_apologies_message(tx, meeting.meeting.id, person)
+        settle_cover(tx, meeting.body.id, confirmed=person if is_confirmed else "")
 
 
 def _is_member_and_deputy(meeting: MeetingFacts, person: str) -> bool:

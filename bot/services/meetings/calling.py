@@ -15,6 +15,7 @@ from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.agenda.items import matters_of
 from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
 from bot.services.agenda.pasted import MAX_ITEMS, check_lines, clean_agenda
+from bot.services.alternates.settling_cover import settle_cover
 from bot.services.common.fields import (
     CLOCKS_CHANGE,
     Deadline,
@@ -280,6 +281,7 @@ def call_meeting(tx: Transaction, command: CallMeeting) -> MeetingCalled | Refus
     announce_consent(tx, _give_notice(tx, meeting, now, command, consent))
     answer_with(tx, body, terms, meeting)
     grant_requests(tx, body, requests, meeting)
+    settle_cover(tx, body.id)
     return MeetingCalled(meeting=meeting.id, body=body.id, kind=meeting.kind, held_at=meeting.held_at.isoformat())
 
 

@@ -8,8 +8,10 @@ from dataclasses import dataclass
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Channel
 from bot.services.alternates.ending_absences import end_absences, mark_report_ended
-from bot.services.alternates.mandate_answers import MandateEnded, end, found_mandate
+from bot.services.alternates.ending_mandates import end
+from bot.services.alternates.mandate_answers import MandateEnded, found_mandate
 from bot.services.alternates.returns import AskToReturn, ReturnAsked, ask_to_return
+from bot.services.alternates.settling_cover import settle_cover
 from bot.services.common.cover import ENDED_ON_REQUEST, is_current, is_in_force, list_cover_at, list_meeting_cover
 from bot.services.common.messages import notify
 from bot.services.common.permissions import check_timing, not_met
@@ -69,7 +71,8 @@ def end_uncovered_absence(
     meetings = lock_meetings_ahead(tx, body.id)
     tx.lock_mandates(body.id)
     if (absence := tx.absence(command.report)) is None:
-        _withdraw_apologies(tx, meetings, command.meetings)
+        _withdraw_apologies(tx, meetings, command.meetings, ())
+        settle_cover(tx, body.id)
         mark_report_ended(tx, body, member, command.report)
         return None
     if (absence.body, absence.person) != (body.id, member):
@@ -81,7 +84,8 @@ def end_uncovered_absence(
         return come_back(tx, ComeBack(act=command.act, mandate=in_force[0].id))
     absences = _list_present_absences(tx, body.id, member) if is_present else [absence]
     end_absences(tx, body, absences)
-    _withdraw_apologies(tx, meetings, [ident for away in absences for ident in away.meeting_ids])
+    _withdraw_apologies(tx, meetings, [ident for away in absences for ident in away.meeting_ids], absences)
+    settle_cover(tx, body.id)
     return None if is_present else AbsenceCancelled(absence=absence.id)
 
 
@@ -94,9 +98,11 @@ def _list_present_absences(tx: Transaction, body: str, member: str) -> list[Abse
     return [absence for absence in list_absences(tx, body, member) if absence.includes(tx.now())]
 
 
-def _withdraw_apologies(tx: Transaction, meetings: list[MeetingFacts], sent_for: Collection[str]) -> None:
+def _withdraw_apologies(
+    tx: Transaction, meetings: list[MeetingFacts], sent_for: Collection[str], ended: Collection[Absence]
+) -> None:
     for meeting in meetings:
-        if meeting.meeting.id in sent_for and _is_away_uncovered(tx, meeting):
+        if meeting.meeting.id in sent_for and _is_away_uncovered(tx, meeting, ended):
             coming = NoteSelf(act=tx.act, meeting=meeting.meeting.id, state=PresenceState.EXPECTED)
             note_self(tx, coming, is_for_period=True)
 
@@ -116,6 +122,7 @@ def come_back(tx: Transaction, command: ComeBack) -> MandateEnded | ReturnAsked 
     mandate, body = locked
     if not is_current(tx, mandate):
         return refuse_in(tx, "mandate-end", not_met(tx.terms(body.terms), "cover-over", "alternates"), body=body.id)
+    begins_at = max(mandate.begins_at or tx.now(), tx.now())
     in_force = _list_cover_now(tx, body.id, mandate.given_by)
     ending = in_force if mandate in in_force else [mandate]
     for cover in ending:
@@ -126,11 +133,14 @@ def come_back(tx: Transaction, command: ComeBack) -> MandateEnded | ReturnAsked 
     absences = [
         absence
         for absence in list_absences(tx, body.id, mandate.given_by)
-        if absence.cover == mandate.id or (mandate in in_force and absence.includes(tx.now()))
+        if absence.cover == mandate.id or ((mandate in in_force or mandate.called_for) and absence.includes(begins_at))
     ]
     end_absences(tx, body, absences)
     sent_for = [meeting.meeting.id for meeting in meetings if _is_in_periods(meeting, ending)]
-    _withdraw_apologies(tx, meetings, [*sent_for, *(ident for away in absences for ident in away.meeting_ids)])
+    _withdraw_apologies(
+        tx, meetings, [*sent_for, *(ident for away in absences for ident in away.meeting_ids)], absences
+    )
+    settle_cover(tx, body.id)
     ask_for_returned_votes(tx, body.id, mandate.given_by, mandate.id)
     return MandateEnded(mandate=mandate.id, body=body.id, kind=mandate.kind, seat=mandate.seat)
 
@@ -164,10 +174,14 @@ def _is_in_periods(meeting: MeetingFacts, ended: list[Mandate]) -> bool:
     return any(cover.ends_at and is_in_force(cover, meeting.meeting.held_at) for cover in ended)
 
 
-def _is_away_uncovered(tx: Transaction, meeting: MeetingFacts) -> bool:
-    member, others = tx.act.person, list_meeting_cover(tx, meeting.meeting, with_requests=True)
-    if any(cover.given_by == member and cover.is_for_absence for cover in others):
-        return False
+def _is_away_uncovered(tx: Transaction, meeting: MeetingFacts, ended: Collection[Absence]) -> bool:
+    """Cover for which a deputy was called goes with the `ended` absences, so it is no reason to keep apologies."""
+    member, gone = tx.act.person, {meeting.meeting.id, *(absence.id for absence in ended)}
+    others = (cover for cover in list_meeting_cover(tx, meeting.meeting, with_requests=True) if cover.is_for_absence)
+    has_own_apologies = any(choice.member == member for choice in tx.cover_choices([meeting.meeting.id]))
+    for cover in others:
+        if cover.given_by == member and (cover.called_for not in gone or (cover.meeting and has_own_apologies)):
+            return False
     return sent_apologies(tx, meeting, member)
 
 

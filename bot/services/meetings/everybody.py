@@ -14,6 +14,7 @@ from bot.services.meetings.attendance import Noted, note, noted
 from bot.services.meetings.running import ItemSettled, SettleItem, not_yet, settle_item
 from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
 from bot.services.people.attendance import load_attendance_list
+from bot.services.people.away import find_away
 from storage.facts import Act, AgendaItem, ItemKind, ItemState, MandateKind, PresenceState
 from storage.facts.around_meetings import NothingDeclared
 from storage.queries.inbox import service_result
@@ -69,8 +70,8 @@ def note_everybody(tx: Transaction, command: NoteEverybody) -> Noted | Refusal:
 def _list_unrecorded(tx: Transaction, meeting: MeetingFacts) -> Iterator[tuple[str, str, PresenceState]]:
     """Yield the seat, person and state for everyone whose attendance is not yet recorded, including the actor.
 
-    People who sent apologies, have left, or have a deputy for this meeting or period are skipped. So is a member
-    whose deputy is present in their other role.
+    People who sent apologies, are away, have left, or have a deputy for this meeting or period are skipped. So is
+    a member whose deputy is present in their other role.
     """
     attendance = load_attendance_list(tx, meeting.meeting.id, meeting.holders)
     known = attendance.present | attendance.absent
@@ -79,6 +80,7 @@ def _list_unrecorded(tx: Transaction, meeting: MeetingFacts) -> Iterator[tuple[s
     deputised = {mandate.seat for mandate in cover if mandate.is_for_absence}
     skipped = {*recorded, *deputised, *meeting.unlisted_seats}
     accounted_for = {*attendance.absent.values(), *(meeting.holders.get(seat) for seat in meeting.there)}
+    accounted_for |= find_away(tx, meeting.body.id, meeting.meeting)
     for seat in meeting.terms.seats:
         person = meeting.holders.get(seat.id)
         if person is not None and seat.id not in skipped and person not in accounted_for:

@@ -12,6 +12,7 @@ from bot.rules.parsing.links import PLACE_LIMIT, links_typed
 from bot.services.agenda.coming import update_agendas
 from bot.services.alternates.absence_messages import follow_move
 from bot.services.alternates.mandate_messages import restore_cover_messages
+from bot.services.alternates.settling_cover import settle_cover
 from bot.services.common.fields import REASON_LIMIT, Deadline, FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
@@ -291,4 +292,5 @@ def _apply_move(  # noqa: PLR0917 - the fields of one form
         tell_at(tx, "meeting-moved", meeting, person, move_id, moving=move_id)
     update_agendas(tx, meeting.body.id)
     name_next_meeting(tx, meeting.body.id)
+    settle_cover(tx, meeting.body.id)
     return meeting

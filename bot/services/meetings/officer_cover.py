@@ -2,17 +2,22 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass, replace
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.terms.parts import Terms
+from bot.services.alternates.absence_messages import describe_deputy, find_deputy
 from bot.services.alternates.absent_holders import warn_of_absence
-from bot.services.alternates.mandate_answers import MandateEnded, end, list_ending_with
-from bot.services.alternates.mandate_spans import PERIOD, UNTIL_BACK, Span, meet, read_span, span_of
-from bot.services.alternates.mandates import cannot_act, seat_in, start_cover
+from bot.services.alternates.cover_answers import record_ending
+from bot.services.alternates.ending_mandates import end, list_ending_with
+from bot.services.alternates.mandate_answers import MandateEnded
+from bot.services.alternates.mandate_spans import PERIOD, UNTIL_BACK, Span, meet, read_span
+from bot.services.alternates.mandates import seat_in
 from bot.services.alternates.offers import end_nomination
 from bot.services.alternates.overview import list_officer_roles
-from bot.services.common.cover import ENDED_ON_REQUEST, has_expired, lasts, list_current_cover
+from bot.services.alternates.settling_cover import settle_cover
+from bot.services.common.cover import ENDED_ON_REQUEST, has_expired, lasts
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify_about_body
@@ -25,6 +30,7 @@ from bot.services.meetings.coming_back import ask_for_returned_votes, lock_meeti
 from bot.services.meetings.proxy_votes import has_begun
 from bot.services.people.at_meeting import change, load_meeting
 from bot.services.people.away import describe_missed_meetings
+from bot.services.people.cover_choices import record_choice
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import acting_for, seats_of
 from bot.services.people.places import in_charge
@@ -40,6 +46,7 @@ from storage.facts import (
     OfferState,
     PresenceState,
 )
+from storage.facts.absences import CoverAnswer
 from storage.transaction import Transaction
 
 
@@ -94,27 +101,24 @@ def record_absence(tx: Transaction, command: RecordAbsence) -> AbsenceRecorded |
     if isinstance(reason, FieldErrors):
         return reason
     meetings = [meeting for meeting in ahead if span.ends_at and meet(tx, span, Span(meeting=meeting.meeting.id))]
-    deputy = _choose_deputy(tx, body, seat, span)
-    if isinstance(deputy, Finding):
-        return FieldErrors(errors={"member": deputy})
-
     if (absence := build_absence(tx, body, command.member, span, meetings)) is None:
         raise ValueError("an officer's form always gives a member and a period")
 
-    cover = start_cover(tx, body, _build_cover(tx, deputy, span)).mandate if deputy else ""
+    store_absence(tx, replace(absence, reason=reason))
+    settle_cover(tx, body.id, confirmed=command.member)
     for meeting in meetings:
         _send_apologies(tx, meeting, seat, command.member)
-    store_absence(tx, replace(absence, reason=reason, cover=cover or None))
     has_warned = warn_of_absence(tx, body, command.member, span)
-    facts = {"given_by": command.member, "person": deputy.person if deputy else "", "mandate": cover}
-    facts |= describe_period(absence)
-    tx.log(body.id, "slack:absence:recorded", {**facts, "of_seat": seat, "reason": tx.text(reason)})
-    facts |= describe_missed_meetings(tx, absence)
-    _tell(tx, "absence-recorded", body, cover or absence.id, {**facts, "reason": reason, "meetings": absence.meetings})
+    deputy = find_deputy(tx, absence)
+    facts = {"given_by": command.member, "person": deputy.person if deputy else "", **describe_period(absence)}
+    on_record = {"mandate": deputy.id if deputy else "", "of_seat": seat, "reason": tx.text(reason)}
+    tx.log(body.id, "slack:absence:recorded", facts | on_record)
+    facts |= describe_missed_meetings(tx, absence) | {"reason": reason, "meetings": absence.meetings}
+    _tell(tx, "absence-recorded", body, absence.id, facts, cover=describe_deputy(tx, absence))
     return AbsenceRecorded(
         zone=terms.time_zone,
         asked=facts["person"],
-        is_covered=bool(cover),
+        is_covered=deputy is not None and deputy.state is OfferState.ACCEPTED,
         apologies=tuple(meeting.meeting.held_at for meeting in meetings),
         has_warned_givers=has_warned,
     )
@@ -126,40 +130,11 @@ def _read_reason(typed: str) -> str | FieldErrors:
     return reason if error is None else FieldErrors(errors={"reason": error})
 
 
-def _choose_deputy(tx: Transaction, body: Body, seat: str, span: Span) -> Mandate | Finding | None:
-    """Return the member's first deputy who is free, None if there is none, or why the absence can't be recorded."""
-    own = [mandate for mandate in list_current_cover(tx, body.id) if mandate.seat == seat]
-    if any(mandate.begins_at and meet(tx, span_of(mandate), span) for mandate in own):
-        return Finding(code="absent-already-covered", met=False, reading="entry")
-    named = [mandate for mandate in own if not mandate.is_for_absence]
-    deputy = next((m for m in named if cannot_act(tx, body, seat, m.person, span, but=m.id) is None), None)
-    if deputy is not None and deputy.person == tx.act.person:
-        return Finding(code="absent-own-cover", met=False, reading="entry")
-    return deputy
-
-
-def _build_cover(tx: Transaction, named: Mandate, span: Span) -> Mandate:
-    return Mandate(
-        team=named.team,
-        id=tx.new_id(),
-        body=named.body,
-        kind=MandateKind.ALTERNATE,
-        seat=named.seat,
-        person=named.person,
-        given_by=named.given_by,
-        given_at=tx.now(),
-        authority=named.authority,
-        rank=named.rank,
-        begins_at=span.begins_at,
-        ends_at=span.ends_at,
-        recorded_by=tx.act.person,
-    )
-
-
 def _send_apologies(tx: Transaction, meeting: MeetingFacts, seat: str, member: str) -> None:
     if not sent_apologies(tx, meeting, member):
         meeting = meeting if meeting.stored else change(tx, meeting, called_at=tx.now())
         note(tx, meeting, seat, member, PresenceState.APOLOGIES, tx.now())
+        settle_cover(tx, meeting.body.id, confirmed=member)
         ask_absent(tx, meeting, seat, member, is_for_period=True)
         noted(tx, meeting)
 
@@ -184,6 +159,7 @@ def end_cover_as_officer(tx: Transaction, command: EndCoverAsOfficer) -> Mandate
     facts = {"cover": cover.id, "given_by": member, "person": cover.person}
     tx.log(body.id, "slack:cover:ended-by-officer", {**facts, "of_seat": cover.seat, "reason": tx.text(reason)})
     _tell(tx, "cover-ended-by-officer", body, tx.new_id(), {**facts, "reason": reason})
+    settle_cover(tx, body.id)
     ask_for_returned_votes(tx, body.id, member, cover.id)
     return MandateEnded(mandate=cover.id, body=body.id, kind=kind, seat=cover.seat)
 
@@ -208,6 +184,7 @@ def _end_mandate(tx: Transaction, body: Body, mandate: Mandate) -> Finding | Non
             return not_met(terms, "cover-in-own-vote", "alternates", ref=decision.ref)
     for cover in ending:
         end(tx, body, cover, ENDED_ON_REQUEST, keeps_votes=True)
+        record_ending(tx, cover, is_refusal=True)
     for nomination in _list_single_votes(tx, mandate).values():  # Only motions at a meeting are left.
         _end_nomination(tx, body, nomination)
     if meeting is not None and meeting.there.get(mandate.seat) == mandate.person:
@@ -249,6 +226,7 @@ def _end_nomination(tx: Transaction, body: Body, nomination: Nomination) -> Find
     if _has_vote(tx, decision):
         return not_met(terms, "cover-in-own-vote", "alternates", ref=decision.ref)
     end_nomination(tx, decision, nomination, ENDED_ON_REQUEST)
+    record_choice(tx, body.id, nomination.nominated_by, decision.id, CoverAnswer.NO_ONE)
     return None
 
 
@@ -275,7 +253,15 @@ def _applies_to(tx: Transaction, decision: Decision, cover: Mandate) -> bool:
     return cover.id in applied or starts_in_time
 
 
-def _tell(tx: Transaction, kind: str, body: Body, about: str, facts: dict[str, str]) -> None:
+def _tell(
+    tx: Transaction,
+    kind: str,
+    body: Body,
+    about: str,
+    facts: dict[str, str],
+    *,
+    cover: Mapping[str, object] | None = None,
+) -> None:
     """Tell the member and a second officer: a secretary or, failing that, the first who may take the chair.
 
     The deputy is the second officer only if there is no other.
@@ -288,4 +274,4 @@ def _tell(tx: Transaction, kind: str, body: Body, about: str, facts: dict[str, s
     names = {key: user.name if (user := tx.person(person)) else "" for key, person in people.items()}
     data = {**facts, **names, "by": tx.act.person, "body": body.name, "body_id": body.id, "zone": terms.time_zone}
     for person in filter(None, (facts["given_by"], second)):
-        notify_about_body(tx, kind, body, person, about, data={**data, "to": person, "report": about})
+        notify_about_body(tx, kind, body, person, about, data={**data, **(cover or {}), "to": person, "report": about})

@@ -10,7 +10,7 @@ from bot.services.common.fields import FieldErrors
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.meetings.apologies import ask_absent, sent_apologies
-from bot.services.meetings.attendance import Noted, note, noted, own_place
+from bot.services.meetings.attendance import Noted, note_reply, noted, own_place
 from bot.services.people.at_meeting import change, load_meeting, refuse_at, unfit_at
 from storage.facts import Act, PresenceState
 
@@ -62,5 +62,5 @@ def _check_people(meeting: MeetingFacts, command: RecordApologies) -> Finding | 
 
 def _record(tx: Transaction, meeting: MeetingFacts, person: str) -> None:
     seat, state = own_place(tx, meeting, person, PresenceState.APOLOGIES)
-    note(tx, meeting, seat, person, state, tx.now())
+    note_reply(tx, meeting, seat, person, state, tx.now())
     ask_absent(tx, meeting, seat, person)

@@ -10,9 +10,11 @@ from bot.rules.conduct.acting import may_be_free
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.order import is_listed
 from bot.services.alternates.applied_mandates import renew_proxy
-from bot.services.alternates.mandate_answers import end, presume_accepted
+from bot.services.alternates.ending_mandates import end
+from bot.services.alternates.mandate_answers import presume_accepted
 from bot.services.alternates.mandate_spans import Span
 from bot.services.alternates.mandates import cannot_carry, offer_mandate
+from bot.services.alternates.settling_cover import settle_cover
 from bot.services.common.cover import ENDED_ON_REQUEST
 from bot.services.common.fields import FieldErrors, read_day
 from bot.services.common.permissions import not_met
@@ -36,6 +38,7 @@ from bot.services.meetings.proxy_votes import (
 )
 from bot.services.people.at_meeting import change, load_meeting, open_at, refuse_at, tell_at, unfit_at
 from bot.services.people.attendance import load_attendance_list
+from bot.services.people.cover_choices import record_choice
 from bot.services.people.proxy_instructions import REST, Instructions, load_instructions
 from bot.services.people.proxy_items import is_votable, list_with_headings
 from bot.services.people.proxy_vote_receipts import end_receipt, send_receipt
@@ -49,6 +52,7 @@ from storage.facts import (
     ReceivedBy,
     SittingState,
 )
+from storage.facts.absences import CoverAnswer
 from storage.facts.acting import FREE, NO_VOTE, ProxyInstruction
 from storage.facts.around_meetings import Denies
 
@@ -137,6 +141,9 @@ def _lodge(  # noqa: PLR0917 - the parts of one checked form
     if not sent_apologies(tx, meeting, command.member):
         meeting = meeting if meeting.stored else change(tx, meeting, called_at=tx.now())
         note(tx, meeting, mandate.seat, command.member, PresenceState.APOLOGIES, _date_reply(tx, meeting))
+    if not has_begun(tx, meeting):
+        record_choice(tx, meeting.body.id, command.member, meeting.meeting.id, CoverAnswer.AWAY)
+        settle_cover(tx, meeting.body.id)
     noted(tx, meeting)
     send_receipt(tx, meeting, stored)
     return ProxyVotesLodged(count=len(stored.answers.keys() - {REST}), mandate=mandate.id)
@@ -156,6 +163,7 @@ def _remove_proxy(tx: Transaction, meeting: MeetingFacts, mandate: Mandate) -> N
     if is_with_proxy and sent_apologies(tx, meeting, mandate.given_by):
         note(tx, meeting, mandate.seat, mandate.given_by, PresenceState.EXPECTED, _date_reply(tx, meeting))
         noted(tx, meeting)
+    settle_cover(tx, meeting.body.id)
 
 
 def check_may_record(tx: Transaction, meeting: MeetingFacts, person: str) -> Finding | None:

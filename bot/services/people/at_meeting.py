@@ -10,7 +10,7 @@ from bot.rules.conduct.acting import named_until
 from bot.rules.conduct.meetings import sets_agenda
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.common.agenda_posts import list_agenda_posts
-from bot.services.common.cover import is_in_force, lasts, list_accepted_cover, list_meeting_cover, list_register
+from bot.services.common.cover import is_in_force, list_accepted_cover, list_meeting_cover, list_register
 from bot.services.common.crowds import told_alone
 from bot.services.common.outside_copies import copy_outside
 from bot.services.common.permissions import PERMISSIONS, check_role, not_met
@@ -321,13 +321,14 @@ def members(house: MeetingFacts) -> tuple[str, ...]:
 
 
 def list_meeting_deputies(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:
-    """Return the deputies who hear about a meeting: those named for it, and those whose nomination is in force."""
+    """Return the deputies who hear about a meeting: those who cover any of it, and those whose cover is in force."""
     now, held_at = tx.now(), meeting.meeting.held_at
     deputies = (
         mandate.person
         for mandate in list_accepted_cover(tx, meeting.body.id, MandateKind.ALTERNATE)
         if meeting.holders.get(mandate.seat) == mandate.given_by
-        if lasts(mandate, held_at, meeting.meeting.id) or is_in_force(mandate, now)
+        if meeting.meeting.id not in mandate.exception_ids
+        if mandate.meeting == meeting.meeting.id or is_in_force(mandate, held_at) or is_in_force(mandate, now)
     )
     return tuple(dict.fromkeys(deputies))
 

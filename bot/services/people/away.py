@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from bot.rules.terms.parts import Terms
 from bot.services.common.cover import is_in_force, list_cover_at
-from storage.facts import Meeting, OfferState
+from bot.services.people.cover_choices import is_attending
+from storage.facts import Mandate, Meeting
 from storage.facts.absences import Absence
 from storage.transaction import Transaction
 
@@ -13,12 +14,20 @@ def find_away(tx: Transaction, body: str, meeting: Meeting | None = None) -> set
     """Return the members who are away now, or who will be for a meeting.
 
     Cover for a period or a meeting counts too, because it can be given without an absence. A standing deputy does not.
-    An absence that sent apologies for the meeting is left to those, since the member may have withdrawn them.
+    Someone who has since said that they will attend the meeting is not away for it.
     """
     at, meeting_id = (meeting.held_at, meeting.id) if meeting else (tx.now(), None)
-    absent = {away.person for away in tx.absences(body) if away.includes(at) and meeting_id not in away.meeting_ids}
+    absences = [away for away in tx.absences(body) if away.includes(at)]
+    absent = {away.person for away in absences if meeting is None or away.keeps_from(meeting)}
     covered = {cover.given_by for cover in list_cover_at(tx, body, at, meeting=meeting_id) if cover.is_for_absence}
-    return covered | {person for person in absent if person in tx.holders(body).values()}
+    members = covered | {person for person in absent if person in tx.holders(body).values()}
+    if meeting is None or not members:
+        return members
+    ids = [absence.id for absence in absences]
+    choices = tx.cover_choices([meeting.id, *ids])
+    return {
+        member for member in members if not is_attending([c for c in choices if c.member == member], meeting.id, ids)
+    }
 
 
 def can_vice_chair_act(tx: Transaction, body: str, terms: Terms) -> bool:
@@ -45,15 +54,21 @@ def find_uncovered_absence(tx: Transaction, body: str, member: str) -> Absence |
     present = [absence for absence in list_absences(tx, body, member) if absence.includes(tx.now())]
     if not present:
         return None
-    given = [cover for cover in tx.mandates_of(member) if (cover.body, cover.given_by) == (body, member)]
-    if any(cover.state is OfferState.ACCEPTED and cover.begins_at and is_in_force(cover, tx.now()) for cover in given):
+    if any(is_in_force(cover, tx.now()) for cover in _list_periods(tx, body, member)):
         return None
-    uncovered = (absence for absence in present if absence.cover not in {cover.id for cover in given})
-    return max(uncovered, key=lambda absence: (absence.ends_at is None, absence.ends_at or tx.now()), default=None)
+    return max(present, key=lambda absence: (absence.ends_at is None, absence.ends_at or tx.now()))
 
 
 def list_planned_absences(tx: Transaction, body: str, member: str) -> list[Absence]:
-    """Return the member's absences that have not begun and have no cover, given or asked for, earliest first."""
+    """Return the member's absences that have not begun and start with no cover, given or asked for, earliest first."""
     ahead = [absence for absence in list_absences(tx, body, member) if absence.begins_at > tx.now()]
-    given = {cover.id for cover in tx.mandates_of(member)} if ahead else set()
-    return sorted((absence for absence in ahead if absence.cover not in given), key=lambda absence: absence.begins_at)
+    periods = _list_periods(tx, body, member) if ahead else []
+    uncovered = (absence for absence in ahead if not any(is_in_force(cover, absence.begins_at) for cover in periods))
+    return sorted(uncovered, key=lambda absence: absence.begins_at)
+
+
+def _list_periods(tx: Transaction, body: str, member: str) -> list[Mandate]:
+    """Return the member's cover for periods, including requests and a standing deputy whom they chose for one."""
+    linked = {absence.cover for absence in list_absences(tx, body, member)}
+    given = (cover for cover in tx.mandates_of(member) if (cover.body, cover.given_by) == (body, member))
+    return [cover for cover in given if cover.begins_at or cover.id in linked]

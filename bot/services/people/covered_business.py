@@ -6,7 +6,14 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 
 from bot.rules.facts.record import Channel
-from bot.services.common.cover import MEETING_LENGTH, list_cover_at, list_current_cover, list_meeting_cover
+from bot.services.common.cover import (
+    MEETING_LENGTH,
+    list_cover_at,
+    list_current_cover,
+    list_item_cover,
+    list_meeting_cover,
+)
+from bot.services.matters.headings import find_scope
 from bot.services.people.at_meeting import has_changed_hands, load_meeting
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import check_period, get_seat_holders
@@ -35,6 +42,8 @@ class _Place:
     member: str
     needs_ruling: bool
     has_acted: bool = False
+    item: str | None = None
+    """The only item, with its parts, for which the deputy was called."""
 
 
 def list_current_deputies(tx: Transaction, body: str) -> set[str]:
@@ -58,6 +67,7 @@ def list_covered_on_decision(tx: Transaction, decision: Decision, deputy: str) -
     elif deputy in list_current_deputies(tx, decision.body):
         ended_at = get_end_time(decision)
         cover = list_cover_at(tx, decision.body, ended_at or tx.now(), MandateKind.ALTERNATE)
+        cover = [entry for entry in cover if decision.id not in entry.exception_ids]
         members |= {entry.given_by for entry in cover if entry.person == deputy and _was_accepted_by(entry, ended_at)}
     return members.union(*(list_covered_on_item(tx, item, deputy) for item in items if item.body == decision.body))
 
@@ -66,6 +76,10 @@ def list_covered_on_item(tx: Transaction, item: AgendaItem, deputy: str) -> set[
     """Return the members for whom a deputy covers an item. Beside a member who came, that takes a ruling."""
     facts = load_meeting(tx, item.meeting, lock=False)
     places = [place for place in (_list_places(tx, facts) if facts else ()) if place.deputy == deputy]
+    if any(place.item for place in places):
+        scope = find_scope(tx, item, (item.motion_covers or "").split())
+        related = {None, *(business.id for business in (item, *scope.headings, *scope.parts))}
+        places = [place for place in places if place.item in related]
     replaced = find_replaced_members(tx, item) if any(place.needs_ruling for place in places) else set()
     return {place.member for place in places if not place.needs_ruling or place.member in replaced}
 
@@ -102,6 +116,10 @@ def _list_places(tx: Transaction, facts: MeetingFacts) -> list[_Place]:
         _Place(mandate.person, mandate.seat, mandate.given_by, needs_ruling=mandate.given_by in came)
         for mandate in list_meeting_cover(tx, facts.meeting, MandateKind.ALTERNATE)
         if _was_accepted_by(mandate, over_at)
+    ]
+    places += [
+        _Place(mandate.person, mandate.seat, mandate.given_by, needs_ruling=True, item=mandate.item)
+        for mandate in list_item_cover(tx, facts.body.id, facts.meeting.id)
     ]
     return [
         place

@@ -86,7 +86,7 @@ def _send_notice(tx: Transaction, meeting: MeetingFacts, person: str) -> None:
 def _list_called(tx: Transaction, body: str) -> Iterator[MeetingFacts]:
     for upcoming in tx.meetings(body, after=tx.now()):
         sitting = tx.sitting(upcoming.id)
-        is_called = sitting is not None and sitting.called_by and sitting.state is SittingState.CALLED
+        is_called = sitting is not None and sitting.state is SittingState.CALLED
         if is_called and (meeting := load_meeting(tx, upcoming.id, lock=False)) is not None:
             yield meeting
 

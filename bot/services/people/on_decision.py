@@ -13,7 +13,7 @@ from bot.rules.conduct.votes import may_cast
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import THIRD_EDITION, Capacity, Channel
 from bot.rules.terms.counting_seats import map_second_seats, rank_seats
-from bot.services.common.cover import ENDED_ON_REQUEST, list_cover_at, list_current_cover, list_register
+from bot.services.common.cover import ENDED_ON_REQUEST, NOT_NEEDED, list_cover_at, list_current_cover, list_register
 from bot.services.common.looking import get_viewer_roles
 from bot.services.common.permissions import not_met
 from bot.services.common.roles import Role
@@ -211,7 +211,7 @@ def find_expired_mandate(tx: Transaction, decision: Decision, offer: Nomination 
 def _find_cancelled_mandate(tx: Transaction, offer: Nomination | LodgedProxy) -> Mandate | None:
     """Return the cover that someone ended after its deputy had voted. The nomination stays, so the vote counts."""
     mandate = tx.mandate(offer.mandate) if offer.mandate and offer.state is OfferState.ACCEPTED else None
-    return mandate if mandate and mandate.why == ENDED_ON_REQUEST else None
+    return mandate if mandate and mandate.why in (ENDED_ON_REQUEST, NOT_NEEDED) else None
 
 
 def check_period(tx: Transaction, decision: Decision, terms: Terms, offer: Nomination | LodgedProxy) -> Finding | None:
@@ -264,7 +264,7 @@ def check_cover_started(tx: Transaction, decision: Decision, terms: Terms, perso
         return None
     starts = []
     for mandate in list_current_cover(tx, decision.body, MandateKind.ALTERNATE):
-        if mandate.person == person:
+        if mandate.person == person and not mandate.item:
             meeting = tx.meeting(mandate.meeting) if mandate.meeting else None
             start = meeting.held_at if meeting else mandate.begins_at
             if start is not None and start > tx.now():

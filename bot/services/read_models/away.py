@@ -10,6 +10,8 @@ from bot.rules.conduct.votes import may_nominate_alternate
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel
 from bot.services.alternates.candidates import CandidatesQuery, People, who_can_be_sent
+from bot.services.alternates.cover_answers import ComingAbsence, list_coming_absences
+from bot.services.alternates.cover_facts import load_cover_facts
 from bot.services.alternates.mandate_spans import MEETING, PERIOD, Span, meetings_ahead
 from bot.services.alternates.mandates import cannot_carry
 from bot.services.alternates.overview import ActingBrief, ActingQuery, Carrier, acting_in
@@ -22,6 +24,7 @@ from bot.services.meetings.proxy_votes import can_instruct, find_proxy
 from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.came import sent_enough
+from bot.services.people.chair_order import find_absentees
 from bot.services.people.confidence import decision_told
 from bot.services.people.in_body import bodies_for, body_asked
 from bot.services.people.meeting_facts import MeetingQuery
@@ -128,6 +131,11 @@ class AwayBrief:
     """The items on which they can lodge a proxy vote. None if it is too late to do that themselves."""
     vote_stand_ins: People = ()
     """The members whom the Chair could name to stand in on the chosen vote."""
+    coming: tuple[ComingAbsence, ...] = ()
+    """The person's present and coming absences, if the chosen absence is a period."""
+    meeting_times: Mapping[str, datetime] = field(default_factory=dict)
+    can_come: bool = False
+    """The person is away for the chosen meeting, and can still say that they will be there."""
 
     @property
     def named_deputy(self) -> Mandate | None:
@@ -165,7 +173,12 @@ def read_away_options(tx: Transaction, query: AwayQuery) -> AwayBrief | None:
     away = _add_own_cover(tx, away)
     if chosen.kind == MEETING:
         return _add_meeting_options(tx, away, acting, query)
-    return None if acting is None else replace(add_standing_options(away, acting), barred=acting.barred)
+    if acting is None:
+        return None
+    facts = load_cover_facts(tx, body, person)
+    times = {entry.meeting.id: entry.meeting.held_at for entry in facts.meetings}
+    away = replace(away, coming=tuple(list_coming_absences(tx, facts)), meeting_times=times)
+    return replace(add_standing_options(away, acting), barred=acting.barred)
 
 
 def _add_own_cover(tx: Transaction, away: AwayBrief) -> AwayBrief:
@@ -349,6 +362,7 @@ def _add_meeting_options(
         items=list_items_ahead(meeting),
         item_numbers=meeting.menu_numbers,
         arrangements=arranged(tx, facts, seat),
+        can_come=facts.sitting.state is SittingState.CALLED and person in find_absentees(tx, facts),
         proxy=load_instructions(tx, proxy, meeting_id) if (proxy := find_proxy(tx, facts, person)) else None,
         votable=list_votable(tx, facts, meeting, person) if can_instruct(tx, facts) else None,
         names={**meeting.names, **away.names},
@@ -362,13 +376,12 @@ def _add_meeting_options(
 
 
 def _find_absent(tx: Transaction, facts: MeetingFacts) -> set[str]:
-    """Return who has sent apologies, or has asked a deputy to cover the meeting and not since said they will attend."""
-    meeting, attendance = facts.meeting, load_attendance_list(tx, facts.meeting.id, facts.holders)
-    deputies = list_meeting_cover(tx, meeting, MandateKind.ALTERNATE, with_requests=True)
-    covered = {
-        mandate.given_by for mandate in deputies if is_cover_shown(mandate, meeting.id, meeting.held_at, is_away=False)
-    }
-    return set(attendance.apologies.values()) | covered.difference(attendance.listed.values())
+    """Return who will be away, or has asked a deputy to cover the meeting and not since said they will attend."""
+    attendance = load_attendance_list(tx, facts.meeting.id, facts.holders)
+    deputies = list_meeting_cover(tx, facts.meeting, MandateKind.ALTERNATE, with_requests=True)
+    asking = {mandate.given_by for mandate in deputies if mandate.is_for_absence}
+    away = find_absentees(tx, facts).difference(attendance.present.values())
+    return away | asking.difference(attendance.listed.values())
 
 
 def list_items_ahead(meeting: MeetingBrief) -> tuple[ItemBrief, ...]:

@@ -398,7 +398,7 @@ def _whole(tx: Transaction, house: MeetingFacts, reader: str | None) -> MeetingB
         corrections=corrections,
         is_corrected=any(not correction.is_slip for correction in applied),
         reader=rights,
-        forecast=forecast_meeting(tx, house, items, details.absent) if rights and rights.may_run else None,
+        forecast=forecast_meeting(tx, house, items) if rights and rights.may_run else None,
         shortfall=find_shortfall(tx, house, details.absent, reader),
         now=tx.now(),
         around=details,

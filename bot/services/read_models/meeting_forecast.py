@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.services.common.cover import list_meeting_cover
-from bot.services.meetings.apologies import forecast_quorum, list_requests
+from bot.services.meetings.apologies import forecast_quorum, list_requests, load_absent
 from bot.services.people.meeting_hours import dispersed
 from bot.services.people.proxy_instructions import load_instructions, read_choice
 from bot.services.people.proxy_items import is_votable
@@ -25,17 +25,18 @@ if TYPE_CHECKING:
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MeetingForecast:
     quorum: Quorum | None
-    """The quorum if everyone else attends, with the deputies who have accepted. None if there are no apologies."""
+    """The quorum if everyone else attends, with the deputies who have accepted. None if no one will be away."""
     proxy_items: frozenset[str]
     """The IDs of the items to which a proxy vote would apply."""
 
 
 def forecast_meeting(
-    tx: Transaction, meeting: MeetingFacts, items: Sequence[ItemBrief], absent: Mapping[str, Absent]
+    tx: Transaction, meeting: MeetingFacts, items: Sequence[ItemBrief], absent: Mapping[str, Absent] | None = None
 ) -> MeetingForecast | None:
     """Return the forecast, or None once the meeting has started, been cancelled or must have ended."""
     if not _is_ahead(tx, meeting):
         return None
+    absent = {**load_absent(tx, meeting), **(absent or {})}
     return MeetingForecast(
         quorum=forecast_quorum(tx, meeting, absent) if absent else None,
         proxy_items=frozenset(_list_proxy_items(tx, meeting, items)),
@@ -48,6 +49,7 @@ def find_shortfall(
     """Return the forecast for a reader who has sent apologies, unless it is met or requested cover would meet it."""
     if not reader or absent.keys().isdisjoint(meeting.seats_of(reader)) or not _is_ahead(tx, meeting):
         return None
+    absent = load_absent(tx, meeting)
     if forecast_quorum(tx, meeting, absent, list_requests(absent)).met is not False:
         return None
     return forecast_quorum(tx, meeting, absent)

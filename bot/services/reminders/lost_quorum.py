@@ -1,4 +1,4 @@
-"""Work out who must be warned that apologies leave a coming meeting without a quorum."""
+"""Work out who must be warned that absences leave a coming meeting without a quorum."""
 
 from __future__ import annotations
 
@@ -17,7 +17,8 @@ from bot.services.meetings.apologies import (
 )
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.attendance import list_apologies_ever, load_attendance_list
-from bot.services.people.chair_order import find_alternate_chairs
+from bot.services.people.away import find_away
+from bot.services.people.chair_order import find_absentees, find_alternate_chairs
 from bot.services.people.clocks import when_awake
 from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import SittingState
@@ -53,7 +54,7 @@ class WarningPlan:
 
 def plan_warnings(tx: Transaction, meeting: Meeting, reminder_at: datetime) -> WarningPlan:
     """Return the warnings to send or lift. `reminder_at` is the time of the reminder on the day before. Read-only."""
-    if not list_apologies_ever(tx, meeting.id):
+    if not (list_apologies_ever(tx, meeting.id) or find_away(tx, meeting.body, meeting) or _was_warned(tx, meeting)):
         return WarningPlan()
     facts = load_meeting(tx, meeting.id, lock=False)
     if facts is None or facts.sitting.state is not SittingState.CALLED:
@@ -69,6 +70,10 @@ def plan_warnings(tx: Transaction, meeting: Meeting, reminder_at: datetime) -> W
         members=tuple(person for person in _list_uncovered_members(tx, facts, absent) if person not in warned),
         number=len(warnings) - len(live),
     )
+
+
+def _was_warned(tx: Transaction, meeting: Meeting) -> bool:
+    return any(is_key_of(message.key, "meeting-tomorrow") for message in tx.meeting_messages(meeting.id))
 
 
 def _list_warnings(tx: Transaction, facts: MeetingFacts) -> list[StatusMessage]:
@@ -88,7 +93,8 @@ def _list_possible_chairs(facts: MeetingFacts) -> list[str]:
 
 def _list_likely_chairs(tx: Transaction, facts: MeetingFacts) -> list[str]:
     """Return the first in line for the chair who is coming. If Chairs take turns, it could be any of them."""
-    coming = [person for person in _list_possible_chairs(facts) if not sent_apologies(tx, facts, person)]
+    away = find_absentees(tx, facts)
+    coming = [person for person in _list_possible_chairs(facts) if person not in away]
     in_turn = {facts.holders.get(seat) for seat in find_alternate_chairs(facts)}
     return [person for person in coming if person == coming[0] or {coming[0], person} <= in_turn]
 
@@ -130,7 +136,9 @@ def _list_uncovered_members(tx: Transaction, facts: MeetingFacts, absent: Mappin
     meeting = facts.meeting
     replies = load_attendance_list(tx, meeting.id, facts.holders).entries
     replied_at = {reply.person: reply.at for reply in replies}
-    since = max(reply.at for reply in replies if reply.seat in absent)
+    since = max((reply.at for reply in replies if reply.seat in absent), default=None)
+    if since is None:  # No one has sent apologies, so there was no receipt to go out of date.
+        return
     for seat, cover in absent.items():
         lost = [
             mandate

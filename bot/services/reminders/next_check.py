@@ -14,6 +14,7 @@ from bot.rules.days.dates import later
 from bot.services.agenda.coming import has_outdated_agendas
 from bot.services.agenda.guests import SettleGuests, guests_due
 from bot.services.alternates.applied_mandates import begun_since
+from bot.services.alternates.settling_cover import has_unsettled_cover
 from bot.services.bodies.holders import SettlePlaces, next_change
 from bot.services.bodies.terms_versions import changes_due
 from bot.services.common.cover import list_cover_moments, list_cover_requests
@@ -93,7 +94,7 @@ class Look:
     places: bool
     """Start or end appointments, or bring new terms into force."""
     acting: bool
-    """Start the mandates of people who act for a member for a period."""
+    """Start or end the cover of deputies and proxies."""
     yearly: bool
     """Run the yearly confirmation round."""
     duties: bool
@@ -170,7 +171,7 @@ def find_due_work(tx: Transaction, query: LookAt) -> Look | None:
         unsigned=tuple(decision.id for decision in tx.unsettled(body.id) if due_steps(tx, decision)),
         ratify=ratification_due(tx, PromptRatification(act=act, body=body.id)),
         places=changes_due(tx, SettlePlaces(act=act, body=body.id)),
-        acting=begun_since(tx, body.id, since, now),
+        acting=begun_since(tx, body.id, since, now) or has_unsettled_cover(tx, body.id),
         yearly=yearly_due(tx, AskYearly(act=act, body=body.id)),
         duties=reminders.due,
         told=bool(digest_changes.lines),

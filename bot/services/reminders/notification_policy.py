@@ -86,7 +86,7 @@ TABLE: tuple[Told, ...] = (
             *("item-ruled", "counted", "appointed", "body-joined", "appointment-over", "handover-answered"),
             *("office-over", "not-appointed", "check-members"),
             *("invitation-ended", "earlier-ruling", "rules-left", "proxy-at-risk", "proxy-period-at-risk"),
-            *("proxy-votes", "proxy-votes-disowned"),
+            *("proxy-votes", "proxy-votes-disowned", "cover-changed", "cover-held"),
             "invitation-recorded",
         ),
     ),

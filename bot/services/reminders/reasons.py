@@ -55,13 +55,15 @@ KINDS: Mapping[str, tuple[str, str]] = {
     "proposal-answered": (ACTED, "opening"),
     **dict.fromkeys(("ruling-given", "ruled-after-close", "interest-after-decision"), (ACTED, "conflicts")),
     **dict.fromkeys(("conflict-ruled", "ballot-void", "item-ruled", "interest-suggestion"), (ACTED, "conflicts")),
-    **dict.fromkeys(("alternate-offer", "mandate-offer", "return-asked", "alternate-noted"), (OWED, "alternates")),
+    **dict.fromkeys(
+        ("alternate-offer", "mandate-offer", "return-asked", "alternate-noted", "cover-held"), (OWED, "alternates")
+    ),
     **dict.fromkeys(("alternate-answered", "alternate-ended", "mandate-answered"), (ACTED, "alternates")),
     **dict.fromkeys(
         ("deputy-voted", "absence-recorded", "absence-ended", "cover-ended-by-officer", "standing-question"),
         (ACTED, "alternates"),
     ),
-    **dict.fromkeys(("mandate-ended", "return-noted", "return-answered"), (ACTED, "alternates")),
+    **dict.fromkeys(("mandate-ended", "cover-changed", "return-noted", "return-answered"), (ACTED, "alternates")),
     **dict.fromkeys(("alternate-confirmed", "cover-requested"), (ACTED, "alternates")),
     **dict.fromkeys(("proxy-offer", "proxy-ballot", "proxy-reminder"), (OWED, "proxies")),
     **dict.fromkeys(

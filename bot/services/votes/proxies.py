@@ -15,6 +15,7 @@ from bot.services.alternates.offers import (
     nominations_for,
     proxies_of,
 )
+from bot.services.alternates.settling_cover import settle_cover
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify
 from bot.services.common.permissions import check_permission, check_timing, not_met
@@ -140,6 +141,7 @@ def _store_proxy(tx: Transaction, decision: Decision, proxy: LodgedProxy, instru
         decision=decision.id,
     )
     notify(tx, "proxy-offer", decision, proxy.holder_person, proxy.id, data=data)
+    settle_cover(tx, decision.body)
     return ProxyGiven(
         proxy=proxy.id,
         decision=decision.id,
@@ -202,6 +204,8 @@ def answer_proxy(tx: Transaction, command: AnswerProxy) -> ProxyAnswered | Refus
     notify(tx, "proxy-answered", decision, proxy.lodged_by, proxy.id, data={**data, "seat": proxy.grantor})
     if command.accept and proxy.instruction is None:
         notify(tx, "proxy-ballot", decision, proxy.holder_person, proxy.id, data={"proxy": proxy.id})
+    if not command.accept:
+        settle_cover(tx, decision.body)
     call_vote_if_opposed(tx, decision)
     return ProxyAnswered(
         proxy=proxy.id, decision=decision.id, ref=decision.ref, seat=proxy.grantor, accepted=command.accept
@@ -227,4 +231,5 @@ def revoke_proxy(tx: Transaction, command: RevokeProxy) -> ProxyRevoked | Refusa
         return refuse(tx, "proxy-revocation", finding, decision)
 
     end_proxies(tx, decision, proxy.grantor, "revoked")
+    settle_cover(tx, decision.body)
     return ProxyRevoked(proxy=proxy.id, decision=decision.id, ref=decision.ref, seat=proxy.grantor)

@@ -119,10 +119,10 @@ agenda-report-repeated = O’r adroddiad diwethaf, a anfonwyd ar { $day }:
 
 ## What officers are told before a meeting
 
-meeting-forecast-quorate = Mae’r ymddiheuriadau hyd yma yn gadael cworwm.
-meeting-forecast-too-few = Gyda’r ymddiheuriadau hyd yma, ni fydd cworwm yn y cyfarfod: gall { $present } fod yn bresennol (angen { $needed }).
-meeting-forecast-missing = Gyda’r ymddiheuriadau hyd yma, ni fydd cworwm yn y cyfarfod. Bydd rhywun y mae ei angen yn absennol.
-meeting-forecast-lacks = Gyda’r ymddiheuriadau hyd yma, ni fydd cworwm yn y cyfarfod. { $reasons }
+meeting-forecast-quorate = Mae’r absenoldebau hyd yma yn gadael cworwm.
+meeting-forecast-too-few = Gyda’r absenoldebau hyd yma, ni fydd cworwm yn y cyfarfod: gall { $present } fod yn bresennol (angen { $needed }).
+meeting-forecast-missing = Gyda’r absenoldebau hyd yma, ni fydd cworwm yn y cyfarfod. Bydd rhywun y mae ei angen yn absennol.
+meeting-forecast-lacks = Gyda’r absenoldebau hyd yma, ni fydd cworwm yn y cyfarfod. { $reasons }
 meeting-forecast-outdated = Nid yw’r rhybudd hwn am y cworwm yn gyfredol bellach.
 meeting-forecast-proxies =
     { $count ->

@@ -24,6 +24,7 @@ away-cover-deputy = { CAP($alternate) }
 away-cover-proxy = Procsi
     .gloss = Aelod arall yn bwrw eich pleidlais ar eich rhan
 away-cover-none = Neb
+    .until-named = Os enwch rywun wedyn, bydd yn dirprwyo ar gyfer hyn
 away-holder-away = Byddant hwythau’n absennol.
 away-holder-full = Gofynnwyd iddynt eisoes ddal cynifer ag y mae eich rheolau’n eu caniatáu.
 away-holder-no-vote = Dim ond aelod arall sydd â phleidlais all wneud hynny.
@@ -108,6 +109,7 @@ cover-closed = Mae’r bleidlais wedi cau.
 ## Cover for a meeting or a period
 
 span-meeting = Cyfarfod { $moment }
+span-item = { $meeting }, un eitem yn unig
 span-period = Pob pleidlais a chyfarfod, { $first } i { $last }
 span-until = Pob pleidlais a chyfarfod hyd at { $last }
 span-open = Pob pleidlais a chyfarfod, o { $first } nes clywir yn wahanol
@@ -132,6 +134,7 @@ mandate-proxy-ended = Nid yw { $who } yn dal procsi { $member } mwyach.
 mandate-proxy-ended-given = Nid yw { $who } yn dal eich procsi mwyach.
 mandate-proxy-ended-held = Nid ydych yn dal procsi { $member } mwyach.
 mandate-votes-count = Mae unrhyw bleidleisiau sydd wedi’u bwrw yn dal i gyfrif.
+mandate-still-away = Nid yw hyn yn dod â’ch absenoldeb i ben. Pan fyddwch yn ôl, dywedwch hynny ar yr Hafan.
 mandate-ended-member-left = Mae { $member } wedi gadael.
 mandate-ended-holder-left = Mae { $who } wedi gadael. Gofynnwch i rywun arall os oes angen.
 mandate-proxy-stands = Ar bleidleisiau agored, mae cyfarwyddyd neu bleidlais sydd wedi’i bwrw yn dal i gyfrif.
@@ -149,7 +152,13 @@ mandate-end-sure = Dod â hyn i ben?
 
 naming-title = Enwi { $alternate }
 naming-deputy = { CAP($alternate) }
-    .hint = Dim ond pan fyddwch yn dweud eich bod yn absennol y bydd yn gweithredu ar eich rhan.
+    .hint = Bydd yn dirprwyo pryd bynnag y byddwch yn absennol, oni bai eich bod yn dewis fel arall.
+naming-will-cover = Ar ôl derbyn, bydd yn dirprwyo yn ystod eich absenoldeb. { $absences }
+naming-takes-over = A ddylai ddirprwyo ar gyfer yr absenoldeb sydd eisoes wedi’i gofnodi?
+    .yes = Dylai, ar ôl derbyn
+    .no = Na ddylai, gadael pethau fel y maent
+naming-absence-covered = { $period }: { $who } yn dirprwyo
+naming-absence-uncovered = { $period }: neb yn dirprwyo
 naming-votes = { $count ->
     [one] Dirprwyo yn y bleidlais agored hefyd
    *[other] Dirprwyo yn y pleidleisiau agored hyn hefyd
@@ -157,9 +166,10 @@ naming-votes = { $count ->
 naming-votes-hint = Os ticiwch hyn, gofynnir iddynt bleidleisio yn eich lle.
 named-ask = Fyddwch chi’n { MEDDAL($alternate) } ar ran { $member }?
 named-effect = Cewch wybod bob tro y bydd { $first } yn absennol, a gallwch wrthod.
+named-will-cover = Mae absenoldeb wedi’i gofnodi ar gyfer { $first }. Os derbyniwch, byddwch yn dirprwyo bryd hynny.
 named-held = Mae { $member } wedi eich enwi’n { MEDDAL($alternate) }.
 named-given = { $who } yw eich { $alternate }.
-    .note = Pan fydd angen rhywun yn eich lle, dewiswch Rwy’n absennol.
+    .note = Caiff ei alw pryd bynnag y byddwch yn absennol neu’n ymddiheuro.
 button-named-end = Dod â’r trefniant i ben
 named-end-sure = Dod â hyn i ben?
     .text = Daw dirprwyo ar gyfer pleidleisiau, cyfarfodydd a chyfnodau i ben hefyd, a chaiff y person arall wybod. Mae pleidleisiau sydd wedi’u bwrw yn dal i gyfrif.
@@ -171,6 +181,19 @@ button-standing-keep = Cadw fel y mae
 ## While a member is away
 
 cover-presumed = Rydych eisoes wedi eich enwi, felly nid oes angen derbyn.
+cover-for-item = Ar gyfer yr eitem hon ac unrhyw is-eitemau yn unig: { $title }
+    .confidential = Ar gyfer un eitem gyfrinachol ac unrhyw is-eitemau yn unig.
+cover-leaves-out = { $count ->
+    [one] Nid yw hyn yn cynnwys y cyfarfod ar { $days }.
+   *[other] Nid yw hyn yn cynnwys y cyfarfodydd ar { $days }.
+ }
+cover-not-needed = Nid oes angen i chi ddirprwyo ar ran { $member } yn y cyfarfod hwn.
+cover-needed = Rydych yn dirprwyo ar ran { $member } yn y cyfarfod hwn wedi’r cyfan.
+cover-rest-stays = Mae gweddill y trefniant yn parhau.
+cover-held = Ydych chi am i { $who } ddirprwyo ar eich rhan?
+    .why = Ni all ei gofnod ei hun roi eich lle iddo, felly nid oes neb yn dirprwyo eto.
+    .answered = Rydych wedi gofyn i { $who } ddirprwyo.
+button-start-cover = Dechrau dirprwyo
 deputy-voted = { $choice ->
     [for] Mae { $who } wedi pleidleisio O blaid ar eich rhan.
     [against] Mae { $who } wedi pleidleisio Yn erbyn ar eich rhan.
@@ -243,6 +266,7 @@ acting-title = Pwy sydd yn lle pwy
 acting-other-committee = Pwyllgor arall
 acting-none = Nid oes gan neb { MEDDAL($alternate) } ar gyfer cyfarfod na chyfnod.
 acting-given-alternate = Eich { $alternate }: { $who }
+acting-given-named = { CAP($alternate) } a enwyd: { $who }
 acting-given-proxy = Eich procsi: { $who }
 acting-not-accepted = { $line } (heb dderbyn eto)
 acting-held-alternate = { CAP($alternate) } ar ran { $who }

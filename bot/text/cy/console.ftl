@@ -39,6 +39,7 @@ console-present = Pwy sy’n bresennol?
 console-present-more = Pwy arall sy’n bresennol?
 console-deputy-for = { CAP($alternate) } ar ran { $member }
 console-away = Wedi anfon ymddiheuriadau neu drefnu rhywun yn ei le
+console-on-leave = Wedi cofnodi absenoldeb
 console-guest = Hefyd yn bresennol
     .hint = Un ar bob llinell: enw a sefydliad gwestai, neu “11 o drigolion”.
     .long = Cadwch bob llinell i { $limit } nod.

@@ -626,6 +626,7 @@ void-kept = Mae’n aros ar gofnod.
 alternate-ended = Nid ydych yn dirprwyo ar ran { $seat } mwyach.
 alternate-unasked = Nid oes angen i chi ddirprwyo ar ran { $seat } mwyach.
 alternate-ended-replaced = Mae rhywun arall wedi cael cais.
+alternate-ended-not-needed = Nid oes eich angen ar y bleidlais hon.
 alternate-ended-not-sent = Mae’r aelod yn dweud na chawsoch eich anfon. Nid yw unrhyw bleidlais gennych yn cyfrif.
 alternate-ended-named-came = Mae’r person a enwodd yr aelod wedi cyrraedd. Nid yw unrhyw bleidlais gennych yn cyfrif.
 alternate-ended-member-left = Mae’r aelod wedi gadael. Mae unrhyw bleidlais gennych yn dal i gyfrif.

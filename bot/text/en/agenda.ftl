@@ -119,10 +119,10 @@ agenda-report-repeated = From the last report, sent on { $day }:
 
 ## What officers are told before a meeting
 
-meeting-forecast-quorate = The apologies so far leave a quorum.
-meeting-forecast-too-few = With the apologies so far, the meeting will not be quorate: { $present } can attend ({ $needed } needed).
-meeting-forecast-missing = With the apologies so far, the meeting will not be quorate. Someone who is needed will be missing.
-meeting-forecast-lacks = With the apologies so far, the meeting will not be quorate. { $reasons }
+meeting-forecast-quorate = The absences so far leave a quorum.
+meeting-forecast-too-few = With the absences so far, the meeting will not be quorate: { $present } can attend ({ $needed } needed).
+meeting-forecast-missing = With the absences so far, the meeting will not be quorate. Someone who is needed will be missing.
+meeting-forecast-lacks = With the absences so far, the meeting will not be quorate. { $reasons }
 meeting-forecast-outdated = This warning about the quorum is out of date.
 meeting-forecast-proxies =
     { $count ->

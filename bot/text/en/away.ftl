@@ -24,6 +24,7 @@ away-cover-deputy = { CAP(A($alternate)) }
 away-cover-proxy = A proxy
     .gloss = Another member casts your vote for you
 away-cover-none = No one
+    .until-named = If you name { A($alternate) } later, they will cover this
 away-holder-away = They will be away too.
 away-holder-full = They have already been asked to hold as many as your rules allow.
 away-holder-no-vote = Only another member with a vote can.
@@ -108,6 +109,7 @@ cover-closed = Voting has closed.
 ## Cover for a meeting or a period
 
 span-meeting = Meeting on { $moment }
+span-item = { $meeting }, one item only
 span-period = All votes and meetings, { $first } to { $last }
 span-until = All votes and meetings until { $last }
 span-open = All votes and meetings, from { $first } until further notice
@@ -132,6 +134,7 @@ mandate-proxy-ended = { $who } no longer holds { $member }’s proxy.
 mandate-proxy-ended-given = { $who } no longer holds your proxy.
 mandate-proxy-ended-held = You no longer hold { $member }’s proxy.
 mandate-votes-count = Any votes already cast still count.
+mandate-still-away = This doesn’t end your absence. When you’re back, say so on Home.
 mandate-ended-member-left = { $member } has left.
 mandate-ended-holder-left = { $who } has left. Ask someone else if you still need cover.
 mandate-proxy-stands = On open votes, an instruction or a vote already cast still counts.
@@ -149,7 +152,13 @@ mandate-end-sure = End this cover?
 
 naming-title = Name your { $alternate }
 naming-deputy = { CAP($alternate) }
-    .hint = They deputise only when you say you’re away.
+    .hint = They deputise whenever you’re away, unless you choose otherwise.
+naming-will-cover = Once they accept, they’ll cover your absence. { $absences }
+naming-takes-over = Should they cover the absence already recorded?
+    .yes = Yes, once they accept
+    .no = No, leave it as it is
+naming-absence-covered = { $period }: covered by { $who }
+naming-absence-uncovered = { $period }: no cover
 naming-votes = { $count ->
     [one] Also cover the open vote
    *[other] Also cover these open votes
@@ -157,9 +166,10 @@ naming-votes = { $count ->
 naming-votes-hint = If ticked, they’re asked to vote instead of you.
 named-ask = Will you be { $member }’s { $alternate }?
 named-effect = You’ll be told each time { $first } is away, and can decline.
+named-will-cover = { $first } has an absence recorded. If you accept, you’ll cover it.
 named-held = You’re { $member }’s named { $alternate }.
 named-given = { $who } is your named { $alternate }.
-    .note = When you need cover, choose I’m away.
+    .note = They’re called whenever you’re away or send apologies.
 button-named-end = End arrangement
 named-end-sure = End this arrangement?
     .text = Cover for votes, meetings and periods ends with it, and the other person is told. Votes already cast still count.
@@ -171,6 +181,19 @@ button-standing-keep = Keep as it is
 ## While a member is away
 
 cover-presumed = You’re already named, so you don’t need to accept.
+cover-for-item = Only for this item and any sub-items: { $title }
+    .confidential = Only for one confidential item and any sub-items.
+cover-leaves-out = { $count ->
+    [one] This leaves out the meeting on { $days }.
+   *[other] This leaves out the meetings on { $days }.
+ }
+cover-not-needed = You’re not needed for { $member } at this meeting.
+cover-needed = You’re deputising for { $member } at this meeting after all.
+cover-rest-stays = The rest of your cover stays in place.
+cover-held = Do you want { $who } to deputise for you?
+    .why = Their own entry can’t give them your place, so no one is covering yet.
+    .answered = You asked { $who } to deputise.
+button-start-cover = Start cover
 deputy-voted = { $choice ->
     [for] { $who } voted For on your behalf.
     [against] { $who } voted Against on your behalf.
@@ -243,6 +266,7 @@ acting-title = Cover for members
 acting-other-committee = Another committee
 acting-none = No one has { A($alternate) } for a meeting or period.
 acting-given-alternate = Your { $alternate }: { $who }
+acting-given-named = Named { $alternate }: { $who }
 acting-given-proxy = Your proxy: { $who }
 acting-not-accepted = { $line } (not accepted yet)
 acting-held-alternate = { CAP($alternate) } for { $who }

@@ -42,6 +42,7 @@ console-present = Who is present?
 console-present-more = Who else is present?
 console-deputy-for = { CAP($alternate) } for { $member }
 console-away = Sent apologies or arranged cover
+console-on-leave = Recorded as away
 console-guest = Also attending
     .hint = One per line: a guest’s name and organisation, or “11 residents”.
     .long = Keep each line to { $limit } characters.

@@ -657,6 +657,7 @@ void-kept = It stays on record.
 alternate-ended = You’re no longer deputising for { $seat }.
 alternate-unasked = You no longer need to deputise for { $seat }.
 alternate-ended-replaced = Someone else has been asked.
+alternate-ended-not-needed = You’re not needed on this vote.
 alternate-ended-not-sent = The member says they did not send you. Any vote you cast does not count.
 alternate-ended-named-came = The person they named has arrived. Any vote you cast does not count.
 alternate-ended-member-left = The member has left. Any vote you cast still counts.

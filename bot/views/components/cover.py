@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.text import body_words, own, person
 from bot.views.components.blocks import asking_first, button, row_button, section
-from storage.facts import OfferState
+from storage.facts import Mandate, OfferState
 from storage.facts.absences import Absence
 
 if TYPE_CHECKING:
@@ -19,7 +19,6 @@ if TYPE_CHECKING:
     from bot.services.read_models.away import VoteCover
     from bot.text import Words
     from bot.views.components.blocks import Block
-    from storage.facts import Mandate
 
 CHOICES = ("for", "against", "abstain")
 MAX_ROWS = 3
@@ -43,7 +42,8 @@ def describe_scope(
 ) -> str:
     if mandate.only_when_away:
         return describe_when_away(member, words, is_own=is_own)
-    return span(words, zone, held, mandate.begins_at, mandate.ends_at)
+    period = span(words, zone, held, mandate.begins_at, mandate.ends_at)
+    return words.say("span-item", meeting=period) if mandate.item else period
 
 
 def describe_when_away(member: str, words: Words, *, is_own: bool) -> str:
@@ -97,7 +97,8 @@ def end_button(mandate: str, label: str, words: Words, text: str = "", keep: str
 def describe_cover(mandate: Mandate | VoteCover, terms: Terms, names: Mapping[str, str], words: Words) -> str:
     """Name a deputy or proxy, and say so if they have not yet accepted."""
     name = own(names.get(mandate.person, ""), MAX_NAME_LENGTH) or person(mandate.person)
-    line = words.say(f"acting-given-{mandate.kind.value}", who=name, **body_words(terms))
+    kind = "named" if isinstance(mandate, Mandate) and mandate.only_when_away else mandate.kind.value
+    line = words.say(f"acting-given-{kind}", who=name, **body_words(terms))
     return line if mandate.state is OfferState.ACCEPTED else words.say("acting-not-accepted", line=line)
 
 

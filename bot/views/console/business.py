@@ -171,7 +171,9 @@ def _describe_expected(entry: Expected, console: Console, words: Words) -> tuple
     roles = [describe_cover(seat, terms, words) for seat in covered]
     role = "; ".join(roles if entry.is_deputy else [*roles, role])
     name = own(entry.name, MAX_NAME)
-    return entry.key, name or role, words.say("console-away") if entry.is_away else role if name else ""
+    if entry.is_away or entry.is_on_leave:
+        return entry.key, name or role, words.say("console-away" if entry.is_away else "console-on-leave")
+    return entry.key, name or role, role if name else ""
 
 
 def _ask_who_chairs(console: Console, entered: Entered, words: Words) -> Iterator[Block]:

@@ -7,13 +7,13 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.acting import are_deputies_voteless, can_deputies_vote
 from bot.rules.terms.by_class import has_secret_ballots
 from bot.services.alternates.mandate_spans import MEETING, PERIOD
-from bot.services.meetings.absences import DEPUTY, NO_ONE, PROXY, STAND_IN, VOTE
+from bot.services.meetings.absences import DEPUTY, NO_ONE, PROXY, STAND_IN, VIEWS_ONLY, VOTE
 from bot.services.meetings.apologies import WORDS_LIMIT as MEETING_VIEWS_LIMIT
 from bot.services.people.proxy_instructions import read_choice
 from bot.services.votes.statements import WORDS_LIMIT as VOTE_VIEWS_LIMIT
 from bot.text import Words, body_words, own, person, strong, title_of
 from bot.views.components import fields, form, pages
-from bot.views.components.blocks import Block, Message, context, message, section
+from bot.views.components.blocks import Block, Message, actions, button, context, message, section
 from bot.views.components.cover import MAX_ROWS, describe_cover, list_proxy_warnings, render_cover_rows, span
 from bot.views.components.form import Field, question
 from bot.views.components.person_field import ask_for_person
@@ -26,6 +26,7 @@ from storage.facts.acting import NO_VOTE
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
+    from bot.services.alternates.cover_answers import ComingAbsence
     from bot.services.meetings.absences import AbsenceRecorded
     from bot.services.read_models.away import Absence, AwayBrief
 
@@ -33,8 +34,7 @@ FORM, CHANGE, END = "away.send", "away.change", "away.end"
 NAMING, NAMING_CHANGE = "deputy.name", "deputy.committee"
 UNTIL_BACK = "last.open"
 """The action ID of the last day. In an earlier version's form, leaving that blank names a standing deputy."""
-VIEWS_ONLY = "views"
-"""A preset like NO_ONE, for someone who came to share views. It gives the Chair the views field too."""
+TAKES_OVER = {"yes": True, "no": False}
 MAX_NAME, MAX_TITLE = 70, 60
 
 
@@ -49,11 +49,14 @@ def render_form(away: AwayBrief, words: Words, cover: str = "", entered: Mapping
         return pages.refusal(barred, away.terms, words)
     entered, covers = entered or {}, _list_covers(away)
     wants_views = cover == VIEWS_ONLY or "words" in entered
+    keeps_cover = cover == VIEWS_ONLY and away.chosen.kind == MEETING and (away.chosen.is_settled or bool(away.cover))
+    covers = [NO_ONE] if keeps_cover else covers
     cover = cover or (PROXY if away.proxy else "")
     chosen = cover if cover in covers else NO_ONE if cover else covers[0]
     blocks = [
         _ask_committee(away, words),
         _ask_absence(away, words),
+        *_offer_to_come(away, words),
         *render_cover_rows(away.cover, away.terms, away.names, words, END),
         *map(section, list_proxy_warnings(away.arrangements, away.names, words) if away.arrangements else ()),
         *_describe_vote_cover(away, words),
@@ -77,7 +80,7 @@ def render_form(away: AwayBrief, words: Words, cover: str = "", entered: Mapping
     submit = words.say(f"away-submit-{action}", **body_words(away.terms))
     if chosen == NO_ONE and away.chosen.kind == PERIOD:
         submit = words.say("button-record-absence")
-    about = f"{away.body.id} {away.chosen.target} {chosen}"
+    about = f"{away.body.id} {away.chosen.target} {VIEWS_ONLY if keeps_cover else chosen}"
     return form.modal(FORM, words.say("button-away"), blocks, submit=submit, close=words.say("close-form"), about=about)
 
 
@@ -93,6 +96,7 @@ def render_naming_form(away: AwayBrief, words: Words, entered: Mapping[str, str]
         *_ask_role(away, DEPUTY, words),
         *ask_for_person(field, words, entered, preset=entered.get("person", "")),
         *fields.authority(away.terms, words),
+        *_ask_about_absences(away, words, entered),
     ]
     votes = [(vote.id, own(vote.title, MAX_TITLE), "") for vote in away.absences if vote.kind == VOTE]
     if votes and can_deputies_vote(away.terms):
@@ -107,6 +111,37 @@ def render_naming_form(away: AwayBrief, words: Words, entered: Mapping[str, str]
         blocks.append(form.ticked(also, votes, entered=entered.get("votes", "").split(",")))
     title, submit = words.say("naming-title", **own_words), words.say("away-submit-deputy", **own_words)
     return form.modal(NAMING, title, blocks, submit=submit, close=words.say("close-form"), about=away.body.id)
+
+
+def _ask_about_absences(away: AwayBrief, words: Words, entered: Mapping[str, str]) -> list[Block]:
+    """Say which present absences a new deputy will cover, and ask about those that have another deputy or no one."""
+    blocks = []
+    if waiting := [_describe_coming(absence, away, words) for absence in away.coming if absence.is_waiting]:
+        blocks.append(context(words.say("naming-will-cover", absences="; ".join(dict.fromkeys(waiting)))))
+    if asked := [_describe_coming(absence, away, words) for absence in away.coming if absence.needs_asking]:
+        hint = "; ".join(dict.fromkeys(asked))
+        field = Field(
+            name="takes_over", label=words.say("naming-takes-over"), hint=hint, action=f"takes_over.{away.body.id}"
+        )
+        choices = [(answer, words.say(f"naming-takes-over.{answer}"), "") for answer in TAKES_OVER]
+        blocks.append(form.picked(field, choices, entered=entered.get("takes_over", "")))
+    return blocks
+
+
+def _describe_coming(absence: ComingAbsence, away: AwayBrief, words: Words) -> str:
+    held_at = away.meeting_times.get(absence.span.meeting or "")
+    period = span(words, away.terms.time_zone, held_at, absence.span.begins_at, absence.span.ends_at)
+    if absence.is_waiting:
+        return period
+    if not absence.deputies:
+        return words.say("naming-absence-uncovered", period=period)
+    names = words.listing(own(away.names.get(deputy, ""), MAX_NAME) for deputy in absence.deputies)
+    return words.say("naming-absence-covered", period=period, who=names)
+
+
+def _offer_to_come(away: AwayBrief, words: Words) -> list[Block]:
+    come = button("meeting.come", words.say("button-will-come"), away.chosen.id)
+    return [actions("come", come)] if away.can_come else []
 
 
 def _list_covers(away: AwayBrief) -> list[str]:
@@ -166,6 +201,8 @@ def _ask_cover(away: AwayBrief, covers: list[str], chosen: str, words: Words) ->
     if are_deputies_voteless(away.terms):
         glosses[DEPUTY] = words.say("away-cover-deputy.no-vote")
     own_words = body_words(away.terms)
+    if DEPUTY in covers and away.named_deputy is None and away.chosen.kind != VOTE:
+        glosses[NO_ONE] = words.say("away-cover-none.until-named", **own_words)
     choices = [(cover, words.say(f"away-cover-{cover}", **own_words), glosses.get(cover, "")) for cover in covers]
     field = question("cover", "away-cover", words, action=CHANGE)
     return [{**form.picked(field, choices, entered=chosen), "dispatch_action": True}]
@@ -195,7 +232,8 @@ def _ask_role(away: AwayBrief, cover: str, words: Words) -> list[Block]:
 def _ask_deputy(away: AwayBrief, words: Words, entered: Mapping[str, str]) -> list[Block]:
     """Render the deputy fields. Slack keeps a selection by action ID, so each committee has its own ID."""
     field = question("person", "away-deputy", words, action=f"person.{away.body.id}", own=body_words(away.terms))
-    named = away.named_deputy
+    called = next((cover for cover in away.cover if cover.called_for), None)
+    named = called or away.named_deputy
     preset = entered.get("person") or (named.person if named else away.last_deputy)
     authority = named.authority if named and named.person == preset else None
     answer = next((answer for answer, value in fields.AUTHORITY.items() if value is authority), "")

@@ -41,7 +41,7 @@ if TYPE_CHECKING:
     from storage.facts import LodgedProxy
 
 Data = Mapping[str, object]
-MAX_PROPOSAL = 600
+MAX_PROPOSAL, MAX_ITEM_TITLE = 600, 150
 
 
 def offer(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
@@ -69,9 +69,41 @@ def offer(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     if data.get("presumed"):
         decline = button("mandate.decline", words.say("button-mandate-decline"), text_of(data, "mandate"))
         key = "cover-presumed-proxy" if kind == "proxy" else "cover-presumed"
-        notes = [words.say(key, **facts), *_describe_authority(data, words)]
-        return render_outcome(outcome, subject, notes, actions("mandate", decline))
-    return render_outcome(outcome, subject, _describe_authority(data, words), _render_end_row(data, "held", words))
+        notes = [*_describe_limits(data, words), words.say(key, **facts), *_describe_authority(data, words)]
+        agenda = button("agenda.show", words.say("button-agenda"), text_of(data, "meeting_id"))
+        return render_outcome(
+            outcome, subject, notes, actions("mandate", agenda if data.get("item") else None, decline)
+        )
+    notes = [*_describe_limits(data, words), *_describe_authority(data, words)]
+    return render_outcome(outcome, subject, notes, _render_end_row(data, "held", words))
+
+
+def _describe_limits(data: Data, words: Words) -> list[str]:
+    """Say that cover is for one item, or which meetings its period leaves out."""
+    if data.get("item"):
+        title = own(text_of(data, "item_title"), MAX_ITEM_TITLE)
+        return [words.say("cover-for-item", title=title) if title else words.say("cover-for-item.confidential")]
+    zone = text_of(data, "zone") or HOME_ZONE
+    days = [words.due(datetime.fromisoformat(held_at), zone) for held_at in text_of(data, "left_out").split()]
+    return [words.say("cover-leaves-out", count=len(days), days=words.listing(days))] if days else []
+
+
+def render_changed_cover(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
+    """Tell a deputy that they are not needed at one meeting in their period, or are needed there after all."""
+    lead = words.say("cover-needed" if data.get("is_needed") else "cover-not-needed", **_read_facts(data))
+    notes = [] if data.get("is_needed") else [words.say("cover-rest-stays")]
+    return render_outcome(lead, _describe_mandate(data, words), notes)
+
+
+def render_held_cover(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
+    """Ask a member to start the cover that their deputy could not start by entering the absence or ruling."""
+    facts, subject = _read_facts(data), _describe_mandate(data, words, is_own=True)
+    if data.get("is_answered"):
+        return render_outcome(words.say("cover-held.answered", **facts), subject)
+    value = " ".join(text_of(data, name) for name in ("body_id", "subject", "person"))
+    notes = [*_describe_limits(data, words), words.say("cover-held.why", **facts)]
+    start = button("cover.start", words.say("button-start-cover"), value)
+    return render_outcome(words.say("cover-held", **facts), subject, notes, actions("mandate", start))
 
 
 def _render_expired(data: Data, side: str, words: Words) -> Message:
@@ -86,6 +118,7 @@ def _render_naming(data: Data, words: Words) -> Message:
     notes = [words.say("named-effect", **facts), *_describe_authority(data, words)]
     if text_of(data, "state") == "accepted":
         return render_outcome(words.say("named-held", **facts), subject, notes, _render_end_row(data, "held", words))
+    notes += [words.say("named-will-cover", **facts)] if data.get("will_cover") else []
     answers = render_answers("mandate", text_of(data, "mandate"), words)
     return render_request(words.say("named-ask", **facts), subject, notes, answers)
 
@@ -154,7 +187,7 @@ def answered(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
         return _render_expired(data, "given", words)
     if state != "declined":
         key = "named-given" if data.get("only_when_away") else f"mandate-{kind}-accepted"
-        notes = _describe_authority(data, words) or [words.say(f"{key}.note")]
+        notes = [*_describe_limits(data, words), *(_describe_authority(data, words) or [words.say(f"{key}.note")])]
         notes += [words.say("mandate-deputy-limit", count=data["limit"])] if data.get("limit") else []
         notes += describe_apologies(data, words)
         rows = [_render_end_row(data, "given", words)] if state == "accepted" else []
@@ -184,6 +217,8 @@ def ended(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     if (cause := text_of(data, "why")) in ("member-left", "holder-left"):
         notes.insert(0, words.say(f"mandate-ended-{cause}", **_read_facts(data)))
         notes += [words.say("mandate-proxy-stands")] if _get_kind(data) == "proxy" else []
+    if side == "-given" and data.get("is_still_away"):
+        notes.append(words.say("mandate-still-away"))
     if text_of(data, "why") == "replaced":
         notes.append(words.say("mandate-ended-gap" if data.get("leaves_gap") else "mandate-ended-replaced"))
     has_backed_out = side == "-given" and text_of(data, "by") == text_of(data, "person")

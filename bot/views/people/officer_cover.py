@@ -60,6 +60,8 @@ def _describe(line: MandateLine | VoteCoverLine, brief: ActingBrief, words: Word
 
 def render_absence_confirmation(outcome: AbsenceRecorded, words: Words) -> Message:
     lines = [words.say("absence-done"), _describe_deputy(person(outcome.asked) if outcome.asked else "", words)]
+    if outcome.asked and not outcome.is_covered:
+        lines[1] = words.say("away-requested", who=person(outcome.asked))
     if outcome.apologies:
         days = words.listing(words.due(held_at, outcome.zone) for held_at in outcome.apologies)
         lines.append(words.say("away-apologies-sent", days=days))

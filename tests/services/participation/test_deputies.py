@@ -203,11 +203,13 @@ async def test_an_officer_needs_a_reason_and_cannot_give_themselves_the_vote(wor
     assert len((await record(world, last="2026-12-10")).apologies) == 1
     await register(world, SECRETARY)
     refused(await record(world, PEOPLE["gp"]), "not-recording-absence")
-    assert (await record(world)).errors["member"].code == "absent-own-cover"
+    assert (await record(world)).asked == ""
     assert (await record(world, LEAD, reason=" ")).errors.keys() == {"reason"}
     assert (await record(world, LEAD, member=OTHER)).errors["member"].code == "absent-not-a-member"
     assert (await record(world, LEAD)).asked == SECRETARY
-    assert (await record(world, LEAD)).errors["member"].code == "absent-already-covered"
+    requests = await told(world, "mandate-offer")
+    assert (await record(world, LEAD)).asked == SECRETARY
+    assert await told(world, "mandate-offer") == requests
 
 
 async def test_an_officer_with_a_vote_cannot_end_cover_for_it_by_any_route(world):

@@ -117,8 +117,10 @@ async def test_coming_back_from_cover_ends_the_absence_and_tells_the_officer(wor
     assert await told(world, "absence-ended") == [SECRETARY]
 
 
-async def test_an_absence_outlasts_a_deputy_who_declines_but_not_cover_that_its_member_cancels(world):
+async def test_an_absence_outlasts_a_deputy_who_declines_and_cover_that_its_member_cancels(world):
     await world.do(end_mandate, EndMandate, MEMBER, mandate=await go_away(world))
+    assert await who_is_away(world) == {MEMBER}
+    await press_back(world, MEMBER)
     assert await who_is_away(world) == set()
     await world.do(answer_mandate, AnswerMandate, COLLEAGUE, mandate=await go_away(world), accept=False)
     assert await who_is_away(world) == {MEMBER}

@@ -92,6 +92,8 @@ def data(own: str):
         "mandate-offer": told(own),
         "mandate-answered": told(own, state="accepted"),
         "mandate-ended": told(own, state="ended", why="ended"),
+        "cover-changed": told(own, state="accepted"),
+        "cover-held": told(own, state="accepted", subject="A1", body_id="B1", item="I1", item_title=own),
         "standing-question": told(own, state="accepted"),
         "deputy-voted": {"vote": "7Q3F-2K", "person": "U0ALTERNATE1"},
         "absence-recorded": told(own, **by_officer, begins_at=b.OPENED.isoformat()),

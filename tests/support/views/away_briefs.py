@@ -5,10 +5,12 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.rules.facts.findings import Finding
+from bot.services.alternates.cover_answers import ComingAbsence
+from bot.services.alternates.mandate_spans import Span
 from bot.services.meetings.absences import AbsenceRecorded
 from bot.services.read_models.away import Absence, AwayBrief, add_standing_options, add_vote_cover
 from bot.text import words
-from bot.views.people.away import render_confirmation, render_form
+from bot.views.people.away import render_confirmation, render_form, render_naming_form
 from tests.support.views import acting_briefs
 from tests.support.views import briefs as b
 
@@ -50,6 +52,15 @@ def views(own: str):
     yield "away, no one to hold a proxy", render_form(replace(vote, holders=()), SAY, "proxy")
     barred = Finding(code="nobody-to-stand-in-for", clause="2.2", met=False)
     yield "away, not a member", render_form(replace(vote, barred=barred), SAY)
+    yield "away, with apologies sent", render_form(for_span(MEETING, own, can_come=True), SAY)
+    leave = Span(begins_at=b.MEETING.held_at)
+    coming = (
+        ComingAbsence(subject="A1", span=leave, deputies=(), has_proxy=False, is_refused=False),
+        ComingAbsence(subject="A2", span=leave, deputies=(), has_proxy=False, is_refused=True),
+        ComingAbsence(subject="A3", span=leave, deputies=("U0GP",), has_proxy=False, is_refused=False),
+    )
+    naming = for_span(PERIOD, own, coming=coming, names={"U0GP": own})
+    yield "naming a deputy while away", render_naming_form(naming, SAY, {})
     for name in ("pmg", "pcpg"):
         yield f"away, {name}", render_form(for_span(MEETING, own, name), SAY)
 

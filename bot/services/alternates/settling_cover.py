@@ -1,0 +1,103 @@
+"""Bring a committee's cover into line with its absences, rulings and named deputies. This is how a deputy is called."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.services.alternates.applied_mandates import leave_vote, rejoin_vote
+from bot.services.alternates.cover_facts import CoverFacts, list_cover_facts, load_cover_facts
+from bot.services.alternates.cover_plan import CoverPlan, plan_cover
+from bot.services.alternates.ending_mandates import end
+from bot.services.alternates.mandate_messages import refresh_mandate_messages, tell_mandate, told_of
+from bot.services.alternates.mandates import start_cover
+from bot.services.alternates.vote_deputies import store_nomination
+from bot.services.common.cover import NOT_NEEDED, list_meeting_cover
+from bot.services.common.messages import notify_about_body
+from bot.services.people.meeting_notices import send_missed_notices
+from bot.services.people.ruling_requests import forward_body_requests
+from storage.facts import Mandate, MandateKind, Meeting
+from storage.message_keys import make_key
+from storage.transaction import Transaction
+
+HELD = "cover-held"
+"""The kind of message that asks a member to start cover that rests on their deputy's own entry."""
+
+
+def settle_cover(tx: Transaction, body_id: str, *, confirmed: str = "") -> None:
+    """Start, end and adjust named deputies' cover. Running it again changes nothing and sends nothing.
+
+    Call it after changing an absence, apologies, a meeting, a ruling or any cover. The periodic check runs it too,
+    for indirect changes such as an item that moves to another agenda. `confirmed` is a member whose new cover the
+    caller will confirm in a message of its own.
+    """
+    body = tx.body(body_id)
+    if body is None or not has_unsettled_cover(tx, body_id):
+        return
+    tx.lock_mandates(body_id)
+    members = [facts.member for facts in list_cover_facts(tx, body) if facts.choices or facts.cover]
+    # A deputy whom one member releases may be free for a member who came earlier, so there is a second round.
+    for member in members * 2:
+        facts = load_cover_facts(tx, body, member)
+        _carry_out(tx, facts, _plan_news(tx, facts), is_confirmed=member == confirmed)
+
+
+def has_unsettled_cover(tx: Transaction, body_id: str) -> bool:
+    body = tx.body(body_id)
+    return body is not None and any(_plan_news(tx, facts) != CoverPlan() for facts in list_cover_facts(tx, body))
+
+
+def _plan_news(tx: Transaction, facts: CoverFacts) -> CoverPlan:
+    """Return the plan, without the held cover of which the member has been told."""
+    plan = plan_cover(tx, facts)
+    held = (cover for cover in plan.held if not tx.has_message(make_key(HELD, _name_hold(cover), facts.member)))
+    return replace(plan, held=list(held))
+
+
+def _name_hold(cover: Mandate) -> str:
+    return f"{cover.called_for}:{cover.person}"
+
+
+def _carry_out(tx: Transaction, facts: CoverFacts, plan: CoverPlan, *, is_confirmed: bool) -> None:
+    body = facts.body
+    for cover in plan.ending:
+        end(tx, body, cover, NOT_NEEDED)
+    for cover in plan.starting:
+        new = replace(cover, id=tx.new_id())
+        start_cover(tx, body, new, is_with_apologies=is_confirmed)
+    for cover in plan.changing:
+        _change_exceptions(tx, facts, cover)
+    for nomination in plan.nominating:
+        if (vote := tx.lock_decision(nomination.decision or "", exclusive=True)) is not None:
+            store_nomination(tx, vote, replace(nomination, id=tx.new_id()))
+    for cover in plan.held:
+        data = {**told_of(tx, body, cover), "subject": cover.called_for}
+        notify_about_body(tx, HELD, body, facts.member, _name_hold(cover), data=data)
+
+
+def _change_exceptions(tx: Transaction, facts: CoverFacts, cover: Mandate) -> None:
+    """Take meetings and votes out of a deputy's period, or put them back, and tell the deputy."""
+    before = next(earlier for earlier in facts.cover if earlier.id == cover.id)
+    changed = before.exception_ids ^ cover.exception_ids
+    tx.update_mandate(cover.id, exceptions=cover.exceptions)
+    data = {"mandate": cover.id, "of_seat": cover.seat, "exceptions": sorted(cover.exception_ids)}
+    tx.log(cover.body, "slack:alternate:changed", data)
+    for meeting in (entry.meeting for entry in facts.meetings if entry.meeting.id in changed):
+        _tell_of_meeting(tx, facts, cover, meeting)
+    for vote in sorted(vote.id for vote in facts.votes if vote.id in changed):
+        if vote in cover.exception_ids:
+            leave_vote(tx, vote, cover)
+        else:
+            rejoin_vote(tx, vote, cover)
+    tell_mandate(tx, "mandate-offer", facts.body, cover, cover.person, anew=True)
+    refresh_mandate_messages(tx, facts.body, cover)
+    forward_body_requests(tx, cover.body)
+    send_missed_notices(tx, cover.body, cover.person)
+
+
+def _tell_of_meeting(tx: Transaction, facts: CoverFacts, cover: Mandate, meeting: Meeting) -> None:
+    others = (other for other in list_meeting_cover(tx, meeting, MandateKind.ALTERNATE) if other.id != cover.id)
+    if any((other.person, other.given_by) == (cover.person, cover.given_by) for other in others):
+        return
+    data = told_of(tx, facts.body, replace(cover, meeting=meeting.id, begins_at=None, ends_at=None, exceptions=None))
+    data["is_needed"] = meeting.id not in cover.exception_ids
+    notify_about_body(tx, "cover-changed", facts.body, cover.person, tx.new_id(), data=data)
