@@ -14,14 +14,17 @@ from bot.cli.command import main
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
 from bot.services.matters.labels import label_items
+from bot.services.meetings.naming_deputies import NameDeputy, name_deputy
+from bot.services.meetings.officer_cover import RecordAbsence, record_absence
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from storage.facts import OfferState
 from tests.storage.helpers.released_go_on import body, decision, resume
 from tests.storage.released import fen
 from tests.storage.released.kept import get_bundle, opened, upgraded
+from tests.support.services.participation.deputy_story import carry_and_ratify_with_deputies
 from tests.support.services.past_meeting_world import read_minutes
 from tests.support.services.reminded import jumps_to
-from tests.support.services.world import PEOPLE, SEATS, World
+from tests.support.services.world import PEOPLE, SEATS, SECRETARY, World
 from tests.support.storage.raw import execute
 
 pytestmark = pytest.mark.e2e
@@ -103,6 +106,22 @@ async def test_no_cover_starts_and_the_open_vote_is_unchanged(world, url, kind, 
         response = await World.do(world, cast_ballot, CastBallot, deputy, decision=vote, choice=Choice.FOR)
         assert isinstance(response, Refusal), deputy
     assert (await world.vote(vote, COVERING)).seat == fen.COVERED
+
+
+async def test_deputies_carry_and_ratify_spending_after_the_upgrade(world):
+    coming = (await world.look(lambda tx: tx.meetings(world.body)))[-1]
+    await carry_and_ratify_with_deputies(world, coming.id, datetime(2026, 12, 14, 17, 0, tzinfo=UTC))
+
+
+async def test_an_earlier_absence_is_covered_only_when_its_member_asks(world):
+    member, deputy = PEOPLE[fen.NAMED_LATER], fen.DEPUTIES[fen.NAMED_LATER]
+    assert not (
+        await world.do(
+            record_absence, RecordAbsence, SECRETARY, body=world.body, member=member, reason="Ill", last="2026-12-18"
+        )
+    ).asked
+    await world.do(name_deputy, NameDeputy, member, body=world.body, person=deputy, takes_over=True)
+    assert (await world.vote(await decision(world, fen.OPEN_VOTE), deputy)).seat == fen.NAMED_LATER
 
 
 async def test_a_sent_agenda_keeps_its_numbers_and_approved_minutes_keep_their_correction(world):

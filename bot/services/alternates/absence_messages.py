@@ -47,7 +47,7 @@ def follow_move(tx: Transaction, meeting: Meeting) -> None:
     absences = [absence for absence in tx.absences(meeting.body) if meeting.id in absence.meeting_ids]
     for absence in absences:
         keys = [make_key("absence-recorded", absence.id, absence.person)]
-        called = [cover.id for cover in tx.mandates(meeting.body) if cover.called_for == absence.id]
+        called = [cover.id for cover in list_current_cover(tx, meeting.body) if cover.called_for == absence.id]
         for cover in filter(None, (absence.cover, *called)):
             kinds = ("absence-recorded", "cover-requested", "mandate-answered")
             keys += [make_key(kind, cover, absence.person) for kind in kinds]

@@ -6,13 +6,14 @@ from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from datetime import datetime
 
-from bot.rules.facts.record import Channel, Ruling
+from bot.rules.facts.record import Channel
 from bot.services.common.cover import list_current_cover
 from bot.services.common.permissions import check_timing
 from bot.services.matters.interests import get_interest_id
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.cover_choices import Wishes, combine_choices, is_attending, list_meeting_choices
 from bot.services.people.meeting_hours import was_observed
+from bot.services.people.recusals import list_deputy_rulings
 from storage.facts import Body, Decision, ItemConflict, Mandate, MandateKind, Meeting, OfferState, SittingState
 from storage.facts.absences import Absence, CoverChoice
 from storage.transaction import Transaction
@@ -135,5 +136,5 @@ def _list_open_meetings(tx: Transaction, body: str, now: datetime) -> Iterator[O
             is_ahead=is_ahead,
             apologies=frozenset(attendance.apologies.values()),
             present=frozenset(attendance.present.values()),
-            rulings=tuple(entry for entry in tx.item_conflicts(meeting.id) if entry.ruling is Ruling.SEND_ALTERNATE),
+            rulings=tuple(list_deputy_rulings(tx, meeting.id)),
         )

@@ -30,20 +30,25 @@ def settle_cover(tx: Transaction, body_id: str, *, confirmed: str = "") -> None:
     for indirect changes such as an item that moves to another agenda. `confirmed` is a member whose new cover the
     caller will confirm in a message of its own.
     """
-    body = tx.body(body_id)
-    if body is None or not has_unsettled_cover(tx, body_id):
-        return
-    tx.lock_mandates(body_id)
-    members = [facts.member for facts in list_cover_facts(tx, body) if facts.choices or facts.cover]
-    # A deputy whom one member releases may be free for a member who came earlier, so there is a second round.
-    for member in members * 2:
-        facts = load_cover_facts(tx, body, member)
-        _carry_out(tx, facts, _plan_news(tx, facts), is_confirmed=member == confirmed)
+    # A deputy whom one member releases may be free for another, so there is a second round.
+    for _ in range(2):
+        members = _list_unsettled_members(tx, body_id)
+        if not members or (body := tx.body(body_id)) is None:
+            return
+        tx.lock_mandates(body_id)
+        for member in members:
+            facts = load_cover_facts(tx, body, member)
+            _carry_out(tx, facts, _plan_news(tx, facts), is_confirmed=member == confirmed)
 
 
 def has_unsettled_cover(tx: Transaction, body_id: str) -> bool:
+    return bool(_list_unsettled_members(tx, body_id))
+
+
+def _list_unsettled_members(tx: Transaction, body_id: str) -> list[str]:
     body = tx.body(body_id)
-    return body is not None and any(_plan_news(tx, facts) != CoverPlan() for facts in list_cover_facts(tx, body))
+    everyone = list_cover_facts(tx, body) if body else ()
+    return [facts.member for facts in everyone if _plan_news(tx, facts) != CoverPlan()]
 
 
 def _plan_news(tx: Transaction, facts: CoverFacts) -> CoverPlan:

@@ -197,12 +197,13 @@ def _report_time_away(tx: Transaction, body: Body, command: ReportAbsence) -> Ab
     if subject and command.cover != VIEWS_ONLY:
         _record_choices(tx, body, command, subject, named)
 
-    earlier = {cover.id for cover in tx.mandates(body.id)}
+    earlier = {cover.id for cover in list_current_cover(tx, body.id)}
     if (refusal := _send_apologies(tx, body, span, meetings)) is not None:
         if subject or outcome != blank:
             raise LaterStepRefusedError(refusal)
         return refusal
-    cover = [m for m in tx.mandates(body.id) if m.given_by == command.act.person and meet(tx, span_of(m), span)]
+    current = list_current_cover(tx, body.id, with_requests=True)
+    cover = [m for m in current if m.given_by == command.act.person and meet(tx, span_of(m), span)]
     called = next((m for m in cover if m.called_for and m.id not in earlier), None)
     if called is not None:
         outcome = replace(outcome, asked=called.person, is_covered=True, request=f"mandate:{called.id}")

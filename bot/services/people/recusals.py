@@ -205,4 +205,9 @@ def find_replaced_members(tx: Transaction, item: AgendaItem) -> set[str]:
 
 def find_replaced_at(tx: Transaction, meeting: str) -> set[str]:
     """Return the members instead of whom a ruling lets a deputy vote on any item of a meeting."""
-    return {entry.declared_by for entry in tx.item_conflicts(meeting) if entry.ruling is Ruling.SEND_ALTERNATE}
+    return {entry.declared_by for entry in list_deputy_rulings(tx, meeting)}
+
+
+def list_deputy_rulings(tx: Transaction, meeting: str) -> list[ItemConflict]:
+    """Return the interests in a meeting's items on which the ruling lets a deputy vote."""
+    return [entry for entry in tx.item_conflicts(meeting) if entry.ruling is Ruling.SEND_ALTERNATE]

@@ -30,9 +30,10 @@ from tests.support.services.alternates.naming import answer, name
 from tests.support.services.meeting_world import HELD, LEAD, called, gathered, here, look
 from tests.support.services.meetings.proxy_world import GP, add_under, count_hands, instruct, lodge, plan, start, write
 from tests.support.services.participation.deputies import MEMBER, go_away, record, register, told
+from tests.support.services.participation.deputy_story import carry_and_ratify_with_deputies
 from tests.support.services.participation.routes import Business
 from tests.support.services.reminded import jumps_to
-from tests.support.services.world import COLLEAGUE, OTHER, PEOPLE, SEATS, SECRETARY, refused
+from tests.support.services.world import COLLEAGUE, DEADLINE, OTHER, PEOPLE, SEATS, SECRETARY, refused
 
 
 async def list_cover(world):
@@ -270,18 +271,20 @@ async def test_the_periodic_check_calls_the_deputy_when_a_ruling_reaches_an_agen
     await jumps_to(world, HELD)
     (cover,) = await list_cover(world)
     assert (await world.look(lambda tx: tx.item(cover.item))).decision == business.id
+    title = (await world.look(lambda tx: tx.decision(business.id))).title
+    assert title in (await read_texts(world, "mandate-offer", COLLEAGUE))[-1]
     assert not (await world.ask(find_due_work, LookAt, body=world.body)).acting
 
 
 async def test_absences_count_in_the_forecast_and_bring_a_warning_but_are_not_apologies(world):
-    """The quorum is the Lead and half of the other eleven (3.1.1), so five can be away. No one sends apologies."""
+    """The quorum is half of the twelve members (3.1.1), so six can be away. No one sends apologies."""
     await jumps_to(world, world.now)
-    away = [PEOPLE[seat] for seat in SEATS[1:7]]
+    away = [PEOPLE[seat] for seat in SEATS[1:8]]
     for member in away[:-1]:
         await record(world, member=member)
     meeting = await called(world)
     quorum = (await look(world, meeting, SECRETARY)).forecast.quorum
-    assert (quorum.present, quorum.met) == (7, True)
+    assert (quorum.present, quorum.met) == (6, True)
     await jumps_to(world, world.now + timedelta(hours=1))
     assert await told(world, "meeting-tomorrow") == []
     await record(world, member=away[-1])
@@ -292,3 +295,7 @@ async def test_absences_count_in_the_forecast_and_bring_a_warning_but_are_not_ap
 
     await here(world, meeting, away[-1], PresenceState.EXPECTED)
     assert (await look(world, meeting, SECRETARY)).forecast.quorum.met
+
+
+async def test_deputies_carry_and_ratify_spending(world):
+    await carry_and_ratify_with_deputies(world, await called(world, kind="ordinary"), DEADLINE)

@@ -19,6 +19,7 @@ LEAD, PHARMACIST, OPTICIAN, STAND_IN, CARRIER, SECRETARY = (
     "Bethan Rowlands",
     "Mair Hopkin",
 )
+DENTIST = "Huw Bevan"
 CARD = (f"cluster-{YEAR}-1", "in favour (")
 GENERAL = "C0GENERAL"
 OWN = Path(__file__).parents[2] / "rules" / "example" / "allotments.yaml"
@@ -47,6 +48,12 @@ STANDING_IN = (
     Step(who=CARRIER, at=MESSAGES, on=("Will you be", PHARMACIST), taps="proxy.accept", sees=("You’re", "proxy.")),
     Step(who=PHARMACIST, at=MESSAGES, on=("holds your proxy",), taps="proxy.revoke"),
     Step(who=CARRIER, at=MESSAGES, sees=("request has ended",)),
+    Step(who=DENTIST, types="/quorate alternate", fills={"person": SECRETARY}, told=("Request sent to",)),
+    Step(who=SECRETARY, at=MESSAGES, on=("Will you be", DENTIST), taps="mandate.accept", sees=("named deputy",)),
+    Step(who=SECRETARY, types="/quorate acting", sees=("Cover for members",)),
+    Step(who=SECRETARY, on=LIST, taps="absence.record", fills=UNWELL | {"member": DENTIST}, sees=("No one will",)),
+    Step(who=DENTIST, at=MESSAGES, on=("Do you want",), taps="cover.start", sees=("will deputise for you",)),
+    Step(who=DENTIST, at=MESSAGES, on=("recorded that you’re away",), taps="away.back", sees=("no longer deputising",)),
     Step(who=OPTICIAN, types="/quorate alternate", fills={"person": STAND_IN}, told=("Request sent to",)),
     Step(who=STAND_IN, at=MESSAGES, on=("Will you be",), taps="mandate.accept", sees=("named deputy",)),
     Step(who=SECRETARY, types="/quorate acting", sees=("Cover for members",)),
