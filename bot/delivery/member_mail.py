@@ -44,6 +44,7 @@ from bot.services.reminders.notification_policy import WEIGHT, Weight
 from bot.text import BOTH, tongues
 from bot.views import emails as views
 from bot.views.duties.icalendar import render_invitation
+from bot.views.email_subjects import find_topic
 from bot.views.meetings.confidences import redact_for_email
 from bot.writers import MEDIA
 from bot.writers.letter import File, write
@@ -220,7 +221,8 @@ class MemberMail:
         people = frozenset(ident for _, text in draft.texts for ident in views.MENTION.findall(text))
         names = await self.store.read(read_names, NamesQuery(act=_act(message), people=people))
         link = site + get_message_path(message) if can_serve_pages(site) and envelope.can_open else ""
-        email = views.compose(message.kind, draft.texts, envelope, names, link, about=draft.about)
+        topic = find_topic(message.kind, message.data)
+        email = views.compose(message.kind, draft.texts, envelope, names, link, about=draft.about, topic=topic)
         recipient, languages = to_sendable(envelope.address.email), [words for words, _ in draft.texts]
         meeting = envelope.meeting
         update = "" if is_first_send(message) else f".{_hash(message.sent_ts + draft.location)}"

@@ -11,7 +11,7 @@ from bot.services.read_models.meeting import MeetingBrief
 from bot.text import own
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Mapping, Sequence
 
     from bot.text import Words
 
@@ -68,15 +68,26 @@ TOPICS = {kind: topic for topic, kinds in _KINDS_BY_TOPIC.items() for kind in ki
 """The short phrase that replaces a long lead. Each is true of every state of its kinds."""
 
 
+def find_topic(kind: str, data: Mapping[str, object]) -> str:
+    """Return a message's topic. Cover that needs no acceptance is news, and not a request."""
+    return "deputy" if data.get("presumed") and TOPICS.get(kind) == "answer" else TOPICS.get(kind, "")
+
+
 def shorten(
-    kind: str, subjects: Sequence[tuple[Words, str]], about: object, titles: Sequence[str], committee: str = ""
+    kind: str,
+    subjects: Sequence[tuple[Words, str]],
+    about: object,
+    titles: Sequence[str],
+    committee: str = "",
+    *,
+    topic: str = "",
 ) -> list[str]:
     """Make each language's subject a short lead and an ending that they can share. `titles` are a vote's."""
     parts = [_split(subject, about, title, words) for (words, subject), title in zip(subjects, titles, strict=True)]
     is_withheld = parts[0][0] in map(subjects[0][0].say, ("email-asks", "email-waits", "email-saved"))
     is_withheld |= isinstance(about, DecisionBrief) and about.confidential is not None
     if kind in TOPICS and not is_withheld and len(" / ".join(lead for lead, _ in parts)) > MAX_LEAD_LENGTH:
-        leads = (words.say(f"email-topic-{TOPICS[kind]}") for words, _ in subjects)
+        leads = (words.say(f"email-topic-{topic or TOPICS[kind]}") for words, _ in subjects)
         parts = [
             (lead, ending or title or committee) for lead, (_, ending), title in zip(leads, parts, titles, strict=True)
         ]

@@ -300,6 +300,7 @@ def compose(
     link: str,
     *,
     about: Subject = None,
+    topic: str = "",
 ) -> Email:
     """Write the headline, the one link, the details and the small print. What the languages share is given once."""
     headlines, subjects, labels, details = [], [], [], []
@@ -326,7 +327,7 @@ def compose(
         languages = [language for language, _ in texts]
         titles = [_name_vote(about, language) for language in languages]
         committee = " ".join(envelope.body.name.split()) if envelope.body else ""
-        subjects = shorten(kind, list(zip(languages, subjects, strict=True)), about, titles, committee)
+        subjects = shorten(kind, list(zip(languages, subjects, strict=True)), about, titles, committee, topic=topic)
     subject = _merge([cut(line, MAX_HEADLINE_LENGTH) for line in subjects], " / ")
     return Email(subject=subject, text="\n\n".join(filter(None, parts)), headlines=(headline,), link_label=label)
 

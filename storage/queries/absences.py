@@ -39,6 +39,9 @@ class AbsenceQueries(MandateQueries):
     def end_absence(self, absence: str) -> None:
         ABSENCES.update(self._link, self.team, absence, {"ended_at": self.now()})
 
+    def set_absence_meetings(self, absence: str, meetings: str) -> None:
+        ABSENCES.update(self._link, self.team, absence, {"meetings": meetings})
+
     def add_cover_choice(self, choice: CoverChoice) -> None:
         self._add(CHOICES, choice)
 

@@ -52,6 +52,7 @@ from tests.support.services.meeting_world import DEVELOPMENT_MANAGER, LEAD, agre
 from tests.support.services.meetings.moving import move
 from tests.support.services.meetings.venue import change_venue
 from tests.support.services.minutes.smtp_server import HANG_UP
+from tests.support.services.participation.deputies import record, register
 from tests.support.services.secrecy import months
 from tests.support.services.secrecy.played_twice import ZEBRA
 from tests.support.services.world import COLLEAGUE, GUEST, PEOPLE, SEATS, SECRETARY, SIGNATORY, Query
@@ -397,6 +398,15 @@ async def test_a_short_subject_with_no_vote_or_meeting_names_the_committee(bare)
     facts = {"target": "period", "cover": DEPUTY, "person": COLLEAGUE, "authority": True, "last": "2026-12-20"}
     await bare.world.do(report_absence, ReportAbsence, NIA, body=bare.world.body, first="2026-12-10", **facts)
     assert "Angen ateb / Answer needed: Cwm Taf North Cluster" in await bare.subjects()
+
+
+async def test_a_named_deputy_is_not_told_that_an_answer_is_needed(bare):
+    await bare.move_outside(COLLEAGUE, both_languages=True)
+    await register(bare.world)
+    await bare.subjects()
+    await record(bare.world, first="2026-12-11", last="2026-12-20")
+    (subject,) = await bare.subjects()
+    assert "Deputy or proxy" in subject
 
 
 def test_rule_10_a_short_subject_does_not_say_what_waits_on_a_confidential_vote():

@@ -82,7 +82,7 @@ async def test_an_absence_is_recorded_and_ended_by_command(away):
         listed = [message for message in slack.messages(CHANNEL, MEMBER) if message["ephemeral"]][-1]
         assert "away.back" in slack.actions(listed), typed
     await slack.press(MEMBER, CHANNEL, listed["ts"], "away.back")
-    assert not slack.actions(await workspace.told(MEMBER, "The cover has since ended"))
+    assert not slack.actions(await workspace.told(MEMBER, "You’ve since said that you’re back"))
     await workspace.shown_privately(MEMBER, "You’re recorded as back.")
 
 

@@ -30,7 +30,12 @@ from bot.services.meetings.consent import AnswerShortNotice, answer_short_notice
 from bot.services.meetings.dates import DatesQuery, find_where_to_enter, where_to_call
 from bot.services.meetings.drafts import DraftMeeting, draft_meeting, get_drafted_answers
 from bot.services.meetings.moving import MoveMeeting, MovingQuery, move_meeting, moving
-from bot.services.meetings.recorded_apologies import RecordApologies, list_possible_absentees, record_apologies
+from bot.services.meetings.recorded_apologies import (
+    RecordApologies,
+    list_possible_absentees,
+    list_removable_apologies,
+    record_apologies,
+)
 from bot.services.meetings.running import TakeItem, take_item
 from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.meetings.venue import VenueChanged
@@ -241,22 +246,29 @@ async def _will_show_reply(desk: HandlerContext, tap: Interaction) -> bool:
 
 async def on_apologies(desk: HandlerContext, tap: Interaction) -> Answer:
     """Ask a secretary whose apologies they are. Anyone else sends their own."""
-    members = await desk.read(list_possible_absentees, MeetingQuery(act=tap.act, meeting=tap.value))
+    query = MeetingQuery(act=tap.act, meeting=tap.value)
+    members = await desk.read(list_possible_absentees, query)
     if not members:
         return await note_me(desk, tap)
     about = f"{tap.value} shown" if await _will_show_reply(desk, tap) else tap.value
-    await desk.open_modal(tap, render_apologies_form(about, tap.act.person, members, await desk.words(tap)))
+    recorded = await desk.read(list_removable_apologies, query)
+    await desk.open_modal(tap, render_apologies_form(about, tap.act.person, members, await desk.words(tap), recorded))
     return None
 
 
 async def save_apologies(desk: HandlerContext, tap: Interaction) -> Answer:
     people = tuple(filter(None, tap.entered("people").split(",")))
     meeting, _, shown = tap.value.partition(" ")
-    result = await desk.run(record_apologies, RecordApologies(act=tap.act, meeting=meeting, people=people))
-    is_own = people == (tap.act.person,)
+    removed = tuple(filter(None, tap.entered("removed").split(",")))
+    result = await desk.run(
+        record_apologies, RecordApologies(act=tap.act, meeting=meeting, people=people, removed=removed)
+    )
+    is_own = people == (tap.act.person,) and not removed
     if is_own and shown and isinstance(result, Noted):
         return {"response_action": "clear"}
     done = "noted-apologies" if is_own else "apologies-recorded-done"
+    if removed:
+        done = "apologies-changed-done"
     return await respond_to_meeting_form(desk, replace(tap, value=meeting), result, done)
 
 

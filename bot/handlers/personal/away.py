@@ -16,7 +16,7 @@ from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
 from bot.rules.parsing.references import body_typed
 from bot.services.alternates.cover_answers import StartHeldCover, start_held_cover
-from bot.services.alternates.mandate_answers import EndMandate, end_mandate
+from bot.services.alternates.mandate_answers import EndMandate, MandateEnded, end_mandate
 from bot.services.alternates.mandate_spans import MEETING, PERIOD
 from bot.services.alternates.nominations import CancelNomination, cancel_nomination
 from bot.services.alternates.returns import ReturnAsked
@@ -40,7 +40,7 @@ from bot.services.meetings.coming_back import (
     end_uncovered_absence,
 )
 from bot.services.meetings.naming_deputies import NameDeputy, name_deputy
-from bot.services.meetings.recorded_apologies import list_possible_absentees
+from bot.services.meetings.recorded_apologies import list_possible_absentees, list_removable_apologies
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.away import AwayQuery, read_away_options
 from bot.services.read_models.typed_cover import TypedCover, TypedCoverQuery, read_typed_cover
@@ -92,8 +92,11 @@ async def _render_others_apologies(desk: HandlerContext, tap: Interaction, query
     away = await desk.read(read_away_options, query) if query.target.startswith(MEETING) else None
     if away is None or away.seats or away.chosen.kind != MEETING:
         return None
-    members = await desk.read(list_possible_absentees, MeetingQuery(act=tap.act, meeting=away.chosen.id))
-    return render_apologies_form(away.chosen.id, tap.act.person, members, await desk.words(tap)) if members else None
+    meeting = MeetingQuery(act=tap.act, meeting=away.chosen.id)
+    if not (members := await desk.read(list_possible_absentees, meeting)):
+        return None
+    recorded = await desk.read(list_removable_apologies, meeting)
+    return render_apologies_form(away.chosen.id, tap.act.person, members, await desk.words(tap), recorded)
 
 
 async def read_typed(desk: HandlerContext, tap: Interaction, cover: str) -> TypedCover:
@@ -224,7 +227,8 @@ async def on_back(desk: HandlerContext, tap: Interaction) -> Answer:
     else:
         result = await desk.run(come_back, ComeBack(act=tap.act, mandate=tap.value))
     if not isinstance(result, Refusal | ReturnAsked):  # Both of these are answered in a direct message.
-        key = "absence-cancelled" if isinstance(result, AbsenceCancelled) else "away-back-done"
+        was_ahead = isinstance(result, AbsenceCancelled) or (isinstance(result, MandateEnded) and result.was_ahead)
+        key = "absence-cancelled" if was_ahead else "away-back-done"
         await desk.send_ephemeral(tap, (await desk.words(tap)).say(key))
     await refresh_list(desk, tap)
     return None

@@ -44,14 +44,19 @@ def follow_cover(tx: Transaction, body: str, member: str) -> None:
 
 def follow_move(tx: Transaction, meeting: Meeting) -> None:
     """Give a moved meeting's new date wherever an absence lists its apologies."""
-    absences = [absence for absence in tx.absences(meeting.body) if meeting.id in absence.meeting_ids]
-    for absence in absences:
-        keys = [make_key("absence-recorded", absence.id, absence.person)]
-        called = [cover.id for cover in list_current_cover(tx, meeting.body) if cover.called_for == absence.id]
-        for cover in filter(None, (absence.cover, *called)):
-            kinds = ("absence-recorded", "cover-requested", "mandate-answered")
-            keys += [make_key(kind, cover, absence.person) for kind in kinds]
-        for key in keys:
-            message = tx.parcel(key)
-            if message is not None and "apologies" in message.data:
-                tx.amend_message(message.key, describe_missed_meetings(tx, absence))
+    for absence in tx.absences(meeting.body):
+        if meeting.id in absence.meeting_ids:
+            follow_apologies(tx, absence)
+
+
+def follow_apologies(tx: Transaction, absence: Absence) -> None:
+    """Update each message that lists the apologies that an absence sent."""
+    called = [cover.id for cover in list_current_cover(tx, absence.body) if cover.called_for == absence.id]
+    keys = [make_key("absence-recorded", absence.id, absence.person)]
+    for cover in filter(None, (absence.cover, *called)):
+        kinds = ("absence-recorded", "cover-requested", "mandate-answered")
+        keys += [make_key(kind, cover, absence.person) for kind in kinds]
+    for key in keys:
+        message = tx.parcel(key)
+        if message is not None and "apologies" in message.data:
+            tx.amend_message(message.key, describe_missed_meetings(tx, absence))

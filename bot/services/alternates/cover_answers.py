@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from bot.rules.facts.findings import Refusal
 from bot.services.alternates.cover_facts import CoverFacts, load_cover_facts
@@ -40,6 +40,7 @@ class ComingAbsence:
     deputies: tuple[str, ...]
     has_proxy: bool
     is_refused: bool
+    has_begun: bool = False
 
     @property
     def needs_asking(self) -> bool:
@@ -55,12 +56,10 @@ class ComingAbsence:
 def list_coming_absences(tx: Transaction, facts: CoverFacts) -> list[ComingAbsence]:
     absences = []
     for absence in facts.absences:
-        if not absence.is_over(facts.now):
-            span = Span(begins_at=absence.begins_at, ends_at=absence.ends_at)
-            cover = [mandate for mandate in facts.cover if mandate.begins_at and meet(tx, span_of(mandate), span)]
-            absences.append(
-                _describe(absence.id, span, cover, is_refused=facts.read_period_wishes([absence]).is_refused)
-            )
+        span = Span(begins_at=absence.begins_at, ends_at=absence.ends_at)
+        cover = [mandate for mandate in facts.cover if mandate.begins_at and meet(tx, span_of(mandate), span)]
+        period = _describe(absence.id, span, cover, is_refused=facts.read_period_wishes([absence]).is_refused)
+        absences.append(replace(period, has_begun=absence.includes(facts.now)))
     for entry in facts.meetings:
         meeting = entry.meeting
         is_own = not facts.list_absences_over(meeting) or facts.list_choices({meeting.id})

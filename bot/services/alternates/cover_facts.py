@@ -49,8 +49,7 @@ class CoverFacts:
         return [choice for choice in self.choices if choice.subject in subjects]
 
     def list_absences_over(self, meeting: Meeting) -> list[Absence]:
-        """Return the absences that include a meeting, or sent apologies for it before it was moved."""
-        return [away for away in self.absences if away.includes(meeting.held_at) or meeting.id in away.meeting_ids]
+        return [absence for absence in self.absences if absence.includes(meeting.held_at)]
 
     def will_attend(self, meeting: Meeting) -> bool:
         return is_attending(self.choices, meeting.id, {away.id for away in self.list_absences_over(meeting)})
@@ -92,8 +91,7 @@ def list_cover_facts(tx: Transaction, body: Body, member: str = "") -> Iterator[
         return
     now = tx.now()
     meetings = tuple(_list_open_meetings(tx, body.id, now))
-    ahead = {entry.meeting.id for entry in meetings if entry.is_ahead}
-    absences = [away for away in tx.absences(body.id) if not away.is_over(now) or ahead.intersection(away.meeting_ids)]
+    absences = [absence for absence in tx.absences(body.id) if not absence.is_over(now)]
     votes = tuple(
         vote
         for vote in tx.unsettled(body.id)

@@ -58,6 +58,8 @@ class MandateEnded:
     body: str
     kind: MandateKind
     seat: str
+    was_ahead: bool = False
+    """The member cancelled an absence that had not begun."""
 
 
 def found_mandate(tx: Transaction, ident: str) -> tuple[Mandate, Body] | None:

@@ -10,6 +10,7 @@ from bot.rules.terms.by_class import has_secret_ballots
 from bot.services.alternates.absence_messages import follow_cover
 from bot.services.alternates.mandate_spans import is_cut_short, meet, span_of
 from bot.services.common.cover import (
+    NOT_NEEDED,
     has_lapsed,
     lasts,
     list_cover_requests,
@@ -95,6 +96,8 @@ def told_of(tx: Transaction, body: Body, mandate: Mandate) -> dict[str, object]:
         data["limit"] = limit
     if mandate.item and (item := tx.item(mandate.item)) is not None and item.confidential is None:
         data["item_title"] = item.title
+    if mandate.why == NOT_NEEDED and mandate.meeting and has_other_cover(tx, mandate):
+        data["has_other_cover"] = True
     if left_out := _list_meetings_left_out(tx, mandate):
         data["left_out"] = " ".join(held_at.isoformat() for held_at in left_out)
     if cut_short := list_cut_short(tx, mandate):
@@ -105,6 +108,13 @@ def told_of(tx: Transaction, body: Body, mandate: Mandate) -> dict[str, object]:
         "ends_at": mandate.ends_at,
     }
     return data | {name: at.isoformat() for name, at in moments.items() if at is not None}
+
+
+def has_other_cover(tx: Transaction, mandate: Mandate) -> bool:
+    """Return whether a deputy still covers another period for the same member."""
+    current = list_current_cover(tx, mandate.body, mandate.kind) if mandate.is_for_absence else []
+    others = (other for other in current if other.begins_at and other.id != mandate.id)
+    return any((other.person, other.given_by) == (mandate.person, mandate.given_by) for other in others)
 
 
 def _list_meetings_left_out(tx: Transaction, mandate: Mandate) -> list[datetime]:
@@ -167,7 +177,7 @@ def retire_replaced_requests(tx: Transaction, new: Mandate) -> None:
 def _retire_messages(tx: Transaction, mandate: Mandate) -> None:
     for sent in _list_sent(tx, mandate):
         if not sent.data.get("has_ended"):
-            data = {**sent.data, "has_ended": True}
+            data = {**sent.data, "has_ended": True, "has_other_cover": has_other_cover(tx, mandate)}
             tx.post(sent.kind, body=mandate.body, to=sent.to, key=sent.key, data=data, share=True)
 
 

@@ -11,11 +11,11 @@ from bot.services.alternates.ending_mandates import end
 from bot.services.alternates.mandate_messages import refresh_mandate_messages, tell_mandate, told_of
 from bot.services.alternates.mandates import start_cover
 from bot.services.alternates.vote_deputies import store_nomination
-from bot.services.common.cover import NOT_NEEDED, list_meeting_cover
+from bot.services.common.cover import NOT_NEEDED, is_in_force, lasts, list_meeting_cover
 from bot.services.common.messages import notify_about_body
 from bot.services.people.meeting_notices import send_missed_notices
 from bot.services.people.ruling_requests import forward_body_requests
-from storage.facts import Mandate, MandateKind, Meeting
+from storage.facts import Body, Mandate, MandateKind, Meeting
 from storage.message_keys import make_key
 from storage.transaction import Transaction
 
@@ -87,7 +87,8 @@ def _change_exceptions(tx: Transaction, facts: CoverFacts, cover: Mandate) -> No
     data = {"mandate": cover.id, "of_seat": cover.seat, "exceptions": sorted(cover.exception_ids)}
     tx.log(cover.body, "slack:alternate:changed", data)
     for meeting in (entry.meeting for entry in facts.meetings if entry.meeting.id in changed):
-        _tell_of_meeting(tx, facts, cover, meeting)
+        if is_in_force(cover, meeting.held_at):
+            tell_of_meeting(tx, facts.body, cover, meeting)
     for vote in sorted(vote.id for vote in facts.votes if vote.id in changed):
         if vote in cover.exception_ids:
             leave_vote(tx, vote, cover)
@@ -99,10 +100,11 @@ def _change_exceptions(tx: Transaction, facts: CoverFacts, cover: Mandate) -> No
     send_missed_notices(tx, cover.body, cover.person)
 
 
-def _tell_of_meeting(tx: Transaction, facts: CoverFacts, cover: Mandate, meeting: Meeting) -> None:
+def tell_of_meeting(tx: Transaction, body: Body, cover: Mandate, meeting: Meeting) -> None:
+    """Tell a deputy whether their period now includes a meeting, unless they cover it separately."""
     others = (other for other in list_meeting_cover(tx, meeting, MandateKind.ALTERNATE) if other.id != cover.id)
     if any((other.person, other.given_by) == (cover.person, cover.given_by) for other in others):
         return
-    data = told_of(tx, facts.body, replace(cover, meeting=meeting.id, begins_at=None, ends_at=None, exceptions=None))
-    data["is_needed"] = meeting.id not in cover.exception_ids
-    notify_about_body(tx, "cover-changed", facts.body, cover.person, tx.new_id(), data=data)
+    data = told_of(tx, body, replace(cover, meeting=meeting.id, begins_at=None, ends_at=None, exceptions=None))
+    data["is_needed"] = lasts(cover, meeting.held_at, meeting.id)
+    notify_about_body(tx, "cover-changed", body, cover.person, tx.new_id(), data=data)

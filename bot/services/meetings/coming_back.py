@@ -82,7 +82,7 @@ def end_uncovered_absence(
     is_present = absence.includes(tx.now())
     if is_present and (in_force := _list_cover_now(tx, body.id, member)):
         return come_back(tx, ComeBack(act=command.act, mandate=in_force[0].id))
-    absences = _list_present_absences(tx, body.id, member) if is_present else [absence]
+    absences = _list_present_absences(tx, body.id, member) if is_present else _list_same_absences(tx, absence)
     end_absences(tx, body, absences)
     _withdraw_apologies(tx, meetings, [ident for away in absences for ident in away.meeting_ids], absences)
     settle_cover(tx, body.id)
@@ -96,6 +96,13 @@ def _list_cover_now(tx: Transaction, body: str, member: str) -> list[Mandate]:
 def _list_present_absences(tx: Transaction, body: str, member: str) -> list[Absence]:
     """The member and an officer may each have recorded the same absence."""
     return [absence for absence in list_absences(tx, body, member) if absence.includes(tx.now())]
+
+
+def _list_same_absences(tx: Transaction, absence: Absence) -> list[Absence]:
+    dates = (absence.begins_at, absence.ends_at)
+    return [
+        other for other in list_absences(tx, absence.body, absence.person) if (other.begins_at, other.ends_at) == dates
+    ]
 
 
 def _withdraw_apologies(
@@ -142,7 +149,8 @@ def come_back(tx: Transaction, command: ComeBack) -> MandateEnded | ReturnAsked 
     )
     settle_cover(tx, body.id)
     ask_for_returned_votes(tx, body.id, mandate.given_by, mandate.id)
-    return MandateEnded(mandate=mandate.id, body=body.id, kind=mandate.kind, seat=mandate.seat)
+    is_ahead = mandate not in in_force
+    return MandateEnded(mandate=mandate.id, body=body.id, kind=mandate.kind, seat=mandate.seat, was_ahead=is_ahead)
 
 
 def ask_for_returned_votes(tx: Transaction, body: str, member: str, cover: str) -> None:

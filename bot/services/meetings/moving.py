@@ -10,9 +10,7 @@ from bot.rules.calendar.notice import check_notice, earliest
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.parsing.links import PLACE_LIMIT, links_typed
 from bot.services.agenda.coming import update_agendas
-from bot.services.alternates.absence_messages import follow_move
 from bot.services.alternates.mandate_messages import restore_cover_messages
-from bot.services.alternates.settling_cover import settle_cover
 from bot.services.common.fields import REASON_LIMIT, Deadline, FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
@@ -23,6 +21,7 @@ from bot.services.meetings.consent import (
     check_reported_consent,
     list_who_can_consent,
 )
+from bot.services.meetings.moved_absences import follow_deputies, lapse_apologies
 from bot.services.meetings.venue import VenueChanged, change_venue, check_may_change_venue
 from bot.services.people.at_meeting import (
     announce_at,
@@ -286,11 +285,11 @@ def _apply_move(  # noqa: PLR0917 - the fields of one form
     data = {"meeting": meeting.meeting.id, "was": moved.was.isoformat(), "held_at": held_at.isoformat()}
     tx.log(meeting.body.id, "slack:meeting:moved", {**data, "reason": tx.text(reason)})
     restore_cover_messages(tx, meeting.body, meeting.meeting.id)
-    follow_move(tx, meeting.meeting)
+    lapse_apologies(tx, meeting)
     announce_at(tx, "meeting-moved", meeting, move_id, moving=move_id)
     for person in list_told_of_changes(tx, meeting):
         tell_at(tx, "meeting-moved", meeting, person, move_id, moving=move_id)
     update_agendas(tx, meeting.body.id)
     name_next_meeting(tx, meeting.body.id)
-    settle_cover(tx, meeting.body.id)
+    follow_deputies(tx, meeting, replace(meeting.meeting, held_at=moved.was))
     return meeting

@@ -64,7 +64,8 @@ def list_planned_absences(tx: Transaction, body: str, member: str) -> list[Absen
     ahead = [absence for absence in list_absences(tx, body, member) if absence.begins_at > tx.now()]
     periods = _list_periods(tx, body, member) if ahead else []
     uncovered = (absence for absence in ahead if not any(is_in_force(cover, absence.begins_at) for cover in periods))
-    return sorted(uncovered, key=lambda absence: absence.begins_at)
+    by_dates = {(absence.begins_at, absence.ends_at): absence for absence in uncovered}  # Two people may enter one.
+    return sorted(by_dates.values(), key=lambda absence: absence.begins_at)
 
 
 def _list_periods(tx: Transaction, body: str, member: str) -> list[Mandate]:

@@ -63,7 +63,7 @@ def send_missed_notices(tx: Transaction, body: str, deputy: str) -> None:
     for meeting in _list_called(tx, body):
         if deputy in list_meeting_deputies(tx, meeting):
             tell_at(tx, "meeting-notice", meeting, deputy)
-            _send_agenda(tx, meeting, deputy)
+            send_missed_agenda(tx, meeting, deputy)
 
 
 def send_notices_to_appointee(tx: Transaction, body: str, person: str) -> None:
@@ -73,7 +73,7 @@ def send_notices_to_appointee(tx: Transaction, body: str, person: str) -> None:
         if is_member or is_emailed or person in tx.officers(body, SECRETARIAT):
             _send_notice(tx, meeting, person)
         if is_emailed or person in (*list_agenda_recipients(tx, meeting), *list_direct_attendees(tx, meeting)):
-            _send_agenda(tx, meeting, person)
+            send_missed_agenda(tx, meeting, person)
 
 
 def _send_notice(tx: Transaction, meeting: MeetingFacts, person: str) -> None:
@@ -91,7 +91,7 @@ def _list_called(tx: Transaction, body: str) -> Iterator[MeetingFacts]:
             yield meeting
 
 
-def _send_agenda(tx: Transaction, meeting: MeetingFacts, person: str) -> None:
+def send_missed_agenda(tx: Transaction, meeting: MeetingFacts, person: str) -> None:
     if (posted_at := meeting.sitting.papers_sent_at or meeting.sitting.agenda_agreed_at) is not None:
         tell_at(tx, "agenda", meeting, person, name_agenda(meeting.meeting.id, posted_at))
 

@@ -17,6 +17,7 @@ from bot.services.meetings.replacing import list_replaceable
 from bot.services.meetings.standing_down import agreed_to_stand_down
 from bot.services.people.at_meeting import days_off, load_meeting
 from bot.services.people.attendance import load_attendance_list
+from bot.services.people.away import find_away
 from bot.services.people.confidence import decision_told
 from bot.services.people.elected_officers import list_elected
 from bot.services.people.looking_at_meetings import seen_at
@@ -504,10 +505,20 @@ def as_held(tx: Transaction, house: MeetingFacts) -> MeetingFacts:
     return replace(house, terms=terms, holders=holders, there=present, elected=elected)
 
 
+def _drop_void_replies(tx: Transaction, meeting: MeetingFacts, entries: tuple[Presence, ...]) -> tuple[Presence, ...]:
+    """Before a meeting, a member is expected only on their own word, and not once they are recorded as away."""
+    coming = [entry for entry in entries if entry.state is PresenceState.EXPECTED and entry.seat in meeting.holders]
+    if not coming or meeting.sitting.state is not SittingState.CALLED:
+        return entries
+    away = find_away(tx, meeting.body.id, meeting.meeting)
+    void = [entry for entry in coming if entry.person in away or entry.recorded_by != entry.person]
+    return tuple(entry for entry in entries if entry not in void)
+
+
 def presences_held(tx: Transaction, house: MeetingFacts) -> tuple[Presence, ...]:
     """Return each seat's attendance at the close, using the latest entry if the member denied sending a deputy."""
     if house.sitting.closed_at is None:
-        return load_attendance_list(tx, house.meeting.id, house.holders).entries
+        return _drop_void_replies(tx, house, load_attendance_list(tx, house.meeting.id, house.holders).entries)
     then, now = tx.presences(house.meeting.id, until=house.sitting.closed_at), tx.presences(house.meeting.id)
     strangers = not_sent(tx.sendings(house.meeting.id))
     latest = {row.seat: row for row in now}

@@ -190,6 +190,7 @@ cover-leaves-out = { $count ->
 cover-not-needed = Nid oes angen i chi ddirprwyo ar ran { $member } yn y cyfarfod hwn.
 cover-needed = Rydych yn dirprwyo ar ran { $member } yn y cyfarfod hwn wedi’r cyfan.
 cover-rest-stays = Mae gweddill y trefniant yn parhau.
+cover-part-over = Mae’r rhan hon o’r trefniant wedi dod i ben.
 cover-held = Ydych chi am i { $who } ddirprwyo ar eich rhan?
     .why = Ni all ei gofnod ei hun roi eich lle iddo, felly nid oes neb yn dirprwyo eto.
     .answered = Rydych wedi gofyn i { $who } ddirprwyo.
@@ -295,6 +296,7 @@ return-answered-no = Nid yw { $by } wedi cytuno, felly mae { $who } yn dal i ddi
 
 absent-sent = Rydych wedi anfon ymddiheuriadau.
 absent-comes = Rydych wedi tynnu eich ymddiheuriadau yn ôl.
+absent-removed = Nid yw’r ymddiheuriadau hyn yn berthnasol mwyach.
 absent-role-ended = Nid yw eich ymddiheuriadau’n berthnasol mwyach, gan eich bod wedi gadael y rôl honno.
 absent-cover-remains = Bydd y trefniant yn parhau nes i chi ddod ag ef i ben.
 absent-uncovered = Nid oes neb yn eich lle.

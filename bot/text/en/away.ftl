@@ -190,6 +190,7 @@ cover-leaves-out = { $count ->
 cover-not-needed = You’re not needed for { $member } at this meeting.
 cover-needed = You’re deputising for { $member } at this meeting after all.
 cover-rest-stays = The rest of your cover stays in place.
+cover-part-over = This part of the cover is over.
 cover-held = Do you want { $who } to deputise for you?
     .why = Their own entry can’t give them your place, so no one is covering yet.
     .answered = You asked { $who } to deputise.
@@ -295,6 +296,7 @@ return-answered-no = { $by } did not agree, so { $who } is still deputising.
 
 absent-sent = You’ve sent apologies.
 absent-comes = You’ve withdrawn your apologies.
+absent-removed = These apologies no longer apply.
 absent-role-ended = Your apologies no longer apply, because you’ve left that role.
 absent-cover-remains = Your cover stays in place until you end it.
 absent-uncovered = No one is covering for you.

@@ -19,7 +19,13 @@ from bot.views.components.blocks import (
     row_button,
     section,
 )
-from bot.views.components.cover import describe_cover, describe_planned_absence, identify_absence, render_cover_rows
+from bot.views.components.cover import (
+    describe_cover,
+    describe_planned_absence,
+    identify_absence,
+    render_cover_rows,
+    span,
+)
 from bot.views.decisions.layout import join_facts
 from bot.views.decisions.presence import count_turnout
 from bot.views.decisions.titles import by_names, sitting
@@ -145,7 +151,11 @@ def _render_to_do(brief: HomeBrief, words: Words, *, several: bool) -> list[Bloc
 def _render_cover(mandate: Mandate, role: HomeRole, names: Mapping[str, str], words: Words, *, several: bool) -> Block:
     """Render who covers for the reader now, with I'm back, or else cover that is planned or requested."""
     if mandate.id not in role.in_force:
-        return render_cover_rows([mandate], role.terms, names, words)[0]
+        row = render_cover_rows([mandate], role.terms, names, words)[0]
+        if not (mandate.called_for and mandate.begins_at):
+            return row
+        period = span(words, role.terms.time_zone, None, mandate.begins_at, mandate.ends_at)
+        return {**row, "accessory": row_button("away.back", "button-cancel-absence", mandate.id, period, words)}
     who = own(names.get(mandate.person, ""), MAX_NAME_LENGTH) or person(mandate.person)
     day = words.past(mandate.ends_at - mandate.ends_at.resolution, role.terms.time_zone) if mandate.ends_at else ""
     lead = words.say("home-covered-until" if day else "home-covered", who=who, day=day)

@@ -60,7 +60,10 @@ def absent_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
         cover = brief.around.own_cover.mandates if brief.around.own_cover else ()
         notes = [words.say("absent-cover-remains")] if cover else []
         rows = render_cover_rows(cover, brief.terms, brief.names, words)
-        return render_about_meeting(brief, words, words.say("absent-comes"), notes, *rows)
+        is_coming = any((entry.seat, entry.state) == (seat, "expected") for entry in brief.presences)
+        return render_about_meeting(
+            brief, words, words.say("absent-comes" if is_coming else "absent-removed"), notes, *rows
+        )
     (lead, *notes), row = render_apologies(brief, seat, words)
     if data.get("is_warning") and (warning := _warn_if_needed(brief, seat, words)):
         return render_about_meeting(brief, words, warning, _describe_shortfall(brief, seat, words), row)
@@ -118,12 +121,20 @@ def _describe_apologies(brief: MeetingBrief, seat: str, words: Words) -> str:
     return words.say("apologies-recorded", who=person(entry.recorded_by, words.say("somebody")))
 
 
-def render_apologies_form(meeting: str, reader: str, members: Sequence[tuple[str, str]], words: Words) -> Block:
-    """Ask a secretary whose apologies to record."""
+def render_apologies_form(
+    meeting: str,
+    reader: str,
+    members: Sequence[tuple[str, str]],
+    words: Words,
+    recorded: Sequence[tuple[str, str]] = (),
+) -> Block:
+    """Ask a secretary whose apologies to record. She can remove those of the `recorded` members."""
     people = [(reader, words.say("apologies-whose.own"))]
     people += [(member, own(name, 75) or words.say("somebody")) for member, name in members]
-    field = form.some_of(form.question("people", "apologies-whose", words), people)
-    return form.sheet("meeting.apologies", "apologies", [field], words, about=meeting)
+    fields = [form.some_of(form.question("people", "apologies-whose", words, optional=bool(recorded)), people)]
+    if mistaken := [(member, own(name, 75) or words.say("somebody")) for member, name in recorded]:
+        fields.append(form.some_of(form.question("removed", "apologies-remove", words, optional=True), mistaken))
+    return form.sheet("meeting.apologies", "apologies", fields, words, about=meeting)
 
 
 def render_proxy_holder_away(brief: MeetingBrief, data: Data, words: Words) -> Message:

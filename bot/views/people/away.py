@@ -99,7 +99,8 @@ def render_naming_form(away: AwayBrief, words: Words, entered: Mapping[str, str]
         *_ask_about_absences(away, words, entered),
     ]
     votes = [(vote.id, own(vote.title, MAX_TITLE), "") for vote in away.absences if vote.kind == VOTE]
-    if votes and can_deputies_vote(away.terms):
+    is_away_now = any(absence.has_begun for absence in away.coming)  # Its cover includes the open votes.
+    if votes and can_deputies_vote(away.terms) and not is_away_now:
         label = words.say("naming-votes", count=len(votes))
         also = Field(
             name="votes",

@@ -8,6 +8,7 @@ from datetime import datetime, timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.lodged import can_cast_free_proxy
+from bot.services.common.cover import NOT_NEEDED
 from bot.text import HOME_ZONE, Words, own, own_lines, person, strong
 from bot.views.components.blocks import Block, Message, actions, button, message, quote, rich, section
 from bot.views.components.cover import (
@@ -107,7 +108,8 @@ def render_held_cover(_brief: DecisionBrief | None, data: Data, words: Words) ->
 
 
 def _render_expired(data: Data, side: str, words: Words) -> Message:
-    outcome = words.say(f"mandate-{_get_kind(data)}-ended-{side}", **_read_facts(data))
+    key = "cover-part-over" if data.get("has_other_cover") else f"mandate-{_get_kind(data)}-ended-{side}"
+    outcome = words.say(key, **_read_facts(data))
     return render_outcome(
         outcome, _describe_mandate(data, words, is_own=side == "given"), [words.say("mandate-votes-count")]
     )
@@ -212,6 +214,9 @@ def ended(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     if text_of(data, "was") == "offered":
         key = "cover-own-ended" if side == "-given" else "cover-ended"
         return render_outcome(words.say(key, **_read_facts(data)), subject)
+    if side == "-held" and text_of(data, "why") == NOT_NEEDED and text_of(data, "held_at") and not data.get("item"):
+        notes = [words.say("cover-rest-stays")] if data.get("has_other_cover") else []
+        return render_outcome(words.say("cover-not-needed", **_read_facts(data)), subject, notes)
     outcome = words.say(f"mandate-{_get_kind(data)}-ended{side}", **_read_facts(data))
     notes = [words.say("mandate-votes-count")] if data.get("keeps_votes") or _get_kind(data) == "alternate" else []
     if (cause := text_of(data, "why")) in ("member-left", "holder-left"):

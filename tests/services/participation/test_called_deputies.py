@@ -15,16 +15,20 @@ from bot.services.alternates.settling_cover import has_unsettled_cover
 from bot.services.deadlines.cover_periods import update_cover
 from bot.services.meetings.absences import VIEWS_ONLY, ReportAbsence, report_absence
 from bot.services.meetings.apologies import sent_apologies
-from bot.services.meetings.coming_back import ComeBack, come_back
+from bot.services.meetings.coming_back import ComeBack, EndUncoveredAbsence, come_back, end_uncovered_absence
+from bot.services.meetings.moving import MoveMeeting, move_meeting
 from bot.services.meetings.naming_deputies import NameDeputy, name_deputy
 from bot.services.meetings.recorded_apologies import RecordApologies, record_apologies
 from bot.services.people.at_meeting import load_meeting
+from bot.services.people.away import list_planned_absences
 from bot.services.people.confidence import item_told
+from bot.services.read_models.away import AwayQuery, read_away_options
 from bot.services.record.rules_input import load_facts
 from bot.services.reminders.next_check import LookAt, find_due_work
 from bot.services.votes.proxies import RevokeProxy, revoke_proxy
 from bot.text import words
 from bot.views.messages import render
+from bot.views.people.away import render_naming_form
 from storage.facts import MandateKind, PresenceState
 from tests.support.services.alternates.naming import answer, name
 from tests.support.services.meeting_world import HELD, LEAD, called, gathered, here, look
@@ -33,6 +37,7 @@ from tests.support.services.participation.deputies import MEMBER, go_away, recor
 from tests.support.services.participation.deputy_story import carry_and_ratify_with_deputies
 from tests.support.services.participation.routes import Business
 from tests.support.services.reminded import jumps_to
+from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import COLLEAGUE, DEADLINE, OTHER, PEOPLE, SEATS, SECRETARY, refused
 
 
@@ -299,3 +304,70 @@ async def test_absences_count_in_the_forecast_and_bring_a_warning_but_are_not_ap
 
 async def test_deputies_carry_and_ratify_spending(world):
     await carry_and_ratify_with_deputies(world, await called(world, kind="ordinary"), DEADLINE)
+
+
+async def move(world, meeting, date):
+    accepted(await world.do(move_meeting, MoveMeeting, LEAD, meeting=meeting, date=date, time="14:00", reason="Snow"))
+
+
+async def list_replies(world, meeting):
+    return {entry.person: entry.state for entry in (await look(world, meeting, SECRETARY)).presences}
+
+
+@pytest.mark.parametrize("will_come", [False, True])
+async def test_a_meeting_that_moves_out_of_an_absence_loses_its_apologies_and_its_deputy(world, will_come):
+    meeting = await called(world)
+    await register(world)
+    await go_away(world, first="2026-12-01", last="2026-12-05")
+    if will_come:
+        await here(world, meeting, MEMBER, PresenceState.EXPECTED)
+    await move(world, meeting, "2026-12-08")
+    assert await list_replies(world, meeting) == ({MEMBER: PresenceState.EXPECTED} if will_come else {})
+    assert [cover.meeting for cover in await list_cover(world)] == [None]
+    (news,) = await read_texts(world, "cover-changed", COLLEAGUE)
+    assert "not needed" in news
+    assert "Apologies sent" not in (await read_texts(world, "mandate-answered", MEMBER))[-1]
+
+
+async def test_a_meeting_that_moves_into_an_absence_no_longer_expects_the_member(world):
+    meeting = await called(world)
+    await register(world)
+    await here(world, meeting, MEMBER, PresenceState.EXPECTED)
+    await go_away(world, first="2026-12-07", last="2026-12-09")
+    await move(world, meeting, "2026-12-08")
+    assert await list_replies(world, meeting) == {}
+    assert COLLEAGUE in await told(world, "meeting-moved")
+
+
+async def test_the_secretary_removes_only_apologies_that_an_officer_entered(world):
+    meeting = await called(world)
+    await register(world)
+    await take_apologies(world, meeting)
+    await here(world, meeting, GP, PresenceState.APOLOGIES)
+    await world.do(record_apologies, RecordApologies, SECRETARY, meeting=meeting, people=(), removed=(MEMBER, GP))
+    assert await list_replies(world, meeting) == {GP: PresenceState.APOLOGIES}
+    assert await list_cover(world) == []
+    assert "not needed" in (await read_texts(world, "mandate-ended", COLLEAGUE))[0]
+
+
+async def test_leave_that_two_people_entered_is_listed_and_cancelled_once(world):
+    dates = {"first": "2026-12-07", "last": "2026-12-09"}
+    await report(world, "period", **dates)
+    await record(world, **dates)
+    (absence,) = await world.look(lambda tx: list_planned_absences(tx, world.body, MEMBER))
+    await world.do(end_uncovered_absence, EndUncoveredAbsence, MEMBER, body=world.body, report=absence.id, meetings=())
+    assert await world.look(lambda tx: tx.absences(world.body)) == ()
+
+
+async def test_the_naming_form_offers_open_votes_only_to_a_member_who_is_not_away(world):
+    async def list_fields():
+        away = await world.ask(read_away_options, AwayQuery, MEMBER, body=world.body, target="period")
+        blocks = render_naming_form(away, words(), {})["blocks"]
+        return {block["block_id"].partition("~")[0] for block in blocks if block["type"] == "input"}
+
+    await world.opened()
+    assert await list_fields() & {"votes", "takes_over"} == {"votes"}
+    await report(world, "period")
+    assert await list_fields() & {"votes", "takes_over"} == set()
+    await register(world)
+    assert await list_fields() & {"votes", "takes_over"} == {"takes_over"}

@@ -162,7 +162,10 @@ def test_an_absent_member_is_offered_a_deputy_views_and_a_proxy_and_reads_what_i
 
 
 def test_who_took_apologies_back_is_expected_and_who_has_not_can_after_a_move():
-    back = AT_MEETINGS["absent-asked"](with_around(called(), absent={}), DATA, SAY)
+    removed = with_around(called(), absent={})
+    assert "These apologies no longer apply." in AT_MEETINGS["absent-asked"](removed, DATA, SAY).text
+    reply = dataclasses.replace(apologies_of("U0AWAY"), seat=DATA["seat"], state=PresenceState.EXPECTED)
+    back = AT_MEETINGS["absent-asked"](dataclasses.replace(removed, presences=(reply,)), DATA, SAY)
     assert "You’ve withdrawn your apologies." in back.text
     assert buttons(back.blocks) == []
     away = dataclasses.replace(
