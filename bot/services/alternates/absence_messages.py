@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from bot.services.alternates.mandate_spans import Span, meet, span_of
 from bot.services.common.cover import is_in_force, list_current_cover
 from bot.services.people.away import describe_missed_meetings, list_absences
@@ -46,10 +48,18 @@ def follow_move(tx: Transaction, meeting: Meeting) -> None:
     """Give a moved meeting's new date wherever an absence lists its apologies."""
     for absence in tx.absences(meeting.body):
         if meeting.id in absence.meeting_ids:
-            follow_apologies(tx, absence)
+            _follow_apologies(tx, absence)
 
 
-def follow_apologies(tx: Transaction, absence: Absence) -> None:
+def set_apologies_sent(tx: Transaction, absence: Absence, meeting: str, *, is_sent: bool) -> None:
+    """Store whether an absence has sent apologies for a meeting, and update the messages that list them."""
+    others = [ident for ident in absence.meeting_ids if ident != meeting]
+    meetings = ",".join([*others, meeting] if is_sent else others)
+    tx.set_absence_meetings(absence.id, meetings)
+    _follow_apologies(tx, replace(absence, meetings=meetings))
+
+
+def _follow_apologies(tx: Transaction, absence: Absence) -> None:
     """Update each message that lists the apologies that an absence sent."""
     called = [cover.id for cover in list_current_cover(tx, absence.body) if cover.called_for == absence.id]
     keys = [make_key("absence-recorded", absence.id, absence.person)]

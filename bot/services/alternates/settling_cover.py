@@ -106,5 +106,6 @@ def tell_of_meeting(tx: Transaction, body: Body, cover: Mandate, meeting: Meetin
     if any((other.person, other.given_by) == (cover.person, cover.given_by) for other in others):
         return
     data = told_of(tx, body, replace(cover, meeting=meeting.id, begins_at=None, ends_at=None, exceptions=None))
+    del data["meeting_id"]  # This is news about one date, so it must not follow the meeting to another.
     data["is_needed"] = lasts(cover, meeting.held_at, meeting.id)
     notify_about_body(tx, "cover-changed", body, cover.person, tx.new_id(), data=data)

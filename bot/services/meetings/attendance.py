@@ -12,6 +12,7 @@ from zlib import crc32
 from bot.rules.conduct.acting import get_deputy_limit
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.terms.counting_seats import map_second_seats
+from bot.services.alternates.absence_messages import set_apologies_sent
 from bot.services.alternates.at_meetings import gives_way, may_act_here, named_since, put_out, take_seat, vouch
 from bot.services.alternates.seat_returns import follow_rulings, is_replaced
 from bot.services.alternates.settling_cover import settle_cover
@@ -42,6 +43,7 @@ from bot.services.people.at_meeting import (
     unfit_at,
 )
 from bot.services.people.attendance import load_attendance_list
+from bot.services.people.away import list_absences
 from bot.services.people.chair_order import find_absentees
 from bot.services.people.cover_choices import record_choice
 from bot.services.people.meeting_facts import MeetingFacts
@@ -137,7 +139,7 @@ def note_self(tx: Transaction, command: NoteSelf, *, is_for_period: bool = False
     if not meeting.stored:
         meeting = change(tx, meeting, called_at=now)
     if was_away and not is_for_period:
-        record_choice(tx, meeting.body.id, person, meeting.meeting.id, CoverAnswer.ATTENDING)
+        _record_attending(tx, meeting, person)
     with _offer_freed_places(tx, meeting):
         if is_for_period:
             note(tx, meeting, seat, person, state, now)
@@ -151,6 +153,14 @@ def note_self(tx: Transaction, command: NoteSelf, *, is_for_period: bool = False
     if state is PresenceState.EXPECTED and not was_away:
         limit_to_own_messages(tx, meeting, person)
     return noted(tx, meeting)
+
+
+def _record_attending(tx: Transaction, meeting: MeetingFacts, member: str) -> None:
+    """Store that a member who was to be away will attend, so that their absence no longer lists these apologies."""
+    record_choice(tx, meeting.body.id, member, meeting.meeting.id, CoverAnswer.ATTENDING)
+    for absence in list_absences(tx, meeting.body.id, member):
+        if meeting.meeting.id in absence.meeting_ids:
+            set_apologies_sent(tx, absence, meeting.meeting.id, is_sent=False)
 
 
 def _check_own_reply(

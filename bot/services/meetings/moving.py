@@ -21,7 +21,7 @@ from bot.services.meetings.consent import (
     check_reported_consent,
     list_who_can_consent,
 )
-from bot.services.meetings.moved_absences import follow_deputies, lapse_apologies
+from bot.services.meetings.moved_absences import follow_deputies, move_apologies
 from bot.services.meetings.venue import VenueChanged, change_venue, check_may_change_venue
 from bot.services.people.at_meeting import (
     announce_at,
@@ -285,11 +285,12 @@ def _apply_move(  # noqa: PLR0917 - the fields of one form
     data = {"meeting": meeting.meeting.id, "was": moved.was.isoformat(), "held_at": held_at.isoformat()}
     tx.log(meeting.body.id, "slack:meeting:moved", {**data, "reason": tx.text(reason)})
     restore_cover_messages(tx, meeting.body, meeting.meeting.id)
-    lapse_apologies(tx, meeting)
+    before = replace(meeting.meeting, held_at=moved.was)
+    move_apologies(tx, meeting, before)
     announce_at(tx, "meeting-moved", meeting, move_id, moving=move_id)
     for person in list_told_of_changes(tx, meeting):
         tell_at(tx, "meeting-moved", meeting, person, move_id, moving=move_id)
     update_agendas(tx, meeting.body.id)
     name_next_meeting(tx, meeting.body.id)
-    follow_deputies(tx, meeting, replace(meeting.meeting, held_at=moved.was))
+    follow_deputies(tx, meeting, before)
     return meeting

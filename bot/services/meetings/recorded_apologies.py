@@ -12,7 +12,7 @@ from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.meetings.apologies import ask_absent, sent_apologies
 from bot.services.meetings.attendance import Noted, note_reply, noted, own_place
-from bot.services.people.at_meeting import change, load_meeting, refuse_at, unfit_at
+from bot.services.people.at_meeting import change, load_meeting, refuse_at, tell_at, unfit_at
 from bot.services.people.attendance import load_attendance_list
 from storage.facts import Act, MandateKind, PresenceState, SittingState
 
@@ -79,6 +79,7 @@ def record_apologies(tx: Transaction, command: RecordApologies) -> Noted | Refus
     for person in sorted(_find_removable(tx, meeting).intersection(command.removed)):
         seat, state = own_place(tx, meeting, person, PresenceState.EXPECTED)
         note_reply(tx, meeting, seat, person, state, tx.now())
+        tell_at(tx, "absent-asked", meeting, person, tx.new_id(), seat=seat)
     for person in dict.fromkeys(command.people):
         if not sent_apologies(tx, meeting, person):
             _record(tx, meeting, person)

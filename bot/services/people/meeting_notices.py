@@ -86,8 +86,11 @@ def _send_notice(tx: Transaction, meeting: MeetingFacts, person: str) -> None:
 def _list_called(tx: Transaction, body: str) -> Iterator[MeetingFacts]:
     for upcoming in tx.meetings(body, after=tx.now()):
         sitting = tx.sitting(upcoming.id)
-        is_called = sitting is not None and sitting.state is SittingState.CALLED
-        if is_called and (meeting := load_meeting(tx, upcoming.id, lock=False)) is not None:
+        if sitting is None or sitting.state is not SittingState.CALLED:
+            continue
+        # A meeting from the committee's calendar has no notice, so members first hear of it with its agenda.
+        is_announced = sitting.called_by or sitting.papers_sent_at or sitting.agenda_agreed_at
+        if is_announced and (meeting := load_meeting(tx, upcoming.id, lock=False)) is not None:
             yield meeting
 
 

@@ -188,7 +188,7 @@ cover-leaves-out = { $count ->
    *[other] Nid yw hyn yn cynnwys y cyfarfodydd ar { $days }.
  }
 cover-not-needed = Nid oes angen i chi ddirprwyo ar ran { $member } yn y cyfarfod hwn.
-cover-needed = Rydych yn dirprwyo ar ran { $member } yn y cyfarfod hwn wedi’r cyfan.
+cover-needed = Rydych nawr yn dirprwyo ar ran { $member } yn y cyfarfod hwn.
 cover-rest-stays = Mae gweddill y trefniant yn parhau.
 cover-part-over = Mae’r rhan hon o’r trefniant wedi dod i ben.
 cover-held = Ydych chi am i { $who } ddirprwyo ar eich rhan?

@@ -188,7 +188,7 @@ cover-leaves-out = { $count ->
    *[other] This leaves out the meetings on { $days }.
  }
 cover-not-needed = You’re not needed for { $member } at this meeting.
-cover-needed = You’re deputising for { $member } at this meeting after all.
+cover-needed = You’re now deputising for { $member } at this meeting.
 cover-rest-stays = The rest of your cover stays in place.
 cover-part-over = This part of the cover is over.
 cover-held = Do you want { $who } to deputise for you?

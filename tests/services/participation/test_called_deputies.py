@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import UTC, datetime, timedelta
 from types import SimpleNamespace
 
@@ -329,14 +330,29 @@ async def test_a_meeting_that_moves_out_of_an_absence_loses_its_apologies_and_it
     assert "Apologies sent" not in (await read_texts(world, "mandate-answered", MEMBER))[-1]
 
 
-async def test_a_meeting_that_moves_into_an_absence_no_longer_expects_the_member(world):
+async def test_a_meeting_that_moves_into_an_absence_gets_apologies_and_the_deputy(world):
     meeting = await called(world)
     await register(world)
     await here(world, meeting, MEMBER, PresenceState.EXPECTED)
     await go_away(world, first="2026-12-07", last="2026-12-09")
     await move(world, meeting, "2026-12-08")
+    assert await list_replies(world, meeting) == {MEMBER: PresenceState.APOLOGIES}
+    await move(world, meeting, "2026-12-11")
+    await move(world, meeting, "2026-12-09")
+    assert await list_replies(world, meeting) == {MEMBER: PresenceState.APOLOGIES}
+    news = await read_texts(world, "cover-changed", COLLEAGUE)
+    assert [("not needed" in text, re.search(r"(\d+) Dec", text)[1]) for text in news] == [
+        (False, "8"),
+        (True, "11"),
+        (False, "9"),
+    ]
+
+
+async def test_a_member_who_is_recorded_as_away_is_no_longer_expected(world):
+    meeting = await called(world)
+    await here(world, meeting, MEMBER, PresenceState.EXPECTED)
+    await record(world)
     assert await list_replies(world, meeting) == {}
-    assert COLLEAGUE in await told(world, "meeting-moved")
 
 
 async def test_the_secretary_removes_only_apologies_that_an_officer_entered(world):
@@ -348,6 +364,7 @@ async def test_the_secretary_removes_only_apologies_that_an_officer_entered(worl
     assert await list_replies(world, meeting) == {GP: PresenceState.APOLOGIES}
     assert await list_cover(world) == []
     assert "not needed" in (await read_texts(world, "mandate-ended", COLLEAGUE))[0]
+    assert (await told(world, "absent-asked")).count(MEMBER) == 2
 
 
 async def test_leave_that_two_people_entered_is_listed_and_cancelled_once(world):
