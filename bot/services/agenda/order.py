@@ -50,8 +50,8 @@ def place_item(tx: Transaction, item: AgendaItem) -> None:
     if _is_opening_item(item) and item.confidential is None:
         is_pasted = any(other.title for other in others[:position] if _is_opening_item(other))
         position = _find_opening_place(others[:position], item) if is_pasted else max(opening, default=0)
-    elif position and (last := others[position - 1]).standing == StandingItem.OTHER_BUSINESS:
-        position -= _get_group(last) == _get_group(item)
+    elif (closing := _find_other_business(list_part(others, item))) is not None:
+        position = others.index(closing)
     store_order(tx, [*others[:position], item, *others[position:]])
 
 
@@ -225,6 +225,11 @@ def _find_end(items: Sequence[AgendaItem]) -> int:
 
 def _is_closing_item(item: AgendaItem) -> bool:
     return item.standing == StandingItem.OTHER_BUSINESS
+
+
+def _find_other_business(part: Sequence[AgendaItem]) -> AgendaItem | None:
+    """Return "Any other business" or, if it is a sub-item, the main item that it is listed under."""
+    return next((item for item in part if any(map(_is_closing_item, list_with_parts(part, item)))), None)
 
 
 def _place_before_other_business(tx: Transaction, items: Sequence[AgendaItem], item: AgendaItem) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from itertools import takewhile
 from typing import TYPE_CHECKING
 
 from bot.services.agenda.missing_items import map_main_items
@@ -21,8 +22,9 @@ def render_missing_item(brief: MeetingBrief, words: Words) -> Block:
     """Ask for an item's title and place. At first it follows the rest of the public business."""
     main = map_main_items(brief.labels)
     items = [entry for _, entry in brief.agenda if entry.item.id in main]
-    public = (entry.item for entry in reversed(items) if entry.confidential is None)
-    last = next((item.id for item in public if item.standing != StandingItem.OTHER_BUSINESS), "")
+    public = (entry.item for entry in items if entry.confidential is None)
+    business = [item.id for item in takewhile(lambda item: item.standing != StandingItem.OTHER_BUSINESS, public)]
+    last = business[-1] if business else ""
     places = [(entry.item.id, number_item(entry, brief, words)) for entry in items[-OPTIONS:]]
     fields = [
         _ask_title(words),
