@@ -3,24 +3,31 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 from itertools import product
 from typing import TYPE_CHECKING
 
+from bot.rules.decision.entitled import assign_votes, list_entitled
+from bot.rules.decision.franchise import find_proxies_against
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Waiting
+from bot.rules.facts.record import Choice, Entry
+from bot.rules.terms.by_class import as_for
 from bot.services.matters.headings import find_scope
 from bot.services.people.proxy_instructions import load_instructions, read_choice
+from bot.services.record.hands_allowed import check_hands_allowed
 from bot.services.record.ratification_roll import load_as_held
 from bot.services.record.ratification_votes import find_ratification_item, judged_there
 from bot.services.record.roll import list_mandates
 from bot.services.record.rules_input import build_record
-from storage.facts import MandateKind, OfferState
+from storage.facts import MandateKind, OfferState, StepKind
 from storage.facts.around_meetings import Denies
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Hashable, Mapping
 
-    from bot.rules.facts.record import Choice
+    from bot.rules.facts.record import Record
+    from bot.rules.terms.parts import Terms
     from bot.services.record.facts import DecisionFacts
     from storage.facts import Decision, Mandate, Meeting, Ratification
     from storage.transaction import Transaction
@@ -45,16 +52,36 @@ def list_awaited_on_motion(tx: Transaction, facts: DecisionFacts) -> dict[str, s
         return {}
     terms, entered = tx.terms_on(decision), facts.as_confirmed
 
-    def summarise(votes: Votes) -> Hashable:
+    def summarise(votes: Votes, *, counts_agreement: bool = True) -> Hashable:
         record = replace(build_record(entered.with_proxy_votes(votes)), stand_in_unconfirmed=False)
+        if counts_agreement and room.agreed:
+            record = _count_agreement(terms, record)
         outcome = decide(terms, record, at=decision.closed_at)
         if outcome.waiting_for & {Waiting.MEMBER, Waiting.RULING}:  # Once that is answered, any vote may decide it.
             return outcome.votes_for, outcome.votes_against, outcome.abstentions
         return outcome.result, outcome.waiting_for
 
     confirmed = _list_confirmed(tx, decision, room.meeting)
-    seats = _list_decisive({seat: votes for seat, votes in doubts.items() if seat not in confirmed}, summarise)
+    doubts = {seat: votes for seat, votes in doubts.items() if seat not in confirmed}
+    seats = _list_decisive(doubts, summarise)
+    if not seats and _is_held_for_proxies(facts):  # Up to 0.6.0, a result waited for any proxy against a consensus.
+        seats = _list_decisive(doubts, partial(summarise, counts_agreement=False))
     return {seat: proxies[seat].lodged_by for seat in seats}
+
+
+def _count_agreement(terms: Terms, record: Record) -> Record:
+    """Return a consensus as it would have been recorded with any proxy against: everyone in the room in favour."""
+    can_count = check_hands_allowed(as_for(terms, record.decision_class, record.opened_as)) is None
+    if not (can_count and find_proxies_against(terms, record)):
+        return record
+    vote = replace(record, objections=None)
+    return assign_votes(vote, dict.fromkeys(list_entitled(terms, vote), Choice.FOR))
+
+
+def _is_held_for_proxies(facts: DecisionFacts) -> bool:
+    """Return whether a motion is as it was when it closed, and has waited since then for a member with a proxy."""
+    is_held = any(step.kind is StepKind.TO_CONFIRM and step.seat for step in facts.steps)
+    return is_held and facts.entry is Entry.UNCONFIRMED and facts.decision.correction is None
 
 
 def list_awaited_on_answer(tx: Transaction, decision: Decision, answer: Ratification) -> dict[str, str]:

@@ -13,7 +13,7 @@ from hashlib import sha256
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.franchise import build_roll
-from bot.rules.decision.rights import NOT_THE_LEAD, ORGANISATION_SPLIT, needs_reason
+from bot.rules.decision.rights import NOT_THE_LEAD, ORGANISATION_SPLIT
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Choice, Record
 from bot.services.alternates.deputy_votes import find_member_covered, tell_member_covered
@@ -24,6 +24,7 @@ from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.write_ups import Batch, hold_motion, queue_receipts
 from bot.services.matters.shared_interests import list_decision_interests
 from bot.services.people.at_meeting import load_meeting, unfit_at
+from bot.services.record.hands_allowed import check_hands_allowed
 from bot.services.record.named_votes import mark_recorded_vote
 from bot.services.record.owing_votes import list_outstanding_votes, list_uncast_proxies
 from bot.services.record.roll import take_roll
@@ -182,7 +183,7 @@ def find_show_of_hands(tx: Transaction, query: HandsQuery) -> ShowOfHands | Refu
 
 def allows_show_of_hands(terms: Terms) -> bool:
     """Return whether the terms for a class of decision allow it: no secret ballot, and no reasons for votes against."""
-    return _check_terms(terms) is None
+    return check_hands_allowed(terms) is None
 
 
 def name_field(name: str, fingerprint: str) -> str:
@@ -246,7 +247,7 @@ def check_hands(tx: Transaction, command: RecordHands) -> CheckedHands | Refusal
 def build_list(tx: Transaction, meeting: MeetingFacts, decision: Decision) -> ShowOfHands | Finding:
     terms = tx.terms_on(decision)
     finding = unfit_at(tx, "show-of-hands", meeting, tx.act.person) or check_timing("ballot", decision, tx.now())
-    if (finding := finding or _check_terms(terms) or check_recorder(tx, meeting, decision)) is not None:
+    if (finding := finding or check_hands_allowed(terms) or check_recorder(tx, meeting, decision)) is not None:
         return finding
     facts = load_facts(tx, decision)
     hands = group_hands(terms, facts, list_voters(tx, terms, facts))
@@ -268,15 +269,6 @@ def build_list(tx: Transaction, meeting: MeetingFacts, decision: Decision) -> Sh
         votes_in=len(build_roll(terms, build_record(facts)).votes),
         can_be_recorded=True,
     )
-
-
-def _check_terms(terms: Terms) -> Finding | None:
-    rule = terms.ballots
-    if rule.shown == "never":
-        return Finding(code="hands-secret", clause=rule.clause, met=False, reading=rule.reading)
-    if needs_reason(terms, "against"):
-        return Finding(code="hands-reasons", clause=rule.clause, met=False, reading=rule.reading)
-    return None
 
 
 def check_recorder(tx: Transaction, meeting: MeetingFacts, decision: Decision) -> Finding | None:

@@ -26,6 +26,7 @@ from bot.services.meetings.show_of_hands import record_count
 from bot.services.minutes.write_up_answers import answer_write_up
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.proxy_votes import ProxyVotesQuery, read_proxy_votes_form
+from bot.services.record import proxy_doubts
 from bot.services.registers.acting import acting_lines
 from bot.services.registers.asked import Asked
 from bot.services.votes.counts import RecordCount, find_count_form
@@ -182,6 +183,40 @@ async def test_setting_a_vote_aside_waits_only_if_it_changes_the_result(world, p
     motions = [put for item in (await look(world, meeting)).items for put in item.put]
     assert [put.reached.set_aside for put in motions] == [{"dental": "proxy"}]
     assert await world.look(lambda tx: [proxy.state.value for proxy in tx.proxies(decision)]) == ["ended"]
+
+
+@pytest.mark.parametrize(
+    ("present", "motion", "result"),
+    [
+        (8, {"decision_class": "ordinary", "amount": ""}, ("carried",)),
+        (7, {"decision_class": "ordinary", "amount": ""}, ("carried",)),
+        (6, {"decision_class": "ordinary", "amount": ""}, WAITING),
+        (9, {}, SIGNATURE),
+        (8, {}, WAITING),
+    ],
+)
+async def test_a_consensus_does_not_wait_for_a_proxy_that_the_room_would_outvote(
+    world, tmp_path, present, motion, result
+):
+    meeting, first, _ = await plan(world)
+    await instruct(world, meeting, {first: "against"})
+    await start(world, meeting, present)
+    decision = accepted(await agree(world, meeting, first, is_different_question=True, **motion)).decision
+    assert await get_result(world, decision) == result
+    assert [row["to"] for row in await world.parcels("confirmation-request")] == [DENTIST] * (result == WAITING)
+    assert not await audit(world, tmp_path)
+
+
+async def test_a_consensus_that_an_earlier_release_held_still_waits_for_that_member(world, monkeypatch):
+    meeting, first, _ = await plan(world)
+    await instruct(world, meeting, {first: "against"})
+    await start(world, meeting, 9)
+    with monkeypatch.context() as earlier:
+        earlier.setattr(proxy_doubts, "_count_agreement", lambda _, record: record)
+        decision = accepted(await agree(world, meeting, first, is_different_question=True)).decision
+    assert (await get_result(world, decision), await get_confirmers(world, decision)) == (WAITING, (DENTIST,))
+    accepted(await answer(world, DENTIST, decision))
+    assert await get_result(world, decision) == SIGNATURE
 
 
 async def test_two_votes_that_decide_only_together_both_need_confirming(world):
