@@ -83,6 +83,15 @@ minute-until = tan { $time }
     .untimed = am ran o’r cyfarfod
 minute-until-after = tan { $time }, ar ôl eitem { $number }
     .untimed = tan ddiwedd eitem { $number }
+minute-from-between = cyrhaeddodd rhwng eitem { $number } ac eitem { $next }
+minute-left-between = gadawodd am { $time }, rhwng eitem { $number } ac eitem { $next }
+    .untimed = gadawodd rhwng eitem { $number } ac eitem { $next }
+minute-left-later = gadawodd am { $time }, rywbryd ar ôl eitem { $number }
+    .untimed = gadawodd rywbryd ar ôl eitem { $number }
+minute-until-between = tan { $time }, rhwng eitem { $number } ac eitem { $next }
+    .untimed = tan rywbryd rhwng eitem { $number } ac eitem { $next }
+minute-until-later = tan { $time }, rywbryd ar ôl eitem { $number }
+    .untimed = tan rywbryd ar ôl eitem { $number }
 minute-quorum-differs = { $met ->
     [yes] Roedd cworwm yn y cyfarfod
     [no] Nid oedd cworwm yn y cyfarfod

@@ -91,6 +91,15 @@ minute-until = until { $time }
     .untimed = for part of the meeting
 minute-until-after = until { $time }, after item { $number }
     .untimed = until the end of item { $number }
+minute-from-between = arrived between item { $number } and item { $next }
+minute-left-between = left at { $time }, between item { $number } and item { $next }
+    .untimed = left between item { $number } and item { $next }
+minute-left-later = left at { $time }, at some point after item { $number }
+    .untimed = left at some point after item { $number }
+minute-until-between = until { $time }, between item { $number } and item { $next }
+    .untimed = until some point between item { $number } and item { $next }
+minute-until-later = until { $time }, at some point after item { $number }
+    .untimed = until some point after item { $number }
 minute-quorum-differs = { $met ->
     [yes] The meeting was quorate
     [no] The meeting was not quorate

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 from datetime import timedelta
+from itertools import zip_longest
 from typing import TYPE_CHECKING
 
 from bot.papers import Para
@@ -22,13 +23,13 @@ from bot.views.papers.minute_names import (
     name_member,
     name_person,
 )
-from bot.views.papers.minute_order import list_moments
+from bot.views.papers.minute_order import list_moments, list_untimed
 from bot.views.papers.representation import describe_representation
 from bot.views.papers.runs import labelled, runs
 from storage.facts import ItemKind
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
+    from collections.abc import Collection, Iterable, Sequence
     from datetime import datetime
 
     from bot.papers.paper import Part
@@ -313,11 +314,14 @@ def _describe_times(stays: Sequence[Stay], brief: MeetingBrief, words: Words) ->
     if since is not None and any(moment.at < since and not moment.is_vote_open for moment in moments):
         since = next((moment.at for moment in moments if any(stay.covers(moment.at) for stay in stays)), since)
         first = next((moment.number for moment in moments if moment.at >= since), None)
-        details.append(
-            words.say("minute-from-item", number=brief.label(first).cited)
-            if first
-            else _say_with_time("minute-from", since if is_timed else None, brief, words)
-        )
+        last_missed = next((moment.number for moment in reversed(moments) if moment.at < since), None)
+        if not first:
+            details.append(_say_with_time("minute-from", since if is_timed else None, brief, words))
+        elif last_missed and list_untimed(last_missed, first, brief):
+            cited_items = {"number": brief.label(last_missed).cited, "next": brief.label(first).cited}
+            details.append(words.say("minute-from-between", **cited_items))
+        else:
+            details.append(words.say("minute-from-item", number=brief.label(first).cited))
     between = [
         moment for moment in moments if (since is None or since <= moment.at) and (until is None or moment.at <= until)
     ]
@@ -325,20 +329,44 @@ def _describe_times(stays: Sequence[Stay], brief: MeetingBrief, words: Words) ->
     if all(stay.handed_over and not stay.is_deputy for stay in stays[:-1]):
         # Declarations can be marked as finished by the first motion, when a deputy already has the seat for it.
         attended.update(number for number, entry in brief.agenda if entry.item.kind is ItemKind.DECLARATIONS)
-    if missed := list(dict.fromkeys(moment.number for moment in between if moment.number not in attended)):
+    if missed := _list_missed(stays, between, attended, brief):
         numbers = words.listing(brief.label(number).cited for number in missed)
         details.append(words.say("minute-missed-items", count=len(missed), numbers=numbers))
     if until is not None:
         key = "minute-until" if stays[-1].handed_over else "minute-left"
         if between:
-            number = between[-1].number
-            goes_on = next((moment.number for moment in moments if moment.at > until), None) == number
-            key = f"{key}-during" if goes_on else f"{key}-after"
-            cited = brief.label(number).cited
-            details.append(_say_with_time(key, until if is_timed else None, brief, words, number=cited))
+            following = next((moment.number for moment in moments if moment.at > until), None)
+            when, facts = _place_departure(between[-1].number, following, brief)
+            details.append(_say_with_time(f"{key}-{when}", until if is_timed else None, brief, words, **facts))
         else:
             details.append(_say_with_time(key, until if is_timed else None, brief, words))
     return details
+
+
+def _list_missed(
+    stays: Sequence[Stay], moments: Sequence[Moment], attended: Collection[int], brief: MeetingBrief
+) -> list[int]:
+    """List the items that someone missed, with any untimed ones that were dealt with during the same absence."""
+    missed = []
+    for moment, following in zip_longest(moments, moments[1:]):
+        if moment.number in attended:
+            continue
+        missed.append(moment.number)
+        if following is None or following.number in attended:
+            continue
+        if not any(stay.since is not None and moment.at < stay.since < following.at for stay in stays):
+            missed += list_untimed(moment.number, following.number, brief)
+    return list(dict.fromkeys(missed))
+
+
+def _place_departure(last: int, following: int | None, brief: MeetingBrief) -> tuple[str, dict[str, str]]:
+    """Return the end of the message key for leaving between two items, and its variables."""
+    facts = {"number": brief.label(last).cited}
+    if following == last:
+        return "during", facts
+    if not list_untimed(last, following, brief):
+        return "after", facts
+    return ("later", facts) if following is None else ("between", {**facts, "next": brief.label(following).cited})
 
 
 def _follow_corrected_order(stays: Sequence[Stay], moments: Sequence[Moment]) -> tuple[list[Stay], list[Moment]]:

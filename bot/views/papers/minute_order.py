@@ -6,7 +6,9 @@ from dataclasses import dataclass
 from itertools import groupby
 from typing import TYPE_CHECKING
 
+from bot.services.matters.labels import list_headings
 from bot.services.people.item_times import list_item_times
+from storage.facts import ItemState
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -40,6 +42,27 @@ def list_moments(brief: MeetingBrief) -> list[Moment]:
         sorted((row for row in moments if row.number in corrected), key=lambda row: corrected.index(row.number))
     )
     return [next(in_order) if moment.number in corrected else moment for moment in moments]
+
+
+def list_untimed(earlier: int, later: int | None, brief: MeetingBrief) -> list[int]:
+    """List the items that were dealt with between two others, or after one, and have no time of their own.
+
+    The record does not show whether someone who arrived or left in between was there for them. The headings and
+    parts that were finished with those two items are left out.
+    """
+    taken = dict(sort_as_taken(brief.agenda, brief))
+    order, timed = list(taken), {moment.number for moment in list_moments(brief)}
+    headings = {entry.item.id: entry.item.heading for entry in taken.values()}
+    ends = {taken[number].item.id for number in (earlier, later) if number is not None}
+    above = {heading for item in ends for heading in list_headings(item, headings)}
+    between = order[order.index(earlier) + 1 : None if later is None else order.index(later)]
+    untimed = ((number, taken[number].item) for number in between if number not in timed)
+    return [
+        number
+        for number, item in untimed
+        if item.state is ItemState.DONE and item.settled_at is None
+        if item.id not in above and ends.isdisjoint(list_headings(item.id, headings))
+    ]
 
 
 def sort_as_taken(items: Sequence[tuple[int, ItemBrief]], brief: MeetingBrief) -> list[tuple[int, ItemBrief]]:
