@@ -206,3 +206,22 @@ async def test_every_one_of_100_items_can_be_reached(tmp_path):
         assert "the 99 items with nothing entered" in screen.text
         await screen.submit(untouched="Dealt with")
         assert [name for name, state in (await read_states(council)).items() if state != "done"] == ["declarations"]
+
+
+async def test_the_notes_have_a_button_beside_attendance(tmp_path):
+    async with open_write_up(tmp_path, AGENDA) as (_, screen):
+        await start(screen)
+        controls = next(block for block in screen.view["blocks"] if block["type"] == "actions")["elements"]
+        assert [row["text"]["text"] for row in controls if row["type"] == "button"] == ["Attendance", "Edit notes"]
+
+
+async def test_a_departure_is_not_placed_before_an_item_with_nothing_entered(tmp_path):
+    async with open_write_up(tmp_path, AGENDA) as (council, screen):
+        await start(screen)
+        await screen.add_decision("Budget", "That the budget be noted.")
+        await screen.mark_left(CAT)
+        await screen.add_decision("Parks", "That the gate be painted.")
+        await close(screen, untouched="Dealt with")
+        record = await read_record(council)
+        budget, parks = (next(row for row in record.minutes if row.endswith(name)) for name in ("Budget", "Parks"))
+        assert f"left between item {budget.partition('.')[0]} and item {parks.partition('.')[0]})" in record.part_one

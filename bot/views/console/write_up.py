@@ -105,10 +105,10 @@ def _render_controls(console: Console, entered: Entered, words: Words) -> Block:
     return actions(
         f"{LONG_MENU}{entered.request}",
         button("meeting.attendance", words.say("title-attendance"), meeting),
+        button("console.notes", words.say("button-notes-minutes"), meeting),
         more_menu(
             words.say("details-more"),
             button("console.add-item", words.say("submit-item"), meeting),
-            button("console.notes", words.say("button-notes-minutes"), meeting),
             button("console.steps", words.say("write-up-steps"), meeting),
             button("action.log", words.say("paper-actions"), meeting) if console.has_actions else None,
             button("meeting.preside", words.say("title-preside"), meeting) if console.can_hand_over else None,
