@@ -235,7 +235,7 @@ class ItemBrief:
     unconfirmed_entry: MeetingEntry | None = None
     """This meeting's ratification or approval of minutes, while it is to be confirmed."""
     has_entry: bool = False
-    """An answer on its ratification was held for confirmation, so the item was reached even if that answer fell."""
+    """A ratification was held for confirmation, or an approval of minutes was refused, so the item was reached."""
     minutes_outside: bool = False
     """This meeting approved those minutes as a document that is kept outside Quorate."""
     settlements: tuple[Settlement, ...] = ()
@@ -604,6 +604,7 @@ def _describe_minutes_item(tx: Transaction, item: AgendaItem, put: tuple[PutBrie
         minutes_approved=was_approved if entry is None else bool(entry.is_correct),
         minutes_outside=is_outside if entry is None else entry.kind is EntryKind.OUTSIDE_MINUTES,
         unconfirmed_entry=_find_unconfirmed_entry(tx, item),
+        has_entry=entry is not None and entry.is_correct is False,
         settlements=list_settlements(tx, meeting.body, item.decision, by_meeting=meeting.id) if meeting else (),
         minutes_amended=any(correction.taken for correction in corrections),
         open_corrections=sum(1 for row in corrections if not row.answers)

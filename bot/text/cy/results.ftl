@@ -262,6 +262,14 @@ ratified-vote = Roedd { $there } o’r { $members } aelod yn bresennol; { $again
    *[other] , ac ymataliodd { $abstained }
  }.
 refused-vote = Roedd { $there } o’r { $members } aelod yn bresennol.
+ratified-vote-barred = Roedd { $there } o’r { $members } aelod yn bresennol, heb gyfrif { $barred } na châi bleidleisio oherwydd buddiant; { $against ->
+    [0] ni phleidleisiodd neb yn erbyn
+   *[other] pleidleisiodd { $against } yn erbyn
+ }{ $abstained ->
+    [0] { "" }
+   *[other] , ac ymataliodd { $abstained }
+ }.
+refused-vote-barred = Roedd { $there } o’r { $members } aelod yn bresennol, heb gyfrif { $barred } na châi bleidleisio oherwydd buddiant.
 ratified-proxies = Cyfrifwyd drwy brocsi: { $for } o blaid, { $against } yn erbyn, { $abstain } yn ymatal.
 ratified-note = Nodyn: { $note }
 card-kind = Penderfyniad ({ $class }), { $channel }

@@ -287,6 +287,14 @@ ratified-vote = { $there } of { $members } members were present; { $against ->
    *[other] , and { $abstained } abstained
  }.
 refused-vote = { $there } of { $members } members were present.
+ratified-vote-barred = { $there } of { $members } members were present, not counting { $barred } who could not vote because of an interest; { $against ->
+    [0] no one
+   *[other] { $against }
+ } voted against{ $abstained ->
+    [0] { "" }
+   *[other] , and { $abstained } abstained
+ }.
+refused-vote-barred = { $there } of { $members } members were present, not counting { $barred } who could not vote because of an interest.
 ratified-proxies = Counted by proxy: { $for } for, { $against } against, { $abstain } abstaining.
 ratified-note = Note: { $note }
 card-kind = { $class } decision, taken { $channel }

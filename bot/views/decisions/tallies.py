@@ -149,12 +149,14 @@ def with_needed(said: str, outcome: Outcome, words: Words) -> str:
     return words.say("card-votes-needed", tally=said, needed=outcome.needed, base=outcome.base)
 
 
-def ratified_how(answer: Ratification, terms: Terms, words: Words, count: Outcome | None = None) -> str:
+def ratified_how(
+    answer: Ratification, terms: Terms, words: Words, count: Outcome | None = None, *, is_first_layout: bool = False
+) -> str:
     """Summarise the attendance and votes on a ratification, or return "". With `count`, give its figures in full."""
     if answer.vote is None:
         return ""
     has_votes = count is None and (answer.ratified or answer.vote.voted)
-    summary = words.say("ratified-vote" if has_votes else "refused-vote", **heads(answer.vote, terms))
+    summary = describe_turnout(answer.vote, terms, words, has_votes=has_votes, mentions_bars=not is_first_layout)
     if count is not None:
         figures = words.say(
             "figures-votes", **{"for": count.votes_for, "against": count.votes_against, "abstain": count.abstentions}
@@ -170,6 +172,17 @@ def ratified_how(answer: Ratification, terms: Terms, words: Words, count: Outcom
         return summary
     counts = {choice.value: choices.count(choice) for choice in Choice}
     return f"{summary} {words.say('ratified-proxies', **counts)}"
+
+
+def describe_turnout(
+    vote: MeetingVote, terms: Terms, words: Words, *, has_votes: bool = False, mentions_bars: bool = True
+) -> str:
+    """Say how many members were present for a ratification, and how many those figures leave out for an interest."""
+    key, counts = "ratified-vote" if has_votes else "refused-vote", heads(vote, terms)
+    members = terms.seat_ids.difference(vote.vacant)
+    if not mentions_bars or not (barred := members.intersection(vote.barred)):
+        return words.say(key, **counts)
+    return words.say(f"{key}-barred", **{**counts, "members": len(members - barred), "barred": len(barred)})
 
 
 def heads(vote: MeetingVote, terms: Terms) -> dict[str, int]:

@@ -286,7 +286,7 @@ def ratified_parts(one: ItemBrief, brief: MeetingBrief, words: Words) -> list[Pa
     answer, about, terms = one.answer, one.about, brief.terms
     if answer is None or about is None:
         return []
-    lines = [ratified_how(answer, terms, words)]
+    lines = [ratified_how(answer, terms, words, is_first_layout=True)]
     if answer.note:
         lines.append(words.say("ratified-note", note=own(answer.note, LOOKED_AT)))
     if answer.vote is not None and answer.vote.recused:

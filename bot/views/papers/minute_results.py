@@ -27,7 +27,7 @@ from bot.views.decisions.how_reached import describe_no_vote, describe_set_aside
 from bot.views.decisions.money import all_said
 from bot.views.decisions.result import told_once
 from bot.views.decisions.status import describe_status
-from bot.views.decisions.tallies import agreed_there, describe_agreement, explains_result, heads
+from bot.views.decisions.tallies import agreed_there, describe_agreement, describe_turnout, explains_result
 from bot.views.decisions.ties import TIES, describe_declined_casting, explain_tie
 from bot.views.decisions.unchecked_rules import describe_answers, quote_rule
 from bot.views.meetings.motions import describe_support
@@ -514,14 +514,14 @@ def _describe_ratification(
     if decision.lacks_cost or (item.spending is not None and item.spending.is_unauthorised):
         details.append(words.say("money-unauthorised"))
     if vote is not None:
-        counts, proxied = heads(vote, terms), count_proxy_votes(terms, vote)
+        proxied = count_proxy_votes(terms, vote)
         holders = {proxy.grantor: brief.holders.get(proxy.holder) or "" for proxy in vote.proxies}
         tally = count_votes(as_for(terms, decision.judged_as) if decision.judged_as in terms.classes else terms, vote)
         in_favour, against, abstained = tally[Choice.FOR], tally[Choice.AGAINST], tally[Choice.ABSTAIN]
         # A refusal can be recorded without a count, and then no one is listed as against.
         has_abstention = vote.abstained or (abstained and terms.consensus is None)  # A proxy's prevents no consensus.
         voted = bool(vote.voted or vote.against or (answer.ratified and (against or has_abstention)))
-        attendance = words.say("refused-vote", **counts)
+        attendance = describe_turnout(vote, terms, words)
         if against and answer.ratified and not vote.is_counted:
             voted = False
             figures = words.say("uncounted-figures", present=count_present(terms, vote), against=against)
@@ -608,10 +608,19 @@ def _has_separate_parts(item: ItemBrief, brief: MeetingBrief) -> bool:
     return not (parts and item.item.state is ItemState.DONE and all(map(is_done_with_heading, parts)))
 
 
+def _choose_unapproved_ending(item: ItemBrief, brief: MeetingBrief) -> str:
+    """Return the line for earlier minutes. "Not approved" reads as a refusal, so it needs the item to be taken."""
+    if item.item.state is ItemState.DEFERRED:
+        return "minute-deferred"
+    family = (item.item, *list_parts((entry.item for entry in brief.items), item.item.id))
+    was_taken = item.has_entry or any(row.first_settled_at or row.state is ItemState.DONE for row in family)
+    return "minutes-item-not-approved" if was_taken or item.put or item.settlements else "item-became-not-taken"
+
+
 def _choose_ending(item: ItemBrief, brief: MeetingBrief) -> str:
     state, is_closed = item.item.state, brief.sitting.state is SittingState.CLOSED
     if item.minutes_of is not None:
-        key = "minutes-item-not-approved" if is_closed else ""
+        key = _choose_unapproved_ending(item, brief) if is_closed else ""
     elif item.undecided is not None:
         key = ""  # It goes to the next meeting, but this one answered it and did not defer it.
     elif state in (ItemState.DEFERRED, ItemState.REFERRED):

@@ -231,6 +231,19 @@ async def test_a_refused_approval_can_be_entered_again_until_the_meeting_is_clos
     accepted(await approve(world, earlier))
 
 
+@pytest.mark.parametrize("is_refused_after_close", [False, True])
+async def test_minutes_whose_approval_was_refused_are_not_said_to_be_unreached(world, is_refused_after_close):
+    await set_up(world)
+    earlier, meeting = await hold_earlier_meeting(world), await write_up(world)
+    accepted(await approve(world, earlier))
+    if not is_refused_after_close:
+        accepted(await answer(world, "lead", *await list_entry_ids(world, meeting), is_correct=False))
+    await finish_meeting(world, meeting)
+    if is_refused_after_close:
+        accepted(await answer(world, "lead", *await list_entry_ids(world, meeting), is_correct=False))
+    assert "Not approved at this meeting." in await read_minutes(world, meeting)
+
+
 @pytest.mark.parametrize("hours", [0.1, 17.99, 18.01])
 @pytest.mark.parametrize(("by", "state"), [(LEAD, "approved"), (SECRETARY, "draft")])
 async def test_an_approval_waits_for_the_chair_whenever_someone_else_records_it(world, hours, by, state):

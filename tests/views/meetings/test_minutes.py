@@ -72,7 +72,9 @@ def test_what_was_ratified_stands_in_the_minutes_with_its_words_and_sum_and_in_t
     said = read(minutes.minutes_blocks(ratified(), SAY))
     (answer,) = (line for line in said if line.startswith("RESOLVED"))
     assert answer.endswith(": to ratify the decision of 3\u00a0December\u00a02026: Wound clinic (cluster-2026-3)")
-    assert said[said.index(answer) + 1].startswith("Amount: £12,500. 9 of 11 members were present.")
+    assert said[said.index(answer) + 1].startswith(
+        "Amount: £12,500. 9 of 11 members were present, not counting 1 who could not vote because of an interest."
+    )
     assert "Not voting on this item because of an interest: @U0DENTAL." in said
     (logged,) = (line for line in said[said.index("Financial log") :] if "£12,500" in line)
     assert "Ratified" in logged

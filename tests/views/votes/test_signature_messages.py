@@ -108,7 +108,7 @@ def test_how_it_was_decided_has_the_ratification():
     seats = [seat.title for seat in b.terms().seats[:10] if seat.id != "dental"]
     first = lines.index("Ratification") + 1
     assert lines[first : first + 3] == [
-        "9 of 11 members were present; 1 voted against.",
+        "9 of 11 members were present, not counting 1 who could not vote because of an interest; 1 voted against.",
         f"Present: {SAY.listing(seats)}",
         "Recorded by @U0LEAD: “Minute 4”",
     ]
