@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import secrets
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import cache
@@ -223,6 +223,10 @@ class AuditLogQueries(OutcomeQueries):
     def entries_of(self, body: str, type: str) -> tuple[AuditEvent, ...]:  # noqa: A002 - the event's field name
         """Return the body's events of one type, earliest first."""
         return self._all(EVENTS, _SELECT_BY_TYPE, origin=self.origin(body), type=type)
+
+    def pending_data(self, body: str, types: Collection[str]) -> list[Mapping[str, Any]]:
+        """Return the data of the events of these types that this transaction has logged. `entries_of` lacks them."""
+        return [entry.data for entry in self._entries if entry.body == body and entry.type in types]
 
     def has_event_since(self, body: str, kind: str, since: datetime) -> bool:
         """Return whether the body logged such an event at or after `since`. Older events are not searched."""

@@ -20,6 +20,7 @@ from bot.services.record.presence_denials import find_latest_denials
 from bot.services.record.roll import list_mandates, take_roll
 from storage.facts import ItemState, PresenceState
 from storage.facts.around_meetings import Denies
+from storage.facts.record_corrections import CorrectionState
 
 if TYPE_CHECKING:
     from collections.abc import Collection
@@ -120,13 +121,14 @@ def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
 
 def _map_what_happened(tx: Transaction, meeting: Meeting) -> dict[tuple[str, str, str], str]:
     """Only the audit log says how a ruling was entered. What was entered at this meeting comes first."""
-    if not tx.item_conflicts(meeting.id):
+    if not (tx.item_conflicts(meeting.id) or tx.record_corrections(meeting.id, CorrectionState.APPLIED)):
         return {}
     kinds = ("slack:item-conflict:ruled", "slack:item-conflict:corrected")
     events = sorted((event for kind in kinds for event in tx.entries_of(meeting.body, kind)), key=lambda row: row.seq)
     here: dict[tuple[str, str, str], str] = {}
     elsewhere: dict[tuple[str, str, str], str] = {}
-    for data in (json.loads(event.bytes)["data"] for event in events):
+    # A new draft is stored by the transaction that applies a correction, before that reaches the log.
+    for data in (*(json.loads(event.bytes)["data"] for event in events), *tx.pending_data(meeting.body, kinds)):
         entry = tx.item_conflict(data["conflict"]) if "conflict" in data else None
         if (item := tx.item(data.get("item", ""))) is not None and data["ruling"]:
             key = (item.matter, entry.declared_by if entry else data.get("person", ""), data["ruling"])
