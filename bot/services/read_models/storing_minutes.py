@@ -13,6 +13,7 @@ from bot.services.matters.interests import get_interest_id
 from bot.services.minutes.action_history import find_cutoff, list_as_minuted
 from bot.services.minutes.action_numbers import find_confidential
 from bot.services.minutes.arising import list_reported
+from bot.services.minutes.listed_corrections import find_minor_corrections
 from bot.services.minutes.stored import (
     Copy,
     Edition,
@@ -38,7 +39,7 @@ from bot.services.record.minutes_file import MinutesFile, ask_about_file
 from storage.facts import Act, Conflict, ItemConflict, MinutesState
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
+    from collections.abc import Collection, Iterator, Mapping
 
     from bot.papers import Paper
     from bot.services.read_models.meeting import MeetingBrief
@@ -86,7 +87,8 @@ def store_minutes(tx: Transaction, meeting: str, *, renderer: Renderer) -> None:
     """Store the draft that is being sent or corrected, or mark it as approved. The caller has locked the meeting."""
     brief = _load_brief(tx, meeting)
     if brief is not None:
-        _store(tx, brief, find_stored(tx, brief.body.id, meeting), renderer)
+        omitted = find_minor_corrections(tx, meeting) if _is_approved(brief) else ()
+        _store(tx, brief, find_stored(tx, brief.body.id, meeting), renderer, omitted)
 
 
 def store_new_draft(tx: Transaction, meeting: str, *, file: MinutesFile | None, renderer: Renderer) -> None:
@@ -121,7 +123,7 @@ def store_earlier_minutes(tx: Transaction, command: StoreEarlierMinutes, *, rend
     if stored is None and is_approved:
         _store_from_before(tx, brief, renderer)
     else:
-        _store(tx, brief, stored, renderer)
+        _store(tx, brief, stored, renderer, omitted=())  # If they are approved already, they keep their text.
     return True
 
 
@@ -154,10 +156,12 @@ def _is_approved(brief: MeetingBrief) -> bool:
     return brief.sitting.minutes is MinutesState.APPROVED
 
 
-def _store(tx: Transaction, brief: MeetingBrief, draft: StoredMinutes | None, renderer: Renderer) -> None:
+def _store(
+    tx: Transaction, brief: MeetingBrief, draft: StoredMinutes | None, renderer: Renderer, omitted: Collection[str]
+) -> None:
     file = draft.file if draft is not None else None
     if draft is not None and is_current(tx, draft):
-        stored = _revise(tx, draft, brief, renderer)
+        stored = _revise(tx, draft, brief, renderer, omitted)
     elif not _is_approved(brief):
         stored = _render_drafts(tx, brief, renderer, file)
         if draft is not None and file is not None:
@@ -166,7 +170,7 @@ def _store(tx: Transaction, brief: MeetingBrief, draft: StoredMinutes | None, re
         # No stored draft applies, so members have been reading one that is rendered from the record.
         sitting = replace(brief.sitting, minutes=MinutesState.DRAFT, minutes_approved_at=None)
         draft = _render_drafts(tx, replace(brief, sitting=sitting), renderer, file)
-        stored = _revise(tx, draft, brief, renderer)
+        stored = _revise(tx, draft, brief, renderer, omitted)
         for commitment in {commitment for edition in draft.editions for commitment in edition.hashes.values()}:
             tx.forget_text(commitment)  # These are never logged, so an erasure would not find them.
     log_stored(tx, brief.body.id, stored)
@@ -211,8 +215,13 @@ def _render_drafts(tx: Transaction, brief: MeetingBrief, renderer: Renderer, fil
     return replace(_describe(tx, brief, editions), file=file)
 
 
-def _revise(tx: Transaction, draft: StoredMinutes, brief: MeetingBrief, renderer: Renderer) -> StoredMinutes:
-    """Bring a draft's list of corrections up to date, and mark it approved if it is. The rest stays as it was sent."""
+def _revise(
+    tx: Transaction, draft: StoredMinutes, brief: MeetingBrief, renderer: Renderer, omitted: Collection[str]
+) -> StoredMinutes:
+    """Bring a draft's list of corrections up to date, and mark it approved if it is. The rest stays as it was sent.
+
+    `omitted` has the IDs of the corrections to leave out of the list.
+    """
     is_approved = _is_approved(brief)
     checkpoint = latest_checkpoint(tx, brief.body.id) if is_approved else None
     sources = {_identify(edition): edition for edition in list_editions(tx, brief)} if brief.corrections else {}
@@ -223,6 +232,8 @@ def _revise(tx: Transaction, draft: StoredMinutes, brief: MeetingBrief, renderer
             return edition.hashes[language]  # It has been altered, and stays unreadable.
         paper, source = copy.unpack(), sources.get(_identify(edition))
         if source is not None and source.brief.corrections:
+            listed = tuple(row for row in source.brief.corrections if row.id not in omitted)
+            source = replace(source, brief=replace(source.brief, corrections=listed))
             paper = renderer.update_corrections(paper, source, language)
         if is_approved:
             paper = renderer.mark_approved(paper, brief, checkpoint)

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from itertools import groupby
+from itertools import groupby, pairwise
 from typing import TYPE_CHECKING
 
-from bot.papers import Heading, Para
+from bot.papers import Bullets, Heading, Para
 from bot.text import words as get_words
 from bot.views.papers.runs import runs
 from bot.views.papers.verification import add_verification_code
@@ -49,7 +49,7 @@ def copy_corrections(paper: Paper, source: Paper) -> Paper:
     """Return `paper` with the list of corrections from `source`, a later rendering of the same minutes."""
     start = _find_corrections(source)
     if start is None:
-        return paper
+        return _remove_corrections(paper)
     section, following = source.parts[start : start + 2], source.parts[start + 2]
     if (old := _find_corrections(paper)) is not None:
         return replace(paper, parts=(*paper.parts[:old], *section, *paper.parts[old + 2 :]))
@@ -57,8 +57,31 @@ def copy_corrections(paper: Paper, source: Paper) -> Paper:
     return replace(paper, parts=(*paper.parts[:at], *section, *paper.parts[at:]))
 
 
+def _remove_corrections(paper: Paper) -> Paper:
+    start = _find_corrections(paper)
+    if start is None:
+        return paper
+    *before, last = paper.parts[:start]
+    after = paper.parts[start + 2 :]
+    if isinstance(last, Para) and after and _is_heading(after[0], "paper-approval", get_words_of(paper)):
+        last = replace(last, keep_with_next=True)  # The lines to sign on never have a page to themselves.
+    return replace(paper, parts=(*before, last, *after))
+
+
 def _find_corrections(paper: Paper) -> int | None:
-    """Return the index of the corrections heading, if any. The list of corrections is the next part."""
-    words = get_words_of(paper)
-    title = runs(words.say("paper-corrections"), words)
-    return next((at for at, part in enumerate(paper.parts) if isinstance(part, Heading) and part.runs == title), None)
+    """Return the index of the corrections heading, if any. The list of corrections is the next part.
+
+    In Part II it is a subheading, as an item's title is, so there it must come just before the approval.
+    """
+    words, parts = get_words_of(paper), paper.parts
+    for at, (heading, following) in enumerate(pairwise(parts)):
+        if not (_is_heading(heading, "paper-corrections", words) and isinstance(following, Bullets)):
+            continue
+        is_last = any(_is_heading(part, "paper-approval", words) for part in parts[at + 2 : at + 3])
+        if is_last or (isinstance(heading, Heading) and heading.level == 1):
+            return at
+    return None
+
+
+def _is_heading(part: Part, key: str, words: Words) -> bool:
+    return isinstance(part, Heading) and part.runs == runs(words.say(key), words)

@@ -29,10 +29,11 @@ async def test_an_edit_is_listed_sent_to_members_and_approved(world):
     assert (await edit("The hall is free on Fridays.", "The day was wrong.")).changed == 1
     assert await world.look(lambda tx: find_stored(tx, world.body, held.meeting)) != first_draft
     assert {message["to"] for message in await world.parcels("minutes-redrafted")} == set(PEOPLE.values()) - {SECRETARY}
+    assert "The day was wrong. Corrected." in await text(world, held, SECRETARY)
     await approve(world, held)
     approved = await text(world, held, SECRETARY)
     assert "The hall is free on Fridays." in approved
-    assert "The day was wrong. Corrected." in approved
+    assert "The day was wrong." not in approved
     assert "Nothing at all." not in approved
     refused(await edit("Too late.", "After approval."), "minutes-not-due")
 
