@@ -245,6 +245,13 @@ class AgendaItem:
     """Whether it is confidential only because its heading is."""
     has_current_numbering: bool | None = None
     """None if it keeps the rules for numbers and headings from before 0.6.0, by which 3A is not a part of 3."""
+    can_be_unnumbered: bool | None = None
+    """Whether it has no number on an agenda with typed numbers, unless one is typed for it.
+
+    False if it keeps a number that Quorate gave it, which does not count as typed. None if it is from before 0.7.0.
+    """
+    letter: str | None = None
+    """What names it while it is confidential and has no number. Show it through `label_items`."""
 
     @property
     def titles(self) -> tuple[str, ...]:

@@ -114,6 +114,8 @@ class AgendaItems(Row, table=True):
     motion_covers: str | None = None
     inherits_confidentiality: bool | None = None
     has_current_numbering: bool | None = None
+    can_be_unnumbered: bool | None = None
+    letter: str | None = None
     __table_args__ = (
         _reference_meeting(),
         owned("bodies", "body"),

@@ -140,7 +140,7 @@ async def test_an_interest_in_a_sub_item_leaves_the_rest_of_the_item_alone(tmp_p
         assert "Overtime" not in record.part_one
 
 
-async def test_a_sub_item_continues_her_numbering_and_keeps_a_number_that_she_types(tmp_path):
+async def test_a_sub_item_on_her_numbered_agenda_has_only_a_number_that_she_types(tmp_path):
     agenda = ("3. Finance", "a) Payments", "b) Precept", "4. Planning", "4.1 Mill Lane")
     async with open_write_up(tmp_path, agenda) as (_, screen):
         await start(screen)
@@ -148,8 +148,8 @@ async def test_a_sub_item_continues_her_numbering_and_keeps_a_number_that_she_ty
             await screen.tap_row(heading, "Add sub-item")
             await screen.submit(title=title)
         assert list_rows(screen)[2:-1] == [
-            *("3. Finance", "3(a) Payments", "3(b) Precept", "3(c) Audit"),
-            *("4. Planning", "4.1 Mill Lane", "4.7 Old Barn", "4.8 Payments"),
+            *("3. Finance", "3(a) Payments", "3(b) Precept", "Audit"),
+            *("4. Planning", "4.1 Mill Lane", "4.7 Old Barn", "Payments (part of item 4)"),
         ]
 
 

@@ -11,7 +11,7 @@ from tests.write_ups.meetings.committees import ANN
 from tests.write_ups.models import STARTS, close, open_write_up, read_record, read_states, start
 
 pytestmark = pytest.mark.e2e
-AGENDA = ("3. Grants", "Scouts", "Choir", "4. Roads", "Potholes")
+AGENDA = ("3. Grants", "3.1 Scouts", "3.2 Choir", "4. Roads", "4.1 Potholes")
 LIVE = timedelta(minutes=1)
 
 
@@ -82,7 +82,6 @@ async def test_the_parts_of_an_unreached_standing_item_go_under_the_next_one(tmp
         items = await council.read(lambda tx: tx.items(following))
         names = {item.id: item.title or item.standing or item.kind.value for item in items}
         assert [(item.title, names.get(item.heading)) for item in items if item.title] == [
-            ("Members are reminded", "declarations"),
             ("Roads", None),
             ("Bins", "other-business"),
         ]
@@ -102,6 +101,16 @@ async def test_a_write_up_carries_over_only_what_was_not_reached(tmp_path, answe
         await close(screen, **answers)
         following = (await read_record(council)).agendas[0]
         assert [title for title in ("Grants", "Scouts", "Choir", "Roads", "Potholes") if title in following] == carried
+
+
+async def test_in_a_write_up_a_part_with_no_number_travels_only_with_its_item(tmp_path):
+    async with open_write_up(tmp_path, ("3. Grants", "FOR NOTING", "4. Roads", "Potholes")) as (council, screen):
+        await start(screen)
+        await screen.add_decision("Grants", "That both be supported")
+        await close(screen, untouched="Not reached")
+        following = (await read_record(council)).agendas[0]
+        titles = ("Grants", "FOR NOTING", "Roads", "Potholes")
+        assert [title for title in titles if title in following] == ["Roads", "Potholes"]
 
 
 async def test_parts_follow_their_heading_in_the_minutes_and_when_it_is_deferred_after_all(tmp_path):

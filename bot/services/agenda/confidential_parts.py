@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.services.agenda.items import is_automatic, lies_ahead
+from bot.services.agenda.numbering import store_letters
 from bot.services.agenda.order import gather_parts, is_listed, place_item
 from bot.services.common.messages import get_body, refresh_result, send_confidential_copies
 from bot.services.matters.headings import find_motion_scope, find_scope, list_parts
@@ -73,6 +74,7 @@ def _mark_with_parts(
     if is_listed(item) and (item.confidential is None) != (reason is None):
         place_item(tx, item)
         gather_parts(tx, item.meeting, {part.id for part in list_parts(tx.items(item.meeting), item.id)})
+    store_letters(tx, item.meeting)
     for other in marked:
         _record_change(tx, meeting, other, reason)
     return marked

@@ -10,6 +10,7 @@ from bot.rules.facts.findings import Finding, Result
 from bot.rules.parsing.agendas import read_agenda
 from bot.rules.parsing.lists import lines_typed
 from bot.services.agenda.item_interests import apply_to_item
+from bot.services.agenda.numbering import store_letters
 from bot.services.agenda.order import is_listed, place_item
 from bot.services.agenda.paper_dates import date_links
 from bot.services.common.permissions import not_met
@@ -206,6 +207,7 @@ def enter_item(
         confidential=about.confidential if about and confidential is None else confidential,
         matter=about.matter if about else matter or item_id,
         has_current_numbering=True,
+        can_be_unnumbered=True,
         **details,
     )
     return _store_item(tx, item, is_placed=is_placed)
@@ -215,6 +217,8 @@ def _store_item(tx: Transaction, item: AgendaItem, *, is_placed: bool) -> Agenda
     tx.add_item(item)
     if is_placed:
         place_item(tx, item)
+        if item.confidential is not None:
+            store_letters(tx, item.meeting)
     if item.matter != item.id:
         apply_to_item(tx, item)
         forward_requests(tx, item.matter)

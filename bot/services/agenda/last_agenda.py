@@ -65,7 +65,7 @@ def _list_lines(tx: Transaction, meeting: str) -> tuple[AgendaLine, ...]:
         is_stray = heading is not None and heading not in places and is_relative(item.label, numbers)
         label = "" if is_stray else item.label or ""
         if is_numbered and not label and item.kind is ItemKind.MATTER:
-            label = labels[item.id].alone  # Without a number, it would be pasted as a part of the line above.
+            label = labels[item.id].alone  # It has one only if that agenda showed one.
         is_numbered = is_numbered or bool(label and not is_relative(label, numbers))
         lines.append(AgendaLine(label, "" if item.kind is ItemKind.MINUTES else item.title))
     return tuple(lines)

@@ -10,9 +10,10 @@ import re
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
-from bot.rules.parsing.agendas import AgendaLine, read_agenda
+from bot.rules.parsing.agendas import SUB_ITEM, AgendaLine, read_agenda
 from bot.services.agenda.agenda import ItemAdded
 from bot.services.agenda.coming import update_agendas
+from bot.services.agenda.numbering import keep_sent_numbers
 from bot.services.agenda.order import list_with_parts, store_order
 from bot.services.agenda.pasted import check_lines
 from bot.services.agenda.sub_items import set_heading, store_headings
@@ -26,7 +27,7 @@ from bot.services.common.fields import (
     wrong_fields,
 )
 from bot.services.common.refusals import refuse_unknown
-from bot.services.matters.labels import Label, get_sort_key, is_part_of, label_items, list_headings
+from bot.services.matters.labels import Label, get_sort_key, has_own_numbering, is_part_of, label_items, list_headings
 from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
 from bot.services.people.meeting_hours import was_observed
@@ -93,9 +94,13 @@ def add_missing_item(tx: Transaction, command: AddMissingItem) -> ItemAdded | Re
 
     confidential = after.confidential if command.is_sub_item else reason or None
     siblings = [labels[part] for part in parts if labels[part].heading == after.id]
-    number = _number_sub_item(labels[after.id], siblings) if command.is_sub_item else None
+    number = None
+    if command.is_sub_item:
+        number = SUB_ITEM if has_own_numbering(items) else _number_sub_item(labels[after.id], siblings)
     links = find_line_links(tx, meeting, line.title, after.id if command.is_sub_item else "")
     fields = {"title": line.title, "label": line.label or number, "confidential": confidential}
+    if line.label and not command.is_sub_item:
+        keep_sent_numbers(tx, after.meeting, items)
     item = add_linked_item(tx, meeting, tx.now(), links, **fields)
     _insert(tx, item, last, labels)
     if command.is_sub_item:
@@ -111,7 +116,8 @@ def _is_number_under(number: str, heading: AgendaItem, last: str, items: Sequenc
     """Return whether a number that follows the item `last` is a part of `heading`. A planning reference is not."""
     position = [item.id for item in items].index(last) + 1
     labels = label_items([*items[:position], replace(heading, id="", label=number, heading=None), *items[position:]])
-    return is_part_of(labels[""].cited, labels[heading.id].cited)
+    own, above = labels[""], labels[heading.id]
+    return own.is_numbered == above.is_numbered and is_part_of(own.cited, above.cited)
 
 
 def _number_sub_item(heading: Label, parts: list[Label]) -> str:
@@ -131,7 +137,7 @@ def _insert(tx: Transaction, item: AgendaItem, after: str, before: Mapping[str, 
     position = [other.id for other in others].index(after) + 1
     store_order(tx, [*others[:position], tx.item(item.id) or item, *others[position:]])
     now = label_items(tx.items(item.meeting))
-    if any(now[ident].cited != label.cited for ident, label in before.items()):
+    if any(now[ident].cited != label.cited for ident, label in before.items() if label.is_numbered):
         for other in others:
-            if other.id in before and not other.label:
-                tx.update_item(other.id, label=before[other.id].shown)
+            if other.id in before and not other.label and before[other.id].is_numbered:
+                tx.update_item(other.id, label=before[other.id].shown, can_be_unnumbered=False)

@@ -119,14 +119,21 @@ def fix_heading_number(tx: Transaction, others: Sequence[AgendaItem], item: Agen
     labels, number = label_items(others), strip_marks(item.label or "")
     for other in others:
         is_business = other.kind is ItemKind.MATTER and other.id in labels and other.id != item.id
-        if is_business and not other.label and is_part_of(number, labels[other.id].cited):
-            tx.update_item(other.id, label=labels[other.id].shown)
+        is_numbered = is_business and not other.label and labels[other.id].is_numbered
+        if is_numbered and is_part_of(number, labels[other.id].cited):
+            tx.update_item(other.id, label=labels[other.id].shown, can_be_unnumbered=False)
 
 
 def _find_numbered_place(others: Sequence[AgendaItem], item: AgendaItem) -> int | None:
     """Return the index after the last typed number below the item's. A number that is in use has no place."""
     labels, key = label_items(others), get_sort_key(strip_marks(item.label or ""))
-    numbered = ((index, other) for index, other in enumerate(others, 1) if other.label and _get_group(other) == 0)
+    typed = ((index, other) for index, other in enumerate(others, 1) if other.label and _get_group(other) == 0)
+    # An item with no number stays where it is, but a part with none stays with its numbered heading.
+    numbered = (
+        (index, other)
+        for index, other in typed
+        if any(labels[ident].is_numbered for ident in (other.id, labels[other.id].heading or other.id))
+    )
     keys = {index: known for index, other in numbered if (known := get_sort_key(labels[other.id].cited))}
     if not key or not keys or key in keys.values():
         return None

@@ -7,10 +7,11 @@ from typing import TYPE_CHECKING
 
 from bot.services.agenda.confidential_parts import inherit_confidentiality
 from bot.services.agenda.item_interests import apply_to_item
+from bot.services.agenda.numbering import keep_sent_numbers, store_letters
 from bot.services.agenda.order import fix_heading_number, gather_parts, is_listed
 from bot.services.matters.headings import find_scope, list_parts
 from bot.services.matters.interests import list_interests
-from bot.services.matters.labels import find_by_number, is_part_of, is_relative, label_items, strip_marks
+from bot.services.matters.labels import find_by_number, is_part_of, is_relative, label_items, map_numbers, strip_marks
 from storage.facts import ItemKind, ItemState
 
 if TYPE_CHECKING:
@@ -40,7 +41,7 @@ def list_unstored(items: Sequence[AgendaItem]) -> list[tuple[AgendaItem, AgendaI
     """Return each item that has no stored heading although its number puts it under one, with that heading."""
     by_id, labels = {item.id: item for item in items}, label_items(items)
     named = (item for item in items if item.id in labels and (item.label or item.kind is ItemKind.MATTER))
-    numbers = {labels[item.id].cited: item.id for item in named}
+    numbers = map_numbers({item.id: labels[item.id] for item in named})
     headings = {ident: label.heading for ident, label in labels.items()}
     for item in items:
         if item.state is ItemState.PROPOSED and item.label:
@@ -53,7 +54,8 @@ def list_unstored(items: Sequence[AgendaItem]) -> list[tuple[AgendaItem, AgendaI
 def adopt_current_numbering(tx: Transaction, meeting: str) -> None:
     """Call this before changing an agenda, so that no item from before 0.6.0 newly gets a number such as 3A.
 
-    One that already has such a number keeps it, until someone numbers it.
+    Nor does one from before 0.7.0 newly get a number among typed ones. An item that already has such a number keeps
+    it, until someone numbers it.
     """
     items = tx.items(meeting)
     labels = label_items(items)
@@ -61,6 +63,10 @@ def adopt_current_numbering(tx: Transaction, meeting: str) -> None:
         trial = (replace(other, has_current_numbering=True) if other is item else other for other in items)
         if label_items(trial) == labels:
             tx.update_item(item.id, has_current_numbering=True)
+    for item in (item for item in items if item.can_be_unnumbered is None):
+        trial = (replace(other, can_be_unnumbered=True) if other is item else other for other in items)
+        if label_items(trial) == labels:
+            tx.update_item(item.id, can_be_unnumbered=True)
 
 
 def store_headings(tx: Transaction, meeting: str) -> None:
@@ -69,6 +75,7 @@ def store_headings(tx: Transaction, meeting: str) -> None:
         if not heading.label:
             fix_heading_number(tx, tx.items(meeting), item)
         set_heading(tx, item, heading)
+    store_letters(tx, meeting)
 
 
 def store_added_heading(tx: Transaction, item: AgendaItem) -> None:
@@ -126,6 +133,8 @@ def follow_new_number(tx: Transaction, item_id: str, before: Sequence[AgendaItem
     item = tx.item(item_id)
     if item is None:
         return
+    if item.label:
+        keep_sent_numbers(tx, item.meeting, before)
     fix_heading_number(tx, before, item)
     _change_heading(tx, item, find_named_heading(tx, item))
     _renumber_parts(tx, item, before)
@@ -134,7 +143,7 @@ def follow_new_number(tx: Transaction, item_id: str, before: Sequence[AgendaItem
 
 def _renumber_parts(tx: Transaction, heading: AgendaItem, before: Sequence[AgendaItem]) -> None:
     old, new = label_items(before).get(heading.id), label_items(tx.items(heading.meeting)).get(heading.id)
-    if old is None or new is None or not heading.label:
+    if old is None or new is None or not (heading.label and old.is_numbered and new.is_numbered):
         return
     for part in list_parts(before, heading.id):
         if part.label and part.label.startswith(old.cited) and is_part_of(strip_marks(part.label), old.cited):

@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.services.agenda.leftovers import bring
-from bot.services.matters.labels import find_by_number, label_items, strip_marks
+from bot.services.matters.labels import find_by_number, label_items, map_numbers, strip_marks
 from bot.services.matters.resemblance import Wording
 from bot.services.record.matter_links import Doubt, NewBusiness, find_links
 from bot.services.record.matter_questions import record_links
@@ -47,8 +47,7 @@ def find_line_links(tx: Transaction, meeting: MeetingFacts, title: str, heading:
 
 def find_numbered_heading(items: Sequence[AgendaItem], number: str) -> str:
     """Return the ID of the item that a new item with this number would be under, or ""."""
-    numbers = {label.cited: ident for ident, label in label_items(items).items()}
-    return find_by_number(strip_marks(number), numbers) or ""
+    return find_by_number(strip_marks(number), map_numbers(label_items(items))) or ""
 
 
 def find_item_links(tx: Transaction, new: NewBusiness) -> Links:

@@ -13,7 +13,7 @@ from bot.rules.facts.record import Channel
 from bot.services.agenda.items import is_automatic, is_withdrawn, lies_ahead
 from bot.services.agenda.leftovers import CARRIED, last_tried
 from bot.services.agenda.paper_dates import date_links
-from bot.services.matters.headings import list_parts
+from bot.services.matters.headings import find_followed_heading, list_parts
 from bot.services.matters.labels import label_items
 from bot.services.people.meeting_dates import date_decision
 from bot.services.record.confirmers import list_confirmers
@@ -31,7 +31,7 @@ from bot.services.record.referrals import (
     list_referrals,
 )
 from bot.services.record.rules_input import load_facts
-from storage.facts import ItemKind, ItemState, SittingState, StepKind
+from storage.facts import ItemKind, ItemState, SittingState, StandingItem, StepKind
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
@@ -156,9 +156,21 @@ def is_unfinished(tx: Transaction, item: AgendaItem, *, is_over: bool) -> bool:
         return True
     if any(motion not in others for motion in current) or (motions and _find_late_result(tx, motions[-1], item)):
         return False
+    heading = None if motions else _find_followed(tx, item)
+    if heading is not None and (_is_formality(heading) or not is_unfinished(tx, heading, is_over=is_over)):
+        return False
     if item.state is ItemState.ACCEPTED and not motions and label_items(tx.items(item.meeting))[item.id].is_heading:
         return _goes_with_parts(tx, item)
     return item.state in CARRIED and find_deciding_motion(tx, item) is None
+
+
+def _find_followed(tx: Transaction, item: AgendaItem) -> AgendaItem | None:
+    return find_followed_heading(item, tx.items(item.meeting)) if item.heading else None
+
+
+def _is_formality(item: AgendaItem) -> bool:
+    """These are often left open although the meeting got past them."""
+    return item.kind is ItemKind.DECLARATIONS or item.standing == StandingItem.WELCOME
 
 
 def _goes_with_parts(tx: Transaction, heading: AgendaItem) -> bool:
@@ -177,6 +189,8 @@ def is_only_passed_on(tx: Transaction, item: AgendaItem) -> bool:
     if not is_automatic(item) or item.state not in CARRIED:
         return False
     if item.state is ItemState.ACCEPTED and item.has_current_numbering and _has_reached_part(tx, item):
+        return False
+    if (heading := _find_followed(tx, item)) is not None and not is_unfinished(tx, heading, is_over=True):
         return False
     return not list_motions(tx, item) and find_deciding_motion(tx, item) is None
 

@@ -26,7 +26,7 @@ _PUBLIC_FIELDS = {
     "AgendaItem": """
         team id body meeting place kind proposed_by proposed_at late state decision settled_at notified_at left_off_by
         confidential matter standing renamed_at first_settled_at label on_summons inherits_confidentiality heading
-        has_current_numbering
+        has_current_numbering can_be_unnumbered letter
     """,
     "Conflict": """
         team id decision seat declared_by kind declared_at ruling ruled_by ruled_at bars_seat bars_person asked

@@ -5,10 +5,11 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from storage.facts import ItemState
+from bot.services.matters.labels import label_items
+from storage.facts import ItemKind, ItemState
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable
+    from collections.abc import Collection, Iterable, Sequence
 
     from storage.facts import AgendaItem, Decision, Tabled
     from storage.transaction import Transaction
@@ -73,6 +74,23 @@ def add_related(items: Collection[AgendaItem], ids: Iterable[str]) -> set[str]:
 def is_done_with_heading(part: AgendaItem) -> bool:
     """Return whether a part was finished without being taken by itself. One from before 0.6.0 keeps its own outcome."""
     return bool(part.heading and part.has_current_numbering) and part.state is ItemState.DONE and not part.settled_at
+
+
+def find_followed_heading(part: AgendaItem, items: Sequence[AgendaItem]) -> AgendaItem | None:
+    """Return the heading whose outcome is also this item's, unless the item has a motion. `items` are its meeting's.
+
+    A part with no number may be only a note or a section title. It is business in its own right if it continues a
+    decision, or was deferred or referred by itself.
+    """
+    if not part.heading or part.kind is not ItemKind.MATTER or part.decision:
+        return None
+    label = label_items(items).get(part.id)
+    if label is None or label.shown:
+        return None
+    heading = next((item for item in items if item.id == label.heading), None)
+    if heading is None or part.state not in (ItemState.DEFERRED, ItemState.REFERRED):
+        return heading
+    return heading if (part.state, part.deferred_until) == (heading.state, heading.deferred_until) else None
 
 
 def has_business_ahead(tx: Transaction, item: AgendaItem) -> bool:

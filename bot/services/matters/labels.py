@@ -1,7 +1,9 @@
 """The number that each agenda item has on every screen, message and paper.
 
-An item keeps the number that was typed for it. The others are numbered around those, or from 1 if none was typed.
-A bullet or a letter takes its number from its stored heading, wherever it is moved to.
+An item keeps the number that was typed for it, and the others have none. If none was typed, all are numbered from 1.
+A letter takes its number from its stored heading, wherever it is moved to.
+
+An item with no number still has a hidden one, which orders and groups it. Items from before 0.7.0 show theirs.
 
 A number that reads as a part, such as 3A, is one. But before 0.6.0 such numbers were given to separate business, and
 the items from then, which are called legacy here, keep them.
@@ -37,18 +39,22 @@ _SERIES = {
 @dataclass(frozen=True, slots=True)
 class Label:
     shown: str
-    """What goes before the title, with its punctuation: "3.", "3.1" or "a)"."""
+    """What goes before the title, with its punctuation: "3.", "3.1" or "a)". Empty if nothing does."""
     cited: str
-    """What follows the word "item". A letter is given with the number above it: "3", "3.1" or "3(a)"."""
+    """Its number. A letter is given with the number above it: "3", "3.1" or "3(a)". Show it through `cite_item`."""
     is_heading: bool = False
     """It has sub-items on this agenda."""
     heading: str | None = None
     """The ID of its heading on this agenda. If none is stored, as on an old agenda, its number says which."""
+    is_numbered: bool = True
+    """If not, `cited` is only a key, which no one is shown."""
+    letter: str = ""
+    """What names a confidential item with no number. A part of a confidential item may have none."""
 
     @property
     def alone(self) -> str:
         """What goes before the title where the item above is not shown: "3.", "3.1" or "3(a)"."""
-        return self.shown if self.cited in self.shown else self.cited
+        return self.shown if self.cited in self.shown or not self.is_numbered else self.cited
 
 
 class _Row(NamedTuple):
@@ -59,16 +65,37 @@ class _Row(NamedTuple):
     heading: str | None
     is_listed: bool
     is_legacy: bool
+    can_be_unnumbered: bool | None
+    is_confidential: bool
+    letter: str | None
 
 
 def label_items(items: Iterable[AgendaItem]) -> dict[str, Label]:
     """Return the label of each item that is on the agenda, by ID. `items` are all of one meeting's, in order."""
-    unlisted = (ItemState.PROPOSED, ItemState.NOT_TAKEN)
-    rows = tuple(
-        _Row(item.id, _get_typed(item), item.heading, item.state not in unlisted, not item.has_current_numbering)
-        for item in items
+    return dict(_label_agenda(tuple(map(_to_row, items))))
+
+
+def has_own_numbering(items: Iterable[AgendaItem]) -> bool:
+    """Return whether a number was typed for any main item that is on the agenda."""
+    return _has_main_number([row for row in map(_to_row, items) if row.is_listed])
+
+
+def map_numbers(labels: Mapping[str, Label]) -> dict[str, str]:
+    """Return each numbered item's ID by its number. No one can mean a hidden number by typing it."""
+    return {label.cited: ident for ident, label in labels.items() if label.is_numbered}
+
+
+def _to_row(item: AgendaItem) -> _Row:
+    return _Row(
+        id=item.id,
+        typed=_get_typed(item),
+        heading=item.heading,
+        is_listed=item.state not in (ItemState.PROPOSED, ItemState.NOT_TAKEN),
+        is_legacy=not item.has_current_numbering,
+        can_be_unnumbered=item.can_be_unnumbered,
+        is_confidential=item.confidential is not None,
+        letter=item.letter,
     )
-    return dict(_label_rows(rows))
 
 
 def _get_typed(item: AgendaItem) -> str | None:
@@ -76,8 +103,64 @@ def _get_typed(item: AgendaItem) -> str | None:
     return item.label or ("" if item.kind is ItemKind.MATTER or is_placed else None)
 
 
+def _has_main_number(rows: Sequence[_Row]) -> bool:
+    numbers = [row.typed for row in rows]
+    main = (row for row in rows if row.typed and not row.heading and row.can_be_unnumbered is not False)
+    return any(not is_relative(row.typed, numbers) for row in main)
+
+
 @lru_cache(maxsize=256)
-def _label_rows(rows: tuple[_Row, ...]) -> dict[str, Label]:
+def _label_agenda(rows: tuple[_Row, ...]) -> dict[str, Label]:
+    labels = _label_rows(rows)
+    listed = {row.id: row for row in rows if row.is_listed}
+    unnumbered = _find_unnumbered(listed, labels)
+    if not unnumbered:
+        return labels
+    # A hidden number must not displace one that an earlier release made up.
+    numbered = _label_rows([row for row in rows if row.id not in unnumbered])
+    taken = {label.cited for label in numbered.values()}
+    letters = _assign_letters(rows, {ident: labels[ident].heading for ident in unnumbered})
+    for ident, label in labels.items():
+        row = listed[ident]
+        if ident in unnumbered:
+            shown = row.typed if label.heading and row.typed != SUB_ITEM else ""
+            key = _add_letter(label.cited, taken) if label.cited in taken else label.cited
+            taken.add(key)
+            letter = letters.get(ident, "")
+            labels[ident] = replace(label, shown=shown or "", cited=key, is_numbered=False, letter=letter)
+        elif not row.can_be_unnumbered:
+            labels[ident] = replace(label, shown=numbered[ident].shown, cited=numbered[ident].cited)
+    return labels
+
+
+def _find_unnumbered(listed: Mapping[str, _Row], labels: Mapping[str, Label]) -> set[str]:
+    """Return the IDs of the items whose number would be made up, or would include a heading's that is."""
+    if not _has_main_number(list(listed.values())):
+        return set()
+    numbers = [row.typed for row in listed.values()]
+    headings = {ident: label.heading for ident, label in labels.items()}
+    unnumbered: set[str] = set()
+    for ident in sorted(listed, key=lambda ident: len(list_headings(ident, headings))):
+        row = listed[ident]
+        is_dependent = is_relative(row.typed, numbers)
+        has_lost_heading = is_dependent and bool(row.heading) and not headings[ident]
+        is_made_up = row.typed in (None, "", SUB_ITEM) or has_lost_heading
+        if (is_made_up and row.can_be_unnumbered) or (is_dependent and headings[ident] in unnumbered):
+            unnumbered.add(ident)
+    return unnumbered
+
+
+def _assign_letters(rows: Sequence[_Row], unnumbered: Mapping[str, str | None]) -> dict[str, str]:
+    """Return the confidential items' letters, by ID. `unnumbered` has the heading of each item with no number."""
+    confidential = {row.id for row in rows if row.is_confidential}
+    letters = {row.id: row.letter for row in rows if row.letter}
+    for row in rows:
+        if row.is_confidential and row.id in unnumbered and unnumbered[row.id] not in confidential:
+            letters.setdefault(row.id, _add_letter("", letters.values()))
+    return {ident: letter for ident, letter in letters.items() if ident in confidential}
+
+
+def _label_rows(rows: Sequence[_Row]) -> dict[str, Label]:
     listed = {row.id: row for row in rows if row.is_listed}
     stored = {row.id: row.heading for row in rows}
     above = {ident: [heading for heading in list_headings(ident, stored) if heading in listed] for ident in listed}

@@ -63,7 +63,7 @@ def _list_unsent(tx: Transaction, body: str) -> Iterator[tuple[Decision, str, st
 
 
 def _list_due(tx: Transaction, meeting: Meeting) -> Iterator[tuple[str, str, Decision]]:
-    """Yield each person who is due to hear of a decision, with its item number."""
+    """Yield each person who is due to hear of a decision, with its item's number if that has one."""
     items = tx.items(meeting.id)
     labels = label_items(items)
     for item in items:
@@ -71,4 +71,4 @@ def _list_due(tx: Transaction, meeting: Meeting) -> Iterator[tuple[str, str, Dec
         decision = tx.decision(item.decision) if is_due else None
         if decision is not None and tx.now() >= compute_notice_time(tx.terms_on(decision), meeting):
             for person in list_prompted(tx, decision, meeting):
-                yield person, labels[item.id].cited, decision
+                yield person, labels[item.id].cited if labels[item.id].is_numbered else "", decision

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Result
 from bot.services.agenda.items import AFTER_A_VOTE, find_imposed_state, is_automatic, note_outcome
 from bot.services.agenda.order import is_listed
-from bot.services.matters.headings import list_parts
+from bot.services.matters.headings import find_followed_heading, list_parts
 from bot.services.matters.labels import label_items, list_headings
 from bot.services.people.at_meeting import change, unsettled
 from bot.services.people.confidence import is_item_hidden
@@ -87,12 +87,15 @@ def sort_for_closing(
     """Leave out the items whose outcome is settled separately.
 
     Those are the `parts` that follow their heading and, going item by item, the current item and any with a motion.
+    No one is asked about an untouched part that has no number.
     """
     separate = set(parts)
     if is_item_by_item:
         separate.add(meeting.sitting.item)
         separate.update(item.id for item in unsettled(tx.items(meeting.meeting.id)) if list_motions(tx, item))
     unfinished = sort_unfinished(tx, meeting, tx.act.person)
+    items = tx.items(meeting.meeting.id)
+    separate.update(item.id for item in items if item.id in unfinished.untouched and find_followed_heading(item, items))
     return Unfinished(
         entered=tuple(item for item in unfinished.entered if item not in separate),
         untouched=tuple(item for item in unfinished.untouched if item not in separate),
@@ -129,14 +132,18 @@ def list_untouched_parts(tx: Transaction, meeting: MeetingFacts, heading: Agenda
 
 
 def list_closing_parts(tx: Transaction, meeting: MeetingFacts, *, with_current: bool = False) -> tuple[str, ...]:
-    """Return the untouched parts of the headings that have a decision and, if asked, of the current item."""
+    """Return the untouched parts of the headings that have a decision and, if asked, of the current item.
+
+    Those with no number are left out, because no answer would carry them over without their heading.
+    """
     items = tx.items(meeting.meeting.id)
     with_parts = {item.heading for item in items}
     current = meeting.sitting.item if with_current else ""
     headings = (item for item in unsettled(items) if item.id in with_parts and find_imposed_state(tx, item) is None)
     finished = (item for item in headings if item.id == current or decided_under(tx, item))
     parts = (part for item in finished for part in list_untouched_parts(tx, meeting, item))
-    return tuple(dict.fromkeys(part for part in parts if part != current))
+    following = {item.id for item in items if find_followed_heading(item, items)}
+    return tuple(dict.fromkeys(part for part in parts if part != current and part not in following))
 
 
 def finish_untouched(tx: Transaction, meeting: MeetingFacts, ids: Collection[str]) -> None:

@@ -11,6 +11,7 @@ from bot.services.agenda.agenda import agenda_waits_for
 from bot.services.agenda.order import is_listed
 from bot.services.common.currency import with_own_currency
 from bot.services.common.visibility import Readers, Shown, can_see
+from bot.services.matters.headings import find_followed_heading
 from bot.services.matters.labels import Label, label_items
 from bot.services.meetings.quorum import out_of_reach, quorum_at
 from bot.services.meetings.replacing import list_replaceable
@@ -277,6 +278,12 @@ class MeetingBrief:
     def menu_numbers(self) -> dict[str, str]:
         """What goes before each title in a menu, by ID. It is empty unless the agenda's numbers were typed."""
         return {item: label.alone for item, label in self.labels.items()} if self.has_typed_numbers else {}
+
+    def follows_heading(self, entry: ItemBrief) -> bool:
+        """Return whether an item is a part with no number and no outcome of its own."""
+        if entry.put or not entry.item.heading:
+            return False
+        return find_followed_heading(entry.item, [other.item for other in self.items]) is not None
 
     def label(self, position: int) -> Label:
         """Return the label of the item that has this position in `agenda`."""

@@ -227,4 +227,4 @@ def describe_occasion(tx: Transaction, occasion: Occasion, person: str) -> dict[
 def describe_with_number(tx: Transaction, occasion: Occasion, person: str) -> dict[str, str]:
     """Describe an occasion, adding an item's number because two on one agenda can have the same title."""
     label = label_items(tx.items(occasion.meeting)).get(occasion.id) if isinstance(occasion, AgendaItem) else None
-    return {**describe_occasion(tx, occasion, person), "number": label.cited if label else ""}
+    return {**describe_occasion(tx, occasion, person), "number": label.cited if label and label.is_numbered else ""}

@@ -130,18 +130,15 @@ correct-deputy-for = { $who } ({ $alternate } dros { $member })
 correct-proxy-for = { $who }, drwy brocsi dros { $member }
 correct-was-present = { $count ->
     [0] Roedd { $who } yn bresennol drwy gydol y cyfarfod.
-    [one] Roedd { $who } yn bresennol, ac eithrio eitem { $numbers }.
-   *[other] Roedd { $who } yn bresennol, ac eithrio eitemau { $numbers }.
+   *[other] Roedd { $who } yn bresennol, ac eithrio { $items }.
 }
 correct-was-present-then-left = { $count ->
     [0] Roedd { $who } yn bresennol, ac yna gadawodd.
-    [one] Collodd { $who } eitem { $numbers }, a gadawodd yn gynnar.
-   *[other] Collodd { $who } eitemau { $numbers }, a gadawodd yn gynnar.
+   *[other] Collodd { $who } { $items }, a gadawodd yn gynnar.
 }
 correct-deputised = { $count ->
     [0] Dirprwyodd { $who } ar bob eitem.
-    [one] Dirprwyodd { $who }, ac eithrio ar eitem { $numbers }.
-   *[other] Dirprwyodd { $who }, ac eithrio ar eitemau { $numbers }.
+   *[other] Dirprwyodd { $who }, ac eithrio ar { $items }.
 } Cofnodir nad oedd { $member } yn cymryd rhan yn ystod y dirprwyo.
 correct-deputy-put-back = Mae hyn hefyd yn cofnodi eto fod { $who } yn dirprwyo dros { $member }. Os yw hynny’n anghywir, cywirwch y cofnod hwnnw hefyd.
     .ruled = Mae hyn hefyd yn cofnodi bod { $who } yn dirprwyo dros { $member }. Os yw hynny’n anghywir, cywirwch y cofnod hwnnw hefyd.
@@ -151,8 +148,7 @@ correct-was-apologies = Anfonodd { $who } ymddiheuriad, ac nid oedd yno o gwbl.
 correct-was-expected = Nid oedd { $who } yno o gwbl.
 correct-chaired = { $count ->
     [0] Cadeiriodd { $who } y cyfarfod.
-    [one] Cadeiriodd { $who } eitem { $numbers }.
-   *[other] Cadeiriodd { $who } eitemau { $numbers }.
+   *[other] Cadeiriodd { $who } { $items }.
 }
 correct-declared-take-part = Datganodd { $who } fuddiant, a chymerodd ran.
 correct-declared-speak = Datganodd { $who } fuddiant, ac arhosodd ond ni phleidleisiodd.
@@ -171,7 +167,7 @@ correct-item-was-done = Ymdriniwyd â hyn yn y cyfarfod.
 correct-item-was-deferred = Gohiriwyd hyn.
 correct-taken = { $count ->
     [0] Cymerwyd hyn gyntaf.
-   *[other] Cymerwyd hyn ar ôl eitem { $numbers }.
+   *[other] Cymerwyd hyn ar ôl { $items }.
 }
 
 ## What it would do

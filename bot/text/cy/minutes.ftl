@@ -11,7 +11,9 @@ minute-part-two = Rhan II (cyfrinachol)
 minute-part-two-actions = Camau gweithredu Rhan II
 minute-part-two-money = Cofnod ariannol Rhan II
 minute-taken-in-part-two = Trafodwyd un eitem yn Rhan II ({ $reason })
+    .named = Trafodwyd { $item } yn Rhan II ({ $reason })
 minute-listed-for-part-two = Rhestrwyd un eitem ar gyfer Rhan II ({ $reason })
+    .named = Rhestrwyd { $item } ar gyfer Rhan II ({ $reason })
 minute-item-withheld = Nid yw’r eitem hon yn eich copi chi.
 minute-no-actions = Ni chofnodwyd camau gweithredu yn Rhan I, ac nid oes un o Ran I ar agor.
     .all = Ni chofnodwyd camau gweithredu.
@@ -60,38 +62,32 @@ minute-guests = { $count ->
    *[other] { $count } gwestai
 }
 minute-proxy = { $holder } ar ran { $member }
-minute-for-items = { $count ->
-    [one] ar gyfer eitem { $numbers }
-   *[other] ar gyfer eitemau { $numbers }
-}
-minute-missed-items = { $count ->
-    [one] ac eithrio eitem { $numbers }
-   *[other] ac eithrio eitemau { $numbers }
-}
-minute-from-item = o eitem { $number }
+minute-for-items = ar gyfer { $items }
+minute-missed-items = ac eithrio { $items }
+minute-from-item = o { $item }
 minute-from = o { $time }
     .untimed = cyrhaeddodd yn hwyr
 minute-left = gadawodd am { $time }
     .untimed = gadawodd yn gynnar
-minute-left-after = gadawodd am { $time }, ar ôl eitem { $number }
-    .untimed = gadawodd ar ôl eitem { $number }
-minute-left-during = gadawodd am { $time }, yn ystod eitem { $number }
-    .untimed = gadawodd yn ystod eitem { $number }
-minute-until-during = tan { $time }, yn ystod eitem { $number }
-    .untimed = tan ran o’r ffordd drwy eitem { $number }
+minute-left-after = gadawodd am { $time }, ar ôl { $item }
+    .untimed = gadawodd ar ôl { $item }
+minute-left-during = gadawodd am { $time }, yn ystod { $item }
+    .untimed = gadawodd yn ystod { $item }
+minute-until-during = tan { $time }, yn ystod { $item }
+    .untimed = tan ran o’r ffordd drwy { $item }
 minute-until = tan { $time }
     .untimed = am ran o’r cyfarfod
-minute-until-after = tan { $time }, ar ôl eitem { $number }
-    .untimed = tan ddiwedd eitem { $number }
-minute-from-between = cyrhaeddodd rhwng eitem { $number } ac eitem { $next }
-minute-left-between = gadawodd am { $time }, rhwng eitem { $number } ac eitem { $next }
-    .untimed = gadawodd rhwng eitem { $number } ac eitem { $next }
-minute-left-later = gadawodd am { $time }, rywbryd ar ôl eitem { $number }
-    .untimed = gadawodd rywbryd ar ôl eitem { $number }
-minute-until-between = tan { $time }, rhwng eitem { $number } ac eitem { $next }
-    .untimed = tan rywbryd rhwng eitem { $number } ac eitem { $next }
-minute-until-later = tan { $time }, rywbryd ar ôl eitem { $number }
-    .untimed = tan rywbryd ar ôl eitem { $number }
+minute-until-after = tan { $time }, ar ôl { $item }
+    .untimed = tan ddiwedd { $item }
+minute-from-between = cyrhaeddodd rhwng { $items }
+minute-left-between = gadawodd am { $time }, rhwng { $items }
+    .untimed = gadawodd rhwng { $items }
+minute-left-later = gadawodd am { $time }, rywbryd ar ôl { $item }
+    .untimed = gadawodd rywbryd ar ôl { $item }
+minute-until-between = tan { $time }, rhwng { $items }
+    .untimed = tan rywbryd rhwng { $items }
+minute-until-later = tan { $time }, rywbryd ar ôl { $item }
+    .untimed = tan rywbryd ar ôl { $item }
 minute-quorum-differs = { $met ->
     [yes] Roedd cworwm yn y cyfarfod
     [no] Nid oedd cworwm yn y cyfarfod
@@ -111,9 +107,9 @@ minute-interest = Datganodd { $who } { $kind ->
     [personal] fuddiant personol
     [indirect] fuddiant anuniongyrchol
    *[other] fuddiant
-} yn eitem { $details ->
-    [none] { $number }.
-   *[given] { $number } ({ $nature }).
+} yn { $details ->
+    [none] { $item }.
+   *[given] { $item } ({ $nature }).
 }
 minute-interest-earlier = Yn flaenorol, datganodd { $who } { $kind ->
     [financial] fuddiant ariannol
@@ -121,13 +117,13 @@ minute-interest-earlier = Yn flaenorol, datganodd { $who } { $kind ->
     [personal] fuddiant personol
     [indirect] fuddiant anuniongyrchol
    *[other] fuddiant
-} yn eitem { $details ->
-    [none] { $number }.
-   *[given] { $number } ({ $nature }).
+} yn { $details ->
+    [none] { $item }.
+   *[given] { $item } ({ $nature }).
 }
 minute-details-not-recorded = dim manylion wedi’u cofnodi
 minute-details-withheld = manylion wedi’u cadw’n ôl
-minute-asked-to-abstain = Gofynnodd { $by } am ymataliad ar eitem { $number } ({ $nature }). Aelod: { $who }.
+minute-asked-to-abstain = Gofynnodd { $by } am ymataliad ar { $item } ({ $nature }). Aelod: { $who }.
 minute-the-chair = { Y(CAP($chair)) }
 minute-ruling = Dyfarnodd { $by } { $ruling ->
     [take-part] y câi { $who } siarad a phleidleisio
@@ -149,7 +145,7 @@ minute-happened = { $ruling ->
         [take-part] a chymerodd ran
         [speak] ac arhosodd ond ni phleidleisiodd
        *[withdraw] a gadawodd yr ystafell
-    } (gweler eitem { $number }).
+    } (gweler { $item }).
     .earlier = Pan drafodwyd y mater o’r blaen, { $ruling ->
         [take-part] cymerodd { $who } ran
         [speak] arhosodd { $who } ond ni phleidleisiodd
@@ -167,7 +163,7 @@ minute-interest-recalled = Roedd { $who } wedi datgan buddiant{ $ruling ->
     [speak] , a châi siarad ond nid pleidleisio
     [none] , ac ni chofnodwyd dyfarniad
    *[withdraw] , ac ni châi gymryd rhan
-} (gweler eitem { $number }).
+} (gweler { $item }).
 minute-interest-after-vote = Datganodd { $who } fuddiant ar ôl y penderfyniad, heb bleidleisio arno.
     .voted = Cymerodd { $who } ran yn y penderfyniad, a datgan buddiant wedyn. Ni adawyd yr aelod allan o’r cyfrif.
 minute-interests-scope = { $scope ->
@@ -194,8 +190,8 @@ minute-cancelled = Canslwyd y cyfarfod hwn.
 minute-welcome = Cofnodwyd presenoldeb ac ymddiheuriadau fel uchod.
 minute-no-other-business = Ni chofnodwyd unrhyw fater arall.
 minute-other-business = { $count ->
-    [one] Codwyd eitem { $numbers } o dan unrhyw fater arall.
-   *[other] Codwyd eitemau { $numbers } o dan unrhyw fater arall.
+    [one] Codwyd { $items } o dan unrhyw fater arall.
+   *[other] Codwyd { $items } o dan unrhyw fater arall.
 }
 minute-took-the-chair = Roedd { $who } yn y gadair ar gyfer yr eitem hon.
 minute-took-over = Roedd { $who } yn y gadair ar gyfer yr eitem hon a gweddill y cyfarfod.

@@ -90,8 +90,8 @@ proxy-votes-waiting-done = Cadwyd y bleidlais brocsi. Mae’r cyfrif newydd yn a
 correct-what-proxy = Pleidlais brocsi a hepgorwyd neu sy’n anghywir
 correct-proxy = { $count ->
     [0] Cyfrifir pleidlais brocsi { $who } fel y mae wedi’i chofnodi nawr.
-    [one] Cyfrifir pleidlais brocsi { $who } ar eitem { $numbers } fel y mae wedi’i chofnodi nawr.
-   *[other] Cyfrifir pleidleisiau procsi { $who } ar eitemau { $numbers } fel y maent wedi’u cofnodi nawr.
+    [one] Cyfrifir pleidlais brocsi { $who } ar { $items } fel y mae wedi’i chofnodi nawr.
+   *[other] Cyfrifir pleidleisiau procsi { $who } ar { $items } fel y maent wedi’u cofnodi nawr.
 }
 correct-needs-giver = Mae canlyniad yn dibynnu ar bleidlais brocsi { $who }, a rhaid iddynt gytuno. Fel arall, y cyfarfod nesaf fydd yn penderfynu.
     .results = Yn dibynnu ar bleidlais brocsi: { $titles }

@@ -14,10 +14,7 @@ ruling-for-part = Newid ar gyfer is-eitem
 motion-covers = Pa is-eitemau y mae’r cynnig hwn yn eu cynnwys?
     .hint = Mae eu buddiannau, eu pleidleisiau drwy brocsi a’u cyfrinachedd yn berthnasol iddo. Ar ôl penderfynu arno, ystyrir yr ymdriniwyd â nhw.
 finding-covers-unanswered = Dewiswch yr is-eitemau y mae’r cynnig hwn yn eu cynnwys
-item-dealt-with-under = Ymdriniwyd â hyn o dan eitem { $number }.
-minute-not-covered = { $count ->
-    [one] Nid oedd y cynnig yn cynnwys eitem { $numbers }.
-   *[other] Nid oedd y cynnig yn cynnwys eitemau { $numbers }.
-}
+item-dealt-with-under = Ymdriniwyd â hyn o dan { $item }.
+minute-not-covered = Nid oedd y cynnig yn cynnwys { $items }.
 shared-ruling-items = Eitemau ar yr agenda: { $count }
     .more = Eitemau eraill: { $count }

@@ -1,6 +1,5 @@
 ## Sub-items and their headings
 
-sub-item-of = { $title } (rhan o eitem { $number })
 sub-item-under = { $title } (rhan o { $heading })
 sub-item-of-removed = Rhan o eitem a ddilëwyd: { $title }
 sub-items-to-part-two = Bydd ei his-eitemau’n symud i Ran II gyda hi.

@@ -130,18 +130,15 @@ correct-deputy-for = { $who } ({ $alternate } for { $member })
 correct-proxy-for = { $who }, by proxy for { $member }
 correct-was-present = { $count ->
     [0] { $who } was present throughout.
-    [one] { $who } was present, except for item { $numbers }.
-   *[other] { $who } was present, except for items { $numbers }.
+   *[other] { $who } was present, except for { $items }.
 }
 correct-was-present-then-left = { $count ->
     [0] { $who } was present, and then left.
-    [one] { $who } missed item { $numbers }, and left early.
-   *[other] { $who } missed items { $numbers }, and left early.
+   *[other] { $who } missed { $items }, and left early.
 }
 correct-deputised = { $count ->
     [0] { $who } deputised on every item.
-    [one] { $who } deputised, except on item { $numbers }.
-   *[other] { $who } deputised, except on items { $numbers }.
+   *[other] { $who } deputised, except on { $items }.
 } { $member } is recorded as not taking part while replaced.
 correct-deputy-put-back = This also puts { $who } back as deputising for { $member }. If that is wrong, correct that entry too.
     .ruled = This also records { $who } as deputising for { $member }. If that is wrong, correct that entry too.
@@ -151,8 +148,7 @@ correct-was-apologies = { $who } sent apologies, and was never there.
 correct-was-expected = { $who } was never there.
 correct-chaired = { $count ->
     [0] { $who } was in the chair.
-    [one] { $who } was in the chair for item { $numbers }.
-   *[other] { $who } was in the chair for items { $numbers }.
+   *[other] { $who } was in the chair for { $items }.
 }
 correct-declared-take-part = { $who } declared an interest, and took part.
 correct-declared-speak = { $who } declared an interest, and stayed but did not vote.
@@ -171,7 +167,7 @@ correct-item-was-done = This was dealt with at the meeting.
 correct-item-was-deferred = This was deferred.
 correct-taken = { $count ->
     [0] This was taken first.
-   *[other] This was taken after item { $numbers }.
+   *[other] This was taken after { $items }.
 }
 
 ## What it would do

@@ -14,7 +14,9 @@ minute-part-two = Part II (confidential)
 minute-part-two-actions = Part II actions
 minute-part-two-money = Part II financial log
 minute-taken-in-part-two = One item was taken in Part II ({ $reason })
+    .named = { CAP($item) } was taken in Part II ({ $reason })
 minute-listed-for-part-two = One item was listed for Part II ({ $reason })
+    .named = { CAP($item) } was listed for Part II ({ $reason })
 minute-item-withheld = This item is left out of your copy.
 minute-no-actions = No actions were recorded in Part I, and none from Part I remain open.
     .all = No actions were recorded.
@@ -68,38 +70,32 @@ minute-guests = { $count ->
    *[other] { $count } guests
 }
 minute-proxy = { $holder } for { $member }
-minute-for-items = { $count ->
-    [one] for item { $numbers }
-   *[other] for items { $numbers }
-}
-minute-missed-items = { $count ->
-    [one] except item { $numbers }
-   *[other] except items { $numbers }
-}
-minute-from-item = from item { $number }
+minute-for-items = for { $items }
+minute-missed-items = except { $items }
+minute-from-item = from { $item }
 minute-from = from { $time }
     .untimed = arrived late
 minute-left = left at { $time }
     .untimed = left early
-minute-left-after = left at { $time }, after item { $number }
-    .untimed = left after item { $number }
-minute-left-during = left at { $time }, during item { $number }
-    .untimed = left during item { $number }
-minute-until-during = until { $time }, during item { $number }
-    .untimed = until part of the way through item { $number }
+minute-left-after = left at { $time }, after { $item }
+    .untimed = left after { $item }
+minute-left-during = left at { $time }, during { $item }
+    .untimed = left during { $item }
+minute-until-during = until { $time }, during { $item }
+    .untimed = until part of the way through { $item }
 minute-until = until { $time }
     .untimed = for part of the meeting
-minute-until-after = until { $time }, after item { $number }
-    .untimed = until the end of item { $number }
-minute-from-between = arrived between item { $number } and item { $next }
-minute-left-between = left at { $time }, between item { $number } and item { $next }
-    .untimed = left between item { $number } and item { $next }
-minute-left-later = left at { $time }, at some point after item { $number }
-    .untimed = left at some point after item { $number }
-minute-until-between = until { $time }, between item { $number } and item { $next }
-    .untimed = until some point between item { $number } and item { $next }
-minute-until-later = until { $time }, at some point after item { $number }
-    .untimed = until some point after item { $number }
+minute-until-after = until { $time }, after { $item }
+    .untimed = until the end of { $item }
+minute-from-between = arrived between { $items }
+minute-left-between = left at { $time }, between { $items }
+    .untimed = left between { $items }
+minute-left-later = left at { $time }, at some point after { $item }
+    .untimed = left at some point after { $item }
+minute-until-between = until { $time }, between { $items }
+    .untimed = until some point between { $items }
+minute-until-later = until { $time }, at some point after { $item }
+    .untimed = until some point after { $item }
 minute-quorum-differs = { $met ->
     [yes] The meeting was quorate
     [no] The meeting was not quorate
@@ -119,9 +115,9 @@ minute-interest = { CAP($who) } declared { $kind ->
     [personal] a personal interest
     [indirect] an indirect interest
    *[other] an interest
-} in item { $details ->
-    [none] { $number }.
-   *[given] { $number } ({ $nature }).
+} in { $details ->
+    [none] { $item }.
+   *[given] { $item } ({ $nature }).
 }
 minute-interest-earlier = { CAP($who) } had previously declared { $kind ->
     [financial] a financial interest
@@ -129,13 +125,13 @@ minute-interest-earlier = { CAP($who) } had previously declared { $kind ->
     [personal] a personal interest
     [indirect] an indirect interest
    *[other] an interest
-} in item { $details ->
-    [none] { $number }.
-   *[given] { $number } ({ $nature }).
+} in { $details ->
+    [none] { $item }.
+   *[given] { $item } ({ $nature }).
 }
 minute-details-not-recorded = no details recorded
 minute-details-withheld = details withheld
-minute-asked-to-abstain = { CAP($by) } asked { $who } to abstain on item { $number } ({ $nature }).
+minute-asked-to-abstain = { CAP($by) } asked { $who } to abstain on { $item } ({ $nature }).
 minute-the-chair = the { CAP($chair) }
 minute-ruling = { CAP($by) } ruled that { $who } { $ruling ->
     [take-part] could speak and vote
@@ -157,7 +153,7 @@ minute-happened = { CAP($who) } { $ruling ->
         [take-part] took part
         [speak] stayed but did not vote
        *[withdraw] left the room
-    } (see item { $number }).
+    } (see { $item }).
     .earlier = When the matter was discussed before, { $who } { $ruling ->
         [take-part] took part
         [speak] stayed but did not vote
@@ -175,7 +171,7 @@ minute-interest-recalled = { CAP($who) } { $ruling ->
     [speak] had an interest and could speak but not vote
     [none] had an interest, on which no ruling was recorded
    *[withdraw] had an interest and could take no part
-} (see item { $number }).
+} (see { $item }).
 minute-interest-after-vote = { CAP($who) } declared an interest after the decision, having not voted on it.
     .voted = { CAP($who) } took part in the decision, and declared an interest afterwards. They were not left out of the count.
 minute-interests-scope = { $scope ->
@@ -202,8 +198,8 @@ minute-cancelled = This meeting was cancelled.
 minute-welcome = Attendance and apologies were recorded as above.
 minute-no-other-business = No other business was recorded.
 minute-other-business = { $count ->
-    [one] Item { $numbers } was raised as other business.
-   *[other] Items { $numbers } were raised as other business.
+    [one] { CAP($items) } was raised as other business.
+   *[other] { CAP($items) } were raised as other business.
 }
 minute-took-the-chair = { CAP($who) } took the chair for this item.
 minute-took-over = { CAP($who) } took the chair for the rest of the meeting.

@@ -90,8 +90,8 @@ proxy-votes-waiting-done = Proxy vote saved. The new count waits to be confirmed
 correct-what-proxy = A proxy vote that was left out or wrong
 correct-proxy = { $count ->
     [0] The proxy vote of { $who } is counted as it is now lodged.
-    [one] The proxy vote of { $who } on item { $numbers } is counted as it is now lodged.
-   *[other] The proxy votes of { $who } on items { $numbers } are counted as they are now lodged.
+    [one] The proxy vote of { $who } on { $items } is counted as it is now lodged.
+   *[other] The proxy votes of { $who } on { $items } are counted as they are now lodged.
 }
 correct-needs-giver = A result depends on the proxy vote of { $who }, who must agree. Otherwise the next meeting decides.
     .results = Depends on a proxy vote: { $titles }

@@ -14,10 +14,7 @@ ruling-for-part = Change for a sub-item
 motion-covers = Which sub-items does this motion cover?
     .hint = Their interests, proxy votes and confidentiality apply to it. Once it is decided, they count as dealt with.
 finding-covers-unanswered = Choose the sub-items that this motion covers
-item-dealt-with-under = Dealt with under item { $number }.
-minute-not-covered = { $count ->
-    [one] The motion did not cover item { $numbers }.
-   *[other] The motion did not cover items { $numbers }.
-}
+item-dealt-with-under = Dealt with under { $item }.
+minute-not-covered = The motion did not cover { $items }.
 shared-ruling-items = { $count } agenda items
     .more = Other items: { $count }

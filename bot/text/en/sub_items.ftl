@@ -1,6 +1,5 @@
 ## Sub-items and their headings
 
-sub-item-of = { $title } (part of item { $number })
 sub-item-under = { $title } (part of { $heading })
 sub-item-of-removed = Part of a removed item: { $title }
 sub-items-to-part-two = Its sub-items move to Part II with it.

@@ -9,6 +9,7 @@ from bot.rules.terms.offices import map_attached_offices
 from bot.services.agenda.appointment_motions import find_elected_office
 from bot.services.console.undoing import can_undo_deferral
 from bot.services.meetings.running import can_reopen
+from bot.text import plainly
 from bot.views.components import form
 from bot.views.components.blocks import Block, Message, actions, bullets, button, message, rich, section
 from bot.views.components.form import Field
@@ -17,7 +18,7 @@ from bot.views.console.parts import MAX_QUOTED, render_quote
 from bot.views.console.screen import number_item
 from bot.views.meetings.agenda_rows import render_numbered
 from bot.views.meetings.confidences import mark
-from bot.views.meetings.items import item_line
+from bot.views.meetings.items import cite_item, item_line
 from bot.views.meetings.pages import waiting
 from bot.views.meetings.recalled import recalled
 
@@ -73,8 +74,10 @@ def describe_appointment(brief: MeetingBrief, words: Words, motion: str = "") ->
     """
     day = brief.meeting.held_at.astimezone(ZoneInfo(brief.terms.time_zone)).date()
     moved_under = (put.item for item in brief.items for put in item.put if put.decision.id == motion)
-    label = brief.labels.get(next(moved_under, brief.sitting.item))
-    agreed = words.say("console-appointed-at", day=words.plain_day(day), number=label.cited if label else 0)
+    ident = next(moved_under, brief.sitting.item)
+    cited = plainly(cite_item(ident, brief, words)) if ident in brief.labels else ""
+    key = "console-appointed-at" if cited else "console-appointed-at.no-item"
+    agreed = words.say(key, day=words.plain_day(day), item=cited)
     vacant = [seat for seat in brief.terms.seats if brief.holders.get(seat.id) is None]
     place = f"seat:{vacant[0].id}" if len({seat.kind or seat.id for seat in vacant}) == 1 else ""
     attached = {seat: f"office:{office}" for office, seat in map_attached_offices(brief.terms).items()}

@@ -12,7 +12,7 @@ from bot.text import holder_of, strong
 from bot.views.components.blocks import Block, section
 from bot.views.console.parts import name_person
 from bot.views.decisions.register_matches import describe_matches
-from bot.views.meetings.items import declared_on
+from bot.views.meetings.items import cite_items, declared_on
 from bot.views.votes.earlier_rulings import list_change_buttons
 
 if TYPE_CHECKING:
@@ -64,13 +64,20 @@ def _describe_part_withdrawals(console: Console, heading: ItemBrief, words: Word
         for _, entry in brief.agenda
         if entry.item.id in parts and not entry.is_withheld and (entry.confidential is None or console.is_confidential)
     }
-    numbers: dict[str, list[str]] = {}
+    withdrawals: dict[str, list[str]] = {}
     for ident, part in shown.items():
         already_named = _list_withdrawing(shown.get(part.item.heading or "", heading))
         for person in _list_withdrawing(part):
             if person not in already_named:
-                numbers.setdefault(name_person(console, person, words), []).append(brief.labels[ident].cited)
+                withdrawals.setdefault(name_person(console, person, words), []).append(ident)
     return [
-        strong(words.say("console-must-withdraw-from", name=name, items=words.listing(cited)))
-        for name, cited in numbers.items()
+        strong(words.say("console-must-withdraw-from", name=name, items=_name_parts(idents, console, words)))
+        for name, idents in withdrawals.items()
     ]
+
+
+def _name_parts(parts: list[str], console: Console, words: Words) -> str:
+    labels = [console.meeting.labels[ident] for ident in parts]
+    if all(label.is_numbered for label in labels):
+        return words.listing(label.cited for label in labels)
+    return cite_items(parts, console.meeting, words)

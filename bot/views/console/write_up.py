@@ -34,7 +34,7 @@ from bot.views.decisions.entries import render_refusal
 from bot.views.decisions.register_matches import describe_matches
 from bot.views.decisions.status import name_status
 from bot.views.meetings import left_rules
-from bot.views.meetings.items import declared_on, describe_outcome
+from bot.views.meetings.items import cite_item, declared_on, describe_outcome
 from bot.views.meetings.meeting import heading
 from bot.views.meetings.pages import waiting
 from bot.views.meetings.proxy_votes import offer_recording
@@ -248,8 +248,8 @@ def _describe_count(motion: PutBrief, words: Words) -> str:
 
 def _describe_state(entry: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     item = entry.item
-    if heading := brief.labels.get(entry.dealt_with_under):
-        return words.say("item-dealt-with-under", number=heading.cited)
+    if entry.dealt_with_under in brief.labels:
+        return words.say("item-dealt-with-under", item=cite_item(entry.dealt_with_under, brief, words))
     if item.state is ItemState.ACCEPTED:
         return words.say("write-up-state-done") if item.first_settled_at and not entry.put else ""
     if item.state is ItemState.DEFERRED and item.deferred_until:

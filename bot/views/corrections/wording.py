@@ -12,7 +12,7 @@ from bot.services.people.stays import ARRIVED
 from bot.text.marks import own, own_lines, person, strong
 from bot.text.naming import body_words, holder_of
 from bot.views.decisions.interest_notes import describe_interest_notes
-from bot.views.meetings.items import add_number, item_title
+from bot.views.meetings.items import add_letter, add_number, cite_items, item_title
 from bot.views.meetings.motions import describe_support
 from bot.views.papers.minute_order import list_moments
 from storage.facts import ItemKind, PresenceState
@@ -67,7 +67,7 @@ def name_item(brief: MeetingBrief, ident: str, words: Words) -> str:
     item = next(item for item in brief.items if item.item.id == ident)
     is_hidden = ident in get_correcting(brief).hidden
     title = words.say("correct-confidential", ref="").strip() if is_hidden else item_title(item, words)
-    return add_number(title, item, brief, is_alone=True)
+    return add_number(add_letter(title, item, brief, words), item, brief, is_alone=True)
 
 
 def name_person(brief: MeetingBrief, who: str) -> str:
@@ -77,10 +77,10 @@ def name_person(brief: MeetingBrief, who: str) -> str:
     )
 
 
-def _list_numbers(brief: MeetingBrief, items: Iterable[str], words: Words) -> dict[str, object]:
+def _cite(brief: MeetingBrief, items: Iterable[str], words: Words) -> dict[str, object]:
     chosen = set(items)
-    numbers = [label.cited for item, label in brief.labels.items() if item in chosen]
-    return {"count": len(numbers), "numbers": words.listing(numbers)}
+    listed = [item for item in brief.labels if item in chosen]
+    return {"count": len(listed), "items": cite_items(listed, brief, words)}
 
 
 def describe_change(brief: MeetingBrief, change: Change | None, words: Words) -> list[str]:
@@ -90,7 +90,7 @@ def describe_change(brief: MeetingBrief, change: Change | None, words: Words) ->
             return [_describe_attendance(brief, change, words)]
         case ChairChange():
             who = _name_chair(brief, change, words)
-            return [words.say("correct-chaired", who=who, **_list_numbers(brief, change.items, words))]
+            return [words.say("correct-chaired", who=who, **_cite(brief, change.items, words))]
         case InterestChange():
             return _describe_interest(brief, change, words)
         case ResultChange() | VotesChange():
@@ -110,7 +110,7 @@ def describe_change(brief: MeetingBrief, change: Change | None, words: Words) ->
             return [strong(name_item(brief, change.item, words)), _describe_item(brief, change, words)]
         case ProxyChange():
             who = name_person(brief, change.person)
-            return [words.say("correct-proxy", who=who, **_list_numbers(brief, change.items, words))]
+            return [words.say("correct-proxy", who=who, **_cite(brief, change.items, words))]
     return [words.say("correct-hidden")]
 
 
@@ -178,7 +178,7 @@ def _name_occupant(brief: MeetingBrief, seat: str, stays: Iterable[Stay], words:
 def _describe_item(brief: MeetingBrief, change: ItemChange | OrderChange, words: Words) -> str:
     if isinstance(change, ItemChange):
         return words.say(f"correct-item-was-{change.state}")
-    return words.say("correct-taken", **_list_numbers(brief, [change.after], words))
+    return words.say("correct-taken", **_cite(brief, [change.after], words))
 
 
 def _describe_attendance(brief: MeetingBrief, change: AttendanceChange, words: Words) -> str:
@@ -191,7 +191,7 @@ def _describe_attendance(brief: MeetingBrief, change: AttendanceChange, words: W
         who = words.say("correct-deputy-for", who=who, member=member, **body_words(brief.terms))
     if change.state not in ARRIVED:
         return words.say(f"correct-was-{change.state}", who=who)
-    missed = _list_numbers(brief, change.missed, words)
+    missed = _cite(brief, change.missed, words)
     if change.state is PresenceState.ACTING:
         cover = words.say("correct-deputised", who=who, member=holder_of(brief.terms, change.seat, words), **missed)
         return f"{cover} {words.say('correct-cover-ended')}" if change.has_left else cover

@@ -28,13 +28,16 @@ from bot.views.meetings.agenda_rows import (
     describe_new_title,
     list_arrangements,
     list_reason,
+    list_shown,
     needs_agreement,
     render_numbered,
     render_outline,
 )
 from bot.views.meetings.forecast import describe_forecast, render_forecast
 from bot.views.meetings.items import (
+    add_letter,
     add_number,
+    cite_item,
     describe_outcome,
     describe_stop,
     find_proposer,
@@ -78,7 +81,7 @@ def agenda(brief: MeetingBrief, _data: Data, words: Words) -> Message:
         headline = words.say("agenda-with-papers")
     name = [kind_of(brief, words)] if brief.sitting.name else []
     lead = render_message(brief, words, headline, [*name, *papers_lines(brief, words)])
-    lines = [(item, agenda_line(item, brief, words)) for _, item in brief.agenda]
+    lines = [(item, agenda_line(item, brief, words)) for item in list_shown(brief)]
     status, buttons = list_preparations(brief, words, is_repeated=REPEATED in _data)
     is_asked = brief.reader is not None and brief.around.mine and REPEATED not in _data
     if is_asked and brief.sitting.state in ("called", "sitting"):
@@ -102,8 +105,9 @@ def agenda(brief: MeetingBrief, _data: Data, words: Words) -> Message:
 def agenda_line(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     """Return an item's entry in the agenda message: title, presenter, summary, guests, lateness and papers."""
     if one.confidential == "":
-        return words.say("agenda-confidential-number", number=brief.labels[one.item.id].cited)
+        return words.say("agenda-confidential-number", item=cite_item(one.item.id, brief, words))
     line = item_stands(one, brief, words, ITEM_TITLE_LIMIT, with_progress=brief.sitting.state != "sitting")
+    line = add_letter(line, one, brief, words)
     line = join_facts(line, *list_arrangements(one, brief, words), *count_uploads(one, words))
     if one.item.words:
         line = words.say("dash", first=line, second=_summarise(one, words).removesuffix("."))

@@ -25,7 +25,7 @@ from bot.views.components.blocks import (
 )
 from bot.views.components.shortened import in_pieces
 from bot.views.decisions.wording import reason_kept
-from bot.views.meetings.items import TITLE, add_number, item_title, numbered_title
+from bot.views.meetings.items import TITLE, add_letter, add_number, is_named_by_heading, item_title, numbered_title
 from bot.views.meetings.who_is_there import who
 
 if TYPE_CHECKING:
@@ -46,6 +46,11 @@ def number_items(brief: MeetingBrief) -> dict[str, int]:
     return {entry.item.id: number for number, entry in brief.agenda}
 
 
+def list_shown(brief: MeetingBrief) -> list[ItemBrief]:
+    """Return the items on the agenda, except withheld parts that nothing would tell from their heading."""
+    return [entry for _, entry in brief.agenda if not (entry.is_withheld and is_named_by_heading(entry, brief))]
+
+
 def render_numbered(lines: Sequence[tuple[ItemBrief, str]], brief: MeetingBrief, lead: str = "") -> list[Block]:
     """Render a line about each item after its number, in blocks that can be dropped from the end if they don't fit."""
     heading = paragraph(f"{lead}\n" if brief.has_typed_numbers else lead, bold=True) if lead else None
@@ -60,7 +65,7 @@ def render_outline(brief: MeetingBrief, words: Words) -> tuple[list[str], list[B
 
     It shows no progress, so a meeting doesn't cause edits. It leaves half of the message for whatever is being asked.
     """
-    listed = [(entry, item_title(entry, words, TITLE)) for _, entry in brief.agenda]
+    listed = [(entry, add_letter(item_title(entry, words, TITLE), entry, brief, words)) for entry in list_shown(brief)]
     lines = [add_number(title, entry, brief) for entry, title in listed]
     blocks = render_numbered(listed, brief, words.say("tomorrow-agenda"))
     if waiting := [item_title(entry, words, TITLE) for entry in brief.items if entry.item.state == "proposed"]:

@@ -62,7 +62,7 @@ def edit_item(brief: MeetingBrief, entry: ItemBrief, words: Words) -> Block:
     blocks += _render_separation(brief, entry, words)
     if item.id in numbers:
         part = [numbers[sibling.id] for sibling in list_part([sibling.item for sibling in brief.items], item)]
-        choices = [(str(number), brief.label(number).cited) for number in part]
+        choices = [(str(number), _name_position(number, brief, words)) for number in part]
         position = question("position", "agenda-position", words)
         blocks.append(form.chosen(position, choices, entered=str(numbers[item.id])))
     minutes = question("minutes", "agenda-minutes-allowed", words, optional=True)
@@ -73,6 +73,11 @@ def edit_item(brief: MeetingBrief, entry: ItemBrief, words: Words) -> Block:
         form.typed(papers, entered=item.papers, lines=True, most=PAPERS_LIMIT),
     ]
     return form.sheet("agenda.edit-item", "edit-item", blocks, words, about=item.id)
+
+
+def _name_position(position: int, brief: MeetingBrief, words: Words) -> str:
+    label = brief.label(position)
+    return label.cited if label.is_numbered else listed_title(dict(brief.agenda)[position], brief, words)
 
 
 def _render_separation(brief: MeetingBrief, entry: ItemBrief, words: Words) -> list[Block]:

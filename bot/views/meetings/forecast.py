@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.views.components.blocks import Block, paragraph, rich
-from bot.views.meetings.items import listed_title
+from bot.views.meetings.items import cite_items, listed_title
 from bot.views.meetings.who_is_there import describe_needed_office
 
 if TYPE_CHECKING:
@@ -62,9 +62,11 @@ def _describe_proxy_votes(brief: MeetingBrief, items: frozenset[str], words: Wor
     entries = [entry for _, entry in brief.agenda if entry.item.id in items and not entry.is_withheld]
     if not entries:
         return ""
-    if len(entries) > MAX_TITLES:
-        labels = brief.labels
-        names = ", ".join(labels[entry.item.id].cited for entry in entries)
+    labels = [brief.labels[entry.item.id] for entry in entries]
+    if len(entries) > MAX_TITLES and all(label.is_numbered for label in labels):
+        names = ", ".join(label.cited for label in labels)
+    elif len(entries) > MAX_TITLES:
+        names = cite_items((entry.item.id for entry in entries), brief, words)
     else:
         names = "; ".join(listed_title(entry, brief, words) for entry in entries)
     return words.say("meeting-forecast-proxies", count=len(entries), items=names)

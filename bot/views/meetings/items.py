@@ -5,9 +5,10 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
+from bot.rules.parsing.agendas import SUB_ITEM
 from bot.services.common.fields import ITEM_TITLE_LIMIT
-from bot.services.common.visibility import Shown
-from bot.services.matters.labels import is_part_of
+from bot.services.common.visibility import WITHHELD, Shown
+from bot.services.matters.labels import is_part_of, list_headings
 from bot.services.record.decision_status import MayAct
 from bot.text import Words, holder_of, own, stress
 from bot.text.urgent import choose_variant
@@ -66,23 +67,99 @@ def _name_minutes(entry: ItemBrief, pasted: str, words: Words) -> str:
     return words.say(key, title=pasted, date=day)
 
 
+def cite_item(item: str, brief: MeetingBrief, words: Words) -> str:
+    """Name the listed item with this ID, as in "item 4", "“Minibus bid”" or "confidential item A".
+
+    Every reader gets the same name, because the sentence may be in Part I or on a shared screen.
+    """
+    label = brief.labels[item]
+    if label.is_numbered:
+        return words.say("cite-number", count=1, numbers=label.cited)
+    if label.letter:
+        return words.say("cite-letter", count=1, letters=label.letter)
+    entries = {entry.item.id: entry for entry in brief.items}
+    if entries[item].confidential is None:
+        cited = words.say("cite-title", title=item_title(entries[item], words, TITLE).removesuffix("."))
+        return _tell_apart(cited, entries[item], brief, words)
+    if label.heading and entries[label.heading].confidential is not None:
+        return words.say("cite-part", item=cite_item(label.heading, brief, words))
+    return words.say("cite-confidential")
+
+
+def cite_items(items: Iterable[str], brief: MeetingBrief, words: Words) -> str:
+    """Name several, as in "items 3 and 4" or "item 3 and “Minibus bid”"."""
+    idents, by_id = list(items), brief.labels
+    labels = [by_id[ident] for ident in idents]
+    if all(label.is_numbered for label in labels):
+        return words.say("cite-number", count=len(labels), numbers=words.listing(label.cited for label in labels))
+    if all(label.letter for label in labels):
+        return words.say("cite-letter", count=len(labels), letters=words.listing(label.letter for label in labels))
+    return words.listing(dict.fromkeys(cite_item(ident, brief, words) for ident in idents))
+
+
+def cite_positions(positions: Iterable[int], brief: MeetingBrief, words: Words) -> str:
+    """Name the items that have these positions in `brief.agenda`."""
+    idents = list(brief.labels)
+    return cite_items((idents[position - 1] for position in positions), brief, words)
+
+
 def numbered_title(entry: ItemBrief, brief: MeetingBrief, words: Words, *, is_alone: bool = False) -> str:
     """Return an item's title after its number, as in "3.1 Payments". One that is not on the agenda has no number."""
-    return add_number(_name_heading(item_title(entry, words), entry, brief, words), entry, brief, is_alone=is_alone)
+    plain = item_title(entry, words)
+    title = _name_heading(plain, entry, brief, words)
+    if is_alone and title == plain:
+        title = _tell_apart(title, entry, brief, words)
+    return add_number(add_letter(title, entry, brief, words), entry, brief, is_alone=is_alone)
+
+
+def _tell_apart(text: str, entry: ItemBrief, brief: MeetingBrief, words: Words) -> str:
+    """Name the heading of a part with no number, if another item has the same title, as "To note" often does."""
+    label = brief.labels.get(entry.item.id) if entry.item.heading and Shown.AGENDA in brief.shown else None
+    if label is None or label.heading is None or label.is_numbered:
+        return text
+    beside = brief.part_one if entry.confidential is None else brief.part_two
+    if sum(other.item.title == entry.item.title for _, other in beside) <= 1:
+        return text
+    return words.say("sub-item-under", title=text, heading=cite_item(label.heading, brief, words))
 
 
 def _name_heading(title: str, entry: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     """Say which item a sub-item is part of, if its number no longer shows that."""
     labels = brief.labels if entry.item.heading and Shown.AGENDA in brief.shown else {}
     label = labels.get(entry.item.id)
-    if label is None or label.heading is None or is_part_of(label.cited, labels[label.heading].cited):
+    if label is None or label.heading is None:
         return title
-    return words.say("sub-item-of", title=title, number=labels[label.heading].cited)
+    heading = labels[label.heading]
+    if label.is_numbered:
+        is_clear = heading.is_numbered and is_part_of(label.cited, heading.cited)
+    else:
+        is_clear = bool(entry.item.label) and _is_under_heading(entry, brief)
+    if is_clear:
+        return title
+    return words.say("sub-item-under", title=title, heading=cite_item(label.heading, brief, words))
+
+
+def _is_under_heading(entry: ItemBrief, brief: MeetingBrief) -> bool:
+    """Return whether nothing but other parts of an item's heading comes between the two, in one part of the agenda."""
+    headings = {ident: label.heading for ident, label in brief.labels.items()}
+    heading = headings.get(entry.item.id)
+    beside = [other.item.id for _, other in (brief.part_one if entry.confidential is None else brief.part_two)]
+    if heading is None or heading not in beside:
+        return False
+    between = beside[beside.index(heading) + 1 : beside.index(entry.item.id) + 1]
+    return bool(between) and all(heading in list_headings(ident, headings) for ident in between)
+
+
+def is_named_by_heading(entry: ItemBrief, brief: MeetingBrief) -> bool:
+    """Return whether a confidential part has neither a number nor a letter, so that Part I does not mention it."""
+    label = brief.labels[entry.item.id]
+    return bool(label.heading) and entry.item.confidential is not None and not (label.is_numbered or label.letter)
 
 
 def listed_title(entry: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     """Return a short title for a menu or a sentence. It has its number if the agenda's numbers were typed."""
-    return menu_title(entry, brief.menu_numbers if Shown.AGENDA in brief.shown else {}, words)
+    title = menu_title(entry, brief.menu_numbers if Shown.AGENDA in brief.shown else {}, words)
+    return add_letter(_tell_apart(title, entry, brief, words), entry, brief, words)
 
 
 def menu_title(entry: ItemBrief, numbers: Mapping[str, str], words: Words) -> str:
@@ -93,9 +170,20 @@ def menu_title(entry: ItemBrief, numbers: Mapping[str, str], words: Words) -> st
 def add_number(text: str, entry: ItemBrief, brief: MeetingBrief, *, is_alone: bool = False) -> str:
     """Put an item's number before text about it. `is_alone` means that the item above it is not shown."""
     if Shown.AGENDA not in brief.shown:  # A guest sees only their own items, from which no number can be worked out.
-        return f"{entry.item.label} {text}" if entry.item.label else text
+        return f"{entry.item.label} {text}" if entry.item.label not in (None, "", SUB_ITEM) else text
     label = brief.labels.get(entry.item.id)
-    return text if label is None else f"{label.alone if is_alone else label.shown} {text}"
+    if label is None or not label.shown:
+        return text
+    return f"{label.alone if is_alone else label.shown} {text}"
+
+
+def add_letter(text: str, entry: ItemBrief, brief: MeetingBrief, words: Words) -> str:
+    """Put "Confidential item A" before text about an item that is cited in that way."""
+    label = brief.labels.get(entry.item.id) if entry.confidential is not None and Shown.AGENDA in brief.shown else None
+    if label is None or not label.letter:
+        return text
+    key = "item-lettered.alone" if text == words.called(WITHHELD) else "item-lettered"
+    return words.say(key, letter=label.letter, text=text)
 
 
 def find_proposer(entry: ItemBrief) -> str:
@@ -159,7 +247,7 @@ def item_stands(
     if one.asks:
         title = words.say("item-asks", title=title, asks=words.say(f"item-asks-{one.asks}"))
     now = brief.sitting.item == one.item.id and brief.sitting.state == "sitting"
-    if not with_progress or (not now and one.item.state == "accepted"):
+    if not with_progress or (not now and (one.item.state == "accepted" or brief.follows_heading(one))):
         stop = describe_stop(one, words)
         return words.say("item-line", title=title, state=stop[:1].lower() + stop[1:]) if stop else title
     status = words.say("item-state-now") if now else describe_outcome(one, brief, words)

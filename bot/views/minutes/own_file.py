@@ -11,6 +11,7 @@ from bot.views.components import form, pages
 from bot.views.components.blocks import actions, asking_first, bullets, button, paragraph, primary, rich, section
 from bot.views.components.form import Field, question
 from bot.views.decisions.paper_fields import describe_file
+from bot.views.meetings.items import cite_items, is_named_by_heading
 from bot.views.meetings.meeting import render_message, which
 from bot.writers.uploads import MAX_MEGABYTES
 
@@ -134,9 +135,12 @@ def _ask_about_part_two(brief: MeetingBrief, contents: Contents, words: Words) -
 
 
 def _list_confidential(brief: MeetingBrief, words: Words) -> list[str]:
-    """Give numbers only, because the reader may be ruled out of an item."""
-    numbers = [brief.label(position).cited for position, _ in brief.part_two]
+    """Give no titles, because the reader may be ruled out of an item."""
+    labels = {entry.item.id: brief.label(at) for at, entry in brief.part_two if not is_named_by_heading(entry, brief)}
+    numbers = [label.cited for label in labels.values() if label.is_numbered]
     items = [words.say("leave-out-items", numbers=words.listing(numbers), count=len(numbers))] if numbers else []
+    if unnumbered := [ident for ident, label in labels.items() if not label.is_numbered]:
+        items.append(cite_items(unnumbered, brief, words))
     return [*items, words.say("leave-out-earlier")]
 
 

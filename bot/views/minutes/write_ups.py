@@ -14,6 +14,7 @@ from bot.views.decisions.entries import describe_cost_answer
 from bot.views.decisions.layout import MAX_NAME, compose, join_facts
 from bot.views.decisions.readers import describe_agreeing
 from bot.views.decisions.status import name_status
+from bot.views.meetings.items import cite_item
 from bot.views.meetings.meeting import render_message
 from bot.views.meetings.proxy_votes import render_unused
 from bot.views.minutes.drafted import render_summary
@@ -137,8 +138,8 @@ def _render_row(brief: MeetingBrief, row: _Row, words: Words, wording: int, *, i
     result = name_status(row.status, words) if row.status else ""
     item = words.called(own(decision.stored_title, SHORT_TITLE)) if decision.stored_title != decision.title else ""
     facts = cost if is_short else join_facts(item, cost, result, decision.ref)
-    if title == decision.ref and (number := _cite_item(brief, decision)):
-        title = words.say("paper-short-item", title=title, number=number)
+    if title == decision.ref and (item := _cite_item(brief, decision, words)):
+        title = words.say("cite-after-title", title=title, item=item)
     lines = [_describe(brief, row, entry, words) for entry in entries if entry.choice or entry.how != "voted"]
     if row.has_cost_answer:
         lines.insert(0, describe_cost_answer(decision, _name(brief, decision.cost_confirmed_by or ""), words))
@@ -152,9 +153,9 @@ def _render_row(brief: MeetingBrief, row: _Row, words: Words, wording: int, *, i
     return section(strong(title), facts, *lines, accessory=incorrect if can_object else None)
 
 
-def _cite_item(brief: MeetingBrief, motion: Decision) -> str:
-    numbers = (number for number, item in brief.agenda if any(put.decision.id == motion.id for put in item.put))
-    return next((brief.label(number).cited for number in numbers), "")
+def _cite_item(brief: MeetingBrief, motion: Decision, words: Words) -> str:
+    entries = (entry for _, entry in brief.agenda if any(put.decision.id == motion.id for put in entry.put))
+    return next((cite_item(entry.item.id, brief, words) for entry in entries), "")
 
 
 def _can_answer(brief: MeetingBrief, entry: OwnEntry) -> bool:

@@ -13,7 +13,16 @@ from bot.services.agenda.paper_dates import list_links
 from bot.services.read_models.report import ReportBrief
 from bot.text import own, person
 from bot.views.components.from_paper import drop_signing
-from bot.views.meetings.items import describe_stop, item_title, list_summary, numbered_title
+from bot.views.meetings.items import (
+    add_letter,
+    cite_item,
+    cite_positions,
+    describe_stop,
+    is_named_by_heading,
+    item_title,
+    list_summary,
+    numbered_title,
+)
 from bot.views.meetings.papers import describe_added, describe_withdrawals
 from bot.views.papers.head import also_here, build_lead, by_name, list_opening_words, list_time_and_venue, paper_of
 from bot.views.papers.minute_actions import build_action_table
@@ -89,7 +98,7 @@ def papers_of(text: str) -> list[tuple[str, str]]:
 def _build(brief: MeetingBrief, kind: str, enclosures: dict[str, Paper], uploaded: Uploaded, words: Words) -> Paper:
     """Build the agenda or pack, with confidential items on the marked pages of Part II.
 
-    Part I gives only the number and reason of a confidential item.
+    Part I gives only the number or letter, and the reason, of a confidential item.
     """
     parts: list[Part] = [*build_lead(brief.body, words), *list_time_and_venue(brief, words)]
     if chair := brief.holders.get(brief.stand_in or brief.terms.chair or ""):
@@ -98,9 +107,8 @@ def _build(brief: MeetingBrief, kind: str, enclosures: dict[str, Paper], uploade
     parts += _tabulate(brief.part_one, brief, words) if brief.agenda else [_make_sentence("paper-items-none", words)]
     if brief.part_two:
         parts.append(Heading(level=2, runs=runs(words.say("minute-part-two"), words)))
-        parts.append(
-            Bullets(items=tuple(_mention(brief.label(number).cited, entry, words) for number, entry in brief.part_two))
-        )
+        named = (entry for _, entry in brief.part_two if not is_named_by_heading(entry, brief))
+        parts.append(Bullets(items=tuple(_mention(entry, brief, words) for entry in named)))
     parts += [_make_sentence("paper-declare", words)] if brief.sitting.state == "called" else []
     parts += _list_actions(brief, words, part_two=False)
 
@@ -125,11 +133,12 @@ def _describe_status(brief: MeetingBrief, words: Words) -> str:
     return words.say("paper-status-agenda", day=words.date(agreed, brief.meeting.zone))
 
 
-def _mention(number: str, entry: ItemBrief, words: Words) -> Runs:
+def _mention(entry: ItemBrief, brief: MeetingBrief, words: Words) -> Runs:
+    item = cite_item(entry.item.id, brief, words)
     reason = own(entry.confidential or "", REASON).removesuffix(".")
     if not reason:
-        return runs(words.say("agenda-confidential-number", number=number), words)
-    return runs(words.say("agenda-confidential-item", number=number, reason=reason), words)
+        return runs(words.say("agenda-confidential-number", item=item), words)
+    return runs(words.say("agenda-confidential-item", item=item, reason=reason), words)
 
 
 def _tabulate(items: Numbered, brief: MeetingBrief, words: Words) -> list[Part]:
@@ -138,7 +147,7 @@ def _tabulate(items: Numbered, brief: MeetingBrief, words: Words) -> list[Part]:
     rows = [
         {
             "number": _format_number(brief.label(number)),
-            "item": _describe(entry, words),
+            "item": add_letter(_describe(entry, words), entry, brief, words),
             "presenter": person(entry.item.presenter) if entry.item.presenter else "",
             "time": _describe_time(entry, starts.get(entry.item.id, ""), words),
         }
@@ -147,7 +156,8 @@ def _tabulate(items: Numbered, brief: MeetingBrief, words: Words) -> list[Part]:
     if not rows:
         return []
     widths = {name: width for name, width in _WIDTHS.items() if any(row[name] for row in rows)}
-    widths["number"] = _measure_numbers(brief, widths["number"])
+    if "number" in widths:
+        widths["number"] = _measure_numbers(brief, widths["number"])
     widths["item"] = 100 - sum(widths.values())
     table = Table(
         about=words.say("agenda-table-about"),
@@ -159,12 +169,13 @@ def _tabulate(items: Numbered, brief: MeetingBrief, words: Words) -> list[Part]:
 
 
 def _format_number(label: Label) -> str:
-    return label.shown.removesuffix(".") if label.shown[0].isdigit() else label.shown
+    return label.shown.removesuffix(".") if label.shown[:1].isdigit() else label.shown
 
 
 def _measure_numbers(brief: MeetingBrief, least: int) -> int:
     """Return a width for the column of numbers in which none, such as 41/2122, has to wrap."""
-    return min(max(least, *(2 * len(label.cited) + 1 for label in brief.labels.values())), MAX_NUMBER_WIDTH)
+    widths = (2 * len(label.cited) + 1 for label in brief.labels.values() if label.is_numbered)
+    return min(max(least, *widths), MAX_NUMBER_WIDTH)
 
 
 def _describe(entry: ItemBrief, words: Words) -> str:
@@ -226,7 +237,7 @@ def _build_pack(
         for upload in joined:
             anchor = _make_anchor(number, uploaded.list_for(entry).index(upload) + 1)
             title = words.say(
-                "agenda-enclosure-title", number=brief.label(number).cited, title=own(upload.title, TITLE)
+                "agenda-enclosure-title", item=cite_item(entry.item.id, brief, words), title=own(upload.title, TITLE)
             )
             follows = runs(words.say("agenda-upload-follows", count=upload.pages), words)
             parts.append(Heading(level=2, runs=runs(title, words), anchor=anchor))
@@ -277,7 +288,8 @@ def _list_papers(
     rows: list[tuple[Runs, ...]] = []
     for number, entry in items:
         papers: list[Runs] = []
-        cited = brief.label(number).cited
+        label = brief.label(number)
+        cited = label.cited if label.is_numbered else ""
         if (enclosed := enclosures.get(entry.item.id)) is not None:
             papers.append(
                 add_page(runs(words.say("agenda-enclosed", title=enclosed.title), words), _make_anchor(number))
@@ -288,10 +300,12 @@ def _list_papers(
         dates = {index: added_at for index, (_, added_at) in enumerate(list_links(entry.item), 1)}
         linked = papers_of("\n".join((entry.item.papers, (entry.about.papers or "") if entry.about else "")))
         for index, (title, link) in enumerate(linked, 1):
-            name = title or words.say("agenda-untitled-paper", number=f"{cited}.{index}", site=get_host(link))
+            reference = f"{cited}.{index}" if cited else str(index)
+            name = title or words.say("agenda-untitled-paper", number=reference, site=get_host(link))
             papers.append(add_date((Run(words=name, link=link),), dates.get(index)))
         papers += [runs(line, words) for line in describe_withdrawals(entry, brief, words)]
-        rows += [(runs(cited, words), runs(item_title(entry, words), words), paper) for paper in papers]
+        subject = add_letter(item_title(entry, words), entry, brief, words)
+        rows += [(runs(cited, words), runs(subject, words), paper) for paper in papers]
     if not rows:
         return _make_sentence("agenda-no-papers-in-part" if brief.part_two else "paper-papers-none", words)
     heads = tuple(words.say(f"column-{name}") for name in ("number", "item", "paper"))
@@ -320,7 +334,7 @@ def _render(enclosure: Enclosure, words: Words) -> Paper:
 
 def _enclose(number: int, paper: Paper, brief: MeetingBrief, words: Words) -> list[Part]:
     """Return a whole document as a section of the pack, on a new page and with its own status."""
-    title = words.say("agenda-enclosure-title", number=brief.label(number).cited, title=paper.title)
+    title = words.say("agenda-enclosure-title", item=cite_positions([number], brief, words), title=paper.title)
     lines = (Para(runs=runs(line, words)) for line in (paper.body, paper.subtitle, paper.status) if line)
     language_note = Para(runs=also_here(words), look="lead")
     # The pack has small print of its own, and its copy of the minutes is not the one that is signed.

@@ -10,7 +10,7 @@ from bot.services.read_models.minutes_editions import without_later_disputes
 from bot.services.record.decision_status import FINAL, NOT_FINAL, VOID, State
 from bot.text import own
 from bot.text.marks import MAX_TEXT_LENGTH
-from bot.views.meetings.items import item_title
+from bot.views.meetings.items import cite_item, item_title
 from bot.views.meetings.result_status import classify_ratification
 from bot.views.papers.minute_actions import select_actions
 from bot.views.papers.minute_order import sort_as_taken
@@ -19,7 +19,7 @@ from bot.views.papers.released_results import choose_motion_label, choose_ratifi
 from bot.views.papers.runs import labelled, runs
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Container, Iterable
+    from collections.abc import Container, Iterable
 
     from bot.papers.paper import Part, Runs
     from bot.services.read_models.items import ItemBrief, PutBrief
@@ -83,8 +83,12 @@ def in_short(
     unanswered = {item.item.id for item in brief.items if is_unanswered(item, brief)}
     actions = select_actions(brief.actions, brief, part_two=False)
     items = sort_as_taken((brief if is_current else without_later_disputes(brief)).part_one, brief)
-    labelled_items = [(brief.label(number).cited, item) for number, item in items]
-    titles = _group_titles(labelled_items, words, lambda item: _list_entries(item, words, unanswered, most))
+    titles = _group_titles(
+        (label, _add_citation(title, item, brief, words))
+        for _, item in items
+        if not brief.follows_heading(item)
+        for label, title in _list_entries(item, words, unanswered, most)
+    )
     lines = _make_lines(titles, len(actions), words, is_abridged=is_abridged)
     if not brief.part_two:
         return [Bullets(items=lines) if lines else Para(runs=runs(words.say("minute-summary-none.all"), words))]
@@ -97,17 +101,28 @@ def list_outcomes(
     items: Iterable[tuple[int, ItemBrief]], actions: int, words: Words, unanswered: Container[str] = ()
 ) -> tuple[Runs, ...]:
     """Return the summary in the original layout, which is abridged and lists referred items as deferred."""
-    titles = _group_titles(items, words, lambda item: _list_original_entries(item, words, unanswered))
+    titles = _group_titles(
+        (label, words.say("paper-short-item", title=title, number=number))
+        for number, item in items
+        for label, title in _list_original_entries(item, words, unanswered)
+    )
     return _make_lines(titles, actions, words, is_abridged=True)
 
 
-def _group_titles(
-    items: Iterable[tuple[int | str, ItemBrief]], words: Words, list_entries: Callable[[ItemBrief], Iterable[Entry]]
-) -> dict[str, list[str]]:
+def _add_citation(title: str, item: ItemBrief, brief: MeetingBrief, words: Words) -> str:
+    """Say which item an outcome is under, unless that would only repeat the title."""
+    cited = cite_item(item.item.id, brief, words)
+    if brief.labels[item.item.id].is_numbered:
+        return words.say("cite-after-title", title=title, item=cited)
+    if item.about is not None or title == item_title(item, words):
+        return title
+    return words.say("cite-after-title.under", title=title, item=cited)
+
+
+def _group_titles(entries: Iterable[Entry]) -> dict[str, list[str]]:
     titles: dict[str, list[str]] = {}
-    for number, item in items:
-        for label, title in list_entries(item):
-            titles.setdefault(label, []).append(words.say("paper-short-item", title=title, number=number))
+    for label, title in entries:
+        titles.setdefault(label, []).append(title)
     return titles
 
 

@@ -14,6 +14,7 @@ from bot.services.people.meeting_times import was_during
 from bot.services.people.places import list_ordinary_seats
 from bot.text import body_words, person, title_of
 from bot.views.components.cover import describe_lodging
+from bot.views.meetings.items import cite_positions
 from bot.views.meetings.who_is_there import add_unmet_conditions, counts_partners, doubts, quorum_line
 from bot.views.papers.minute_names import (
     find_meeting_chair,
@@ -161,11 +162,11 @@ def _describe_ruled_items(stays: Sequence[Stay], brief: MeetingBrief, words: Wor
     taken = {moment.number for moment in list_moments(brief) if any(stay.covers(moment.at) for stay in stays)}
     member = brief.holders.get(stays[0].seat)
     numbers = [
-        brief.label(number).cited
+        number
         for number, entry in brief.agenda
         if number in taken and (entry.put or any(conflict.declared_by == member for conflict in entry.declared))
     ]
-    return [words.say("minute-for-items", count=len(numbers), numbers=words.listing(numbers))] if numbers else []
+    return [words.say("minute-for-items", items=cite_positions(numbers, brief, words))] if numbers else []
 
 
 def _is_only_attending(stays: Sequence[Stay], brief: MeetingBrief) -> bool:
@@ -296,8 +297,8 @@ def _list_attending(brief: MeetingBrief, words: Words) -> list[str]:
 
 
 def _describe_invitation(who: str, brief: MeetingBrief, words: Words) -> list[str]:
-    numbers = [brief.label(number).cited for number, entry in brief.agenda if who in entry.invited]
-    return [words.say("minute-for-items", count=len(numbers), numbers=words.listing(numbers))] if numbers else []
+    numbers = [number for number, entry in brief.agenda if who in entry.invited]
+    return [words.say("minute-for-items", items=cite_positions(numbers, brief, words))] if numbers else []
 
 
 def _add_details(name: str, details: Sequence[str], words: Words) -> str:
@@ -318,10 +319,9 @@ def _describe_times(stays: Sequence[Stay], brief: MeetingBrief, words: Words) ->
         if not first:
             details.append(_say_with_time("minute-from", since if is_timed else None, brief, words))
         elif last_missed and list_untimed(last_missed, first, brief):
-            cited_items = {"number": brief.label(last_missed).cited, "next": brief.label(first).cited}
-            details.append(words.say("minute-from-between", **cited_items))
+            details.append(words.say("minute-from-between", items=_cite_both(last_missed, first, brief, words)))
         else:
-            details.append(words.say("minute-from-item", number=brief.label(first).cited))
+            details.append(words.say("minute-from-item", item=cite_positions([first], brief, words)))
     between = [
         moment for moment in moments if (since is None or since <= moment.at) and (until is None or moment.at <= until)
     ]
@@ -330,13 +330,12 @@ def _describe_times(stays: Sequence[Stay], brief: MeetingBrief, words: Words) ->
         # Declarations can be marked as finished by the first motion, when a deputy already has the seat for it.
         attended.update(number for number, entry in brief.agenda if entry.item.kind is ItemKind.DECLARATIONS)
     if missed := _list_missed(stays, between, attended, brief):
-        numbers = words.listing(brief.label(number).cited for number in missed)
-        details.append(words.say("minute-missed-items", count=len(missed), numbers=numbers))
+        details.append(words.say("minute-missed-items", items=cite_positions(missed, brief, words)))
     if until is not None:
         key = "minute-until" if stays[-1].handed_over else "minute-left"
         if between:
             following = next((moment.number for moment in moments if moment.at > until), None)
-            when, facts = _place_departure(between[-1].number, following, brief)
+            when, facts = _place_departure(between[-1].number, following, brief, words)
             details.append(_say_with_time(f"{key}-{when}", until if is_timed else None, brief, words, **facts))
         else:
             details.append(_say_with_time(key, until if is_timed else None, brief, words))
@@ -359,14 +358,18 @@ def _list_missed(
     return list(dict.fromkeys(missed))
 
 
-def _place_departure(last: int, following: int | None, brief: MeetingBrief) -> tuple[str, dict[str, str]]:
+def _place_departure(last: int, following: int | None, brief: MeetingBrief, words: Words) -> tuple[str, dict[str, str]]:
     """Return the end of the message key for leaving between two items, and its variables."""
-    facts = {"number": brief.label(last).cited}
+    facts = {"item": cite_positions([last], brief, words)}
     if following == last:
         return "during", facts
     if not list_untimed(last, following, brief):
         return "after", facts
-    return ("later", facts) if following is None else ("between", {**facts, "next": brief.label(following).cited})
+    return ("later", facts) if following is None else ("between", {"items": _cite_both(last, following, brief, words)})
+
+
+def _cite_both(earlier: int, later: int, brief: MeetingBrief, words: Words) -> str:
+    return words.listing(cite_positions([position], brief, words) for position in (earlier, later))
 
 
 def _follow_corrected_order(stays: Sequence[Stay], moments: Sequence[Moment]) -> tuple[list[Stay], list[Moment]]:

@@ -12,6 +12,7 @@ from bot.services.record.how_reached import SetAside
 from bot.text import body_words, own
 from bot.views.components.rulers import name_directors
 from bot.views.decisions.conflicts import NATURE, after_close
+from bot.views.meetings.items import cite_item, cite_positions
 from bot.views.papers.minute_names import find_occupant, is_own_chair, name_member, name_person
 from bot.views.papers.runs import runs
 from storage.facts import Conflict, InError, ItemConflict, ItemKind, ItemState, SittingState
@@ -72,14 +73,13 @@ def _list_barred(item: ItemBrief) -> tuple[str, ...]:
     return (*item.recused, *(item.answer.vote.recused if item.answer and item.answer.vote else ()))
 
 
-def _cite_source(entries: Sequence[Entry], item: ItemBrief, brief: MeetingBrief) -> str:
-    """Return the number of the heading or part whose interest and rulings these entries only repeat, or ""."""
+def _find_cited_source(entries: Sequence[Entry], item: ItemBrief, brief: MeetingBrief) -> str:
+    """Return the ID of the heading or part whose interest and rulings these entries only repeat, or ""."""
     source = _find_source(entries[0], item, brief)
     if source is None or any(_find_source(entry, item, brief) is None for entry in entries):
         return ""
     is_readable = source.confidential is None or (item.confidential is not None and not source.is_withheld)
-    label = brief.labels.get(source.item.id)
-    return label.cited if label and is_readable else ""
+    return source.item.id if is_readable and source.item.id in brief.labels else ""
 
 
 def _find_source(entry: Entry, item: ItemBrief, brief: MeetingBrief) -> ItemBrief | None:
@@ -101,8 +101,13 @@ def _ended_before_declarations(brief: MeetingBrief) -> bool:
 
 def describe_interests(number: int, item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
     """Return a paragraph for each interest in an item, unless it is set out under a heading or part."""
-    own_interests = (entries for entries in _group_entries(item) if not _cite_source(entries, item, brief))
+    own_interests = (entries for entries in _group_entries(item) if not _find_cited_source(entries, item, brief))
     return [Para(runs=runs(_describe(number, entries, item, brief, words), words)) for entries in own_interests]
+
+
+def has_own_interests(item: ItemBrief, brief: MeetingBrief) -> bool:
+    """Return whether an item has an interest or ruling that does not only repeat its heading's."""
+    return not all(_find_cited_source(entries, item, brief) for entries in _group_entries(item))
 
 
 def recall_interests(item: ItemBrief, declared_at: int | None, brief: MeetingBrief, words: Words) -> list[str]:
@@ -111,7 +116,7 @@ def recall_interests(item: ItemBrief, declared_at: int | None, brief: MeetingBri
     `declared_at` is the number of the agenda item that gives the details, if there is one.
     """
     interests = _group_entries(item)
-    declarations = "" if declared_at is None else brief.label(declared_at).cited
+    declarations = "" if declared_at is None else dict(brief.agenda)[declared_at].item.id
     late = [entries for entries in interests if _is_after_the_vote(entries, item)]
     sentences = [_describe_late(entries[0], item, brief, words) for entries in late]
     sentences += [
@@ -119,10 +124,10 @@ def recall_interests(item: ItemBrief, declared_at: int | None, brief: MeetingBri
             "minute-happened.recalled" if _is_as_happened(entries[-1], item, brief) else "minute-interest-recalled",
             who=name_person(entries[-1].declared_by, brief, words),
             ruling=entries[-1].ruling.value if entries[-1].ruling else "none",
-            number=number,
+            item=cite_item(source, brief, words),
         )
         for entries in interests
-        if (number := declarations or _cite_source(entries, item, brief))
+        if (source := declarations or _find_cited_source(entries, item, brief))
         if entries[-1].in_error is not InError.AGREED and entries not in late
     ]
     sentences += [
@@ -194,14 +199,14 @@ def describe_nature(nature: str, words: Words) -> str:
 def _describe(number: int, entries: Sequence[Entry], item: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     first = entries[0]
     facts = {"who": name_person(first.declared_by, brief, words), "nature": describe_nature(first.nature, words)}
+    facts["item"] = cite_positions([number], brief, words)
     if first.raised_by:
         by = _name_ruler(first.raised_by, brief, words)
-        opening = words.say("minute-asked-to-abstain", by=by, number=brief.label(number).cited, **facts)
+        opening = words.say("minute-asked-to-abstain", by=by, **facts)
     else:
         details = "none" if first.nature == NOT_DESCRIBED else "given"
-        number_cited = brief.label(number).cited
         key = "minute-interest-earlier" if _was_declared_elsewhere(entries[-1], item, brief) else "minute-interest"
-        opening = words.say(key, kind=first.kind, number=number_cited, details=details, **facts)
+        opening = words.say(key, kind=first.kind, details=details, **facts)
     return " ".join([opening, *(_describe_ruling(entry, item, brief, words) for entry in entries)])
 
 

@@ -28,11 +28,15 @@ class Moment:
 
 
 def list_moments(brief: MeetingBrief) -> list[Moment]:
-    """List when each motion was put and decided, and when each other item was finished, in the order of business."""
+    """List when each motion was put and decided, and when each other item was finished, in the order of business.
+
+    Moving past a line such as a section title is not business.
+    """
     began = brief.sitting.began_at or brief.meeting.held_at
     moments = sorted(
         Moment(at, number, is_vote_open)
         for number, entry in brief.agenda
+        if entry.item.note or not brief.follows_heading(entry)
         for at, is_vote_open in list_item_times(entry.item, [put.decision for put in entry.put], began)
     )
     numbers = {entry.item.id: number for number, entry in brief.agenda}

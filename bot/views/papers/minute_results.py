@@ -30,6 +30,7 @@ from bot.views.decisions.status import describe_status
 from bot.views.decisions.tallies import agreed_there, describe_agreement, describe_turnout, explains_result
 from bot.views.decisions.ties import TIES, describe_declined_casting, explain_tie
 from bot.views.decisions.unchecked_rules import describe_answers, quote_rule
+from bot.views.meetings.items import cite_item, cite_items
 from bot.views.meetings.motions import describe_support
 from bot.views.meetings.result_status import classify_ratification
 from bot.views.papers.minute_names import find_occupant, is_own_chair, name_member, name_person
@@ -161,8 +162,8 @@ def _describe_uncovered(put: PutBrief, brief: MeetingBrief, words: Words) -> str
     if put.covers is None:
         return ""
     parts = list_parts((entry.item for entry in brief.items), put.item)
-    numbers = [brief.labels[part.id].cited for part in parts if part.id not in put.covers and part.id in brief.labels]
-    return words.say("minute-not-covered", count=len(numbers), numbers=words.listing(numbers)) if numbers else ""
+    left_out = [part.id for part in parts if part.id not in put.covers and part.id in brief.labels]
+    return words.say("minute-not-covered", items=cite_items(left_out, brief, words)) if left_out else ""
 
 
 def _introduce_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[str]:
@@ -591,8 +592,11 @@ def _describe_ending(item: ItemBrief, brief: MeetingBrief, words: Words) -> list
     is_said = not item.item.deferred_until and is_split(item.item, [put.outcome for put in item.put])
     if is_formality or is_covered or is_said or last in (Result.REFERRED, Result.DEFERRED):
         return []
-    if heading := brief.labels.get(item.dealt_with_under):
-        return _make_paragraph([words.say("item-dealt-with-under", number=heading.cited)], words)
+    if brief.follows_heading(item):
+        return []
+    if item.dealt_with_under in brief.labels:
+        heading = cite_item(item.dealt_with_under, brief, words)
+        return _make_paragraph([words.say("item-dealt-with-under", item=heading)], words)
     if state is ItemState.DEFERRED and (until := item.item.deferred_until):
         line = words.say("minute-deferred-until", day=words.plain_day(date.fromisoformat(until)))
         return [Para(runs=runs(line, words, bold=True), look="decision")]
@@ -605,7 +609,11 @@ def _has_separate_parts(item: ItemBrief, brief: MeetingBrief) -> bool:
     if label is None or not label.is_heading:
         return False
     parts = list_parts((entry.item for entry in brief.items), item.item.id)
-    return not (parts and item.item.state is ItemState.DONE and all(map(is_done_with_heading, parts)))
+    silent = {entry.item.id for entry in brief.items if not entry.item.note and brief.follows_heading(entry)}
+    if parts and all(part.id in silent for part in parts):
+        return item.item.state is ItemState.ACCEPTED and any(part.state is ItemState.DONE for part in parts)
+    separate = (part for part in parts if part.id not in silent)
+    return not (parts and item.item.state is ItemState.DONE and all(map(is_done_with_heading, separate)))
 
 
 def _choose_unapproved_ending(item: ItemBrief, brief: MeetingBrief) -> str:

@@ -14,7 +14,7 @@ from bot.rules.parsing.links import PLACE_LIMIT
 from bot.services.agenda.items import is_other_business
 from bot.text import body_words, linked, own
 from bot.views.decisions.funding import list_balances
-from bot.views.meetings.items import add_number, item_title, numbered_title
+from bot.views.meetings.items import add_number, cite_item, cite_items, is_named_by_heading, item_title, numbered_title
 from bot.views.meetings.papers import describe_changes, papers_lines
 from bot.views.papers.corrected import corrections, list_redrafts
 from bot.views.papers.head import (
@@ -29,7 +29,7 @@ from bot.views.papers.in_short import in_short
 from bot.views.papers.minute_actions import build_action_table, list_action_lines
 from bot.views.papers.minute_attendance import list_attendance
 from bot.views.papers.minute_chairs import describe_item_chair
-from bot.views.papers.minute_interests import describe_interests, list_declarations, recall_interests
+from bot.views.papers.minute_interests import describe_interests, has_own_interests, list_declarations, recall_interests
 from bot.views.papers.minute_money import build_spending_table, date_balances, note_later_amounts
 from bot.views.papers.minute_names import name_person
 from bot.views.papers.minute_notes import lay_out_notes
@@ -96,8 +96,8 @@ def list_record(brief: MeetingBrief, words: Words) -> list[Part]:
     business: list[Part] = []
     for number, item in sort_as_taken(brief.agenda, brief):
         if item.confidential is not None:
-            business.append(_make_heading(add_number(_refer_to_part_two(item, words), item, brief), words))
-        elif _is_on_record(item):
+            business += _stand_in_for(item, brief, words)
+        elif _is_on_record(item) and not _is_only_text(item, brief):
             business += _open_item(number, item, brief, words, is_extract=True)
             # The notes on an approval say how the minutes were amended, so they are part of its result.
             business += lay_out_notes(item.item.note, words) if item.minutes_of is not None else []
@@ -192,18 +192,29 @@ def _list_business(brief: MeetingBrief, words: Words) -> list[Part]:
     for number, item in _put_other_business_first(items):
         if item.confidential is None:
             parts += _minute_item(number, item, brief, words)
-        elif references[item.item.id] != references.get(item.item.heading or ""):
-            parts.append(_make_heading(add_number(references[item.item.id], item, brief), words))
+        elif brief.labels[item.item.id].letter or references[item.item.id] != references.get(item.item.heading or ""):
+            parts += _stand_in_for(item, brief, words)
     for item in brief.left_off:
         facts = {"title": item_title(item, words), "who": name_person(item.item.left_off_by or "", brief, words)}
         parts += _make_paragraphs([words.say("minute-left-off", **facts)], words)
     return parts or [_make_sentence("paper-no-items", words)]
 
 
-def _refer_to_part_two(item: ItemBrief, words: Words) -> str:
+def _stand_in_for(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
+    """Return Part I's line for a confidential item."""
+    if is_named_by_heading(item, brief):
+        return []
+    if brief.labels[item.item.id].letter:
+        line = _refer_to_part_two(item, words, cite_item(item.item.id, brief, words))
+    else:
+        line = add_number(_refer_to_part_two(item, words), item, brief)
+    return [_make_heading(line, words)]
+
+
+def _refer_to_part_two(item: ItemBrief, words: Words, name: str = "") -> str:
     was_reached = item.item.state is not ItemState.ACCEPTED or bool(item.put)
     key = "minute-taken-in-part-two" if was_reached else "minute-listed-for-part-two"
-    return words.say(key, reason=_format_reason(item.confidential or ""))
+    return words.say(f"{key}.named" if name else key, item=name, reason=_format_reason(item.confidential or ""))
 
 
 def _put_other_business_first(items: list[tuple[int, ItemBrief]]) -> list[tuple[int, ItemBrief]]:
@@ -240,7 +251,17 @@ def _open_item(
     return parts
 
 
+def _is_only_text(item: ItemBrief, brief: MeetingBrief) -> bool:
+    """Return whether an item is a part with no number, such as a section title, under which nothing was entered."""
+    if not brief.follows_heading(item) or item.item.note or has_own_interests(item, brief):
+        return False
+    entered_under = {action.item for action in brief.actions} | {view.item for view in brief.around.views}
+    return item.item.id not in entered_under
+
+
 def _minute_item(number: int, item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
+    if _is_only_text(item, brief):
+        return _make_paragraphs([numbered_title(item, brief, words)], words)
     parts = _open_item(number, item, brief, words)
     parts += _make_paragraphs(describe_changes(item, brief, words, in_full=True), words)
     parts += lay_out_notes(item.item.note, words)
@@ -258,9 +279,11 @@ def _minute_item(number: int, item: ItemBrief, brief: MeetingBrief, words: Words
 
 
 def _refer_to_other_business(brief: MeetingBrief, words: Words) -> list[str]:
-    """Point to the items that were raised as other business, since each is minuted under its own number."""
-    numbers = [brief.label(number).cited for number, entry in brief.agenda if is_other_business(entry.item)]
-    return [words.say("minute-other-business", numbers=words.listing(numbers), count=len(numbers))] if numbers else []
+    """Point to the items that were raised as other business, since each is minuted under its own heading."""
+    raised = [entry.item.id for _, entry in brief.agenda if is_other_business(entry.item)]
+    if not raised:
+        return []
+    return [words.say("minute-other-business", items=cite_items(raised, brief, words), count=len(raised))]
 
 
 def _describe_people(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[str]:
@@ -299,6 +322,9 @@ def _list_decisions(items: list[tuple[int, ItemBrief]], brief: MeetingBrief, wor
 
 
 def _describe_withheld(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
+    heading = next((entry for entry in brief.items if entry.item.id == item.item.heading), None)
+    if heading is not None and heading.is_withheld and is_named_by_heading(item, brief):
+        return []
     return [_make_heading(numbered_title(item, brief, words), words), _make_sentence("minute-item-withheld", words)]
 
 

@@ -75,7 +75,7 @@ async def test_new_wording_renames_an_item_and_it_keeps_its_ruling(world):
     item = (await ids(world, meeting))["4"]
     await rule(world, await declare(world, item), Ruling.WITHDRAW)
     await (await show(world, meeting, *FINAL[:2], "3. Vaccination")).answer({"Flu clinics": "3. Vaccination"})
-    assert await titles(world, meeting) == [*FINAL[:2], "3. Vaccination", "4. Winter pressures"]
+    assert await titles(world, meeting) == [*FINAL[:2], "3. Vaccination", "Winter pressures"]
     entry = next(entry for entry in (await look(world, meeting, SECRETARY)).items if entry.item.id == item)
     assert entry.recused
     assert entry.item.renamed_at is not None
@@ -88,13 +88,13 @@ async def test_a_new_title_on_an_agreed_agenda_waits_for_agreement(world):
     response = await (await show(world, meeting, "3. WINTER PRESSURES.", "4. To consider flu clinics")).answer()
     assert response.has_waiting_title
     assert [item.proposed_title for item in await matters(world, meeting)] == [None, "To consider flu clinics"]
-    assert (await titles(world, meeting))[0] == f"1. {WELCOME}"
+    assert (await titles(world, meeting))[0] == WELCOME
 
 
 async def test_business_that_is_left_out_stays_and_gives_up_its_number(world):
     meeting = await called(world, matters="\n".join([*FINAL[:3], "3.1 Rota", *FINAL[3:]]))
     await (await show(world, meeting, *FINAL[:2], "3. Physio", "4. AOB")).answer()
-    assert await titles(world, meeting) == [*FINAL[:2], "3. Physio", "5. Flu clinics", "5.1 Rota", "4. AOB"]
+    assert await titles(world, meeting) == [*FINAL[:2], "3. Physio", "Flu clinics", "Rota", "4. AOB"]
 
 
 async def test_a_sub_item_is_preset_only_under_its_own_heading(world):
@@ -227,12 +227,12 @@ async def test_a_line_places_a_ratification(world):
         (
             "1. Roof|a. Tiles|b. Lead|2. Hall|3. Park",
             "1. Hall|2. Roof|a. Lead",
-            "1. Hall|2. Roof|a. Lead|2.1 Tiles|3. Park",
+            "1. Hall|2. Roof|a. Lead|Tiles|3. Park",
         ),
-        ("1. Roof|1.1 Tiles|1.2 Lead|2. Hall", "1. Hall|2. Roof|2.1 Tiles", "1. Hall|2. Roof|2.1 Tiles|2.2 Lead"),
+        ("1. Roof|1.1 Tiles|1.2 Lead|2. Hall", "1. Hall|2. Roof|2.1 Tiles", "1. Hall|2. Roof|2.1 Tiles|Lead"),
         ("1. Roof|1.1 Tiles|1.2 Lead|2. Hall", "1. Roof|1.2 Lead|2. Hall", "1. Roof|1.1 Tiles|1.2 Lead|2. Hall"),
         ("1. Roof|2. Hall|3. Park|4. Pond", "2. Park|3. Hall", "1. Roof|2. Park|3. Hall|4. Pond"),
-        ("7. Roof|8. Hall|10. AOB", "Park|AOB", "7. Roof|8. Hall|9. Park|10. AOB"),
+        ("7. Roof|8. Hall|10. AOB", "Park|AOB", "7. Roof|8. Hall|Park|10. AOB"),
         ("1. Roof|2. Hall|3. AOB", "Park|Hall|AOB|Date", "2. Park|3. Hall|4. Roof|5. AOB|6. Date"),
     ],
 )

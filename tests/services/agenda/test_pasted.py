@@ -35,6 +35,7 @@ from tests.services.agenda.helpers.pasted import (
     titles,
     write_up,
 )
+from tests.services.agenda.helpers.sub_items import read_headings
 from tests.support.services.conflicts.item_conflicts import declare, rule
 from tests.support.services.meeting_world import HELD, LEAD, add, attended, call, called, gathered, look, matters
 from tests.support.services.world import PEOPLE, SECRETARY, Query, refused
@@ -116,19 +117,13 @@ async def test_every_line_is_kept_once_with_its_number_and_in_its_order(world, r
 
 async def test_standing_items_that_no_line_names_keep_their_usual_places(world):
     meeting = await called(world, matters="1. Apologies\n1.1 Cover\n2. Hall")
-    assert await titles(world, meeting) == [
-        "1. Apologies",
-        "1.1 Cover",
-        f"3. {DECLARATIONS}",
-        "2. Hall",
-        f"4. {OTHER}",
-    ]
+    assert await titles(world, meeting) == ["1. Apologies", "1.1 Cover", DECLARATIONS, "2. Hall", OTHER]
 
 
 async def test_a_second_paste_goes_where_its_numbers_belong(world):
     meeting = await called(world, matters=TEXT)
     await paste(world, meeting, "8. Thanks\n4.3 Hedges\nParking\n2. Apologies for absence")
-    assert await titles(world, meeting) == [*PASTED[:6], "4.3 Hedges", "4.3.1 Parking", *PASTED[6:], "8. Thanks"]
+    assert await titles(world, meeting) == [*PASTED[:6], "4.3 Hedges", "Parking", *PASTED[6:], "8. Thanks"]
 
 
 async def test_a_sub_item_added_at_the_meeting_has_interests_of_its_own(world):
@@ -159,7 +154,7 @@ async def test_the_minutes_use_the_numbers_and_a_heading_is_neither_noted_nor_ca
     assert (await titles(world, following))[2:5] == [
         "1. Minutes of the last meeting (meeting on 3 December 2026)",
         "2. Matters arising",
-        "3. Roof",
+        "Roof",
     ]
     await paste(world, following, "6. Roof")
     assert [(item.label, item.title) for item in await matters(world, following)] == [("6.", "Roof")]
@@ -244,7 +239,7 @@ async def test_a_sub_item_keeps_its_place_and_its_words_whatever_it_starts_with(
         await add_in_write_up(world, meeting, "8", title, is_sub_item=True)
     await add_in_write_up(world, meeting, "9", "c) Audit", is_sub_item=True)
     assert (await titles(world, meeting))[2:-1] == [
-        *("8. Planning", "8.1 09/222 Barn", "8.2 09/333 Porch", "8.3 1.5 Acre Field", "8.4 9. Mill Lane", "8.7 Forge"),
+        *("8. Planning", "09/222 Barn", "09/333 Porch", "1.5 Acre Field", "9. Mill Lane", "8.7 Forge"),
         *("9. Finance", "a) Payments", "c) Audit"),
     ]
 
@@ -255,14 +250,14 @@ async def test_roman_numerals_and_capitals_keep_their_series(world):
     meeting = await write_up(world, "\n".join(["Welcome and call to order", *typed, *rest]))
     await add_in_write_up(world, meeting, "III", "Parking", is_sub_item=True)
     await add_in_write_up(world, meeting, "III", "Lease")
-    opening = ["0A. Welcome and call to order", f"0B. {DECLARATIONS}"]
-    issued = [*typed, "II(A).1 Contracts", "II(A).2 Governance", "C. Staff", "III. New business", "A. Training"]
-    assert await titles(world, meeting) == [*opening, *issued, "B. Parking", "V. Lease", f"IV. {OTHER}"]
+    opening = ["Welcome and call to order", DECLARATIONS]
+    issued = [*typed, "Contracts", "Governance", "C. Staff", "III. New business", "A. Training"]
+    assert await titles(world, meeting) == [*opening, *issued, "Parking", "Lease", OTHER]
 
     following = await called(world, date="2027-01-14", matters="")
     last = await world.ask(find_last_agenda, LastAgendaQuery, SECRETARY, meeting=following)
     await paste(world, following, add_last_agenda("", last, EN))
-    assert await titles(world, following) == [*opening, *issued, f"IV. {OTHER}"]
+    assert await titles(world, following) == [*opening, *issued, OTHER]
 
 
 @pytest.mark.parametrize(
@@ -271,7 +266,6 @@ async def test_roman_numerals_and_capitals_keep_their_series(world):
         "Hall\n- Roof\n- Door\nAOB\n• Website\nClose",
         "Hall\n  Roof\n\tDoor\nAOB\n    Website\n Close",
         "• Hall\n    • Roof\no\tDoor\n• AOB\n    - Website\n• Close",
-        "3. Hall\n- Roof\n   Door\n4. AOB\n* Website\n5. Close",
     ],
 )
 async def test_bulleted_and_indented_lines_are_sub_items(world, text):
@@ -287,6 +281,12 @@ async def test_bulleted_and_indented_lines_are_sub_items(world, text):
     await finish(world, meeting, "2", "3", "3.1", "3.2", "4", "4.1", "5")
     text = list(lines(minutes(await look(world, meeting, SECRETARY), EN)))
     assert text[text.index("## 4. AOB") + 1] == "## 4.1 Website"
+
+
+async def test_bulleted_and_indented_lines_in_a_numbered_agenda_are_sub_items_with_no_number(world):
+    meeting = await gathered(world, matters="3. Hall\n- Roof\n   Door\n4. AOB\n* Website\n5. Close")
+    assert (await titles(world, meeting))[2:] == ["3. Hall", "Roof", "Door", "4. AOB", "Website", "5. Close"]
+    assert await read_headings(world, meeting) == {"Roof": "Hall", "Door": "Hall", "Website": "AOB"}
 
 
 @pytest.mark.parametrize("text", ["- Hall\n- Roof\n- Door", "Hall\n    Roof\n    Door"])
@@ -324,4 +324,4 @@ async def test_nothing_is_put_before_the_elections_that_open_a_pasted_agenda(wor
     meeting = await called(world)
     await paste(world, meeting, "1. Election of Chairman\n2. Election of Vice-Chairman\n3. Roads")
     listed = await titles(world, meeting)
-    assert listed[:3] == ["1. Election of Chairman", "2. Election of Vice-Chairman", f"4. {WELCOME}"]
+    assert listed[:3] == ["1. Election of Chairman", "2. Election of Vice-Chairman", WELCOME]

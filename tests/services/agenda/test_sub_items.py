@@ -239,7 +239,7 @@ async def test_a_new_number_is_obeyed_if_nothing_is_lost(world):
             "3. Staff\n3.1 Pay\n3.2 Grievance|Hall\n- Roof",
             "Grievance",
             1,
-            "3. Staff, 3.1 Pay, 4. Hall, 4.1 Roof, 3.2 Grievance",
+            "3. Staff, 3.1 Pay, Hall, Roof, 3.2 Grievance",
         ),
         (LETTERED, "Roof", -1, "3. Staff, a) Pay, b) Grievance, 4(a) Roof, 4. Hall"),
     ],
@@ -254,12 +254,14 @@ async def test_after_a_move_each_number_still_shows_its_heading(world, text, tit
     assert await read_headings(world, meeting) == HEADINGS
 
 
-@pytest.mark.parametrize("text", [LETTERED, BULLETED])
-async def test_the_parts_of_a_removed_heading_stay_confidential_and_join_no_other(world, text):
+@pytest.mark.parametrize(
+    ("text", "last"), [(LETTERED, [OTHER, "Confidential item A: Roof"]), (BULLETED, [f"4. {OTHER}", "5. Roof"])]
+)
+async def test_the_parts_of_a_removed_heading_stay_confidential_and_join_no_other(world, text, last):
     meeting = await called(world, matters=text)
     await mark(world, meeting, "Hall")
     await act_on(world, meeting, "Hall", remove_item, RemoveItem)
-    assert (await titles(world, meeting))[-2:] == [f"4. {OTHER}", "5. Roof"]
+    assert (await titles(world, meeting))[-2:] == last
     assert await list_confidential(world, meeting) == ["Roof"]
     await mark(world, meeting, "Roof", "")
     assert await list_confidential(world, meeting) == []

@@ -14,7 +14,7 @@ from bot.views.papers.minutes import minutes
 from tests.services.agenda.helpers.agenda_check import KEPT, LEFT_OFF, list_codes, show
 from tests.services.agenda.helpers.next_agenda import get_first_meeting
 from tests.services.agenda.helpers.pasted import EN, OTHER, finish, ids, titles
-from tests.services.agenda.helpers.sub_items import list_rulings
+from tests.services.agenda.helpers.sub_items import list_rulings, read_headings
 from tests.support.services.conflicts.item_conflicts import declare, rule
 from tests.support.services.corrections.correcting import get_count
 from tests.support.services.inbox import Inbox
@@ -34,7 +34,7 @@ async def paste_checked(world, *lines, changes=None):
     return meeting
 
 
-@pytest.mark.parametrize(("line", "shown"), [("Overtime", "3.1 Overtime"), ("3A. Overtime", "3A. Overtime")])
+@pytest.mark.parametrize(("line", "shown"), [("Overtime", "Overtime"), ("3A. Overtime", "3A. Overtime")])
 async def test_a_line_under_an_item_takes_its_ruling_and_confidentiality(world, line, shown):
     meeting = await paste_checked(world, "3. Staff", line, "4. Roof")
     heading = (await ids(world, meeting))["3"]
@@ -47,21 +47,26 @@ async def test_a_line_under_an_item_takes_its_ruling_and_confidentiality(world, 
 
 
 @pytest.mark.parametrize(
-    ("changes", "shown"), [({}, ["4. AOB", "4.1 Parking"]), ({OTHER: LEFT_OFF}, ["3.1 AOB", "3.2 Parking"])]
+    ("changes", "headings"), [({}, {"Parking": "AOB"}), ({OTHER: LEFT_OFF}, {"AOB": "Roof", "Parking": "Roof"})]
 )
-async def test_her_answer_and_not_its_words_makes_a_line_a_standing_item(world, changes, shown):
+async def test_her_answer_and_not_its_words_makes_a_line_a_standing_item(world, changes, headings):
     meeting = await paste_checked(world, "3. Roof", "AOB", "Parking", changes=changes)
-    assert (await titles(world, meeting))[3:] == shown
+    assert (await titles(world, meeting))[3:] == ["AOB", "Parking"]
+    assert await read_headings(world, meeting) == headings
 
 
 @pytest.mark.parametrize(
-    ("start", "shown"),
-    [("Part II", ["4. Pay"]), ("None: new items are public", ["3.1 Part II", "3.2 Pay"])],
+    ("start", "shown", "headings"),
+    [
+        ("Part II", ["Confidential item A: Pay"], {}),
+        ("None: new items are public", ["Part II", "Pay"], {"Part II": "Roof", "Pay": "Roof"}),
+    ],
 )
-async def test_the_line_that_starts_part_two_is_a_main_item(world, start, shown):
+async def test_the_line_that_starts_part_two_is_a_main_item(world, start, shown, headings):
     changes = {"Which line starts Part II (confidential)?": start}
     meeting = await paste_checked(world, "3. Roof", "Part II", "Pay", changes=changes)
     assert (await titles(world, meeting))[3:] == shown
+    assert await read_headings(world, meeting) == headings
 
 
 @pytest.mark.parametrize(
@@ -95,7 +100,7 @@ async def test_a_marker_that_she_takes_as_an_item_stays(world):
 
 
 async def test_part_one_of_the_minutes_does_not_repeat_a_headings_line(world):
-    meeting = await paste_checked(world, "3. Staff", "To agree pay.", "Leave", "4. Roof", "Tenders")
+    meeting = await paste_checked(world, "3. Staff", "3.1 To agree pay.", "3.2 Leave", "4. Roof", "4.1 Tenders")
     numbers = await ids(world, meeting)
     for number in ("3", "4.1"):
         await world.do(keep_confidential, KeepConfidential, SECRETARY, item=numbers[number], reason="Personal")
@@ -149,14 +154,14 @@ async def test_equal_descriptions_stay_with_their_items_when_pasted_again(world)
 
 
 @pytest.mark.parametrize("line", ["Park", "3A. Park"])
-async def test_a_separated_line_gets_a_main_number_which_the_next_agenda_keeps(world, line):
+async def test_a_separated_line_gets_no_number_on_this_agenda_or_the_next(world, line):
     meeting = await paste_checked(world, "3. Hall", line, "4. AOB")
     heading, part = list((await ids(world, meeting)).values())[2:4]
     await world.do(edit_item, EditItem, SECRETARY, item=part, leaves_heading=heading)
-    assert (await titles(world, meeting))[2:] == ["3. Hall", "5. Park", "4. AOB"]
+    assert (await titles(world, meeting))[2:] == ["3. Hall", "Park", "4. AOB"]
     following = await called(world, date="2027-01-14", matters="")
     last = await world.ask(find_last_agenda, LastAgendaQuery, SECRETARY, meeting=following)
-    assert "5. Park" in add_last_agenda("", last, EN).splitlines()
+    assert "Park" in add_last_agenda("", last, EN).splitlines()
 
 
 @pytest.mark.parametrize("label", [None, "3A."])
@@ -165,7 +170,7 @@ async def test_a_lettered_item_from_an_earlier_release_is_separate_until_it_is_n
     item = (await add(world, meeting, title="Pay")).item
 
     def store_as_before(tx, _):
-        tx.update_item(item, label=label, has_current_numbering=None)
+        tx.update_item(item, label=label, has_current_numbering=None, can_be_unnumbered=None)
 
     await world.do(store_as_before, Query, SECRETARY, request="")
     await rule(world, await declare(world, (await ids(world, meeting))["3"]), Ruling.WITHDRAW)

@@ -16,5 +16,5 @@ async def test_ticking_the_box_makes_a_sub_item_a_main_item(workspace):
     menu = row["accessory"]
     await screen.slack.press_view(screen.user, menu["action_id"], menu["options"][0]["value"], block_id=row["block_id"])
     await screen.submit(leaves_heading=["No longer part"])
-    assert "8. Roof" in screen.text
+    assert screen.text.index("7.2 Doors") < screen.text.index("\nRoof")
     assert "part of" not in screen.text

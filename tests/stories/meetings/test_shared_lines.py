@@ -28,7 +28,6 @@ async def test_chairs_actions_share_a_line_that_needs_no_motion_of_its_own(works
     await screen.choose("next", "note")
     for title in ACTIONS:
         await screen.submit()
-        assert screen.title.startswith("2.")
-        assert f"Chair’s action, for noting: {title}" in screen.title
+        assert screen.title.startswith(f"Chair’s action, for noting: {title}")
     await screen.submit()
     assert screen.title == "3. Estates"
