@@ -184,7 +184,9 @@ def _detect_separator(text: str) -> str | re.Pattern[str]:
     best = max(_CHARACTERS, key=lambda by: counts[by])
     if best == "," and all(_COLON.match(line) for line in lines):
         return _WRITTEN[-1]
-    if best == "," and 0 < counts[best] < sum(_DASH.search(line) is not None for line in lines):
+    dashed = sum(_DASH.search(line) is not None for line in lines)
+    dash_first = sum(_DASH.search(line.partition(",")[0]) is not None for line in lines if ", " in line)
+    if best == "," and (0 < counts[best] < dashed or 2 * dash_first > counts[best]):
         return _DASH  # The commas are in titles, as in "Ann Lee - Chief Executive, City Council".
     if counts[best]:
         return best

@@ -8,13 +8,14 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 
 CHAIR, OUTSIDER = "Nia Rees", "Olwen Pugh"
+BOARD, COUNCIL = "Powys Teaching Health Board", "Powys County Council"
 
 
 @dataclass(frozen=True, kw_only=True)
 class Committee:
     name: str
     details: dict[str, str] = field(default_factory=dict)
-    renamed: dict[str, str]
+    renamed: dict[str, str] = field(default_factory=dict)
     """What the secretary replaces under Members."""
     people: list[tuple[str, str]]
     votes: dict[str, list[str]]
@@ -57,34 +58,22 @@ CLUSTER = Committee(
 # Leads make two votes for. The council and Public Health Wales are against, so the third sector decides.
 PLANNING_GROUP = Committee(
     name="Powys Planning Group",
-    details={
-        "fill.cluster_leads": "North Powys\nSouth Powys",
-        "fill.executive_sponsor_organisation": "health-board",
-        "fill.chair": "county-director",
-        "fill.vice_chair": "director-of-social-services",
-        "fill.quorum": "6",
-    },
-    renamed={
-        "Health Board": "Powys Teaching Health Board",
-        "Local Authority": "Powys County Council",
-        "Third Sector": "PAVO",
-        "Community Health Council": "Llais",
-    },
+    details={"fill.quorum": "6"},
     people=[
-        ("Executive Sponsor", "Alun Tudor"),
-        ("Director of Public Health", "Alun Tudor"),
-        ("Director of Social Services", "Beth Cole"),
-        ("County Director", CHAIR),
-        ("Director of Planning", "Ceri Lake"),
-        ("Director of Primary and Community Care", "Dev Shah"),
-        ("North Powys Cluster Lead", "Eve Marsh"),
-        ("South Powys Cluster Lead", "Fay Dunn"),
-        ("Senior Community Nurse", "Guto Wyn"),
-        ("Senior AHP Lead", "Hana Ito"),
-        ("Integrated Team Leader", "Jo Kemp"),
-        ("Chief Officer CVC", OUTSIDER),
-        ("CHC Representative", "Vacant"),
-        ("Head of Partnerships", "Ian Frost"),
+        (f"County Director (Chair), {BOARD}", CHAIR),
+        (f"Executive Sponsor, {BOARD}", "Alun Tudor"),
+        ("Director of Public Health, Public Health Wales", "Alun Tudor"),
+        (f"Director of Social Services (Vice Chair), {COUNCIL}", "Beth Cole"),
+        (f"Director of Planning, {BOARD}", "Ceri Lake"),
+        (f"Director of Primary and Community Care, {BOARD}", "Dev Shah"),
+        ("Cluster Lead, North Powys Cluster", "Eve Marsh"),
+        ("Cluster Lead, South Powys Cluster", "Fay Dunn"),
+        ("Senior Community Nurse, HB / LA", "Guto Wyn"),
+        ("Senior AHP Lead, HB / LA", "Hana Ito"),
+        ("Integrated Team Leader, HB / LA", "Jo Kemp"),
+        ("Chief Officer, PAVO", OUTSIDER),
+        ("Representative, Llais", "Vacant"),
+        ("Head of Partnerships, Powys RPB", "Ian Frost"),
     ],
     votes={
         "for": ["Ceri Lake", "Dev Shah", CHAIR, "Eve Marsh", "Fay Dunn"],
@@ -98,21 +87,15 @@ PLANNING_GROUP = Committee(
 # voting member (clause 1.1), and the council's also has a role without a vote.
 PARTNERSHIP = Committee(
     name="Powys Partnership",
-    renamed={
-        "Clinical Commissioning Group": "Powys Teaching Health Board",
-        "City Council": "Powys County Council",
-        "CCG": "Health Board",
-        "Deputy Director": "2 x Deputy Director",
-    },
     people=[
-        ("Health Board Chief Operating Officer", "Alun Tudor"),
-        ("Chief Finance Officer", OUTSIDER),
-        ("s151 Officer", CHAIR),
-        ("Council Chief Executive", CHAIR),
+        (f"Chief Operating Officer, {BOARD} (non-voting - alternate Chair)", "Alun Tudor"),
+        (f"Chief Finance Officer, {BOARD} (voting)", OUTSIDER),
+        (f"s151 Officer, {COUNCIL}", CHAIR),
+        (f"Chief Executive, {COUNCIL} (voting - alternate Chair)", CHAIR),
         ("Director of Better Care Programme", "Vacant"),
-        ("Director of Quality and Commissioning", "Beth Cole"),
-        ("Deputy Director of Adult Social Care", "Ceri Lake"),
-        ("Deputy Director of Adult Social Care", "Dev Shah"),
+        (f"Director of Quality and Commissioning, {BOARD}", "Beth Cole"),
+        (f"Deputy Director of Adult Social Care, {COUNCIL}", "Ceri Lake"),
+        (f"Deputy Director of Adult Social Care, {COUNCIL}", "Dev Shah"),
     ],
     votes={"for": [CHAIR]},
     results={"Against": ("Referred", "1 for, 1 against"), "For": ("Carried", "2 for, 0 against")},

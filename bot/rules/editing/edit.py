@@ -11,6 +11,7 @@ from bot.rules.editing import between_meetings, business, confirmed, majorities,
 from bot.rules.editing.citing import cite_main_rule
 from bot.rules.editing.classes import Limits, get_own_limit_rule, remove_limits
 from bot.rules.editing.head_counts import keep_counts_right
+from bot.rules.editing.listed_roles import Membership, write_membership
 from bot.rules.editing.questions import (
     CLAUSE,
     NEW,
@@ -182,6 +183,22 @@ def apply_answers(
         cite_main_rule(source.data, name, answers)
     if source.data == before and name not in list_unset(written.data):
         return written, answers
+    first = next((row.name for row in questions if row.name in changed), questions[0].name)
+    return _save(written, source, before, name, varied=_name_varied(name, changed), question=first), answers
+
+
+def replace_roles(written: Written, membership: Membership) -> tuple[Written, list[str]]:
+    """Return the terms with a list's roles in place of their own, and those roles' IDs. Raise UnfitAnswerError."""
+    source = written.open("members")
+    before = json.loads(json.dumps(source.data))
+    ids = write_membership(source, membership)
+    keep_voteless_out(source)
+    keep_counts_right(before, source.data)
+    return _save(written, source, before, "members", varied="members", question="voters"), ids
+
+
+def _save(written: Written, source: Source, before: Data, topic: str, *, varied: str, question: str) -> Written:
+    """Return the terms with a topic's changes. Any fault is reported against `question`."""
     data = carry_over(
         written.data,
         before,
@@ -189,10 +206,9 @@ def apply_answers(
         written.fill,
         source.phrases.get("own-rule", _OWN_RULE),
     )
-    data["varied"] = list(dict.fromkeys((*data.get("varied", ()), _name_varied(name, changed))))
-    mark_answered(data, name)
-    first = next((row.name for row in questions if row.name in changed), questions[0].name)
-    return replace(written, data=data, fill=_check_terms(written, source, data, first)), answers
+    data["varied"] = list(dict.fromkeys((*data.get("varied", ()), varied)))
+    mark_answered(data, topic)
+    return replace(written, data=data, fill=_check_terms(written, source, data, question))
 
 
 def _name_varied(topic: str, changed: set[str]) -> str:

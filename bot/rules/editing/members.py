@@ -33,7 +33,7 @@ OFFICERS = "officers"
 _VICE_CHAIR = re.compile(r"(?:vice|deputy|is|dirprwy)[ -]?(?:chair(?:person|man|woman)?|[cg]adeirydd)", re.IGNORECASE)
 
 
-def _list_seats(source: Source) -> list[Data]:
+def list_seats(source: Source) -> list[Data]:
     """Return the written seats with their blanks filled in. Numbered seats stay as one entry."""
     terms, entries, covered = source.terms, [], set()
     for entry in source.data["seats"]:
@@ -57,7 +57,7 @@ def _fill_seat(entry: Data, seat: Seat) -> Data:
 
 
 def _group_entries(source: Source) -> dict[str, list[Data]]:
-    seats = _list_seats(source)
+    seats = list_seats(source)
     return {
         "voters": [seat for seat in seats if seat.get("votes", True)],
         "voteless": [seat for seat in seats if not seat.get("votes", True)],
@@ -77,7 +77,7 @@ def _ask(source: Source) -> Iterator[Question]:
         if len(text) <= MAX_LIST and source.subject != OFFICERS:  # A longer list is changed in a terms file.
             yield Question(name=name, kind="lines", value=text, optional=name != "voters")
     labels = label_seats(source.terms)
-    single = {seat["id"]: labels[seat["id"]] for seat in _list_seats(source) if (seat.get("number") or 1) == 1}
+    single = {seat["id"]: labels[seat["id"]] for seat in list_seats(source) if (seat.get("number") or 1) == 1}
     titles = dict(list(single.items())[:MAX_CHOICES])
     if source.is_placeholder:
         return
@@ -98,7 +98,7 @@ def _map_alternates(source: Source) -> dict[str, str]:
     return dict(zip(ALTERNATES, source.terms.offices.get(Office.ALTERNATE_CHAIR, ()), strict=False))
 
 
-def _map_offices(data: Data) -> dict[str, Data]:
+def map_office_entries(data: Data) -> dict[str, Data]:
     """Return the written offices that the form asks about, by their questions."""
     entries = data.get("offices", ())
     alternates = (entry for entry in entries if entry["office"] == Office.ALTERNATE_CHAIR)
@@ -118,7 +118,7 @@ def _write(source: Source, answers: Answers) -> None:
             _write_office(source, answers, name, office)
     for name in filter(answers.has_changed, ALTERNATES):
         _settle_chosen_seat(source, answers, name)
-        old = _map_offices(data)[name]
+        old = map_office_entries(data)[name]
         data["offices"] = [
             answers.cite(old, seat=answers[name]) if entry is old else entry for entry in data["offices"]
         ]
@@ -137,7 +137,7 @@ def _write(source: Source, answers: Answers) -> None:
 def _write_leads(source: Source, answers: Answers) -> None:
     changed = sorted(name for name in answers.changed if name.startswith(LEAD))
     if changed and not answers.has_changed(*LISTS):
-        _settle_seats(source, _list_seats(source))
+        _settle_seats(source, list_seats(source))
     for name in changed:
         write_lead(source, answers, name)
 
@@ -149,7 +149,7 @@ def _get_chair_title(data: Data) -> str:
 
 def _list_single_roles(source: Source, answers: Answers) -> dict[str, str]:
     """Return the line of each role that could have an office, by ID, once any new list has been written."""
-    seats = source.data["seats"] if answers.has_changed(*LISTS) else _list_seats(source)
+    seats = source.data["seats"] if answers.has_changed(*LISTS) else list_seats(source)
     names = {**source.terms.organisations, **{row["id"]: row["title"] for row in source.data.get("organisations", ())}}
     return {
         seat["id"]: str(Line(seat["title"], 1, tuple(str(names[name]) for name in seat.get("organisations", ()))))
@@ -170,7 +170,7 @@ def _identify_officers(source: Source, answers: Answers) -> Answers:
 def _settle_chosen_seat(source: Source, answers: Answers, name: str) -> None:
     # A new list is already written out, and doing so again would bring back the roles that it removed.
     if not answers.has_changed(*LISTS) and answers[name] not in (NO, *(entry["id"] for entry in source.data["seats"])):
-        _settle_seats(source, _list_seats(source))
+        _settle_seats(source, list_seats(source))
 
 
 def _write_office(source: Source, answers: Answers, name: str, office: Office) -> None:
@@ -207,7 +207,7 @@ def read_lists(source: Source, answers: Answers) -> tuple[OldLists, NewLists]:
 
 
 def _write_roles(source: Source, answers: Answers) -> None:
-    order = [] if source.is_placeholder else [seat["id"] for seat in _list_seats(source)]
+    order = [] if source.is_placeholder else [seat["id"] for seat in list_seats(source)]
     old, new = read_lists(source, answers)
     matches = match_roles(source, answers, old, new)
     earlier = {entry["id"] for rows in old.values() for _, entry in rows}
@@ -229,7 +229,7 @@ def _write_roles(source: Source, answers: Answers) -> None:
     put(source.data, "attendees", entries["attendees"])
     source.data["membership"] = answers.cite()
     kept = {entry["id"] for rows in entries.values() for entry in rows}
-    _pass_on_tasks(source.data, earlier - kept)
+    pass_on_tasks(source.data, earlier - kept, "secretariat")
     _appoint_vice_chair(source, answers, [entry for entry in entries["voters"] if entry["id"] not in earlier])
 
 
@@ -267,10 +267,10 @@ def _build_entry(source: Source, entry: Data, line: Line, name: str) -> Data:
     return entry | ({"votes": False} if name == "voteless" else {})
 
 
-def _pass_on_tasks(data: Data, removed: set[str]) -> None:
-    """Give a removed role's tasks to the secretary, so that none is lost."""
+def pass_on_tasks(data: Data, removed: set[str], heir: str) -> None:
+    """Give a removed role's tasks to an officer, so that none is lost."""
     for duty in data.get("duties", ()):
-        duty |= {key: "secretariat" for key in ("owner", "to") if duty.get(key) in removed}
+        duty |= {key: heir for key in ("owner", "to") if duty.get(key) in removed}
         if not removed.isdisjoint(duty.get("also", ())):
             put(duty, "also", [name for name in duty["also"] if name not in removed])
     agenda = data.get("meetings", {}).get("agenda", {})
@@ -285,7 +285,7 @@ def _are_all_numbered(seats: Iterable[Data]) -> bool:
 def _describe_choices(source: Source, answers: Answers) -> dict[str, str]:
     """Return what `ask_again` needs: the roles to choose from, and the answer for each office that is still held."""
     lines = _list_single_roles(source, answers)
-    held = {name: str(entry["seat"]) for name, entry in _map_offices(source.data).items()}
+    held = {name: str(entry["seat"]) for name, entry in map_office_entries(source.data).items()}
     known = {name: name_line(lines[seat]) for name, seat in held.items() if seat in lines}
     return {"roles": "\n".join(lines.values()), **known, **{name: NO for name in _OFFICES if name not in held}}
 
@@ -296,7 +296,7 @@ def _check_roles(source: Source, answers: Answers) -> None:
         if isinstance(entry["seat"], str) and (entry["seat"] not in seats or seats[entry["seat"]].get("number", 1) > 1):
             if entry["office"] == Office.CHAIR and (source.is_placeholder or _are_all_numbered(seats.values())):
                 raise UnfitAnswerError("voters", "no-chair")
-            question = next((name for name, office in _map_offices(source.data).items() if office is entry), None)
+            question = next((name for name, office in map_office_entries(source.data).items() if office is entry), None)
             titles = {seat.id: str(seat.shown_title) for seat in source.terms.seats}
             title = titles.get(entry["seat"], "")
             if question is None:

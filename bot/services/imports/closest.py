@@ -31,8 +31,7 @@ class RoleTitles:
     def __init__(self, names: Iterable[tuple[str, Place]]) -> None:
         self._words: dict[Place, set[str]] = {}
         for name, place in names:
-            words = _list_words(name)
-            self._words.setdefault(place, set()).update(words, _list_initials(words))
+            self._words.setdefault(place, set()).update(_list_words(name))
         self._junior = {place for place, known in self._words.items() if _is_junior(known)}
 
     def find_closest(self, title: str, beside: str = "") -> Place | None:
@@ -77,11 +76,6 @@ def _drop_offices(title: str) -> str:
 
 def _find_key_words(title: str) -> set[str]:
     return set(_list_words(_ASIDE.sub(" ", title[:MAX_LENGTH]))) - _GENERAL
-
-
-def _list_initials(words: list[str]) -> list[str]:
-    """Return the initials of every three words in a row, such as "cfo"."""
-    return [first[0] + second[0] + third[0] for first, second, third in zip(words, words[1:], words[2:], strict=False)]
 
 
 def _is_junior(words: Iterable[str]) -> bool:

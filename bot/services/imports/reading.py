@@ -11,6 +11,8 @@ from typing import TYPE_CHECKING
 
 from bot.imports.columns import Columns, columns_of
 from bot.imports.days import FileDates, find_file_order, list_day_readings, read_month
+from bot.imports.headings import folded
+from bot.imports.job_lists import Job, drop_remarks, list_remarks, read_jobs
 from bot.imports.limits import UnreadableError
 from bot.imports.list_headings import END, column_kind
 from bot.imports.non_voting import is_non_voting_heading, says_non_voting
@@ -19,11 +21,12 @@ from bot.imports.role_words import is_group_heading
 from bot.imports.rows import Row, Table, read_table
 from bot.imports.standing import Sign, Standing, Standings, section_standing
 from bot.imports.typed_lists import attach_roles, drop_markers
+from bot.imports.whole_names import find_names, remove_name
 from bot.rules.facts.findings import Finding
 from bot.rules.parsing.addresses import has_stray_words, straighten, to_sendable
 from bot.services.imports.known import KnownPeople, KnownPlaces
 from bot.services.imports.roles import Kind, Role, RoleFinder, is_bare_role
-from bot.services.imports.rosters import BOTH, IN_POST, NOBODY, OUTSIDE, Claim, Doubt, Entry, Place, Roster
+from bot.services.imports.rosters import BOTH, IN_POST, NOBODY, OUTSIDE, Claim, Doubt, Entry, OwnRole, Place, Roster
 from bot.services.imports.seating import Seating
 from bot.services.people.by_email import format_invitee, is_usable
 from bot.services.people.in_body import may_sit
@@ -44,6 +47,10 @@ Named = tuple[str, str]
 """A name and an email address, either of which may be missing."""
 _AND = re.compile(r"^(?:and|&) ")
 _CLASHES = frozenset({"row-place-taken", "row-place-vacant"})
+_ONLY_ABOUT_VOTING = re.compile(r"^(?!.*(?:attend|observ|non ?member)).*(?:vot|leidl)")
+_SEVERAL_HOLDERS = re.compile(r"\b(?:leads|leaders|representatives|members|cluster|arweinwyr|clwstwr)\b")
+_SAYS_VOTING = re.compile(r"voting(?: member)?|(?:a|gyda) phleidlais")
+_MAX_TITLE = 120
 MAX_SUGGESTED = 100
 _MAX_QUOTED = 100
 _MAX_SHARING = 4
@@ -63,6 +70,7 @@ def read_roster(
     shareable: Collection[Place] = (),
     is_on_form: bool = False,
     is_preview: bool = False,
+    has_own_titles: bool = False,
 ) -> Roster:
     """Parse a table of people and their places. Headings are optional, and columns may be in any order.
 
@@ -78,6 +86,8 @@ def read_roster(
 
     On the set-up form, a signatory is read as a member is. In a committee file, they can be a contact.
     Only a preview presets the closest role. It is saved when the form sends it back as an answer, and so never unseen.
+
+    If the list `has_own_titles`, no title is matched to a role. Each row is in `own_roles`, with a provisional place.
     """
     try:
         table = read_table(text)
@@ -101,26 +111,17 @@ def read_roster(
         is_preview=is_preview,
     )
     first = make_reader(make_seating())
-    roster = _read_rows(first, table)
+    read = _read_own_rows if has_own_titles else _read_rows
+    roster = read(first, table)
     # What an address or a name means can depend on later rows, so the list may be read twice.
     if first.invitees or first.seating.has_repeats:
         seating = make_seating(officers=first.seating.officers, addresses=first.seating.addresses)
-        roster = _read_rows(make_reader(seating, uses=first.uses, members=first.members), table)
+        roster = read(make_reader(seating, uses=first.uses, members=first.members), table)
     return replace(roster, names={person.id: person.name for person in people})
 
 
-def _read_rows(reader: _Reader, table: Table) -> Roster:
-    places = reader.places
-    lines = (
-        attach_roles(drop_markers(table.rows), partial(is_bare_role, places=places)) if places.copies else table.rows
-    )
-    columns, rows = columns_of(
-        lines,
-        reader.is_place,
-        reader.is_person,
-        reader.people.has_known_surname,
-        needs_place=not reader.places.ordinary,
-    )
+def _start_roster(reader: _Reader, table: Table, columns: Columns, rows: Sequence[Row]) -> Standings:
+    """Note what is not used, and read whatever is above the headings."""
     reader.roster = Roster(
         was_read=True,
         unused=columns.unused,
@@ -138,9 +139,40 @@ def _read_rows(reader: _Reader, table: Table) -> Roster:
     standings.enter_section(table.title)
     for row in columns.titles:
         reader.skip(row, standings)
+    return standings
+
+
+def _read_own_rows(reader: _Reader, table: Table) -> Roster:
+    columns, jobs = read_jobs(table.rows, reader.has_name)
+    standings = _start_roster(reader, table, columns, [job.row for job in jobs])
+    above = ""
+    for job in jobs:
+        if not job.is_as_above:
+            above = job.organisation
+        if job.title:
+            reader.read_job(replace(job, organisation=above), standings)
+        else:
+            reader.skip(job.row, standings)
+    return reader.roster
+
+
+def _read_rows(reader: _Reader, table: Table) -> Roster:
+    places = reader.places
+    lines = (
+        attach_roles(drop_markers(table.rows), partial(is_bare_role, places=places)) if places.copies else table.rows
+    )
+    columns, rows = columns_of(
+        lines,
+        reader.is_place,
+        reader.is_person,
+        reader.people.has_known_surname,
+        needs_place=not reader.places.ordinary,
+    )
+    standings = _start_roster(reader, table, columns, rows)
     finder = RoleFinder(reader.places, columns, rows, reader.is_person) if places.has_ordinary_seats else None
     for written in rows:
-        row, role = finder.read(written) if finder else (written, Role(kind=Kind.KNOWN, called=written[columns.place]))
+        row = reader.move_name(written, columns)
+        row, role = finder.read(row) if finder else (row, Role(kind=Kind.KNOWN, called=row[columns.place]))
         role = reader.match_organisation(row, columns, role)
         if reader.is_heading(row, columns, role):
             heading = reader.skip(written, standings)
@@ -191,6 +223,62 @@ class _Reader:
         if self.people.called(cell):
             return True
         return len(names := apart(cell)) > 1 and all(map(self.people.called, names))
+
+    def has_name(self, text: str) -> bool:
+        return bool(self.people.called(text))
+
+    def move_name(self, row: Row, columns: Columns) -> Row:
+        """Separate a name from a role that shares its cell, or swap the two if each is in the other's column."""
+        person, place = columns.person, columns.place
+        if person is None or place is None or self.is_person(row[person]) or "@" in row[person] + row[place]:
+            return row
+        cells = [*row.cells, *[""] * (max(person, place) + 1 - len(row.cells))]
+        in_name, in_role = (find_names(cells[at], self.has_name) for at in (person, place))
+        if len(in_role) == 1 and not in_name and (not cells[person] or self.is_place(cells[person])):
+            role = ", ".join(filter(None, (remove_name(cells[place], in_role[0]), cells[person])))
+            cells[person], cells[place] = in_role[0], role
+        elif len(in_name) == 1 and not cells[place] and self.is_place(role := remove_name(cells[person], in_name[0])):
+            cells[person], cells[place] = in_name[0], role
+        else:
+            return row
+        return replace(row, cells=tuple(cells))
+
+    def read_job(self, job: Job, standings: Standings) -> None:
+        """Give each person in a row a role with its title, unless that names an officer such as the secretary."""
+        row, columns = job.row, standings.columns
+        written = columns.name(row)
+        no_vote = standings.find_non_voting_words(row, set())
+        is_attending = bool(no_vote) and not _ONLY_ABOUT_VOTING.search(folded(no_vote))
+        is_vacant = is_nobody(written) and not row[columns.email]
+        if is_vacant and is_attending:
+            self.roster.left_out.append((row.number, " · ".join(filter(None, row.cells))))
+            return
+        is_in_post = self.check_standing(row, standings, Role(kind=Kind.KNOWN)) is not None
+        if not is_in_post and all(doubt.field != f"standing.{row.number}" for doubt in self.roster.doubts):
+            return
+        named = () if is_vacant else self._list_people(_clean_name(row, columns), columns)
+        has_room = is_attending or _SEVERAL_HOLDERS.search(folded(job.title)) is not None
+        is_each = len(named) > 1 and has_room and job.has_one_name_cell
+        is_each = is_each and all(self.has_name(who) or is_whole_name(who) for who, _ in named)
+        office = next((place for place in self.places.called(job.title) if place[0] is PlaceKind.OFFICE), None)
+        since = self._parse_start(row.number, row[columns.since]) if is_in_post else None
+        for part, people in enumerate([(person,) for person in named] if is_each else [named]):
+            name = " / ".join(who or email for who, email in people)
+            remarks = _list_own_remarks(job, written, name) if is_each else job.remarks
+            says_voting = any(_SAYS_VOTING.fullmatch(folded(remark)) for remark in remarks)
+            role = OwnRole(
+                at=Claim(row.number, name, part=part).at,
+                name=name,
+                title=job.title[:_MAX_TITLE].strip(),
+                organisation=job.organisation,
+                is_as_above=job.is_as_above,
+                remarks=remarks,
+                is_attending=is_attending,
+                votes=False if no_vote else says_voting or None,
+            )
+            self.roster.own_roles += [] if office else [role]
+            if since is not None:
+                self._add_people(Entry(row=row.number, place=office or role.place, since=since), people, role.at)
 
     def match_organisation(self, row: Row, columns: Columns, role: Role) -> Role:
         """Give a row the role of its organisation, unless its title names one role or is the ordinary members'."""
@@ -430,6 +518,8 @@ class _Reader:
             return ((f"{next_cell} {name}", ""),)  # Llewellyn, Carys: where a comma separates the cells too
         has_pronouns = "/" in name and apart(readings(name)[-1]) == readings(name)[-1:]
         names = (name,) if self.people.called(name) or has_pronouns else apart(name)
+        if not any(map(self.has_name, names)) and len(whole := find_names(name, self.has_name)) > 1:
+            names = tuple(whole)
         emails = [email for _, email in beside]
         if has_stray_words(row[columns.email]):  # The whole cell is not a usable address, so it is asked about.
             emails = [" ".join(row[columns.email].split())] * len(names)
@@ -437,7 +527,7 @@ class _Reader:
 
     def _add_person(self, entry: Entry, name: str, email: str, at: str) -> None:
         """Give a place to the named person, or ask who is meant. `at` identifies the row and the person in it."""
-        matches = self.people.called(name or email.partition("@")[0])
+        matches = self.people.called(name or email.partition("@")[0]) or self._find_within(name)
         near = matches or (self.people.near(name) if self.suggests else ())
         must_act = self.is_on_form and entry.place == self.places.signatory
         office = entry.place[0] is PlaceKind.OFFICE and not must_act
@@ -474,6 +564,13 @@ class _Reader:
             answer = self._ask(at, "person", choices, code=code, name=name or email, near=names)
         self._add_entry(entry, answer, at, outside)
 
+    def _find_within(self, text: str) -> tuple[str, ...]:
+        """Return whoever is named in a cell such as "Ann Lee (job share)", unless it starts with another name."""
+        names = find_names(text, self.has_name)
+        if len(names) != 1 or (text.partition(names[0])[0].rstrip().endswith(("(", ":")) and "(" in text):
+            return ()
+        return self.people.called(names[0])
+
     def _make_invitee(self, name: str, address: str, *, is_member: bool) -> str:
         """Return how someone would be seated by email, or "" if the row lacks a usable name or address."""
         invitee = format_invitee(_tidy_name(name), address)
@@ -493,7 +590,11 @@ class _Reader:
         names = " / ".join(name or email for name, email in named)
         both = (BOTH,) if entry.place in self.shareable else ()
         code = "row-role-shared" if both else "row-two-people"
-        answer = self._ask(at, "person", (*choices, *both), code=code, name=names)
+        known = [ident for name in find_names(names, self.has_name) for ident in self.people.called(name)]
+        preset = (
+            known[0] if self.is_preview and len(known) == 1 and known[0] in choices else None
+        )  # The other words may not be a name.
+        answer = self._ask(at, "person", (*choices, *both), preset, code=code, name=names)
         if answer != BOTH:
             self._add_entry(entry, answer, at)
             return
@@ -549,6 +650,18 @@ class _Reader:
         self.roster.states_vacancy |= about in {"person", "holder"} and answer == NOBODY
         self.roster.questions.append(Doubt(at=at, about=about, finding=finding, choices=choices, answer=answer))
         return answer
+
+
+def _clean_name(row: Row, columns: Columns) -> Row:
+    cells = (drop_remarks(cell) if at == columns.person else cell for at, cell in enumerate(row.cells))
+    return replace(row, cells=tuple(cells))
+
+
+def _list_own_remarks(job: Job, cell: str, name: str) -> tuple[str, ...]:
+    """In a cell with several people, a remark such as "(Vice Chair)" is about the one before it."""
+    beside = re.match(r"\s*\([^()]*\)", cell.partition(name)[2])
+    shared = (remark for remark in job.remarks if remark not in list_remarks(cell))
+    return (*shared, *list_remarks(beside[0] if beside else ""))
 
 
 def _tidy_name(name: str) -> str:

@@ -12,6 +12,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
 
     from bot.imports.limits import UnreadableError
+    from bot.rules.editing.listed_roles import ListedRole
     from bot.rules.editing.questions import UnfitAnswerError
 
 Place = tuple[PlaceKind, str]
@@ -55,6 +56,26 @@ class Claim(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class OwnRole:
+    """What a list that supplies its own titles says of one person, or of a vacancy."""
+
+    at: str
+    name: str
+    title: str
+    organisation: str = ""
+    is_as_above: bool = False
+    """The organisation is that of an earlier row."""
+    remarks: tuple[str, ...] = ()
+    is_attending: bool = False
+    votes: bool | None = None
+    """None if the list doesn't say."""
+
+    @property
+    def place(self) -> Place:
+        return PlaceKind.SEAT, f"+{self.at}"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Doubt:
     """A question about an unclear row, or about the whole list as row 0.
 
@@ -71,6 +92,8 @@ class Doubt:
     """The answer, or None if there is none yet."""
     labels: Mapping[str, str] = field(default_factory=dict)
     """The list's own words for each choice that is a row."""
+    rejected: str = ""
+    """An answer that can't be used, for the reason in `finding`."""
 
     @property
     def field(self) -> str:
@@ -134,6 +157,11 @@ class Roster:
     """The role that each further place is added to, by that place's provisional ID."""
     unfit: UnfitAnswerError | None = None
     """Why the terms can't have the roles that the list needs."""
+    own_roles: list[OwnRole] = field(default_factory=list)
+    planned: dict[str, ListedRole] = field(default_factory=dict)
+    """What the answers so far make of each of `own_roles`, by its row."""
+    unlisted: list[str] = field(default_factory=list)
+    """The people who were given a role earlier, and lose it because the list replaces every role."""
 
     @property
     def has_people(self) -> bool:
@@ -143,7 +171,7 @@ class Roster:
     @property
     def is_empty(self) -> bool:
         """Whether there is nothing to save and nothing left to ask."""
-        return not (self.has_people or self.states_vacancy or self.doubts)
+        return not (self.has_people or self.states_vacancy or self.doubts or self.own_roles or self.unfit)
 
     @property
     def doubts(self) -> tuple[Doubt, ...]:

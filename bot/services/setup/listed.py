@@ -11,10 +11,11 @@ from bot.rules.terms.reading import read_terms
 from bot.services.bodies.holders import today
 from bot.services.common.fields import FieldErrors
 from bot.services.imports.reading import read_roster
-from bot.services.imports.rosters import NAMES_NOBODY, ROLES_UNFIT
+from bot.services.imports.rosters import NAMES_NOBODY, ROLES_UNFIT, Roster
 from bot.services.people.by_email import read_owners
 from bot.services.setup.drafts import DraftSaved, draft_of
 from bot.services.setup.listed_roles import TOPIC, RolePlan, can_fit_roles, move_to_new_roles, plan_roles
+from bot.services.setup.own_roles import plan_own_roles, takes_own_roles
 from bot.services.setup.people import seated
 from bot.services.setup.reseating import vacate_earlier
 from bot.services.setup.rule_changes import ChangeRule, change_rule
@@ -22,7 +23,7 @@ from bot.services.setup.shared_roles import list_shareable, move_to_shared_roles
 from storage.facts import Act, PlaceKind
 
 if TYPE_CHECKING:
-    from bot.services.imports.rosters import Roster
+    from bot.rules.editing.edit import Written
     from storage.facts import Draft
     from storage.transaction import Transaction
 
@@ -63,6 +64,10 @@ def take_list(tx: Transaction, command: TakeList) -> DraftSaved | FieldErrors | 
         return FieldErrors(errors={doubt.field: doubt.finding for doubt in roster.doubts})
     if draft.listed and roster.is_empty:
         return FieldErrors(errors={"roster": NAMES_NOBODY})
+    if isinstance(plan, tuple):
+        return _take_own_roles(tx, draft, roster, *plan)
+    if plan is None and roster.unfit is not None:
+        return FieldErrors(errors={"roster": ROLES_UNFIT})
     if plan is not None:
         fitted = _fit_roles(tx, draft, plan) if roster.unfit is None else None
         if fitted is None:
@@ -73,7 +78,31 @@ def take_list(tx: Transaction, command: TakeList) -> DraftSaved | FieldErrors | 
         else:
             roster = move_to_new_roles(roster, plan, after)
         draft = fitted
+    return _seat_roster(tx, draft, roster)
 
+
+def _take_own_roles(
+    tx: Transaction, draft: Draft, roster: Roster, written: Written, ids: list[str]
+) -> DraftSaved | FieldErrors:
+    """Replace the draft's roles, and everyone in them, with the list's."""
+    kinds = (PlaceKind.SEAT if role.is_member else PlaceKind.ATTENDEE for role in roster.planned.values())
+    places = dict(zip((role.place for role in roster.own_roles), zip(kinds, ids, strict=True), strict=True))
+    moved = Roster()
+    for entry in roster.entries:
+        moved.enter(replace(entry, place=places.get(entry.place, entry.place)))
+    seats = {seat: person for seat, person in draft.seats.items() if moved.seats.get(seat) == person}
+    attendees = {place: person for place, person in draft.attendees.items() if moved.attendees.get(place) == person}
+    since = {name: day for name, day in draft.since.items() if _is_still_held(name, seats, attendees)}
+    draft = replace(draft, terms=written.data, fill=written.fill, seats=seats, attendees=attendees, since=since)
+    return _seat_roster(tx, draft, moved, terms=written.data, fill=written.fill, history={})
+
+
+def _is_still_held(name: str, seats: Mapping[str, object], attendees: Mapping[str, object]) -> bool:
+    kind, _, place = name.partition(".")
+    return place in {"seats": seats, "attendees": attendees}.get(kind, {place})
+
+
+def _seat_roster(tx: Transaction, draft: Draft, roster: Roster, **changes: object) -> DraftSaved | FieldErrors:
     vacant = {kind: {entry.place[1]: "" for entry in roster.entries if entry.place[0] is kind} for kind in PlaceKind}
     terms, places = read_terms(draft.terms, draft.fill), roster.seats | roster.attendees
     outside = {office: [list(contact) for contact in contacts] for office, contacts in roster.outside.items()}
@@ -86,6 +115,7 @@ def take_list(tx: Transaction, command: TakeList) -> DraftSaved | FieldErrors | 
         officers={**draft.officers, **roster.officers},
         outside={**draft.outside, **outside},
         listed=None,
+        **changes,
     )
 
 
@@ -101,9 +131,10 @@ def _fit_roles(tx: Transaction, draft: Draft, plan: RolePlan) -> Draft | None:
 
 def _read(
     tx: Transaction, draft: Draft, answers: Mapping[str, str], *, is_preview: bool = False
-) -> tuple[Roster, RolePlan | None]:
+) -> tuple[Roster, RolePlan | tuple[Written, list[str]] | None]:
     terms = read_terms(draft.terms, draft.fill)
-    can_fit, day = can_fit_roles(draft, terms), today(tx.now(), terms)
+    is_own, day = takes_own_roles(draft, terms), today(tx.now(), terms)
+    can_fit = not is_own and can_fit_roles(draft, terms)
     roster = read_roster(
         draft.listed or "",
         terms,
@@ -112,10 +143,13 @@ def _read(
         day,
         owners=read_owners(tx),
         can_add_roles=can_fit,
-        shareable=() if can_fit else list_shareable(draft, terms),
+        shareable=() if can_fit or is_own else list_shareable(draft, terms),
         is_on_form=True,
         is_preview=is_preview,
+        has_own_titles=is_own,
     )
+    if roster.own_roles:
+        return roster, plan_own_roles(roster, draft, terms, answers, is_preview=is_preview)
     if roster.shared:
         return roster, plan_shared_roles(roster, draft, terms)
     return roster, plan_roles(roster, draft, terms, answers) if can_fit and roster.was_read else None

@@ -62,6 +62,35 @@ list-vacancies = { $count ->
 list-vacancies-hint = Aelodau ar y rhestr: { $count }. Aelodau yn eich rheolau: { $places }. Bydd y rheolau’n newid yn ôl eich ateb, a gall hynny newid y cworwm.
     .spare = Nid oes neb wedi’i restru fel { $role }. Mae’r rôl honno’n cyfrif fel lle gwag, neu caiff ei dileu os nad oes un ar ei chyfer.
 
+## A list that supplies its own titles and organisations
+
+setup-blank-listed = Gadewch hwn yn wag os byddwch yn gludo eich rhestr aelodau.
+list-own-organisations = Sefydliadau ag 1 bleidlais yr un: { $count }
+list-own-members = Pwy sy’n aelod?
+    .hint = Mae’r lleill yn mynychu, ond nid ydynt yn cyfrif tuag at y cworwm.
+list-own-votes = Gan bwy mae pleidlais?
+    .hint = Mae pobl o’r un sefydliad yn rhannu ei bleidlais.
+list-own-clusters = Pwy yw Arweinwyr y Clystyrau?
+    .hint = Maent yn rhannu 1 bleidlais.
+list-own-organisation = Dros ba sefydliad mae’r aelod hwn yn pleidleisio? { $who }
+list-own-lead = Pwy sy’n bwrw pleidlais { $organisation }?
+    .hint = Os nad yw’n pleidleisio, rhaid i’r aelodau eraill sy’n pleidleisio gytuno.
+list-own-partner-ccg = Pa sefydliad yw partner y GIG?
+list-own-partner-council = Pa sefydliad yw’r cyngor sy’n bartner?
+list-own-chair = Pwy yw’r Cadeirydd?
+list-own-vice-chair = Pwy yw’r Is-gadeirydd?
+list-own-first-alternate = Pwy sy’n cadeirio yn ei dro?
+list-own-second-alternate = Gyda pha aelod arall?
+list-own-attending = { $role } (yn mynychu)
+list-own-unlisted = Ddim yn y rhestr hon, felly caiff eu rolau eu dileu: { $who }
+finding-list-unanswered = Atebwch y cwestiwn hwn am y rhestr
+finding-list-voter-not-member = Dewiswch aelodau yn unig. Ni all rhywun sy’n mynychu gael pleidlais
+finding-list-no-voters = Rhowch bleidlais i o leiaf un aelod
+finding-list-partner-without-vote = Rhowch bleidlais i aelod o bob partner
+finding-list-same-partner = Dewiswch sefydliad gwahanol ar gyfer pob partner
+finding-list-officer-not-member = Dewiswch aelod. Ni all rhywun sy’n mynychu ddal y swydd hon
+finding-list-same-officer = Dewiswch aelod gwahanol ar gyfer pob swydd
+
 ## Letterheads
 
 letterhead-too-much-text = Tynnwch bopeth ond y papur pennawd ei hun. Mae { $size } MB o destun a fformatio yn y ffeil a’r terfyn yw { $most } MB.

@@ -63,6 +63,35 @@ list-vacancies = { $count ->
 list-vacancies-hint = Members listed: { $count }. Members in your rules: { $places }. The rules will change to match your answer, which can change the quorum.
     .spare = No one is listed as { $role }. That role counts as a vacancy, or is removed if there is none for it.
 
+## A list that supplies its own titles and organisations
+
+setup-blank-listed = Leave this blank if you’ll paste your membership list.
+list-own-organisations = Organisations with 1 vote each: { $count }
+list-own-members = Who is a member?
+    .hint = The others attend, but don’t count towards the quorum.
+list-own-votes = Who has a vote?
+    .hint = People from one organisation share its vote.
+list-own-clusters = Who are the Cluster Leads?
+    .hint = They share 1 vote.
+list-own-organisation = Which organisation does this member vote for? { $who }
+list-own-lead = Who casts the vote of { $organisation }?
+    .hint = If they don’t vote, its other members who vote must agree.
+list-own-partner-ccg = Which organisation is the NHS partner?
+list-own-partner-council = Which organisation is the council partner?
+list-own-chair = Who is the Chair?
+list-own-vice-chair = Who is the Vice-Chair?
+list-own-first-alternate = Who takes turns to chair?
+list-own-second-alternate = With which other member?
+list-own-attending = { $role } (in attendance)
+list-own-unlisted = Not in this list, so their roles are removed: { $who }
+finding-list-unanswered = Answer this question about the list
+finding-list-voter-not-member = Choose only members. Someone in attendance can’t have a vote
+finding-list-no-voters = Give at least one member a vote
+finding-list-partner-without-vote = Give a vote to a member from each partner
+finding-list-same-partner = Choose a different organisation for each partner
+finding-list-officer-not-member = Choose a member. Someone in attendance can’t hold this office
+finding-list-same-officer = Choose a different member for each office
+
 ## Letterheads
 
 letterhead-too-much-text = Remove all but the letterhead itself. The file has { $size } MB of text and formatting and the limit is { $most } MB.

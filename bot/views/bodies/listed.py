@@ -14,6 +14,7 @@ from bot.services.imports.rosters import BOTH, IN_POST, NAMES_NOBODY, NOBODY, OU
 from bot.services.people.by_email import list_invitees, parse_invitee
 from bot.text import Words, own, stress
 from bot.text.naming import count_titles
+from bot.views.bodies import own_roles
 from bot.views.bodies.setup import describe_invitees, label_invitee, number_step, office_title
 from bot.views.bodies.unreadable import explain_unreadable
 from bot.views.components import form
@@ -51,12 +52,17 @@ def listed(draft: str, roster: Roster, terms: Terms, words: Words) -> Block:
     titles = {(kind, ident): title for kind, ident, title in _list_places(terms, words)}
     titles |= {place: words.called(title) for place, title in (roster.ordinary | roster.new_roles).items()}
     titles |= {added: titles[place] for added, place in roster.shared.items()}
+    titles |= {role.place: own_roles.describe_role(roster.planned[role.at], words) for role in roster.own_roles}
     blocks = [number_step("list", words), section(_introduce(roster, words))]
     if roster.unfit is not None:
         why = words.say(f"rules-unfit.{roster.unfit.why}", **roster.unfit.facts)
         blocks.append(section(stress(words.finding(ROLES_UNFIT, terms)), why, words.bare(ROLES_UNFIT, terms, "next")))
-    shown = roster.questions[:BLOCKS_IN_MODAL]
-    blocks += [_render_question(doubt, words.finding(doubt.finding, terms), roster, titles, words) for doubt in shown]
+    blocks += own_roles.render_votes(roster, terms, words)
+    for doubt in roster.questions[:BLOCKS_IN_MODAL]:
+        if roster.own_roles and doubt.about in own_roles.QUESTIONS:
+            blocks += own_roles.render_question(doubt, words)
+        else:
+            blocks.append(_render_question(doubt, words.finding(doubt.finding, terms), roster, titles, words))
     # These come before the table, because the end of a long form is cut off.
     if invitees := list_invitees(person for entry in roster.entries for person in entry.people):
         blocks.append(rich(paragraph(describe_invitees(invitees, words))))
@@ -99,7 +105,7 @@ def _list_places(terms: Terms, words: Words) -> Iterator[tuple[PlaceKind, str, s
 
 
 def _get_title(place: tuple[PlaceKind, str], titles: Mapping[tuple[PlaceKind, str], str], words: Words) -> str:
-    title = own(titles.get(place) or office_title(place[1], words), 200)
+    title = own(titles.get(place) or office_title(place[1], words), 300)
     return title[:1].upper() + title[1:]
 
 
@@ -203,6 +209,10 @@ def _describe_roles(roster: Roster, words: Words) -> Iterator[str]:
     for kind, key in ((PlaceKind.SEAT, "list-new-voting"), (PlaceKind.ATTENDEE, "list-new-attending")):
         if added := [title for place, title in roster.new_roles.items() if place[0] is kind]:
             yield words.say(key, titles=_quote_some(added, words))
+    if roster.unlisted:
+        yield words.say(
+            "list-own-unlisted", who=words.listing(_name_person(who, roster, words) for who in roster.unlisted)
+        )
 
 
 def describe_unused(roster: Roster, words: Words) -> Iterator[str]:

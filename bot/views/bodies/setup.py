@@ -15,6 +15,7 @@ from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.places import as_written
 from bot.services.setup.blanks import list_defaults, list_details
 from bot.services.setup.drafts import ASKED, COPY, DOCUMENT, INTERVIEW, NOTHING, OWN, VOTES
+from bot.services.setup.own_roles import takes_own_roles
 from bot.services.setup.people import ALL, Post, list_secretaries_by_role, posts
 from bot.services.setup.title_bands import COSTS, add_title_bands
 from bot.text import Words, body_words, own, person, strong
@@ -191,6 +192,8 @@ def _render_blank(blank: Blank, terms: Terms, draft: Draft, words: Words, *, lat
     if blank.proposed is not None and entered != str(blank.proposed):
         hint = f"{hint} {words.say('setup-blank-proposed', number=blank.proposed)}".strip()
     may_wait = blank.kind != "choice" and (blank.optional or (later and blank.proposed is None))
+    if blank.kind in {"seat", "organisation"} and takes_own_roles(draft, terms):
+        may_wait, hint = True, f"{hint} {words.say('setup-blank-listed')}".strip()
     field = Field(name=f"fill.{blank.name}", label=own(blank.question, 500), hint=hint, optional=may_wait)
     match blank.kind:
         case "date":

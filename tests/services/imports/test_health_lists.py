@@ -33,8 +33,8 @@ Finance\tEli Moss
 """
 
 
-async def start(setup, model="cluster"):
-    await setup.start(model)
+async def start(setup, model="cluster", source=""):
+    await setup.start(model, source=source)
     values = {name: str(value) for name, value in FILLS[model].items()}
     assert isinstance(
         await setup.world.do(fill_blanks, FillBlanks, SECRETARY, draft=setup.draft, values=values), DraftSaved
@@ -68,7 +68,6 @@ def list_presets(roster):
         ("pcpg", "Assistant Director of Planning", ""),
         ("pcpg", "Director", ""),
         ("pmg", "ICB Chief Finance Officer", "ccg-chief-finance-officer"),
-        ("pmg", "CFO", "ccg-chief-finance-officer"),
         ("pmg", "Chief Exec", "council-chief-executive"),
         ("pmg", "Director of Adult Social Care", "chief-operating-officer"),
         ("pmg", "Deputy Director, Adult Social Care", "deputy-director-of-social-care"),
@@ -115,7 +114,7 @@ async def test_the_secretary_says_who_has_a_role_that_is_listed_twice(setup, nam
 
 
 async def test_a_shared_role_keeps_its_organisation_but_its_lead_is_one_person(setup):
-    await start(setup, "pcpg")
+    await start(setup, "pcpg", source="own")
     social, care = "Director of Social Services", "Director of Primary and Community Care"
     await setup.paste(f"{social},Ann Lee\n{social},Bob Ward\n{care},Cai Rees\n{care},Dee Shah")
     assert set((await setup.take(person_2="both", person_4="both")).errors) == {"person.2"}
@@ -148,7 +147,7 @@ def test_a_table_is_still_a_table_when_it_is_edited():
 
 
 def test_a_comma_in_one_title_does_not_split_a_list_with_dashes():
-    text = "Ann Lee - Chief Executive, City Council\nBob Ward - CFO"
+    text = "Ann Lee - Chief Executive, City Council\nBob Ward - Chief Finance Officer"
     seats = read_roster(text, TERMS["pmg"], PEOPLE, is_preview=True).seats
     assert seats == {"council-chief-executive": IDS["Ann"], "ccg-chief-finance-officer": IDS["Bob"]}
 

@@ -30,8 +30,8 @@ class Setup:
     def __init__(self, world):
         self.world, self.draft = world, ""
 
-    async def start(self, model, roles=""):
-        self.draft = await started(self.world, source=model, terms=terms_data(model))
+    async def start(self, model, roles="", source=""):
+        self.draft = await started(self.world, source=source or model, terms=terms_data(model))
         if roles:
             facts = {"draft": self.draft, "topic": "members", "values": {"voters": roles}}
             assert isinstance(await self.world.do(change_rule, ChangeRule, SECRETARY, **facts), DraftSaved)
