@@ -88,7 +88,7 @@ PLANNING_GROUP = Committee(
 PARTNERSHIP = Committee(
     name="Powys Partnership",
     people=[
-        (f"Chief Operating Officer, {BOARD} (non-voting - alternate Chair)", "Alun Tudor"),
+        (f"Chief Operating Officer, {BOARD} / {COUNCIL} (non-voting - alternate Chair)", "Alun Tudor"),
         (f"Chief Finance Officer, {BOARD} (voting)", OUTSIDER),
         (f"s151 Officer, {COUNCIL}", CHAIR),
         (f"Chief Executive, {COUNCIL} (voting - alternate Chair)", CHAIR),
