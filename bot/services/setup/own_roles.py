@@ -93,7 +93,10 @@ class _Planner:
         members = self._ask_several("members", (at for at, row in self.rows.items() if not row.is_attending))
         voters = self._ask_several("votes", (at for at in members if self._presets_vote(at, homes[at])))
         votes_question = len(self.roster.questions) - 1
-        problem = "" if set(voters) <= set(members) else "list-voter-not-member"
+        if not set(voters) <= set(members):
+            self._reject(votes_question, code="list-voter-not-member")
+        elif not voters:
+            self._reject(votes_question, code="list-no-voters")
         voters = [at for at in voters if at in members]
         titles = {at: row.title for at, row in self.rows.items()}
         renamed: dict[str, str] = {}
@@ -104,12 +107,10 @@ class _Planner:
             by_organisation.setdefault("".join(homes[at]), []).append(at)
         is_open = by_organisation.pop("", None) is not None
         if self.terms.id == PARTNERSHIP and not is_open and self.terms.ballots.unit == "organisation":
-            if len(by_organisation) < len(self._list_partners()):
-                problem = problem or "list-partner-without-vote"
-            else:
+            if len(by_organisation) >= len(self._list_partners()):
                 renamed |= self._ask_partners(list(by_organisation))
-        if problem or not voters:
-            self._reject(votes_question, problem or "list-no-voters")
+            else:
+                self._reject(votes_question, code="list-partner-without-vote")
         leads = {self._ask_lead(name, rows, leads_clusters) for name, rows in by_organisation.items()}
         holders = self._ask_offices(offices, members)
         roles = [
@@ -209,7 +210,7 @@ class _Planner:
             likely = presets[partner] or [key for key in labels if key not in claimed]
             answer = self._ask_one(f"partner-{partner}", "0", labels, likely)
             if answer and labels[answer] in chosen.values():
-                self._reject(-1, "list-same-partner")
+                self._reject(-1, code="list-same-partner")
             elif answer:
                 chosen[partner] = labels[answer]
         return chosen
@@ -229,9 +230,9 @@ class _Planner:
             likely = [at for at in self._find_officers(office, members) if at not in holders.values()]
             answer = self._ask_one(office, "0", labels, likely[:1] if office.endswith("alternate") else likely)
             if answer and answer not in members:
-                self._reject(-1, "list-officer-not-member")
+                self._reject(-1, code="list-officer-not-member")
             elif answer and answer in holders.values():
-                self._reject(-1, "list-same-officer")
+                self._reject(-1, code="list-same-officer")
             holders[office] = answer
         return holders
 
@@ -265,11 +266,12 @@ class _Planner:
             Doubt(at=at, about=about, finding=finding, choices=tuple(labels), labels=labels, answer=answer)
         )
 
-    def _reject(self, position: int, code: str) -> None:
+    def _reject(self, position: int, *, code: str) -> None:
         """Ask a question again, with the reason and the answer that can't be used."""
         asked = self.roster.questions[position]
         finding = Finding(code=code, met=False, reading="entry")
-        self.roster.questions[position] = replace(asked, finding=finding, answer=None, rejected=asked.answer or "")
+        if asked.answer is not None:
+            self.roster.questions[position] = replace(asked, finding=finding, answer=None, rejected=asked.answer)
 
 
 def _is_one_organisation(home: tuple[str, ...]) -> bool:

@@ -8,6 +8,7 @@ import io
 import pytest
 
 from bot.imports.files import text_of
+from bot.rules.editing.officers import name_line
 from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Ballot, Channel, Choice, Record
 from bot.rules.terms.reading import read_terms
@@ -206,6 +207,7 @@ async def test_her_answers_replace_the_presets(group):
     ("answers", "reason"),
     [
         ({"members": "1,2,3", "votes": "2,3,4"}, "Someone in attendance can’t have a vote"),
+        ({"partner-council": name_line(ICB)}, "Choose a different organisation for each partner"),
         ({"votes": "2"}, "Give a vote to a member from each partner"),
         ({"members": "2,3", "first-alternate": "1"}, "Someone in attendance can’t hold this office"),
         ({"first-alternate": "3", "second-alternate": "3"}, "Choose a different member for each office"),
