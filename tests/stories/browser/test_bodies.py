@@ -68,9 +68,11 @@ async def test_a_required_detail_can_be_left_until_later(demo, visit):
     await window.send()
     await expect(window.field("fill.county")).to_contain_text("optional")
     await window.send()
-    await expect(window.field("fill.executive_sponsor_organisation")).not_to_contain_text("optional")
+    await expect(window.field("fill.chair")).to_contain_text("if you’ll paste your membership list")
+    await window.send()
+    await expect(window.field("fill.quorum")).not_to_contain_text("optional")
     await window.tap(window.dialog, "setup.later")
-    await expect(window.field("fill.executive_sponsor_organisation")).to_contain_text("optional")
+    await expect(window.field("fill.quorum")).to_contain_text("optional")
 
 
 async def _complete_details(window):
