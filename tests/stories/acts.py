@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from tests.support.stories.window import Window
 
 MESSAGES, HOME = "Quorate – Messages", "Quorate – Home"
-AGENDA_CHECK = "Which of your lines"
+AGENDA_CHECK = "Check your outline"
 OPEN = "the open window"
 
 

@@ -7,7 +7,16 @@ from typing import TYPE_CHECKING
 from bot.handlers.core.check_step import rehearse
 from bot.handlers.core.meeting_answers import respond_to_meeting_form
 from bot.services.common.fields import FieldErrors
-from bot.services.meetings.agenda_check import PART_TWO, PART_TWO_REASON, ROW_PREFIX, UNCHECKED, LineAnswers
+from bot.services.meetings.agenda_check import (
+    ITEM,
+    PART,
+    PART_TWO,
+    PART_TWO_REASON,
+    ROLE_PREFIX,
+    ROW_PREFIX,
+    UNCHECKED,
+    LineAnswers,
+)
 from bot.services.meetings.agenda_editing import AddItems
 from bot.services.meetings.drafts import DraftMeeting
 from bot.services.read_models.agenda_check import describe_check
@@ -28,9 +37,10 @@ def read_line_answers(tap: Interaction) -> LineAnswers:
     version = next((name.removeprefix(START) for name in blocks if name.startswith(START)), "")
     carried = blocks[PAGES]["elements"][0]["value"].partition(" ")[2] if PAGES in blocks else ""
     shown = {name.removeprefix(ROW_PREFIX): tap.entered(name) for name in blocks if name.startswith(ROW_PREFIX)}
+    roles = {ROLE_PREFIX + line: role for role in (ITEM, PART) for line in tap.entered(role).split(",") if line}
     return LineAnswers(
         version=version,
-        chosen={**LineAnswers.decode(carried).chosen, **shown},
+        chosen={**LineAnswers.decode(carried).chosen, **shown, **roles},
         part_two=tap.entered(PART_TWO) if PART_TWO in blocks else None,
         part_two_reason=tap.entered(PART_TWO_REASON),
     )

@@ -8,40 +8,31 @@ from enum import StrEnum
 from itertools import pairwise
 from typing import TYPE_CHECKING
 
+from bot.rules.parsing import agenda_numbers
+from bot.rules.parsing.agenda_numbers import MIN_INDENT, NUMBER, list_numbers
+
 if TYPE_CHECKING:
     from collections.abc import Sequence
     from datetime import date
 
 SUB_ITEM = "•"
 """The label of a line that has no number, and was bulleted or indented under another."""
+ROMAN = agenda_numbers.ROMAN
+MAX_TITLE = 500
+"""In UTF-16 units, as Slack counts."""
 _CELL_GAP = " · "
 _TIME = re.compile(r"\d\s*(?:[ap]\.?m|mins?|minutes)\b", re.IGNORECASE)
 _CLOCK = re.compile(r"\d\d?:\d\d ?(?:[ap]m)?", re.IGNORECASE)
 _QUOTED_CELL = re.compile(r'(?<=\t)"((?:[^"\t\n]|"")*\n(?:[^"\t]|"")*)"(?![^\t\r\n])')
 """A spreadsheet puts quotation marks around a cell that has several lines."""
-_MIN_INDENT = 2
 _WORD_SUB_BULLET = re.compile(r"^\s*o\t")
 _BULLET = re.compile(r"^[•·◦▪▫‣⁃●○■□➢➤✓✔☐*–—\ue000-\uf8ff-] +(?=\S)")
-_PART = r"(?:[a-z]|\([a-z]{1,4}\)|\((?:\d{1,2})\))"
-_NUMBER = re.compile(
-    rf"""(?:(?:Item|Eitem)\ )?(?P<label>
-        (?P<serial>(?:(?P<prefix>[A-Z]{{2,5}})\ |[A-Z]{{0,5}}/?)
-            \d{{1,4}}(?:[.-]\d{{1,4}})?/\d{{1,5}}(?:[./-]\d{{1,4}}){{0,2}}{_PART}?)[.):]?
-      | (?P<dotted>[A-Z]{{0,3}}\d{{1,4}}(?:\.\d{{1,3}}){{1,3}}{_PART}{{0,2}})[.):]?
-      | \(?(?P<whole>\d{{1,4}})(?P<part>{_PART}{{1,2}})?[.):]?
-      | \(?(?P<letters>[a-z]|[ivx]{{2,5}}|[A-Z]|[IVX]{{2,5}})[.)]
-      | (?P<stem>\d{{1,4}}|[a-zA-Z]|[IVX]{{2,5}})[A-Z]\.
-    )(?:(?:\ ?[-–:])?\ (?P<title>.+)|(?<=[.)])(?P<joined>[A-Z][a-z].*))?""",
-    re.VERBOSE | re.ASCII,
-)
 _MARKER = r"^\W*((part|rhan) (ii|2|two|dau|b)|confidential|exempt)\b|\b[cg]yfrinachol\b|(closed|private) session"
 _PART_TWO = re.compile(
     rf"{_MARKER}"
     r"|\b(exclu|g?wahardd).* (public|cyhoedd)\b|\bpublic .*excluded",
     re.IGNORECASE,
 )
-_UNITS = ("", "I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX")
-ROMAN = tuple("X" * tens + units for tens in range(4) for units in _UNITS)[1:]
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,6 +40,17 @@ class AgendaLine:
     label: str
     """The number as it was typed, with its punctuation. Empty or `SUB_ITEM` if the line has none."""
     title: str
+    is_chosen: bool = False
+    """Someone has said whether it is an item or a part."""
+
+    @property
+    def has_number(self) -> bool:
+        return self.label not in ("", SUB_ITEM)
+
+    @property
+    def text(self) -> str:
+        """The whole line, without any bullet."""
+        return str(self) if self.has_number else self.title
 
     def __str__(self) -> str:
         return f"{self.label} {self.title}".strip()
@@ -67,7 +69,7 @@ def _separate_row(row: str) -> str:
     indent = row[: len(row) - len(row.lstrip())]
     if _CLOCK.fullmatch(cells[0]) and is_label(cells[1]):
         cells.insert(0, cells.pop(1))
-    number = _NUMBER.fullmatch(cells[0])
+    number = NUMBER.fullmatch(cells[0])
     if len(cells[0]) == 1 or (number and number.end("label") == len(cells[0])):
         return f"{indent}{cells[0]}\t{_CELL_GAP.join(cells[1:])}"
     return indent + _CELL_GAP.join(cells)
@@ -83,12 +85,15 @@ def bullet_indented_lines(text: str) -> str:
     rows = [_WORD_SUB_BULLET.sub("\t\t• ", row).expandtabs(4) for row in text.splitlines() if row.strip()]
     indents = [len(row) - len(row.lstrip()) for row in rows]
     texts = [_BULLET.sub("", " ".join(row.split())) for row in rows]
-    numbers = _list_numbers(texts)
-    if rows[2:] and not numbers[0] and texts[0] == rows[0].strip():  # A form may trim the first line's indent.
+    first = indents[:1]
+    if rows[2:] and texts[0] == rows[0].strip():  # A form may trim the first line's indent.
         indents[0] = max(indents[0], min(indents[1:]))
+    numbers = _list_numbers(texts, indents)
+    if any(numbers[:1]):
+        indents[:1] = first
     above, indented = 0, set()
     for at, indent in enumerate(indents):
-        if not numbers[at] and indent >= indents[above] + _MIN_INDENT:
+        if not numbers[at] and indent >= indents[above] + MIN_INDENT:
             indented.add(at)
         else:
             above = at
@@ -101,14 +106,15 @@ def bullet_indented_lines(text: str) -> str:
 def read_agenda(text: str) -> list[AgendaLine]:
     """Return every line that is not blank, without its bullet. A number on a line of its own joins the next line.
 
-    Something that may be part of a title, as in "2 new clinics" or "A. Desai reports", is a number only if another
-    line continues its series. A bulleted line is a sub-item, unless the main items have bullets too.
+    A figure that is not one of the agenda's own numbers stays in the title. A bulleted line is a sub-item, unless the
+    main items have bullets too. A line that is too long for a title continues in sub-items.
     """
     rows = [" ".join(_WORD_SUB_BULLET.sub("• ", row).split()) for row in text.split("\n") if row.strip()]
     texts = [_BULLET.sub("", row) for row in rows]
     lines: list[AgendaLine] = []
     waiting, waiting_row, has_heading = "", "", False
-    for typed, row, match in zip(rows, texts, _list_numbers(texts), strict=True):
+    indents = [0 if typed == row else MIN_INDENT for typed, row in zip(rows, texts, strict=True)]
+    for typed, row, match in zip(rows, texts, _list_numbers(texts, indents), strict=True):
         label = match["label"] if match else ""
         if typed == row:
             has_heading = bool(label or waiting) or rows[0] == texts[0]
@@ -123,7 +129,28 @@ def read_agenda(text: str) -> list[AgendaLine]:
             waiting = ""
     if waiting:
         lines.append(AgendaLine("", waiting_row))
-    return _number_headings(lines, starts_with_bullet=rows[:1] != texts[:1])
+    lines = _number_headings(lines, starts_with_bullet=rows[:1] != texts[:1])
+    return [piece for line in lines for piece in _divide(line)] if lines[1:] else lines
+
+
+def _divide(line: AgendaLine) -> list[AgendaLine]:
+    """Divide a line that is too long, after a sentence if it can be, or else after a word."""
+    pieces = []
+    while len(encoded := line.title.encode("utf-16-le", "replace")) > 2 * MAX_TITLE:
+        fitting = encoded[: 2 * (MAX_TITLE + 1)].decode("utf-16-le", "ignore")
+        end = fitting.rfind(". ", MAX_TITLE // 2) + 1 or fitting.rfind(" ")
+        if end < 0:
+            break
+        pieces.append(AgendaLine(line.label, line.title[:end]))
+        line = AgendaLine(SUB_ITEM, line.title[end + 1 :])
+    return [*pieces, line]
+
+
+def list_readings(line: AgendaLine) -> set[str]:
+    """Return each title that a line's item may be stored under. An earlier release took more figures as numbers."""
+    match = NUMBER.fullmatch(line.title)
+    rest = match and (match["title"] or match["joined"])
+    return {line.title, str(line), rest or line.title}
 
 
 def _number_headings(lines: list[AgendaLine], *, starts_with_bullet: bool) -> list[AgendaLine]:
@@ -151,64 +178,13 @@ def _number_headings(lines: list[AgendaLine], *, starts_with_bullet: bool) -> li
 
 def is_label(text: str) -> bool:
     """Return whether the text is an item's number and nothing else."""
-    match = _NUMBER.fullmatch(text)
+    match = NUMBER.fullmatch(text)
     is_bare = text == SUB_ITEM or re.fullmatch(r"[a-zA-Z]|\d{1,4}[A-Z]", text) is not None
     return is_bare or (match is not None and match["label"] == text)
 
 
-def _list_numbers(texts: list[str]) -> list[re.Match[str] | None]:
-    matches = [_NUMBER.fullmatch(text) for text in texts]
-    numbered = [match for match in matches if match]
-    return [match if match and _is_number(match, numbered) else None for match in matches]
-
-
-def _is_number(match: re.Match[str], numbered: list[re.Match[str]]) -> bool:
-    others = [other for other in numbered if other is not match]
-    is_marked = match["label"][-1] in ".)" or match.start("label") > 0
-    starts_lower = re.match(r"(?!to [a-z])[a-z]", match["title"] or "") is not None
-    if match["prefix"]:
-        series = [other["serial"].split()[1] for other in numbered if other["prefix"] == match["prefix"]]
-        return len(set(series)) > 1 and not all(map(_is_date, series))
-    if serial := match["serial"]:
-        parts = set(enumerate(serial.split("/")))
-        has_series = any(parts.intersection(enumerate((other["serial"] or "").split("/"))) for other in others)
-        return is_marked or has_series or not (starts_lower or _is_date(serial))
-    if match["letters"] or match["stem"]:
-        return _is_lettered(match, [other["letters"] for other in others if other["letters"]])
-    if is_marked or (match["dotted"] and not starts_lower):
-        return True
-    gaps = (abs(_get_whole(match) - _get_whole(other)) for other in others if other["whole"] or other["dotted"])
-    if match["dotted"]:
-        return 0 in gaps
-    return not starts_lower and (bool(match["part"]) or any(gap <= 1 for gap in gaps))
-
-
-def _is_lettered(match: re.Match[str], others: list[str]) -> bool:
-    """Return whether letters are a number, and not an initial. `others` are the letters of the other lines."""
-    if stem := match["stem"]:
-        return stem.isdigit() or stem in others
-    letters = match["letters"]
-    is_initial = letters.isupper() and match["label"].endswith(".")
-    is_only_part = letters == "A" and {"I", "II"} <= set(others)
-    return not is_initial or is_only_part or any(_are_neighbours(letters, other) for other in others)
-
-
-def _get_whole(match: re.Match[str]) -> int:
-    return int(re.findall(r"\d+", match["label"])[0])
-
-
-def _is_date(serial: str) -> bool:
-    """Return whether this looks like a day or a financial year: 12/03/2026, 2026/27 or 26/27."""
-    if re.fullmatch(r"\d\d?/\d\d?/\d\d(\d\d)?", serial):
-        return True
-    years = re.fullmatch(r"(?:20)?(\d\d)/(?:20)?(\d\d)", serial)
-    return years is not None and int(years[2]) == int(years[1]) + 1
-
-
-def _are_neighbours(first: str, second: str) -> bool:
-    if len(first) == len(second) == 1 and abs(ord(first) - ord(second)) == 1:
-        return True
-    return first in ROMAN and second in ROMAN and abs(ROMAN.index(first) - ROMAN.index(second)) == 1
+def _list_numbers(texts: Sequence[str], indents: Sequence[int]) -> list[re.Match[str] | None]:
+    return list_numbers(texts, indents, [at for at, text in enumerate(texts) if _PART_TWO.search(text)])
 
 
 class Standing(StrEnum):
@@ -315,4 +291,4 @@ def is_part_two_marker(line: AgendaLine) -> bool:
 
 def is_whole_agenda(lines: Sequence[AgendaLine]) -> bool:
     """Return whether the lines look like an agenda, with numbers or standing items, and not a bare list of business."""
-    return len(lines) > 1 and any(line.label not in ("", SUB_ITEM) or find_standing(line.title) for line in lines)
+    return len(lines) > 1 and any(line.has_number or find_standing(line.title) for line in lines)

@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.calendar.duties import from_meeting
 from bot.rules.facts.findings import Finding, Result
-from bot.rules.parsing.agendas import read_agenda
+from bot.rules.parsing.agendas import list_readings, read_agenda
 from bot.rules.parsing.lists import lines_typed
 from bot.services.agenda.item_interests import apply_to_item
 from bot.services.agenda.numbering import store_letters
@@ -109,7 +109,7 @@ def matters_of(notice: str) -> list[str]:
 
 def is_in_notice(title: str, notice: str) -> bool:
     """Return whether a notice names this title. Earlier releases left numbers such as 3.1 in an item's title."""
-    return title in matters_of(notice) or title in lines_typed(notice)
+    return any(title in list_readings(line) for line in read_agenda(notice)) or title in lines_typed(notice)
 
 
 def set_title(tx: Transaction, item: AgendaItem, title: str) -> None:

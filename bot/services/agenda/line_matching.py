@@ -8,9 +8,17 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.days.local_times import day_of
-from bot.rules.parsing.agendas import SUB_ITEM, Standing, can_mean_day, find_standing, get_subject, is_whole_agenda
+from bot.rules.parsing.agendas import (
+    SUB_ITEM,
+    AgendaLine,
+    Standing,
+    can_mean_day,
+    find_standing,
+    get_subject,
+    is_whole_agenda,
+)
 from bot.services.agenda.coming import takes_other_business
-from bot.services.agenda.items import lies_ahead
+from bot.services.agenda.items import is_automatic, lies_ahead
 from bot.services.agenda.standing import is_place_for_minutes
 from bot.services.matters.labels import is_part_of, is_relative, label_in_order, label_items
 from bot.services.people.confidence import item_told
@@ -19,7 +27,6 @@ from storage.facts import ItemKind, StandingItem
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Sequence
 
-    from bot.rules.parsing.agendas import AgendaLine
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.facts import AgendaItem
     from storage.transaction import Transaction
@@ -47,6 +54,8 @@ class _Position:
 
     number: str = ""
     heading: str = ""
+    numbered_above: str = ""
+    """The subject of the nearest line above that has a number, if the line has none and nor does its heading."""
 
 
 def normalise_title(title: str) -> str:
@@ -67,20 +76,58 @@ def match_lines(
 def mark_parts(
     lines: Sequence[AgendaLine], matches: Iterable[Match], part_two_starts: Collection[int | None] = ()
 ) -> list[AgendaLine]:
-    """Make each unnumbered line below a main number a sub-item, unless it is a standing item or starts Part II."""
-    separate = {*part_two_starts, *(match.line for match in matches if _is_standing(match))}
+    """Make each unnumbered line below a main number a sub-item, unless it starts Part II.
+
+    An existing item keeps its role. A standing item is lifted out only after the last number.
+    """
+    placed = {match.line: match for match in matches if match.line is not None and not match.is_part}
+    items = {at: match.item for at, match in placed.items() if match.item}
+    lines = [_restore_form(line, items.get(at)) for at, line in enumerate(lines)]
     labels = [line.label for line in lines]
-    first = next((at for at, label in enumerate(labels) if label and not is_relative(label, labels)), len(lines))
-    return [
-        line if line.label or at < first or at in separate else replace(line, label=SUB_ITEM)
-        for at, line in enumerate(lines)
-    ]
+    numbered = [at for at, label in enumerate(labels) if label and not is_relative(label, labels)]
+    marked = []
+    family: set[str] = set()
+    for at, line in enumerate(lines):
+        item = items.get(at)
+        above = max((number for number in numbered if number < at), default=None)
+        if line.has_number or line.is_chosen:
+            label = line.label
+        elif line.label:
+            # A bullet that someone has already made an item stays one when the agenda is pasted again.
+            is_repeated = above in items and bool(item and item.title and not (item.label or is_automatic(item)))
+            label = "" if is_repeated and _is_main_item(item) else SUB_ITEM
+        elif at in part_two_starts or _is_main_item(item):
+            label = ""
+        elif item and item.heading in family:
+            label = SUB_ITEM
+        else:
+            is_closing = at in placed and _is_standing(placed[at]) and at > max(numbered, default=0)
+            label = "" if above is None or is_closing else SUB_ITEM
+        marked.append(replace(line, label=label))
+        family = set() if not label or at in numbered else family
+        family |= {item.id} if item else set()
+    return marked
+
+
+def _is_main_item(item: AgendaItem | None) -> bool:
+    """A standing item has no role to keep until it has been given a line."""
+    return item is not None and bool(item.title) and not item.heading
+
+
+def _format_item(item: AgendaItem) -> str:
+    return AgendaLine(item.label or "", item.title).text
+
+
+def _restore_form(line: AgendaLine, item: AgendaItem | None) -> AgendaLine:
+    """If a line is unchanged, its figure is a number only if it was taken as one before."""
+    if item is None or line.is_chosen or line.title == item.title or line.text != _format_item(item):
+        return line
+    return AgendaLine(item.label or "", item.title)
 
 
 def suggest_parts(lines: Sequence[AgendaLine], matches: Sequence[Match]) -> list[AgendaLine]:
-    """Mark the parts before anyone has said where Part II starts. It may do so at any main item that is there now."""
-    starts = [match.line for match in matches if match.item and match.item.confidential and not match.item.heading]
-    return mark_parts(lines, matches, starts)
+    """Mark the parts before anyone has said where Part II starts."""
+    return mark_parts(lines, matches)
 
 
 def _is_standing(match: Match) -> bool:
@@ -125,10 +172,14 @@ def list_headings(lines: Sequence[AgendaLine]) -> list[int | None]:
 
 def _list_line_positions(lines: Sequence[AgendaLine]) -> list[_Position]:
     labels = label_in_order(tuple(line.label for line in lines))
-    return [
-        _Position(label.cited, "" if heading is None else _normalise_subject(lines[heading].title))
-        for label, heading in zip(labels, list_headings(lines), strict=True)
-    ]
+    positions = []
+    numbered = ""
+    for line, label, at in zip(lines, labels, list_headings(lines), strict=True):
+        numbered = _normalise_subject(line.title) if line.has_number else numbered
+        heading = "" if at is None else _normalise_subject(lines[at].title)
+        is_loose = at is not None and not (line.has_number or lines[at].label)
+        positions.append(_Position(label.cited, heading, numbered if is_loose else ""))
+    return positions
 
 
 def _map_item_positions(items: Sequence[AgendaItem]) -> dict[str, _Position]:
@@ -162,12 +213,13 @@ def _match_titles(
     for match, item in _list_unmatched(matches):
         titles = item.titles[1:] if is_about_decision(item) else (*item.titles, item.proposed_title or "")
         known = {_normalise_subject(title) for title in titles if title}
-        for at in (at for at, subject in enumerate(subjects) if subject in known):
+        whole = None if is_about_decision(item) else _format_item(item)
+        for at in (at for at, subject in enumerate(subjects) if subject in known or lines[at].text == whole):
             old = item_positions[item.id]
             new = positions[at]
             is_moved = old.heading != new.heading
             is_renumbered = not (item.label and lines[at].label) or old.number != new.number
-            if not (old.heading and new.heading and is_moved and is_renumbered):
+            if old.heading in ("", new.numbered_above) or not (new.heading and is_moved and is_renumbered):
                 is_reworded = normalise_title(item.title) != normalise_title(lines[at].title)
                 pairs.append(((is_moved, is_reworded, is_renumbered), match, at))
     taken = set()

@@ -89,7 +89,7 @@ def enter_lines(
         if at not in placed
     }
     is_revised = is_revision(items, lines, existing.values())
-    sets_numbers = is_revised or any(line.label not in ("", SUB_ITEM) for line in lines)
+    sets_numbers = is_revised or any(line.has_number for line in lines)
     added: list[AgendaItem] = []
     in_order: list[AgendaItem] = []
     for at, line in enumerate(lines):
@@ -107,7 +107,7 @@ def enter_lines(
         moving = (item for item in in_order if has_labels or not item.label)
         part_one = [item.id for item in moving if is_listed(item) and item.confidential is None]
         arrange_lines(tx, meeting.meeting.id, part_one)
-    store_pasted_headings(tx, meeting.meeting.id, pasted)
+    store_pasted_headings(tx, meeting.meeting.id, pasted, {pasted[at] for at in _list_kept_parts(lines, placed)})
     for match in matches:
         if match.is_part and match.item and match.line is not None:
             put_under_line(tx, match.item, in_order[match.line])
@@ -117,6 +117,22 @@ def enter_lines(
             set_confidentiality(tx, meeting, current, reasons[at])
     _order_part_two(tx, meeting.meeting.id, pasted)
     return added
+
+
+def _list_kept_parts(lines: Sequence[AgendaLine], placed: Mapping[int, Match]) -> list[int]:
+    """Return the lines of the stored parts that would leave their headings although no number or choice says so."""
+    is_numbered = any(line.has_number for line in lines)
+    kept = []
+    for at, above in enumerate(list_headings(lines)):
+        item = placed[at].item if at in placed else None
+        if item is None or not item.heading or lines[at].has_number or lines[at].is_chosen:
+            continue
+        if not lines[at].label:
+            kept.append(at)
+        elif is_numbered and above is not None and not (lines[above].label or lines[above].is_chosen):
+            heading = placed[above].item if above in placed else None
+            kept += [at] if heading and heading.id != item.heading else []
+    return kept
 
 
 def can_move_to_part_two(item: AgendaItem) -> bool:

@@ -56,6 +56,10 @@ class Revision:
         is_expected = self._is_revised or (self._is_whole and not item.label)
         return any(is_expected or self._has_title(item, at) for at in self._list_free())
 
+    def may_have_line(self, item: AgendaItem) -> bool:
+        """Return whether a line that is about to become a new item could be a standing item that was pasted before."""
+        return self._is_revised and bool(item.title and self._list_free())
+
     def _list_free(self) -> list[int]:
         taken = {match.line for match in self._matches}
         return [at for at in range(len(self._words)) if at not in taken]

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from bot.rules.parsing.agendas import SUB_ITEM
 from bot.services.agenda.confidential_parts import inherit_confidentiality
 from bot.services.agenda.item_interests import apply_to_item
 from bot.services.agenda.numbering import keep_sent_numbers, store_letters
@@ -15,7 +16,7 @@ from bot.services.matters.labels import find_by_number, is_part_of, is_relative,
 from storage.facts import ItemKind, ItemState
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
+    from collections.abc import Collection, Iterable, Sequence
 
     from storage.facts import AgendaItem
     from storage.transaction import Transaction
@@ -86,19 +87,25 @@ def store_added_heading(tx: Transaction, item: AgendaItem) -> None:
     gather_parts(tx, item.meeting, {item.id})
 
 
-def store_pasted_headings(tx: Transaction, meeting: str, pasted: Sequence[str]) -> None:
-    """Give the items with these IDs the headings that their lines showed. They are in the order of those lines."""
+def store_pasted_headings(tx: Transaction, meeting: str, pasted: Sequence[str], kept: Collection[str] = ()) -> None:
+    """Give the items with these IDs the headings that their lines showed. They are in the order of those lines.
+
+    Those in `kept` stay under the headings that they have.
+    """
     by_id = {item.id: item for item in tx.items(meeting)}
     lines = [replace(by_id[ident], heading=None, state=ItemState.ACCEPTED) for ident in pasted]
     for ident, label in label_items(lines).items():
         item = by_id[ident]
-        if label.heading:
+        if ident in kept:
+            tx.update_item(ident, label=item.label or SUB_ITEM)
+        elif label.heading:
             _change_heading(tx, item, by_id[label.heading])
         elif item.heading and (item.label or item.heading in pasted):
             _change_heading(tx, item, find_named_heading(tx, item))
     store_headings(tx, meeting)
     # Part I is already in the order of the lines.
-    gather_parts(tx, meeting, {item.id for item in tx.items(meeting) if item.confidential and item.id in pasted})
+    confidential = {item.id for item in tx.items(meeting) if item.confidential and item.id in pasted}
+    gather_parts(tx, meeting, {*confidential, *kept})
 
 
 def can_renumber(tx: Transaction, item: AgendaItem, number: str | None) -> bool:

@@ -12,6 +12,7 @@ from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 from bot.rules.days.local_times import Meant, meant
 from bot.rules.facts.findings import Finding
 from bot.rules.parsing.addresses import find_unsendable, has_stray_words
+from bot.rules.parsing.agendas import MAX_TITLE
 from bot.rules.parsing.currencies import STERLING, format_sum, names_other_currency
 from bot.rules.parsing.days import day_typed
 from bot.rules.parsing.letters import seen
@@ -21,7 +22,7 @@ from bot.services.common.currency import describe_currency
 from storage.queries.inbox import service_result
 
 TITLE_LIMIT = 150
-ITEM_TITLE_LIMIT = 500
+ITEM_TITLE_LIMIT = MAX_TITLE
 """A council's agenda gives each item as a sentence that says what is to be decided."""
 TEXT_LIMIT = 2_900
 """A Slack section holds 3,000 characters. The remainder is left for the text that the view adds."""

@@ -1,4 +1,4 @@
-"""The check that ends a pasted agenda: the person says which of their lines each existing or standing item is.
+"""The check that ends a pasted agenda: the person sees its outline, and says which line each existing item is.
 
 Nothing is stored until it is answered. Rows and lines have keys that are derived from what was shown, so an answer
 never applies to an item or line that has changed since.
@@ -13,7 +13,14 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
-from bot.rules.parsing.agendas import is_part_two_marker, is_whole_agenda, may_start_part_two
+from bot.rules.parsing.agendas import (
+    SUB_ITEM,
+    AgendaLine,
+    Standing,
+    is_part_two_marker,
+    is_whole_agenda,
+    may_start_part_two,
+)
 from bot.services.agenda.leftovers import take_off
 from bot.services.agenda.line_matching import (
     Match,
@@ -25,6 +32,7 @@ from bot.services.agenda.line_matching import (
 )
 from bot.services.agenda.pasted import can_move_to_part_two, check_lines, enter_lines
 from bot.services.agenda.revised_matching import Revision
+from bot.services.agenda.separating import separate_item
 from bot.services.agenda.shared_lines import mark_shared, suggest_shared
 from bot.services.agenda.sub_items import can_put_under, find_named_heading, must_keep_heading
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
@@ -32,6 +40,7 @@ from bot.services.common.permissions import check_role
 from bot.services.matters.labels import is_relative
 from bot.services.meetings.agenda_renaming import check_title, find_title_links, rename
 from bot.services.people.at_meeting import roles_at
+from bot.services.people.confidence import is_item_hidden
 from bot.services.people.proxy_instructions import list_voted_items
 from bot.services.people.proxy_items import list_with_headings
 from bot.services.people.recusals import list_declared_at
@@ -40,7 +49,6 @@ from storage.facts import ItemKind
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Mapping, Sequence
 
-    from bot.rules.parsing.agendas import AgendaLine
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.facts import AgendaItem
     from storage.transaction import Transaction
@@ -55,9 +63,15 @@ PUBLIC = "public"
 CONFIDENTIAL = "confidential"
 SHARED_PREFIX = "shared-"
 """With a shared line's key, it makes the key of the question whether that line is confidential."""
+ITEM = "to-item"
+PART = "to-part"
+"""The roles that a line can be given, which are also the names of the fields that give them."""
+ROLE_PREFIX = "role-"
+"""With a line's key, it makes the key of the answer `ITEM` or `PART`, which only a line that was changed has."""
 UNCHECKED = "agenda-unchecked"
 MAX_ROWS = 190
 """The answers to this many rows fit in a button's value. It is well above the longest agenda that can be pasted."""
+_FORMALITIES = (Standing.WELCOME, Standing.MATTERS_ARISING, Standing.OTHER_BUSINESS)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -73,6 +87,9 @@ class LineAnswers:
     part_two: str | None = None
     """The key of the first confidential line, or `PUBLIC`. It is None if the form did not ask."""
     part_two_reason: str = ""
+
+    def get_role(self, line: str) -> str:
+        return self.chosen.get(ROLE_PREFIX + line, "")
 
     def encode(self) -> str:
         return " ".join((self.version, *(f"{row}={answer}" for row, answer in self.chosen.items())))
@@ -91,6 +108,8 @@ class Row:
     """It is empty for an unmatched item whose line would otherwise become a new item, without its safeguards."""
     otherwise: tuple[str, ...]
     """The answers that are offered besides the lines."""
+    is_asked: bool = True
+    """A formality, such as the welcome, has no menu if it gives way to the pasted agenda. Its preset applies."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -108,10 +127,11 @@ class AgendaCheck:
 
     @property
     def is_needed(self) -> bool:
-        """Whether to ask. A single line is not an agenda, so it is checked only if it may be an existing item."""
-        if len(self.lines) == 1:
-            return any(row.preset != KEEP for row in self.rows)
-        return bool(self.lines)
+        """Whether to ask. A bare list is checked only if it may repeat an item or have confidential business."""
+        lines = list(self.lines.values())
+        has_outline = is_whole_agenda(lines) or any(line.label for line in lines[1:])
+        is_doubtful = any(row.preset != KEEP for row in self.rows) or any(map(may_start_part_two, lines))
+        return bool(lines) and (has_outline or is_doubtful)
 
     def asks_about_part_two(self, answers: LineAnswers) -> bool:
         """Once asked, the question stays, so that deleting the line "Part II" does not publish what was under it."""
@@ -119,7 +139,7 @@ class AgendaCheck:
 
     def get_answer(self, row: Row, answers: LineAnswers) -> str:
         """Return the answer to a row, or "" if it has none that is still offered."""
-        is_presumed = answers.is_from_draft and row.preset in row.otherwise
+        is_presumed = not row.is_asked or (answers.is_from_draft and row.preset in row.otherwise)
         answer = answers.chosen.get(row.key, row.preset if is_presumed else "")
         return answer if answer in self.lines or answer in row.otherwise else ""
 
@@ -148,6 +168,28 @@ class AgendaCheck:
         lines = {key: line for key, line in self.lines.items() if key != answers.part_two}
         return replace(self, lines=lines), replace(answers, part_two=following)
 
+    def suggest_outline(self, answers: LineAnswers) -> list[AgendaLine]:
+        """Return the lines with their parts marked, before any change that the person made to the outline."""
+        return mark_parts(list(self.lines.values()), self.list_matches(answers), [self.find_part_two(answers)])
+
+    def apply_outline(self, answers: LineAnswers) -> AgendaCheck:
+        """Return the check with its lines as they will be entered.
+
+        A number would contradict a change of role, so it becomes text, as do the numbers of that line's own parts.
+        """
+        lines = self.suggest_outline(answers)
+        changed: set[int] = set()
+        for at, (key, above) in enumerate(zip(self.lines, list_headings(lines), strict=True)):
+            role = answers.get_role(key)
+            if role == ITEM and (above is not None or not lines[at].has_number):
+                lines[at] = AgendaLine("", lines[at].text, is_chosen=True)
+            elif above in changed or (role == PART and above is None and at):
+                lines[at] = AgendaLine(SUB_ITEM, lines[at].text, is_chosen=True)
+            else:
+                continue
+            changed.add(at)
+        return replace(self, lines=dict(zip(self.lines, lines, strict=True)))
+
     def map_sensitive_lines(self, answers: LineAnswers) -> dict[str, str]:
         """Return each public line that a confidential item is to share, by its key, with that item's reason."""
         keys = list(self.lines)
@@ -171,6 +213,8 @@ def build_check(
     revision.match_reworded()
     suggest_shared(matches)
     at_risk = {item.id for item in _list_acted_on(tx, meeting, items) if revision.may_repeat(item)}
+    headings = list_headings(suggest_parts(lines, matches))
+    has_free_line = len({match.line for match in matches} - {None}) < len(lines)
     rows = []
     for match in matches:
         otherwise = _list_other_answers(meeting, match.item, items)
@@ -178,15 +222,25 @@ def build_check(
             preset = line_keys[match.line]
         elif match.item and (match.item.confidential is not None or match.item.id in at_risk):
             preset = ""
+        elif match.item and match.standing is Standing.DECLARATIONS:
+            preset = "" if (replaces_defaults and has_free_line) or revision.may_have_line(match.item) else KEEP
         else:
             preset = LEAVE_OFF if replaces_defaults and LEAVE_OFF in otherwise else KEEP
-        rows.append(Row(key="", match=match, preset=preset, otherwise=otherwise))
-    rows.sort(key=lambda row: (bool(row.preset), -1 if row.match.line is None else row.match.line))
+        gives_way = preset == LEAVE_OFF or (match.line is not None and headings[match.line] is None)
+        is_asked = not (gives_way and match.standing in _FORMALITIES)
+        rows.append(Row(key="", match=match, preset=preset, otherwise=otherwise, is_asked=is_asked))
+    rows.sort(key=_rank_row)
     keys = _make_keys(f"{_identify(tx, row.match, stored)} {row.preset}" for row in rows)
     rows = [replace(row, key=key) for row, key in zip(rows, keys, strict=True)]
     excess = [row.key for row in rows if row.preset == KEEP][: max(len(rows) - MAX_ROWS, 0)]
     asked = tuple(row for row in rows if row.key not in excess)
     return AgendaCheck(meeting=meeting, lines=dict(zip(line_keys, lines, strict=True)), rows=asked, stored=stored)
+
+
+def _rank_row(row: Row) -> tuple[bool, bool, int]:
+    """Those that need an answer come first, with business before the declarations."""
+    is_last_question = not row.preset and row.match.standing is Standing.DECLARATIONS
+    return bool(row.preset), is_last_question, -1 if row.match.line is None else row.match.line
 
 
 def _list_acted_on(tx: Transaction, meeting: MeetingFacts, items: Sequence[AgendaItem]) -> list[AgendaItem]:
@@ -231,11 +285,14 @@ def _make_keys(texts: Iterable[str]) -> list[str]:
 
 def check_answers(tx: Transaction, check: AgendaCheck, answers: LineAnswers | None, name: str) -> FieldErrors | None:
     """Return why the lines in the field `name` can't be entered yet. `answers` is None if no one can be asked."""
-    if answers is not None and (check.is_needed or (check.lines and answers.part_two is not None)):
+    if answers is not None and (check.is_needed or (check.lines and answers.version)):
         unchecked = FieldErrors(errors={name: Finding(code=UNCHECKED, met=False, reading="entry")})
         if answers.version != check.version or answers.part_two not in (None, PUBLIC, *check.lines):
             return unchecked
         check, answers = check.drop_divider(answers)
+        check = check.apply_outline(answers)
+        if (errors := _check_outline(tx, check, answers)) is not None:
+            return errors
         if (errors := _check_part_two(tx, check, answers)) is not None:
             return errors
         if (errors := _check_rows(tx, check, answers)) is not None:
@@ -249,6 +306,26 @@ def check_answers(tx: Transaction, check: AgendaCheck, answers: LineAnswers | No
 def _is_complete(check: AgendaCheck, answers: LineAnswers) -> bool:
     shared = {answers.chosen.get(SHARED_PREFIX + key) for key in check.map_sensitive_lines(answers)}
     return shared <= {PUBLIC, CONFIDENTIAL} and all(check.get_answer(row, answers) for row in check.rows)
+
+
+def _list_separated(check: AgendaCheck, answers: LineAnswers) -> list[AgendaItem]:
+    """Return the stored parts that the person has made items."""
+    chosen = _map_chosen_items(check, answers).items()
+    return [
+        item
+        for key, item in chosen
+        if item and item.heading and check.lines[key].is_chosen and not check.lines[key].label
+    ]
+
+
+def _check_outline(tx: Transaction, check: AgendaCheck, answers: LineAnswers) -> FieldErrors | None:
+    lines = list(check.lines.values())
+    above = zip(lines, list_headings(lines), strict=True)
+    if any(line.is_chosen and not line.label and heading is not None for line, heading in above):
+        return wrong_fields({ITEM: Finding(code="line-between-parts", met=False, reading="entry")})
+    if any(is_item_hidden(tx, item.id, tx.act.person) for item in _list_separated(check, answers)):
+        return wrong_fields({ITEM: Finding(code="line-withheld", met=False, reading="entry")})
+    return None
 
 
 def _check_part_two(tx: Transaction, check: AgendaCheck, answers: LineAnswers) -> FieldErrors | None:
@@ -317,9 +394,8 @@ def _map_chosen_headings(check: AgendaCheck, answers: LineAnswers) -> dict[str, 
     """Return the nearest existing item that each line is under, by the line's key."""
     keys = list(check.lines)
     chosen = _map_chosen_items(check, answers)
-    lines = mark_parts(list(check.lines.values()), check.list_matches(answers), [check.find_part_two(answers)])
     headings: dict[str, AgendaItem | None] = dict.fromkeys(keys)
-    for key, above in zip(keys, list_headings(lines), strict=True):
+    for key, above in zip(keys, list_headings(list(check.lines.values())), strict=True):
         if above is not None:
             headings[key] = chosen.get(keys[above]) or headings[keys[above]]
     return headings
@@ -334,9 +410,10 @@ def _list_spreading(tx: Transaction, check: AgendaCheck, answers: LineAnswers) -
     stored = {key: item.heading for key, item in chosen.items() if item}
     headings = _map_chosen_headings(check, answers)
     gaining = {heading.id for key, heading in headings.items() if heading and stored.get(key) != heading.id}
+    separated = _list_separated(check, answers)
     spreading = set()
     for key, item in chosen.items():
-        if item is None or not item.heading or item.id not in gaining:
+        if item is None or not item.heading or item.id not in gaining or item in separated:
             continue
         named = headings[key]
         if named is None and item.heading not in placed:
@@ -372,8 +449,13 @@ def apply_answers(tx: Transaction, check: AgendaCheck, answers: LineAnswers | No
     """Enter the lines, once `check_answers` has passed. Without answers, nothing is renamed or left off."""
     if answers is not None:
         check, answers = check.drop_divider(answers)
+        check = check.apply_outline(answers)
+        for item in _list_separated(check, answers):
+            separate_item(tx, item, tx.items(item.meeting))
     lines = list(check.lines.values())
     matches = _list_matches(tx, check, answers)
+    # Separating has changed some of the items.
+    matches = [replace(match, item=match.item and tx.item(match.item.id)) for match in matches]
     for row in check.rows:
         if answers and row.match.item and check.get_answer(row, answers) == LEAVE_OFF:
             take_off(tx, check.meeting, row.match.item)

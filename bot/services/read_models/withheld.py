@@ -9,7 +9,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
-from bot.rules.parsing.agendas import read_agenda
+from bot.rules.parsing.agendas import list_readings, read_agenda
 from bot.services.common.redaction import redact
 from bot.services.people.confidence import decision_told, is_item_hidden, item_told
 
@@ -54,7 +54,7 @@ def split_notice(matters: str, items: Iterable[AgendaItem]) -> tuple[str, str]:
     """Return a notice's business without the lines that name these items, and then those lines."""
     titles = {title for item in items for title in item.titles}
     lines = read_agenda(matters)
-    named = [line for line in lines if titles.intersection((line.title, str(line)))]
+    named = [line for line in lines if titles & list_readings(line)]
     return "\n".join(str(line) for line in lines if line not in named), "\n".join(map(str, named))
 
 

@@ -1,20 +1,24 @@
 # The check that ends a pasted agenda.
 
 title-agenda-check = Gwirio’r agenda
-agenda-check = Pa un o’ch llinellau yw pob eitem? Daw eich llinellau eraill yn eitemau newydd.
+agenda-check = Pa un o’ch llinellau yw pob un o’r eitemau hyn?
+    .outline = Gwiriwch eich amlinelliad. Mae llinellau â bwled yn rhannau o’r eitem uwch eu pen.
     .public = Mae eitemau newydd yn mynd i Ran I, sy’n gyhoeddus. Os oes rhai’n gyfrinachol, rhestrwch nhw’n olaf, o dan linell sy’n dweud “Rhan II”.
     .effect = Mae eitem yn cymryd geiriad ei llinell, ac yn cadw ei phapurau, ei buddiannau, ei phleidleisiau procsi a’i chyfrinachedd.
-    .parts = Daw llinell heb rif yn rhan o’r eitem uwch ei phen, oni bai ei bod yn eitem sefydlog neu’n dechrau Rhan II.
     .can-share = Gall sawl penderfyniad rannu un llinell.
     .keep = Ddim ar fy rhestr: ei chadw
     .off = Ddim ar fy rhestr: ei hepgor
     .confidential = Os yw ar eich rhestr, dewiswch ei llinell, neu bydd y llinell honno’n gyhoeddus.
     .acted-on = Os yw ar eich rhestr, dewiswch ei llinell, neu ni fydd gan y llinell honno ei buddiannau na’i phleidleisiau procsi.
+    .declarations = Os yw ar eich rhestr, dewiswch ei llinell, neu bydd ar yr agenda ddwywaith.
     .no-motions = Ni ellir rhoi cynnig o dan yr eitem hon.
     .fixed = Mae’r eitem hon yn cadw ei theitl.
     .matters-arising = Materion yn codi
     .page = Tudalen { $page } o { $pages }
     .next = Nesaf
+agenda-check-to-item = Gwneud y llinellau hyn yn eitemau ar wahân
+    .hint = Mae rhan yn rhannu dyfarniadau, pleidleisiau procsi a chyfrinachedd ei heitem. Nid yw eitem newydd ar wahân yn eu rhannu, na’r llinellau oddi tani.
+agenda-check-to-part = Gwneud y llinellau hyn yn rhannau o’r eitem uwch eu pen
 agenda-check-part-two = Pa linell sy’n dechrau Rhan II (cyfrinachol)?
     .hint = Mae’r llinell honno a phob un ar ei hôl yn mynd i Ran II, heblaw datganiadau o fuddiant. Mae eitemau newydd uwch ei phen yn gyhoeddus.
     .none = Dim un: mae eitemau newydd yn gyhoeddus
@@ -29,4 +33,6 @@ item-minutes-dated = { $title } (cyfarfod { $date })
     .long = Cyfarfod { $date }: { $title }
 finding-agenda-unchecked = Mae angen gwirio’r agenda yn erbyn y busnes sy’n aros
     .next = Cyflwynwch y ffurflen hon i’w gwirio.
+finding-line-between-parts = Symudwch y llinell o blith y rhannau sydd â rhifau, neu gadewch hi’n rhan
+finding-line-withheld = Gadewch y llinell gyfrinachol yn rhan. Ni allwch newid eitem na chewch ei darllen
 finding-line-chosen-twice = Dewiswch linell arall. Ni all yr eitemau hyn rannu un

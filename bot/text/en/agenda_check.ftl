@@ -1,20 +1,24 @@
 # The check that ends a pasted agenda.
 
 title-agenda-check = Check agenda
-agenda-check = Which of your lines is each item? Your other lines become new items.
+agenda-check = Which of your lines is each of these items?
+    .outline = Check your outline. Bulleted lines are parts of the item above.
     .public = New items go in Part I, which is public. If any are confidential, list them last, under a line that says “Part II”.
     .effect = An item takes its line’s wording, and keeps its papers, interests, proxy votes and confidentiality.
-    .parts = A line with no number becomes part of the item above, unless it’s a standing item or starts Part II.
     .can-share = Several decisions can share one line.
     .keep = Not in my list: keep it
     .off = Not in my list: leave it off
     .confidential = If it’s in your list, choose its line, or that line will be public.
     .acted-on = If it’s in your list, choose its line, or that line won’t have its interests or proxy votes.
+    .declarations = If it’s in your list, choose its line, or the agenda will have it twice.
     .no-motions = No motion can be put under this item.
     .fixed = This item keeps its title.
     .matters-arising = Matters arising
     .page = Page { $page } of { $pages }
     .next = Next
+agenda-check-to-item = Make these lines separate items
+    .hint = A part shares its item’s rulings, proxy votes and confidentiality. A new separate item doesn’t, and nor do the lines under it.
+agenda-check-to-part = Make these lines parts of the item above
 agenda-check-part-two = Which line starts Part II (confidential)?
     .hint = That line and all after it go in Part II, except declarations of interest. New items above it are public.
     .none = None: new items are public
@@ -29,4 +33,6 @@ item-minutes-dated = { $title } (meeting on { $date })
     .long = Meeting on { $date }: { $title }
 finding-agenda-unchecked = The agenda needs checking against the business that is waiting
     .next = Submit this form to check it.
+finding-line-between-parts = Move the line out from between numbered parts, or leave it as a part
+finding-line-withheld = Leave the confidential line as a part. You can’t change an item that you can’t read
 finding-line-chosen-twice = Choose a different line. These items can’t share one

@@ -4,16 +4,20 @@ from __future__ import annotations
 
 import json
 from collections import Counter
+from dataclasses import replace
+from itertools import groupby
 from typing import TYPE_CHECKING, Any
 from urllib.parse import quote
 
 from bot.rules.parsing.agendas import Standing
-from bot.services.agenda.line_matching import is_about_decision, suggest_parts
+from bot.services.agenda.line_matching import is_about_decision, list_headings, suggest_parts
 from bot.services.agenda.shared_lines import can_share_line
 from bot.services.common.fields import REASON_LIMIT
 from bot.services.matters.labels import label_in_order
 from bot.services.meetings.agenda_check import (
     CONFIDENTIAL,
+    ITEM,
+    PART,
     PART_TWO,
     PART_TWO_REASON,
     PUBLIC,
@@ -21,9 +25,21 @@ from bot.services.meetings.agenda_check import (
     SHARED_PREFIX,
     LineAnswers,
 )
-from bot.text import own
+from bot.text import cut, own
 from bot.views.components import form
-from bot.views.components.blocks import MODAL_WORD, Block, actions, button, context, divider, plain, section
+from bot.views.components.blocks import (
+    MODAL_WORD,
+    Block,
+    actions,
+    bullets,
+    button,
+    context,
+    divider,
+    paragraph,
+    plain,
+    rich,
+    section,
+)
 from bot.views.decisions.layout import join_facts
 from bot.views.meetings.agenda_rows import list_reason
 from bot.views.meetings.items import TITLE, find_proposer, item_title, listed_title
@@ -83,21 +99,22 @@ def add_check(
     """
     check = brief.check
     chosen = {row.key: answer for row in check.rows if (answer := check.get_answer(row, answers))}
-    unanswered = [row.key for row in check.rows if row.key not in chosen]
+    unanswered = [row.key for row in check.rows if row.is_asked and row.key not in chosen]
     showing = showing or next(iter(unanswered), "")
     part_two = _render_part_two(check, answers, words) if check.asks_about_part_two(answers) else []
     shared = [_ask_if_confidential(key, check, answers, words) for key in check.map_sensitive_lines(answers)]
-    pages = _list_pages(check, [*shared, *part_two])
+    shown = {row.key: chosen.get(row.key, row.preset) for row in check.rows}
+    outline = _render_outline(check, replace(answers, chosen={**answers.chosen, **shown}), words)
+    pages = _list_pages(check, [*outline, *shared, *part_two], showing)
     number = next((at for at, page in enumerate(pages) if any(row.key == showing for row in page)), 0)
-    blocks = [{**section(words.say("agenda-check")), "block_id": START + check.version}, *shared]
+    blocks = [{**section(words.say("agenda-check.outline")), "block_id": START + check.version}, *outline, *shared]
+    blocks += [section(words.say("agenda-check"))] if pages[number] else []
     for row in pages[number]:
-        blocks.append(_render_row(row, chosen.get(row.key, row.preset), brief, words))
+        blocks.append(_render_row(row, shown[row.key], brief, words))
         if error and row.key == showing:
             blocks.append(form.render_error(error))
     blocks += _render_pages(pages, number, LineAnswers(version=check.version, chosen=chosen), words)
-    has_unnumbered_parts = _suggest_parts(check) != list(check.lines.values())
     effects = section(
-        words.say("agenda-check.parts") if has_unnumbered_parts else "",
         "" if part_two else words.say("agenda-check.public"),
         words.say("agenda-check.effect"),
     )
@@ -109,6 +126,24 @@ def add_check(
         "title": plain(words.say("title-agenda-check"), MODAL_WORD),
         "submit": plain(words.say("agenda-check.next" if has_more else submit), MODAL_WORD),
     }
+
+
+def _render_outline(check: AgendaCheck, answers: LineAnswers, words: Words) -> list[Block]:
+    """Show each item with its parts, and offer to change any line's role. Every page has these fields."""
+    lines = list(check.apply_outline(answers).lines.values())
+    elements = []
+    for is_item, run in groupby(zip(lines, list_headings(lines), strict=True), key=lambda pair: pair[1] is None):
+        texts = [own(line.text, _SHORT) for line, _ in run]
+        elements += [paragraph(text, bold=True) for text in texts] if is_item else [bullets(texts)]
+    blocks = [rich(*elements)]
+    suggested = list(zip(_list_lines(check), list_headings(check.suggest_outline(answers)), strict=True))[1:]
+    for role in (ITEM, PART):
+        if choices := [choice for choice, heading in suggested if (heading is None) is (role == PART)]:
+            field = form.question(role, f"agenda-check-{role}", words, optional=True)
+            blocks.append(
+                form.several(field, choices, entered=[key for key in check.lines if answers.get_role(key) == role])
+            )
+    return blocks
 
 
 def _render_part_two(check: AgendaCheck, answers: LineAnswers, words: Words) -> list[Block]:
@@ -139,22 +174,29 @@ def _measure(content: object) -> int:
     return len(quote(json.dumps(content, separators=(",", ":")).replace(" ", "_"), safe=""))
 
 
-def _list_pages(check: AgendaCheck, on_every_page: list[Block]) -> list[tuple[Row, ...]]:
+def _list_pages(check: AgendaCheck, on_every_page: list[Block], showing: str) -> list[tuple[Row, ...]]:
     """Every row offers every line, so a longer agenda has fewer rows on each page."""
     menu = form.chosen(form.Field(name="", label=""), _list_lines(check))
     room = _MAX_BYTES - sum(map(_measure, on_every_page)) - 2 * _measure([str(line) for line in check.lines.values()])
     size = min(max(room // (_measure(menu) + _ROW_BYTES), 1), _MAX_PAGE_ROWS)
-    return [check.rows[start : start + size] for start in range(0, len(check.rows) or 1, size)]
+    rows = tuple(row for row in check.rows if row.is_asked or row.key == showing)
+    return [rows[start : start + size] for start in range(0, len(rows) or 1, size)]
 
 
 def _list_lines(check: AgendaCheck) -> list[tuple[str, str]]:
-    """Return each line's key and text. A sub-item such as "a. Report" has its heading's number, to tell it apart."""
-    labels = label_in_order(tuple(line.label for line in _suggest_parts(check)))
-    uses = Counter(line.title for line in check.lines.values())
-    return [
-        (key, own(f"{label.alone} {line.title}" if line.label or uses[line.title] > 1 else line.title, _SHORT))
-        for (key, line), label in zip(check.lines.items(), labels, strict=True)
-    ]
+    """Return each line's key and text. A part such as "a. Report" has its heading's number, to tell it apart."""
+    lines = _suggest_parts(check)
+    labels = label_in_order(tuple(line.label for line in lines))
+    uses = Counter(line.title for line in lines)
+    texts = []
+    for line, label, above in zip(lines, labels, list_headings(lines), strict=True):
+        if line.has_number:
+            texts.append(f"{label.alone} {line.title}")
+        elif uses[line.title] > 1 and above is not None:
+            texts.append(f"{cut(lines[above].text, _SHORT // 2)} › {line.title}")
+        else:
+            texts.append(line.title)
+    return [(key, own(text, _SHORT)) for key, text in zip(check.lines, texts, strict=True)]
 
 
 def _render_pages(pages: list[tuple[Row, ...]], number: int, answers: LineAnswers, words: Words) -> list[Block]:
@@ -181,7 +223,9 @@ def _render_row(row: Row, answer: str, brief: AgendaCheckBrief, words: Words) ->
     if entry and (reasons := list_reason(entry)):
         label = words.say("item-confidential", title=label, reason=reasons[0])
     facts = _describe(entry, brief.meeting, words) if entry else []
-    if item and not row.preset:
+    if row.match.standing is Standing.DECLARATIONS and not row.preset:
+        facts.append(words.say("agenda-check.declarations"))
+    elif item and not row.preset:
         facts.append(words.say("agenda-check.acted-on" if item.confidential is None else "agenda-check.confidential"))
     if can_share_line(row.match) and sum(can_share_line(other.match) for other in brief.check.rows) > 1:
         facts.append(words.say("agenda-check.can-share"))

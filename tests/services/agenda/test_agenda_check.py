@@ -15,10 +15,10 @@ from bot.services.meetings.calling import CallMeeting, call_meeting
 from bot.services.meetings.running import SettleItem, settle_item
 from bot.views.components.blocks import get_options
 from storage.facts import ItemKind, ItemState
-from tests.services.agenda.helpers.agenda_check import FINAL, KEPT, LEFT_OFF, Check, list_codes, show
+from tests.services.agenda.helpers.agenda_check import FINAL, KEPT, Check, list_codes, show
 from tests.services.agenda.helpers.leftovers import extraordinary, refused_once
 from tests.services.agenda.helpers.next_agenda import get_first_meeting, list_items
-from tests.services.agenda.helpers.pasted import DECLARATIONS, OTHER, WELCOME, finish, ids, paste, titles
+from tests.services.agenda.helpers.pasted import DECLARATIONS, WELCOME, finish, ids, paste, titles
 from tests.services.meetings.helpers.meeting_others import COUNCIL
 from tests.support.services.conflicts.item_conflicts import declare, rule
 from tests.support.services.inbox import Inbox
@@ -55,7 +55,7 @@ async def test_any_line_can_be_a_standing_item_and_none_is_added(world):
     meeting = await called(world, matters="")
     lines = ["1. To receive Declarations of Interest from Members on any item to be discussed", "2. Roof"]
     check = await show(world, meeting, *lines)
-    assert check.presets == {WELCOME: LEFT_OFF, DECLARATIONS: KEPT, OTHER: LEFT_OFF}
+    assert check.presets == {DECLARATIONS: ""}
     await check.answer({DECLARATIONS: get_options(check.rows[DECLARATIONS]["element"])[1]["text"]["text"]})
     assert await titles(world, meeting) == lines
     await (await show(world, meeting, "3. Hall", "4. AOB")).answer()
@@ -169,7 +169,7 @@ async def test_an_approval_of_minutes_always_shows_their_date(world, line, is_pr
 async def test_later_minutes_take_the_line_that_was_chosen_for_them(world):
     meeting = await called(world, matters="")
     check = await show(world, meeting, "3. Follow-up", "4. Previous record", "5. Minutes", "6. Matters arising")
-    await check.answer({"Matters arising": "3. Follow-up", "Minutes of the last meeting": "4. Previous record"})
+    await check.answer({"Minutes of the last meeting": "4. Previous record"})
     await world.do(add_items, AddItems, SECRETARY, meeting=meeting, titles="", minutes_date="2026-10-01")
     items = await world.look(lambda tx: tx.items(meeting))
     assert [item.label for item in items if item.kind is ItemKind.MINUTES] == ["4."]

@@ -11,9 +11,9 @@ from bot.services.meetings.agenda_check import UNCHECKED
 from bot.services.meetings.agenda_editing import EditItem, edit_item
 from bot.views.meetings.agenda_lines import add_last_agenda
 from bot.views.papers.minutes import minutes
-from tests.services.agenda.helpers.agenda_check import KEPT, LEFT_OFF, list_codes, show
+from tests.services.agenda.helpers.agenda_check import KEPT, list_codes, show
 from tests.services.agenda.helpers.next_agenda import get_first_meeting
-from tests.services.agenda.helpers.pasted import EN, OTHER, finish, ids, titles
+from tests.services.agenda.helpers.pasted import EN, finish, ids, titles
 from tests.services.agenda.helpers.sub_items import list_rulings, read_headings
 from tests.support.services.conflicts.item_conflicts import declare, rule
 from tests.support.services.corrections.correcting import get_count
@@ -47,10 +47,11 @@ async def test_a_line_under_an_item_takes_its_ruling_and_confidentiality(world, 
 
 
 @pytest.mark.parametrize(
-    ("changes", "headings"), [({}, {"Parking": "AOB"}), ({OTHER: LEFT_OFF}, {"AOB": "Roof", "Parking": "Roof"})]
+    ("parts", "headings"), [([], {"Parking": "AOB"}), (["AOB"], {"AOB": "Roof", "Parking": "Roof"})]
 )
-async def test_her_answer_and_not_its_words_makes_a_line_a_standing_item(world, changes, headings):
-    meeting = await paste_checked(world, "3. Roof", "AOB", "Parking", changes=changes)
+async def test_a_standing_item_after_the_last_number_is_an_item_unless_she_makes_it_a_part(world, parts, headings):
+    meeting = await called(world, matters="")
+    await (await show(world, meeting, *OPENING, "3. Roof", "AOB", "Parking")).answer(parts=parts)
     assert (await titles(world, meeting))[3:] == ["AOB", "Parking"]
     assert await read_headings(world, meeting) == headings
 

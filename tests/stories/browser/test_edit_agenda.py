@@ -46,7 +46,8 @@ async def test_an_agenda_is_edited_on_the_page(demo, visit):
 async def test_an_agenda_starts_from_the_last_one_on_the_page(demo, visit):
     now = datetime.fromisoformat((await demo.move(seconds=1))["now"])
     first, second = ((now + timedelta(days=days)).date().isoformat() for days in (10, 30))
-    call = {"kind": "Additional", "date": first, "time": "14:00", "matters": "1. Apologies\n2. Hall"}
+    agenda = "1. Apologies\n2. Hall\n3. Declarations of interest"
+    call = {"kind": "Additional", "date": first, "time": "14:00", "matters": agenda}
     page = await visit()
     await play(page, (Step(who=LEAD, types="/quorate meeting new", fills=call, sees=("Meeting called.",)),))
     await demo.move(seconds=11 * 24 * 3600)

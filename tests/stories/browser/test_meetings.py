@@ -25,8 +25,6 @@ async def test_a_meeting_is_called_and_run_in_a_window(demo, visit):
     await expect(window.dialog).to_contain_text("This meets the")
     await window.picture("meeting-form")
     await window.send()
-    await expect(window.dialog).to_contain_text("Which of your lines")
-    await window.send()
     await window.sees("Meeting called.")
     await window.sees("For discussion", "Winter pressures")
     await window.picture("meeting-notice")

@@ -7,7 +7,7 @@ import pytest
 from tests.stories.meetings.helpers.agenda_check import find_row, paste
 from tests.stories.meetings.helpers.long_agenda import open_screen
 from tests.support.outside.rendering import show
-from tests.support.stories.agenda_check import is_agenda_check
+from tests.support.stories.agenda_check import is_agenda_check, read_outline
 from tests.support.stories.console import Console
 from tests.support.stories.meetings.running import CHANNEL, LEAD, SECRETARY, THERE, called, day, workspace
 
@@ -45,9 +45,24 @@ async def test_calling_drafting_or_entering_a_meeting_takes_one_more_tap(workspa
     assert not any(title in screen.text for title in ("Welcome", "Declarations of interest", "Any other business"))
 
 
-async def test_one_new_line_needs_no_check(workspace):
+@pytest.mark.parametrize("text", ["Parking", "Parking\nSigns"])
+async def test_a_bare_list_needs_no_check(workspace, text):
     await called(workspace)
-    assert "Added to the agenda" in (await paste(workspace, "Parking")).text
+    assert "Added to the agenda" in (await paste(workspace, text)).text
+
+
+async def test_a_change_to_the_outline_survives_new_lines_and_a_draft(workspace):
+    agenda = "1. Declarations of interest\n2. Roof\nMinibus\nQuotes\n9. Dealer"
+    screen = await open_screen(workspace, SECRETARY, "/quorate meeting new")
+    screen.accepts_agenda_check = False
+    await screen.submit(kind="additional", date=day(workspace, 10), time="14:00", matters=agenda)
+    assert all(text in show(screen.view).text for text in ("Check your outline", "Make these lines separate items"))
+    await screen.submit(matters=f"{agenda}\n3. Hall", **{"to-item": ["Minibus"], "to-part": ["9. Dealer"]})
+    assert read_outline(screen.view["blocks"][1])[1:] == ["2. Roof", "Minibus", "- Quotes", "- 9. Dealer", "3. Hall"]
+    await screen.submit()
+    await workspace.answer(LEAD, "Roof", "meeting.call-draft")
+    again = await paste(workspace, agenda)
+    assert read_outline(again.view["blocks"][1])[1:] == ["2. Roof", "Minibus", "- Quotes", "- 9. Dealer"]
 
 
 async def test_a_refusal_keeps_the_lines_and_the_answers(workspace):

@@ -7,7 +7,7 @@ import pytest
 from bot.rules.parsing.agendas import AgendaLine, may_start_part_two
 from bot.services.common.roles import Role
 from bot.services.meetings.agenda_check import AgendaCheck
-from tests.stories.meetings.helpers.agenda_check import find_row, paste
+from tests.stories.meetings.helpers.agenda_check import answer_declarations, find_row, paste
 from tests.stories.meetings.helpers.long_agenda import open_screen
 from tests.support.stories.meetings.running import CHANNEL, GP, LEAD, SECRETARY, called, day, workspace
 
@@ -23,6 +23,7 @@ async def call(workspace, user=LEAD, **notice):
     await screen.submit(
         kind="additional", date=day(workspace, 1 if notice else 10), time="14:00", matters=AGENDA, **notice
     )
+    await answer_declarations(screen)
     return screen
 
 

@@ -1,16 +1,25 @@
 from __future__ import annotations
 
 from bot.services.common.rehearsal import make_rehearsal
-from bot.services.meetings.agenda_check import PART_TWO, PART_TWO_REASON, ROW_PREFIX, LineAnswers
+from bot.services.meetings.agenda_check import (
+    ITEM,
+    PART,
+    PART_TWO,
+    PART_TWO_REASON,
+    ROLE_PREFIX,
+    ROW_PREFIX,
+    LineAnswers,
+)
 from bot.services.meetings.agenda_editing import AddItems, add_items
 from bot.services.read_models.agenda_check import describe_check
 from bot.views.components.blocks import get_options
 from bot.views.meetings.agenda_check import add_check
-from tests.services.agenda.helpers.pasted import EN
+from tests.services.agenda.helpers.pasted import DECLARATIONS, EN
 from tests.support.services.world import SECRETARY
+from tests.support.stories.agenda_check import read_outline
 
 FINAL = ["1. Apologies", "2. Declarations of interest", "3. Flu clinics", "4. Physio", "5. AOB"]
-KEPT, LEFT_OFF = "Not in my list: keep it", "Not in my list: leave it off"
+KEPT = "Not in my list: keep it"
 
 
 class Check:
@@ -24,15 +33,22 @@ class Check:
         brief = await self.world.do(make_rehearsal(describe_check), self.command, self.by, request="", **self.form)
         self.version = brief.check.version
         view = add_check({"blocks": [], "state": {"values": {}}}, brief, self.answers, EN, submit="submit-call")
-        fields = (block for block in view["blocks"] if block["type"] == "input")
-        self.rows = {block["label"]["text"]: block for block in fields if block["block_id"] != PART_TWO_REASON}
+        fields = {block["block_id"]: block for block in view["blocks"] if block["type"] == "input"}
+        self.roles = {role: get_options(fields.pop(role)["element"]) for role in (ITEM, PART) if role in fields}
+        self.rows = {block["label"]["text"]: block for name, block in fields.items() if name != PART_TWO_REASON}
+        self.outline = read_outline(view["blocks"][1])
         initial = {label: row["element"].get("initial_option") for label, row in self.rows.items()}
         self.presets = {label: option["text"]["text"] if option else "" for label, option in initial.items()}
         return self
 
-    async def answer(self, changes=None):
+    async def answer(self, changes=None, *, items=(), parts=()):
+        """Make these lines items or parts. By default, no unrecognised line is the declarations."""
         chosen = {}
-        for label, wanted in (self.presets | (changes or {})).items():
+        for role, lines in ((ITEM, items), (PART, parts)):
+            keys = {option["text"]["text"]: option["value"] for option in self.roles.get(role, ())}
+            chosen |= {ROLE_PREFIX + keys[line]: role for line in lines}
+        usual = {label: preset or (KEPT if label == DECLARATIONS else "") for label, preset in self.presets.items()}
+        for label, wanted in (usual | (changes or {})).items():
             row = self.rows[label]
             values = {option["text"]["text"]: option["value"] for option in get_options(row["element"])}
             chosen[row["block_id"].removeprefix(ROW_PREFIX)] = values[wanted] if wanted else ""

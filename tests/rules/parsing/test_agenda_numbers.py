@@ -1,0 +1,121 @@
+"""An agenda is read by its own numbering. In these cases a line's number is in brackets, and `|` separates lines."""
+
+import re
+
+import pytest
+
+from bot.rules.parsing.agendas import SUB_ITEM, AgendaLine, bullet_indented_lines, list_readings, read_agenda
+
+
+def assert_numbers(case):
+    rows = case.split("|")
+    lines = read_agenda(bullet_indented_lines(re.sub(r"[\[\]]", "", "\n".join(rows))))
+    assert [f"[{line.label}] {line.title}" if line.has_number else line.title for line in lines] == [
+        row.strip() for row in rows
+    ]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "1st Cwmbach Guides",
+        "2nd Stage appeal",
+        "AB/2031/0007 Barn",
+        "AB/2031/0007 Barn|AB/2031/0008 Shed",
+        "31/00412 Barn",
+        "12/03/2031 Fete",
+        "14 March 2031",
+        "12 Mill Lane|13 Mill Lane",
+        "4 Mill Lane",
+        "7.30pm Site visit",
+        "10.30 Site visit",
+        "1.5 Acre Field",
+        "2b Mill Lane",
+        "2031/32 Budget",
+        "1. Barn",
+        "1. Barn|2. Shed",
+        "1. Barn|2. Shed|2. Porch",
+        "1 Barn|2 Shed",
+        "1. Barn|2. Shed|3. Porch|4. Gate",
+        "1. Barn|2. Shed|3. Porch|4. Gate|5. Wall",
+        "   7. Barn|   8. Shed",
+        "   4. Barn",
+    ],
+)
+def test_other_figures_under_an_item_are_text(text):
+    assert_numbers(f"[2.] Roof|[3.] Planning|{text}|[4.] Hall|[5.] Park")
+
+
+@pytest.mark.parametrize(
+    "case",
+    [
+        "[2.] Roof|[30.] Hall|[4.] Park|[5.] Pond",
+        "[2.] Roof|[3.] Hall|[3.] Park|[4.] Pond",
+        "[1.] Roof|[1.] Hall|[1.] Park",
+        "[1.] Roof|[2.] Hall|[3] Park|[4] Pond",
+        "[1] roof|[2] hall|[4] park|[5] pond",
+        "[1] Roof|[2] Hall|30 Park",
+        "14 March 2031|[1] Roof|12 Mill Lane|[2] Hall",
+        "7.00 Public session|7.30 Meeting|[1.] Roof|[2.] Hall",
+        "[1.] Roof|    [2.] Hall|    [4.] Park",
+        "[1.] Roof|[2.] Hall|   [3.] Park|[4.] Pond",
+    ],
+)
+def test_mistyped_repeated_and_bare_numbers(case):
+    assert_numbers(case)
+
+
+@pytest.mark.parametrize(
+    "case",
+    [
+        "[1.] Roof|1. Tiles|2. Lead|[2.] Hall",
+        "[2.] Roof|1. Tiles|2. Lead|[3.] Hall|1. Door|2. Floor|3. Stage|[4.] Park",
+        "[1.] Roof|[2.] Hall|  1. Door|  2. Floor|  3. Stage",
+        "[3.] Hall|  1. Door|  2. Floor|[3.] Park",
+        "[1.] Roof|[2.] Hall|Part II|[1.] Pay|[2.] Lease",
+        "[1.0] Roof|[2.0] Hall|1. Door|[2.1] Floor",
+        "[31.44] Roof|[31.45] Hall|1. Door|2. Floor|[31.46] Park",
+    ],
+)
+def test_a_list_that_restarts_or_is_indented_is_under_its_item(case):
+    assert_numbers(case)
+
+
+@pytest.mark.parametrize(
+    "case",
+    [
+        "[52/31] Roof|1. Tiles|2. Lead|[53/31] Hall|[a)] Door|53.1 Floor|[54/31] Park",
+        "[31/52] Planning|31/00412 Barn|31/00413 Shed|[31/53] Hall|[31/53.1] Door",
+        "Agenda|[FC31/9] Planning|AB/2031/0007 Barn|[FC31/10] Hall",
+        "[I.] Roof|[1.] Tiles|[2] Lead|[II.] Hall|12 Mill Lane|2.1 Door",
+        "[0A.] Welcome|[I.] Roof|[II.] Hall",
+        "[1.] Roof|[1.1] Tiles|[2.] Hall|[2a] Door|[3.1] Gate|[4.] Park",
+        "[8.] Thanks|[4.3] Hedges|[2.] Apologies",
+        "12/03/31 Fete|Hall",
+    ],
+)
+def test_the_style_is_the_first_that_is_used_twice(case):
+    assert_numbers(case)
+
+
+@pytest.mark.parametrize("form", ["{},{}", "{}; {}", "{} | {}", "{} — {}", "ITEM {}: {}", "{}.{}"])
+@pytest.mark.parametrize("case", [str.upper, str.lower])
+def test_other_separators_and_letter_case(form, case):
+    titles = [case("Roof"), case("Hall")]
+    lines = read_agenda("\n\n".join(form.format(*line) for line in enumerate(titles, 1)))
+    assert [(line.label[0], line.title) for line in lines] == [("1", titles[0]), ("2", titles[1])]
+
+
+@pytest.mark.parametrize(
+    ("note", "lengths"),
+    [("a" * 299 + ". " + "word " * 60 + "end", [300, 303]), ("😀 " * 200 + "end", [333, 69]), ("a" * 501, [501])],
+)
+def test_a_long_note_continues_in_another_part(note, lengths):
+    _, *pieces = read_agenda(f"1. Roof\n{note}")
+    assert " ".join(piece.title for piece in pieces) == note
+    assert [len(piece.title) for piece in pieces] == lengths
+    assert all(piece.label == SUB_ITEM for piece in pieces[1:])
+
+
+def test_a_line_may_be_stored_without_a_figure_that_was_once_its_number():
+    assert list_readings(AgendaLine("", "2nd Stage appeal")) == {"2nd Stage appeal", "Stage appeal"}

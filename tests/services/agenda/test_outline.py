@@ -1,0 +1,186 @@
+"""The check shows a pasted agenda's outline, which can be changed there. Every part has its item's safeguards."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.rules.facts.record import Ruling
+from bot.services.meetings.agenda_check import UNCHECKED, LineAnswers
+from bot.services.meetings.agenda_editing import AddItems, add_items
+from bot.services.read_models.withheld import split_notice
+from storage.facts import ItemKind
+from tests.services.agenda.helpers.agenda_check import list_codes, show
+from tests.services.agenda.helpers.pasted import DECLARATIONS
+from tests.services.agenda.helpers.sub_items import (
+    find,
+    list_confidential,
+    list_rulings,
+    mark,
+    read_headings,
+    read_items,
+)
+from tests.storage.released.moor import rule_out
+from tests.support.services.meeting_world import add, called, look, put
+from tests.support.services.meetings.proxy_world import instruct, start
+from tests.support.services.world import PEOPLE, SECRETARY
+
+OPENING = ("1. Apologies", "2. Declarations of interest")
+
+
+async def paste(world, meeting, *lines, **changes):
+    response = await (await show(world, meeting, *OPENING, *lines)).answer(**changes)
+    assert response.meeting == meeting
+
+
+async def list_proxy_votes(world, meeting, title):
+    motion = await put(world, meeting, item=await find(world, meeting, title))
+    return [proxy.instruction for proxy in await world.look(lambda tx: tx.proxies(motion.decision))]
+
+
+async def test_a_ruling_a_proxy_vote_and_confidentiality_reach_every_line_under_an_item(world):
+    parts = ["1st Cwmbach Guides", "Lunch club", "AB/2031/0007 Barn", "Any other business", "1. Shed", "2. Porch"]
+    meeting = await called(world, matters="\n".join([*OPENING, "3. Grants", *parts, "4. Roof", "5. AOB"]))
+    grants = await find(world, meeting, "Grants")
+    await rule_out(world, "gp", grants)
+    await instruct(world, meeting, {grants: "against"})
+    await mark(world, meeting, "Grants")
+    assert await read_headings(world, meeting) == dict.fromkeys(parts, "Grants")
+    assert await list_confidential(world, meeting) == ["Grants", *parts]
+    assert [await list_rulings(world, meeting, part) for part in parts] == [[Ruling.WITHDRAW]] * len(parts)
+    public = str(await look(world, meeting))
+    assert not any(word in public for word in ("Guides", "Lunch", "Barn", "Shed", "Porch"))
+    await start(world, meeting, 9)
+    assert await list_proxy_votes(world, meeting, "AB/2031/0007 Barn") == ["against"]
+
+
+async def test_a_proxy_vote_reaches_neither_the_item_after_a_mistyped_number_nor_a_line_that_was_made_an_item(world):
+    meeting = await called(world, matters="")
+    await paste(world, meeting, "30. Roof", "Minibus bid", "4. Hall", items=["Minibus bid"])
+    await instruct(world, meeting, {await find(world, meeting, "Roof"): "against"})
+    assert await read_headings(world, meeting) == {}
+    await start(world, meeting, 9)
+    assert await list_proxy_votes(world, meeting, "Minibus bid") == [None]
+
+
+async def test_the_outline_is_shown_and_only_business_and_the_declarations_have_menus(world):
+    check = await show(world, await called(world, matters=""), *OPENING, "3. Roof", "Tiles", "a) Lead", "AOB")
+    assert check.outline == [*OPENING, "3. Roof", "- Tiles", "- a) Lead", "AOB"]
+    assert check.presets == {DECLARATIONS: OPENING[1]}
+
+
+@pytest.mark.parametrize("line", ["Staffing", "- Staffing", "12 Staffing", "3.1 Staffing"])
+async def test_a_line_that_is_made_an_item_takes_the_next_lines_and_stays_one_when_pasted_again(world, line):
+    meeting = await called(world, matters="")
+    lines, title = ("3. Roof", line, "Appeal", "4. Hall"), line.removeprefix("- ")
+    await paste(world, meeting, *lines, items=[title])
+    await mark(world, meeting, title)
+    for _ in range(2):
+        assert (await read_items(world, meeting))[title].label is None
+        assert await read_headings(world, meeting) == {"Appeal": title}
+        assert await list_confidential(world, meeting) == [title, "Appeal"]
+        await paste(world, meeting, *lines)
+
+
+async def test_a_line_that_is_made_a_part_brings_its_own_parts_and_stays_one_when_pasted_again(world):
+    meeting = await called(world, matters="")
+    lines = ("3. Planning", "17. Barn", "17.1 Access", "4. Hall")
+    await paste(world, meeting, *lines, parts=["17. Barn"])
+    for _ in range(2):
+        assert await read_headings(world, meeting) == {"17. Barn": "Planning", "17.1 Access": "Planning"}
+        await paste(world, meeting, *lines)
+
+
+@pytest.mark.parametrize("lines", [("Staff", "Pay", "Hall"), ("Staff", "Hall", "Pay"), ("Hall", "Pay")])
+async def test_pasting_again_without_its_bullet_does_not_separate_a_part(world, lines):
+    meeting = await called(world, matters="Staff\n- Pay\nHall")
+    await (await show(world, meeting, *lines)).answer()
+    assert await read_headings(world, meeting) == {"Pay": "Staff"}
+
+
+async def test_a_part_is_not_taken_by_a_separate_item_that_is_pasted_above_it(world):
+    meeting = await called(world, matters="3. Grants\nCafe\n4. Hall")
+    await add(world, meeting, title="Minibus")
+    cafe = await find(world, meeting, "Cafe")
+    await paste(world, meeting, "3. Grants", "Minibus", "Cafe", "4. Hall")
+    assert await find(world, meeting, "Cafe") == cafe
+    assert await read_headings(world, meeting) == {"Cafe": "Grants"}
+
+
+async def test_a_stored_part_that_is_made_an_item_keeps_its_bar_and_stays_confidential(world):
+    lines = ("3. Staff", "Pay", "Nights", "4. Hall")
+    meeting = await called(world, matters="3. Staff\nPay\n4. Hall")
+    await rule_out(world, "gp", await find(world, meeting, "Staff"))
+    await mark(world, meeting, "Staff")
+    await paste(world, meeting, *lines, items=["Pay"])
+    assert await read_headings(world, meeting) == {"Nights": "Pay"}
+    assert sorted(await list_confidential(world, meeting)) == ["Nights", "Pay", "Staff"]
+    assert await list_rulings(world, meeting, "Pay") == [Ruling.WITHDRAW]
+
+
+async def test_someone_who_may_not_read_a_part_cannot_separate_it(world):
+    meeting = await called(world, matters="3. Staff\nPay")
+    await rule_out(world, "development-manager", await find(world, meeting, "Staff"))
+    await mark(world, meeting, "Staff")
+    check = await show(world, meeting, "3. Staff", "a) Pay", by=PEOPLE["development-manager"])
+    rows = [label for label in check.rows if label != DECLARATIONS][:2]
+    answers = dict(zip(rows, ("3. Staff", "3(a) Pay"), strict=True))
+    assert list_codes(await check.answer(answers, items=["3(a) Pay"])) == ["line-withheld"]
+
+
+async def test_a_line_between_numbered_parts_is_never_left_a_part_in_silence(world):
+    meeting = await called(world, matters="")
+    check = await show(world, meeting, *OPENING, "3. Roof", "a) Tiles", "Minibus", "b) Lead")
+    assert list_codes(await check.answer(items=["Minibus"])) == ["line-between-parts"]
+
+
+@pytest.mark.parametrize("is_reworded", [False, True])
+async def test_unrecognised_declarations_are_asked_about_and_not_doubled(world, is_reworded):
+    meeting = await called(world, matters="\n".join(OPENING) if is_reworded else "")
+    line = "2. Stakes that members have in these items"
+    check = await show(world, meeting, OPENING[0], line, "3. Roof")
+    (row,) = (label for label in check.rows if DECLARATIONS in label)
+    assert check.presets[row] == ""
+    assert list_codes(await check.answer({row: ""})) == [UNCHECKED]
+    await check.answer({row: line})
+    items = await world.look(lambda tx: tx.items(meeting))
+    assert [item.label for item in items if item.kind is ItemKind.DECLARATIONS] == ["2."]
+    assert "" not in (await show(world, meeting, "4. Hall", "5. Park")).presets.values()
+
+
+@pytest.mark.parametrize(
+    ("titles", "has_confidential", "is_checked"),
+    [
+        ("Hall\nPark", False, False),
+        ("Hall\nPark", True, True),
+        ("Hall\nRoof", False, True),
+        ("Hall\nPart II\nPay", False, True),
+        ("Hall\n- Door", False, True),
+        ("3. Hall\n4. Park", False, True),
+    ],
+)
+async def test_a_bare_list_is_added_at_once_unless_there_is_something_to_decide(
+    world, titles, has_confidential, is_checked
+):
+    meeting = await called(world, matters="Roof")
+    if has_confidential:
+        await mark(world, meeting, "Roof")
+    await world.do(add_items, AddItems, SECRETARY, meeting=meeting, titles=titles, line_answers=LineAnswers())
+    assert ("Hall" not in await read_items(world, meeting)) is is_checked
+
+
+async def test_a_long_note_is_kept_whole_and_is_withheld_with_its_item(world):
+    note = "Members should read the appeal papers. " * 14 + "Bring them."
+    meeting = await called(world, matters=f"3. Staff\n{note}\n4. Hall")
+    assert " ".join(await read_headings(world, meeting)) == note
+    await mark(world, meeting, "Staff")
+    assert (await look(world, meeting)).sitting.matters == "4. Hall"
+
+
+async def test_a_figure_that_an_earlier_release_took_as_a_number_stays_one(world):
+    meeting = await called(world, matters="AB/2031/0007 Barn")
+    barn = (await read_items(world, meeting))["Barn"]
+    lines = ("3. Planning", "AB/2031/0007 Barn", "4. Hall")
+    assert split_notice("\n".join(lines), [barn])[0] == "3. Planning\n4. Hall"
+    await paste(world, meeting, *lines)
+    again = (await read_items(world, meeting))["Barn"]
+    assert (again.id, again.label, again.heading) == (barn.id, "AB/2031/0007", None)
