@@ -450,8 +450,8 @@ def apply_answers(tx: Transaction, check: AgendaCheck, answers: LineAnswers | No
     if answers is not None:
         check, answers = check.drop_divider(answers)
         check = check.apply_outline(answers)
-        for item in _list_separated(check, answers):
-            separate_item(tx, item, tx.items(item.meeting))
+        for part in _list_separated(check, answers):
+            separate_item(tx, part, tx.items(part.meeting))
     lines = list(check.lines.values())
     matches = _list_matches(tx, check, answers)
     # Separating has changed some of the items.

@@ -39,3 +39,8 @@ def test_an_inserted_item_extends_a_number_or_another_items_letters(text, labels
 @pytest.mark.parametrize(("label", "expected"), [("1.", "1. Budget"), ("", "Budget")])
 def test_a_line_is_written_with_any_label_first(label, expected):
     assert str(AgendaLine(label, "Budget")) == expected
+
+
+@pytest.mark.parametrize(("label", "expected"), [("1.", "1. Budget"), ("•", "Budget")])
+def test_a_lines_text_has_its_number_but_no_bullet(label, expected):
+    assert AgendaLine(label, "Budget").text == expected
