@@ -131,7 +131,7 @@ def add_check(
 def _render_outline(check: AgendaCheck, answers: LineAnswers, words: Words) -> list[Block]:
     """Show each item with its parts, and offer to change any line's role. Every page has these fields."""
     lines = list(check.apply_outline(answers).lines.values())
-    elements = []
+    elements: list[Block | None] = []
     for is_item, run in groupby(zip(lines, list_headings(lines), strict=True), key=lambda pair: pair[1] is None):
         texts = [own(line.text, _SHORT) for line, _ in run]
         elements += [paragraph(text, bold=True) for text in texts] if is_item else [bullets(texts)]
