@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from tests.support.stories.window import Window
 
 MESSAGES, HOME = "Quorate – Messages", "Quorate – Home"
-AGENDA_CHECK = "Check your outline"
+AGENDA_CHECK = "An item takes its line"
 OPEN = "the open window"
 
 

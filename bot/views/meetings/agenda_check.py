@@ -107,8 +107,9 @@ def add_check(
     outline = _render_outline(check, replace(answers, chosen={**answers.chosen, **shown}), words)
     pages = _list_pages(check, [*outline, *shared, *part_two], showing)
     number = next((at for at, page in enumerate(pages) if any(row.key == showing for row in page)), 0)
-    blocks = [{**section(words.say("agenda-check.outline")), "block_id": START + check.version}, *outline, *shared]
-    blocks += [section(words.say("agenda-check"))] if pages[number] else []
+    question = [section(words.say("agenda-check"))] if pages[number] or not outline else []
+    blocks = [*outline, *question, *shared]
+    blocks[0] = {**blocks[0], "block_id": START + check.version}
     for row in pages[number]:
         blocks.append(_render_row(row, shown[row.key], brief, words))
         if error and row.key == showing:
@@ -131,11 +132,13 @@ def add_check(
 def _render_outline(check: AgendaCheck, answers: LineAnswers, words: Words) -> list[Block]:
     """Show each item with its parts, and offer to change any line's role. Every page has these fields."""
     lines = list(check.apply_outline(answers).lines.values())
+    if not lines[1:]:
+        return []
     elements: list[Block | None] = []
     for is_item, run in groupby(zip(lines, list_headings(lines), strict=True), key=lambda pair: pair[1] is None):
         texts = [own(line.text, _SHORT) for line, _ in run]
         elements += [paragraph(text, bold=True) for text in texts] if is_item else [bullets(texts)]
-    blocks = [rich(*elements)]
+    blocks = [section(words.say("agenda-check.outline")), rich(*elements)]
     suggested = list(zip(_list_lines(check), list_headings(check.suggest_outline(answers)), strict=True))[1:]
     for role in (ITEM, PART):
         if choices := [choice for choice, heading in suggested if (heading is None) is (role == PART)]:

@@ -36,7 +36,7 @@ class Check:
         fields = {block["block_id"]: block for block in view["blocks"] if block["type"] == "input"}
         self.roles = {role: get_options(fields.pop(role)["element"]) for role in (ITEM, PART) if role in fields}
         self.rows = {block["label"]["text"]: block for name, block in fields.items() if name != PART_TWO_REASON}
-        self.outline = read_outline(view["blocks"][1])
+        self.outline = read_outline(view["blocks"][1]) if self.roles else []
         initial = {label: row["element"].get("initial_option") for label, row in self.rows.items()}
         self.presets = {label: option["text"]["text"] if option else "" for label, option in initial.items()}
         return self
