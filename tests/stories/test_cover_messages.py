@@ -151,11 +151,28 @@ async def test_apologies_follow_the_chairs_deputy_and_their_withdrawal(away):
     await wait_until_gone(away, (CHAIR, HOLDER), ["No one is named to chair", "not accepted yet"])
     await tap(away, CHAIR, {"meeting.come"})
     withdrawn = shown(await away.workspace.told(CHAIR, "You’ve withdrawn your apologies."))
-    assert "Your cover stays in place until you end it." in withdrawn
-    assert "Your deputy:" in withdrawn
+    assert "Your deputy:" not in withdrawn
     assert "pologies sent" not in inbox(away, CHAIR)[0]
-    await away.workspace.answer(CHAIR, "You’ve withdrawn your apologies.", "mandate.end")
+    await away.workspace.told(DEPUTY, "You’re not needed for Carys Llewellyn at this meeting.")
     await wait_until_gone(away, [CHAIR], CLAIMS)
+
+
+async def test_a_proxy_stays_when_apologies_are_withdrawn_until_the_member_ends_it(away):
+    await ask(away, "meeting", "proxy")
+    await answer(away, HOLDER)
+    await tap(away, MEMBER, {"meeting.come"})
+    withdrawn = shown(await away.workspace.told(MEMBER, "You’ve withdrawn your apologies."))
+    assert "Your cover stays in place until you end it." in withdrawn
+    await away.workspace.answer(MEMBER, "You’ve withdrawn your apologies.", "mandate.end")
+    await wait_until_gone(away, [MEMBER], CLAIMS)
+
+
+async def test_the_form_that_shows_apologies_can_withdraw_them(away):
+    await ask(away, "meeting", "deputy")
+    await away.enter(MEMBER, "away.open meeting")
+    await away.slack.press_view(MEMBER, "meeting.come")
+    assert "apologies" not in await away.stored()
+    assert away.slack.view(MEMBER)["callback_id"] != "away.send"
 
 
 async def read_home(away, user):

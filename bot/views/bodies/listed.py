@@ -60,7 +60,7 @@ def listed(draft: str, roster: Roster, terms: Terms, words: Words) -> Block:
     blocks += own_roles.render_votes(roster, terms, words)
     for doubt in roster.questions[:BLOCKS_IN_MODAL]:
         if roster.own_roles and doubt.about in own_roles.QUESTIONS:
-            blocks += own_roles.render_question(doubt, words)
+            blocks += own_roles.render_question(doubt, terms, words)
         else:
             blocks.append(_render_question(doubt, words.finding(doubt.finding, terms), roster, titles, words))
     # These come before the table, because the end of a long form is cut off.

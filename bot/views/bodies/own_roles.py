@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.imports.rosters import NOBODY
 from bot.services.setup.own_roles import MAX_NAME
-from bot.text import own, stress, strong
+from bot.text import body_words, own, stress, strong
 from bot.text.naming import count_titles
 from bot.views.components import form
 from bot.views.components.blocks import Block, paragraph, rich, section
@@ -22,10 +22,10 @@ _ONE = ("lead", "partner-ccg", "partner-council", "chair", "vice-chair", "first-
 QUESTIONS = (*_SEVERAL, *_ONE, "organisation")
 
 
-def render_question(doubt: Doubt, words: Words) -> list[Block]:
+def render_question(doubt: Doubt, terms: Terms, words: Words) -> list[Block]:
     """Render a question, below the reason why its last answer can't be used."""
     key, entered = f"list-own-{doubt.about}", doubt.answer or doubt.rejected
-    facts = {name: own(str(fact), 200) for name, fact in doubt.finding.facts.items()}
+    facts = body_words(terms) | {name: own(str(fact), 200) for name, fact in doubt.finding.facts.items()}
     field = form.question(doubt.field, key, words, optional=doubt.about in (*_SEVERAL, "organisation"), own=facts)
     choices = [
         (choice, words.say("rules-members-lead.no") if choice == NOBODY else own(text, 75))
