@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any, TypeVar
 
@@ -45,7 +45,16 @@ from bot.services.record.ties import needs_casting_vote
 from bot.services.record.undecided_answers import Undecided, explain_undecided
 from bot.services.record.unnamed_counts import map_count_voters
 from bot.services.record.voteless import find_voteless_present
-from storage.facts import DecisionState, ItemKind, ItemState, MinutesState, PlaceKind, SittingState, StepKind
+from storage.facts import (
+    Correction,
+    DecisionState,
+    ItemKind,
+    ItemState,
+    MinutesState,
+    PlaceKind,
+    SittingState,
+    StepKind,
+)
 from storage.facts.meeting_entries import EntryKind, MeetingEntry
 
 if TYPE_CHECKING:
@@ -606,7 +615,7 @@ def _describe_minutes_item(tx: Transaction, item: AgendaItem, put: tuple[PutBrie
         unconfirmed_entry=_find_unconfirmed_entry(tx, item),
         has_entry=entry is not None and entry.is_correct is False,
         settlements=list_settlements(tx, meeting.body, item.decision, by_meeting=meeting.id) if meeting else (),
-        minutes_amended=any(correction.taken for correction in corrections),
+        minutes_amended=_was_amended(corrections, meeting),
         open_corrections=sum(1 for row in corrections if not row.answers)
         - sum(1 for row in corrections if row.answers),
     )
@@ -617,3 +626,16 @@ def _find_dispute_time(tx: Transaction, decision: Decision) -> datetime | None:
     times += [vote.objected_at for vote in tx.recorded_votes(decision.id) if vote.objected_at is not None]
     replaced = (later.closed_at or later.opened_at for later in opened_again(tx, decision))
     return min((*times, *replaced), default=None)
+
+
+def _was_amended(corrections: Sequence[Correction], approving: Meeting | None) -> bool:
+    """Return whether minutes were changed at someone's request, or at the meeting that approves them.
+
+    The secretary's own earlier changes were simply part of the draft that the meeting had.
+    """
+    authors = {correction.id: correction.person for correction in corrections}
+    return any(
+        authors.get(reply.answers or "") != reply.person or approving is None or reply.at >= approving.held_at
+        for reply in corrections
+        if reply.taken
+    )

@@ -13,6 +13,8 @@ from bot.services.corrections.waiting import AnswerCorrections
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.services.minutes.corrections import AmendNotes, AnswerCorrection, Correct, correct
 from bot.services.minutes.minutes import SendMinutes, approve_minutes
+from bot.text import words
+from bot.views.papers import minutes as layout
 from storage.facts import ItemKind, ItemState
 from storage.facts.record_corrections import InterestChange
 from tests.services.minutes import stored_world as stored
@@ -126,3 +128,14 @@ async def test_minutes_that_a_meeting_did_not_consider_are_not_said_to_be_refuse
     lines = list(filter(None, (await read_minutes(world, following)).splitlines()))
     heading = next(at for at, text in enumerate(lines) if "Minutes of the meeting" in text and text[0].isdigit())
     assert lines[heading + 1] == line
+
+
+@pytest.mark.parametrize("is_requested", [False, True])
+async def test_minutes_are_approved_as_amended_only_if_someone_asked_for_a_change(world, is_requested):
+    held = await send_draft(world)
+    await fix_spelling(world, held.meeting)
+    if is_requested:
+        await request(world, held.meeting, "It was the library.", taken=True)
+    following = await stored.approve(world, held)
+    text = said_in(layout.minutes(await look(world, following), words("en")))
+    assert (", as amended," in text) is is_requested
