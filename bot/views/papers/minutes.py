@@ -6,6 +6,7 @@ follows if the brief has confidential items that its reader may read.
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
@@ -46,6 +47,7 @@ if TYPE_CHECKING:
     from bot.text import Words
 
 REASON = 500
+SECTION_LABEL = re.compile(r"(Part|Section|Rhan|Adran) ([A-Z]|[IVX]+|\d+)\b")
 PLACES = {"there": "present", "discussed": "items"}
 """The names that a letterhead template uses for these sections."""
 
@@ -259,7 +261,18 @@ def _is_only_text(item: ItemBrief, brief: MeetingBrief) -> bool:
     return item.item.id not in entered_under
 
 
+def _reads_as_title(item: ItemBrief, brief: MeetingBrief) -> bool:
+    """Return whether a line in capitals, or one such as "Part B", leads straight to an item."""
+    entries = [entry.item for _, entry in brief.agenda]
+    following = entries[[entry.id for entry in entries].index(item.item.id) + 1 :]
+    if not following or following[0].heading:
+        return False
+    return item.item.title.isupper() or SECTION_LABEL.match(item.item.title) is not None
+
+
 def _minute_item(number: int, item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
+    if _is_only_text(item, brief) and _reads_as_title(item, brief):  # This decides only its style.
+        return [_make_heading(numbered_title(item, brief, words), words)]
     if _is_only_text(item, brief):
         return _make_paragraphs([numbered_title(item, brief, words)], words)
     parts = _open_item(number, item, brief, words)

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from bot.rules.facts.record import Ruling
 from bot.services.matters.labels import label_items
 from bot.services.meetings.agenda_editing import RemoveItem, remove_item
@@ -89,8 +91,8 @@ async def test_a_section_title_has_no_outcome_or_interest_and_travels_only_with_
     await start(world, meeting, 9)
     done = dict.fromkeys(("Finance report", "Pharmacy bid"), "done")
     text = await take(world, meeting, {"Eye care scheme": "done", "Flu clinics": "deferred", **done})
-    assert read_after(text, "ITEMS FOR DECISION") == ["## 3. Eye care scheme"]
-    assert read_after(text, "## 4. Flu clinics", 3) == ["DEFERRED.", "ITEMS FOR INFORMATION", "## 5. Finance report"]
+    assert read_after(text, "## ITEMS FOR DECISION") == ["## 3. Eye care scheme"]
+    assert read_after(text, "## 4. Flu clinics", 3) == ["DEFERRED.", "## ITEMS FOR INFORMATION", "## 5. Finance report"]
     interest, *rest = read_after(text, "## 6. Pharmacy bid", 4)
     assert interest.endswith("had an interest and could take no part (see item 2).")
     assert rest[:2] == ["NOTED.", "Date of next meeting"]
@@ -201,3 +203,14 @@ async def test_one_typed_number_takes_none_from_an_agenda_that_was_sent(world):
         await agree(world, meeting, setter)
     await renumber(world, meeting, "Hall", "4.")
     assert await titles(world, meeting) == [f"1. {WELCOME}", f"2. {DECLARATIONS}", "3. Roof", "4. Hall", f"5. {OTHER}"]
+
+
+@pytest.mark.parametrize(
+    ("line", "style"),
+    [("Section B - Finance", "## "), ("FINANCE", "## "), ("To consider the Scouts bid", ""), ("Part payment", "")],
+)
+async def test_only_a_line_that_is_plainly_a_section_title_is_set_as_a_heading(world, line, style):
+    meeting = await paste_agenda(world, *OPENING, "3. Grants", line, "4. Roof")
+    await start(world, meeting, 9)
+    text = await take(world, meeting, {"Grants": "done", "Roof": "done"})
+    assert read_after(text, f"{style}{line}") == ["## 4. Roof"]
