@@ -21,6 +21,7 @@ ROMAN = agenda_numbers.ROMAN
 MAX_TITLE = 500
 """In UTF-16 units, as Slack counts."""
 _CELL_GAP = " · "
+_MINUTES = r"minutes|cofnodion"
 _TIME = re.compile(r"\d\s*(?:[ap]\.?m|mins?|minutes)\b", re.IGNORECASE)
 _CLOCK = re.compile(r"\d\d?:\d\d ?(?:[ap]m)?", re.IGNORECASE)
 _QUOTED_CELL = re.compile(r'(?<=\t)"((?:[^"\t\n]|"")*\n(?:[^"\t]|"")*)"(?![^\t\r\n])')
@@ -244,7 +245,7 @@ _NAMES = (
         r"^(?!.*(minutes|cofnodion).*(arising|codi)).*(matters arising|materion.* codi)",
         _EARLIER,
     ),
-    (Standing.MINUTES, r"minutes|cofnodion", _EARLIER),
+    (Standing.MINUTES, _MINUTES, _EARLIER),
     (
         Standing.OTHER_BUSINESS,
         r"other (\w+ )?business|\bao[uc]?b\b|^a o b$|[fm]aterion eraill|fater arall|fusnes arall",
@@ -292,3 +293,8 @@ def is_part_two_marker(line: AgendaLine) -> bool:
 def is_whole_agenda(lines: Sequence[AgendaLine]) -> bool:
     """Return whether the lines look like an agenda, with numbers or standing items, and not a bare list of business."""
     return len(lines) > 1 and any(line.has_number or find_standing(line.title) for line in lines)
+
+
+def mentions_minutes(title: str) -> bool:
+    """Return whether a line could be about a meeting's minutes. This only prompts a question."""
+    return re.search(_MINUTES, _TIME.sub("", title), re.IGNORECASE) is not None

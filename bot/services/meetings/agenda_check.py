@@ -20,6 +20,7 @@ from bot.rules.parsing.agendas import (
     is_part_two_marker,
     is_whole_agenda,
     may_start_part_two,
+    mentions_minutes,
 )
 from bot.services.agenda.leftovers import take_off
 from bot.services.agenda.line_matching import (
@@ -214,7 +215,8 @@ def build_check(
     suggest_shared(matches)
     at_risk = {item.id for item in _list_acted_on(tx, meeting, items) if revision.may_repeat(item)}
     headings = list_headings(suggest_parts(lines, matches))
-    has_free_line = len({match.line for match in matches} - {None}) < len(lines)
+    taken = {match.line for match in matches}
+    free = [line for at, line in enumerate(lines) if at not in taken]
     rows = []
     for match in matches:
         otherwise = _list_other_answers(meeting, match.item, items)
@@ -223,7 +225,9 @@ def build_check(
         elif match.item and (match.item.confidential is not None or match.item.id in at_risk):
             preset = ""
         elif match.item and match.standing is Standing.DECLARATIONS:
-            preset = "" if (replaces_defaults and has_free_line) or revision.may_have_line(match.item) else KEEP
+            preset = "" if (replaces_defaults and free) or revision.may_have_line(match.item) else KEEP
+        elif match.item and match.item.kind is ItemKind.MINUTES and replaces_defaults:
+            preset = "" if any(mentions_minutes(line.title) for line in free) else KEEP
         else:
             preset = LEAVE_OFF if replaces_defaults and LEAVE_OFF in otherwise else KEEP
         gives_way = preset == LEAVE_OFF or (match.line is not None and headings[match.line] is None)

@@ -226,7 +226,7 @@ def _render_row(row: Row, answer: str, brief: AgendaCheckBrief, words: Words) ->
     if entry and (reasons := list_reason(entry)):
         label = words.say("item-confidential", title=label, reason=reasons[0])
     facts = _describe(entry, brief.meeting, words) if entry else []
-    if row.match.standing is Standing.DECLARATIONS and not row.preset:
+    if row.match.standing in (Standing.DECLARATIONS, Standing.MINUTES) and not row.preset:
         facts.append(words.say("agenda-check.declarations"))
     elif item and not row.preset:
         facts.append(words.say("agenda-check.acted-on" if item.confidential is None else "agenda-check.confidential"))

@@ -12,6 +12,7 @@ from bot.rules.parsing.agendas import (
     find_standing,
     is_label,
     is_whole_agenda,
+    mentions_minutes,
     read_agenda,
     separate_cells,
 )
@@ -141,3 +142,11 @@ def test_a_line_cannot_mean_a_meeting_whose_date_it_contradicts(title, expected)
 )
 def test_a_whole_agenda_has_numbers_or_standing_items(text, expected):
     assert is_whole_agenda(read_agenda(text)) is expected
+
+
+@pytest.mark.parametrize(
+    ("title", "is_mentioned"),
+    [("Notes of 3 May to be approved as MINUTES", True), ("Cofnodion y pwyllgor", True), ("Roof (5 minutes)", False)],
+)
+def test_a_length_of_time_does_not_mention_the_minutes(title, is_mentioned):
+    assert mentions_minutes(title) is is_mentioned

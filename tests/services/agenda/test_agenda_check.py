@@ -161,9 +161,15 @@ async def test_an_approval_of_minutes_always_shows_their_date(world, line, is_pr
     meeting = await called(world, matters="")
     check = await show(world, meeting, *FINAL[:2], f"3. {line}", minutes_date="2026-10-01")
     (row,) = (label for label in check.rows if label.startswith("Minutes of the meeting on 1 October 2026"))
-    assert check.presets[row] == (f"3. {line}" if is_preset else KEPT)
+    assert check.presets[row] == (f"3. {line}" if is_preset else "")
     await check.answer({row: f"3. {line}"})
     assert await titles(world, meeting) == [*FINAL[:2], f"3. {line} (meeting on 1 October 2026)"]
+
+
+async def test_minutes_that_no_line_mentions_are_kept_without_a_question(world):
+    meeting = await called(world, matters="")
+    check = await show(world, meeting, *FINAL[:2], "3. Roof (10 minutes)", minutes_date="2026-10-01")
+    assert [preset for row, preset in check.presets.items() if row.startswith("Minutes")] == [KEPT]
 
 
 async def test_later_minutes_take_the_line_that_was_chosen_for_them(world):
