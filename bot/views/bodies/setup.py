@@ -192,7 +192,7 @@ def _render_blank(blank: Blank, terms: Terms, draft: Draft, words: Words, *, lat
     if blank.proposed is not None and entered != str(blank.proposed):
         hint = f"{hint} {words.say('setup-blank-proposed', number=blank.proposed)}".strip()
     may_wait = blank.kind != "choice" and (blank.optional or (later and blank.proposed is None))
-    if blank.kind in {"seat", "organisation"} and takes_own_roles(draft, terms):
+    if blank.kind in {"seat", "organisation", "names"} and takes_own_roles(draft, terms):
         may_wait, hint = True, f"{hint} {words.say('setup-blank-listed')}".strip()
     field = Field(name=f"fill.{blank.name}", label=own(blank.question, 500), hint=hint, optional=may_wait)
     match blank.kind:
