@@ -153,9 +153,20 @@ async def test_a_length_that_the_list_does_not_have_is_answered_at_its_field(wor
 
 async def test_a_matter_too_long_for_the_agenda_is_answered_at_its_field_and_never_cut(world):
     title = "Whether the surgeries are kept open on Christmas Eve, " + "x" * 450
-    finding = (await call(world, matters=f"Flu clinics\n{title}")).errors["matters"]
+    finding = (await call(world, matters=title)).errors["matters"]
     assert (finding.code, finding.facts["over"], finding.facts["title"]) == ("matter-too-long", 4, title[:40])
     assert (await call(world, matters="Rota\n" * 101)).errors["matters"].code == "matters-too-many"
     meeting = await called(world, matters=f"{title[:500]}\n" + "Rota\n" * 19)
     titles = [one.item.title for one in (await look(world, meeting)).items if one.item.title]
     assert titles == [title[:500], *["Rota"] * 19]
+
+
+async def test_a_long_line_among_others_is_divided_and_loses_no_words(world):
+    opening, rest = "Whether the surgeries are kept open on Christmas Eve,", "x" * 450
+    meeting = await called(world, matters=f"Flu clinics\n{opening} {rest}")
+    items = [one.item for one in (await look(world, meeting)).items if one.item.title]
+    assert [(item.title, item.heading) for item in items] == [
+        ("Flu clinics", None),
+        (opening, None),
+        (rest, items[1].id),
+    ]
