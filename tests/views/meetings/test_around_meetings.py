@@ -61,7 +61,7 @@ def test_everybody_reads_from_when_to_when_why_and_that_all_else_goes_with_it():
     assert "Meeting rescheduled Rhydfelin Cluster meeting, Thu 3 Dec 2026, 2pm" in said
     assert "Previously Mon 30 Nov 2026, 2pm. Changed by @U0LEAD." in said
     assert "The hall is flooded" in said
-    assert "apologies, guests and declarations carry over" in said
+    assert "guests and declarations carry over. So do apologies, unless" in said
     assert [one["action_id"] for one in buttons(told.blocks)] == [
         "away.open",
         "item.conflict",
