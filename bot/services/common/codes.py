@@ -531,6 +531,7 @@ CODES: Mapping[str, str] = {
     "other-alternate-has-voted": "Another alternate of the seat has voted first. Facts: seat, person.",
     "predecessor-has-voted": "The seat's previous holder has already voted, and that vote counts. Facts: seat.",
     "too-many-deputies": "The terms limit how many deputies act at once, and others were named first. Facts: number.",
+    "vote-not-covered": "The person is deputising, but not on this vote. Facts: seat.",
     "member-not-away": "The person is a named deputy, and does not cover this vote. Facts: seat.",
     "already-your-deputy": "The member has already named or asked this deputy. Facts: person.",
     "cover-over": "The cover has already ended.",

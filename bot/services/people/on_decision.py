@@ -197,6 +197,7 @@ def _explain_no_seat(tx: Transaction, decision: Decision, terms: Terms, person: 
         or check_cover_started(tx, decision, terms, person)
         or check_deputy_period(tx, decision, terms, person)
         or check_only_named(tx, decision, terms, person)
+        or check_cover_applies(tx, decision, terms, person)
         or explain_non_voter(tx, decision, terms, person)
     )
 
@@ -282,6 +283,22 @@ def check_only_named(tx: Transaction, decision: Decision, terms: Terms, person: 
     if not named or any(cover.person == person for cover in list_cover_at(tx, decision.body, tx.now())):
         return None
     return not_met(terms, "member-not-away", "alternates", seat=named[0].seat)
+
+
+def check_cover_applies(tx: Transaction, decision: Decision, terms: Terms, person: str) -> Finding | None:
+    """Return a `Finding` for a serving deputy who has no part in an open vote.
+
+    It gives no cause, because who has voted, or who has an interest, may be hidden from the deputy.
+    """
+    if decision.state is not DecisionState.OPEN:
+        return None
+    tabled = tx.tabled(decision.id) if decision.channel is Channel.MEETING else None
+    meeting = tabled.meeting if tabled else None
+    cover = list_cover_at(tx, decision.body, tx.now(), MandateKind.ALTERNATE, meeting=meeting)
+    seat = next((mandate.seat for mandate in cover if mandate.person == person), None)
+    if seat is None or acting_for(tx, decision, person):
+        return None
+    return not_met(terms, "vote-not-covered", "alternates", seat=seat)
 
 
 def explain_non_voter(tx: Transaction, decision: Decision, terms: Terms, person: str) -> Finding:

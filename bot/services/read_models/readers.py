@@ -23,6 +23,7 @@ from bot.services.meetings.standing_down import can_record_not_held
 from bot.services.people.at_meeting import load_meeting, roles_at, unfit_at
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import (
+    check_cover_applies,
     check_cover_started,
     check_deputy_address,
     check_deputy_period,
@@ -239,6 +240,7 @@ def _explain_no_part(tx: Transaction, facts: DecisionFacts, terms: Terms, reader
         check_voteless_deputy(tx, facts.decision, terms, reader)
         or check_cover_started(tx, facts.decision, terms, reader)
         or check_only_named(tx, facts.decision, terms, reader)
+        or check_cover_applies(tx, facts.decision, terms, reader)
     )
 
 

@@ -28,6 +28,7 @@ async def test_from_today_the_alternate_is_asked_for_a_vote_on_what_is_open_toda
     assert (await either.vote(decision, COLLEAGUE)).seat == "dental"
     assert (await either.vote(decision, "dental")).capacity == "self"
     assert await acting(either, voted) == []
+    refused(await either.vote(voted, COLLEAGUE), "vote-not-covered")
 
 
 async def test_from_a_later_day_the_alternate_votes_once_that_day_has_come(world):
@@ -48,6 +49,7 @@ async def test_a_ruling_that_bars_the_seat_bars_whoever_is_named_after_it(world)
     await rule(world, await declare(world, decision, "dental"))
     await answer(world, await name(world))
     assert await acting(world, decision) == []
+    refused(await world.vote(decision, COLLEAGUE), "vote-not-covered")
 
 
 async def test_whoever_was_sent_to_one_decision_still_acts_on_it(world):
