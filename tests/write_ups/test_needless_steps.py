@@ -24,8 +24,13 @@ async def test_agreement_is_preset_only_for_a_new_motion(tmp_path):
         blocks = screen.view["blocks"]
         at = blocks.index(screen.find_row("Roads"))
         assert [block["type"] for block in blocks[at - 1 : at + 3]] == ["divider", "section", "actions", "divider"]
-        for bar in (block for block in blocks if block["type"] == "actions"):
-            assert [element["type"] for element in bar["elements"]].count("button") == 1
+        top, *rows = (
+            [element["text"]["text"] for element in block["elements"] if element["type"] == "button"]
+            for block in blocks
+            if block["type"] == "actions"
+        )
+        assert top == ["Attendance", "Edit notes"]
+        assert {len(buttons) for buttons in rows} == {1}
 
         await screen.tap_row("Roads", "Decision")
         assert read_preset(screen) == "agreed"
