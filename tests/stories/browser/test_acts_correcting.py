@@ -27,7 +27,8 @@ async def hold_meeting(demo):
     await chair.open_business()
     await chair.go_to("Winter pressures")
     await chair.put("That we open more beds.")
-    card = await demo.said("That we open more beds")
+    # The meeting's own message names the motion too, and may do so before the card is posted.
+    (card,) = await demo.until(lambda: [c for c in demo.cards() if "open more beds" in str(c)], "the motion's card")
     for seat in ("lead", *running.THERE, "medicines", "thirdsector"):
         await demo.slack.press(f"U0{seat.upper()}", CHANNEL, card["ts"], "vote.for")
     await chair.close_vote()
