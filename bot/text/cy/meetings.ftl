@@ -104,6 +104,7 @@ meeting-moved-done = Mae’r cyfarfod wedi’i symud. Mae’r dyddiad newydd ar 
 headline-moved = Cyfarfod wedi’i symud
 meeting-moved-by = Dyddiad blaenorol: { $was }. { $who } sydd wedi’i newid.
 meeting-moved-kept = Mae’r agenda, y gwesteion a’r datganiadau yn aros yr un fath. Felly hefyd ymddiheuriadau, oni bai eu bod am absenoldeb ar ddyddiadau eraill.
+meeting-move-intro = Mae’r agenda, y gwesteion a’r datganiadau yn aros yr un fath, ac felly hefyd ymddiheuriadau sy’n dal yn berthnasol.
 meeting-moved-again = Mae’r cyfarfod wedi symud eto ers hynny, i’r dyddiad uchod.
 stand-down-intro = I ganslo, mae angen cytundeb y rhain: { $seats }.
 stand-down-not-held = Bydd y cofnod yn dangos na chynhaliwyd y cyfarfod hwn.

@@ -103,6 +103,7 @@ meeting-moved-done = Meeting rescheduled. The new date is going to the channel, 
 headline-moved = Meeting rescheduled
 meeting-moved-by = Previously { $was }. Changed by { $who }.
 meeting-moved-kept = The agenda, guests and declarations carry over. So do apologies, unless they were for an absence on other dates.
+meeting-move-intro = The agenda, guests and declarations carry over, as do apologies that still apply.
 meeting-moved-again = The meeting has since moved again, to the date above.
 stand-down-intro = Cancelling needs agreement from { $seats }.
 stand-down-not-held = The record will show that this meeting did not go ahead.

@@ -82,7 +82,7 @@ def _explain_fixed_date(brief: MovingBrief, words: Words) -> str:
 
 def _render_date_fields(brief: MovingBrief, words: Words, typed: Mapping[str, str]) -> list[Block]:
     return [
-        rich(paragraph(words.say("meeting-moved-kept"))),
+        rich(paragraph(words.say("meeting-move-intro"))),
         form.day(
             Field(name="date", label=words.say("call-date"), action="move.date"), entered=typed["date"], at_once=True
         ),
