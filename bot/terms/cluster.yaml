@@ -371,6 +371,42 @@ conflicts:
   stays_in_base: false
   quorum_shrinks: false
   declare_within_days: 28
+# A cluster usually pays a whole profession, and names no practice. These words prompt a warning, and bar no one.
+contractors:
+  - role: gp
+    phrases: [
+      GP, GPs, general practice, general practitioner, general practitioners, GMS, doctors, surgeries, practices,
+      medical practice, each practice, every practice, per practice, host practice, lead practice, participating practice,
+      each surgery, per surgery, practice staff, practice teams, practice nurse, practice nurses, practice manager,
+      practice managers, independent contractors, primary care contractors, all contractors,
+      meddyg teulu, meddygon, meddygfa, meddygfeydd, practisau, practis cyffredinol, pob practis, bob practis,
+      ymarfer cyffredinol, contractwyr annibynnol, contractwyr gofal sylfaenol,
+    ]
+    names: [surgery, practice, medical centre, medical group, health centre, practis, canolfan feddygol, canolfan iechyd]
+  - role: pharmacy
+    phrases: [
+      pharmacy, pharmacies, community pharmacist, community pharmacists, chemist, chemists,
+      independent contractors, primary care contractors, all contractors,
+      fferyllfa, fferyllfeydd, fferylliaeth, fferyllydd cymunedol, fferyllwyr cymunedol,
+      contractwyr annibynnol, contractwyr gofal sylfaenol,
+    ]
+    names: [pharmacist, pharmacists, fferyllydd, fferyllwyr]
+  - role: dental
+    phrases: [
+      dental, dentist, dentists, dentistry, GDS, dental practice, dental practices, dental surgery, dental surgeries,
+      independent contractors, primary care contractors, all contractors,
+      deintydd, deintyddion, deintyddol, deintyddiaeth, deintyddfa, deintyddfeydd, practis deintyddol,
+      practisau deintyddol, contractwyr annibynnol, contractwyr gofal sylfaenol,
+    ]
+  - role: optometry
+    phrases: [
+      optometry, optometrist, optometrists, optician, opticians, WGOS, optometry practice, optometry practices,
+      optical practice, optical practices, optometric practices,
+      independent contractors, primary care contractors, all contractors,
+      optometreg, optometrydd, optometryddion, optometrwyr, optegydd, optegwyr, practis optometreg, practisau optometreg,
+      contractwyr annibynnol, contractwyr gofal sylfaenol,
+    ]
+    names: [optical, eyecare, eye care]
 alternates:
   clause: "3.2.2"
   words: members not at the meeting should ensure attendance by nominated deputy or views shared with the cluster lead prior to the meeting

@@ -196,7 +196,7 @@ def trials(terms: Terms) -> Iterator[Trial]:
                 yield Trial(terms, name, channel, groups, {})
 
 
-_FIELDS_UNRELATED_TO_VOTES = frozenset({"meetings", "duties"})
+_FIELDS_UNRELATED_TO_VOTES = frozenset({"meetings", "duties", "contractors"})
 
 
 def alike(terms: Terms) -> tuple[tuple[str, ...], ...]:

@@ -13,7 +13,14 @@ from bot.rules.schema.blank_slots import BlankForm, Reading
 from bot.rules.schema.duty_slots import BodyLadderForm, DutyForm
 from bot.rules.schema.guidance_slots import GuidanceForm
 from bot.rules.schema.meeting_slots import MeetingsForm
-from bot.rules.schema.people_slots import AlternatesForm, BallotsForm, ConflictsForm, ProxiesForm, VacanciesForm
+from bot.rules.schema.people_slots import (
+    AlternatesForm,
+    BallotsForm,
+    ConflictsForm,
+    ContractorForm,
+    ProxiesForm,
+    VacanciesForm,
+)
 from bot.rules.schema.rule_slots import QuorumForm
 from bot.rules.schema.slots import (
     AttendeeForm,
@@ -71,6 +78,7 @@ class TermsForm(Slot):
     quorum: QuorumForm
     ballots: BallotsForm = BallotsForm()
     conflicts: ConflictsForm = ConflictsForm()
+    contractors: Annotated[tuple[ContractorForm, ...], Field(max_length=30)] = ()
     vacancies: VacanciesForm = VacanciesForm()
     alternates: AlternatesForm | None = None
     stand_in: Said | None = None

@@ -6,9 +6,10 @@ from typing import Annotated, Literal, Self
 
 from pydantic import Field, model_validator
 
-from bot.rules.schema.basics import SHARE, Id, Positive, Said, Small
+from bot.rules.schema.basics import SHARE, Id, Positive, Said, Slot, Small
 
 Share = Annotated[str, Field(pattern=f"^(?:{SHARE.pattern})$")]
+Phrase = Annotated[str, Field(min_length=2, max_length=60)]
 
 
 class BallotsForm(Said):
@@ -95,3 +96,15 @@ class ProxiesForm(Said):
     at_most: Small | None = None
     counts_as_present: bool = False
     must_be_instructed: bool = False
+
+
+class ContractorForm(Slot):
+    """A kind of contractor, such as GP practices, and the `role` that represents it.
+
+    Spending that uses one of the `phrases` may concern that role, and anyone whose register entry uses one too.
+    `names` are further words that show such a business only in the name of a registered organisation.
+    """
+
+    role: Id
+    phrases: Annotated[tuple[Phrase, ...], Field(min_length=1, max_length=100)]
+    names: Annotated[tuple[Phrase, ...], Field(max_length=100)] = ()

@@ -62,8 +62,13 @@ def concerns(organisation: str, said: Iterable[str], organisations: Mapping[str,
     `organisations` maps the IDs in the terms to their titles, and either one matches. Case, accents, punctuation and
     the legal form (Ltd, CIC) are ignored. Only whole words match.
     """
-    texts = [_normalise_text(text) for words in said for text in _list_spellings(words)]
+    texts = list_search_texts(said)
     return any(named_in(name, text) for name in list_search_names(organisation, organisations) for text in texts)
+
+
+def list_search_texts(said: Iterable[str]) -> list[str]:
+    """Return the texts to search, without accents or punctuation, and both with and without possessives."""
+    return [_normalise_text(text) for words in said for text in _list_spellings(words)]
 
 
 def list_search_names(organisation: str, organisations: Mapping[str, str]) -> set[str]:

@@ -15,7 +15,14 @@ from bot.rules.schema.blank_slots import Reading
 from bot.rules.schema.duty_slots import DutyForm
 from bot.rules.schema.guidance_slots import GuidanceForm
 from bot.rules.schema.meeting_slots import MeetingsForm
-from bot.rules.schema.people_slots import AlternatesForm, BallotsForm, ConflictsForm, ProxiesForm, VacanciesForm
+from bot.rules.schema.people_slots import (
+    AlternatesForm,
+    BallotsForm,
+    ConflictsForm,
+    ContractorForm,
+    ProxiesForm,
+    VacanciesForm,
+)
 from bot.rules.schema.period_slots import DiscussionForm, NotAgainForm, NoticeForm, OpenFor
 from bot.rules.schema.slots import ChannelForm, ConsensusForm, ConsultForm, CostForm, SilenceForm
 from bot.rules.schema.unchecked_slots import UncheckedForm
@@ -182,6 +189,7 @@ class Terms:
     """The financial year starts on the first day of this month."""
     counts_first: tuple[str, ...] = ()
     """The seats that count if their holder also has another that casts an organisation's vote."""
+    contractors: tuple[ContractorForm, ...] = ()
     seat_ids: frozenset[str] = field(init=False)
     unit_ids: frozenset[str] = field(init=False)
     told_apart: frozenset[str] = field(init=False)

@@ -8,11 +8,11 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Waiting
 from bot.services.agenda.items import is_withdrawn, lies_ahead
 from bot.services.agenda.unfinished import Move, has_time_to_confirm
+from bot.services.common.spending import is_spending
 from bot.services.record.disputes import list_successors
 from bot.services.record.outcomes import ended
 from bot.services.record.presence_denials import ratified_since
 from bot.services.record.ratification_meetings import can_ratify_at
-from bot.services.record.spending_reports import is_spending
 from bot.services.record.unchecked_rules import list_awaited_rules
 from bot.services.record.withdrawn_actions import describe_withdrawal
 from storage.facts import ItemKind, ItemState, SittingState, StandingItem

@@ -12,6 +12,7 @@ from bot.services.agenda.deferred_parts import pass_on_deferral
 from bot.services.agenda.items import AFTER_A_VOTE
 from bot.services.agenda.order import is_listed
 from bot.services.common.currency import get_currency
+from bot.services.common.spending import is_spending
 from bot.services.corrections.attendance import correct_attendance
 from bot.services.corrections.business import Edits, Recount, find_standing, list_closed_motions
 from bot.services.corrections.interests import correct_interest
@@ -34,7 +35,6 @@ from bot.services.record.ratification_roll import load_as_held
 from bot.services.record.referrals import find_passing_result, is_taken_over
 from bot.services.record.rules_input import load_facts
 from bot.services.record.second_person import has_avoided_rule
-from bot.services.record.spending_reports import is_spending
 from storage.facts import DecisionState, ItemState
 from storage.facts.around_meetings import Claim, Denies
 from storage.facts.record_corrections import (

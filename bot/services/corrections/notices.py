@@ -8,6 +8,7 @@ from bot.rules.facts.findings import Result, Waiting
 from bot.services.agenda.coming import update_agendas
 from bot.services.common.messages import announce, notify, refresh_card, send_confidential_copies
 from bot.services.common.outside_copies import list_outside
+from bot.services.common.spending import is_spending
 from bot.services.corrections.confirmers import list_confirmers, list_held
 from bot.services.corrections.lifted_bars import map_rulers
 from bot.services.corrections.options import list_attendance
@@ -30,7 +31,6 @@ from bot.services.record.disputes import is_stopped, waits_for
 from bot.services.record.first_asked import renew_request
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.rules_input import load_facts
-from bot.services.record.spending_reports import is_spending
 from storage.facts import DecisionState
 from storage.facts.around_meetings import Denies
 from storage.facts.record_corrections import (

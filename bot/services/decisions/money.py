@@ -20,6 +20,7 @@ from bot.services.common.roles import Role
 from bot.services.decisions.amounts import money_named
 from bot.services.decisions.closing import JUST_AFTER
 from bot.services.decisions.reopening import tell_those_who_acted
+from bot.services.interests.suggestions import suggest_to_contractors
 from bot.services.people.on_decision import Right, check_alternate_authority, check_alternate_confirmed
 from bot.services.people.places import in_charge
 from bot.services.people.presiding import presider
@@ -272,6 +273,7 @@ def judge_as(tx: Transaction, decision: Decision, terms: Terms, kind: DecisionCl
     judged = _store_flag(tx, decision, terms, kind, said)
     moved = {"moved": judged.closes_at != decision.closes_at, **passed_by(tx, terms, decision, judged)}
     _announce_class_change(tx, judged, terms, said, {"clause": kind.clause, **moved, "word": said.id})
+    suggest_to_contractors(tx, judged, tx.now())
     closes_at = judged.closes_at.isoformat() if judged.closes_at else ""
     return MoneySaid(decision=decision.id, ref=decision.ref, decision_class=kind.id, closes_at=closes_at)
 

@@ -4,14 +4,17 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.rules.facts.record import Channel
 from bot.services.common.messages import notify
-from bot.services.interests.matches import list_texts, match_entries
+from bot.services.common.spending import is_vote_called
+from bot.services.interests.matches import find_paid_contractors, list_texts, match_entries
+from bot.services.interests.representatives import find_representatives, list_deputies
 from bot.services.people.on_decision import get_seat_holders
 from bot.services.people.recusals import has_declared
-from storage.facts import DecisionState, OfferState
+from storage.facts import DecisionState
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Iterable, Mapping
     from datetime import datetime
 
     from storage.facts import Decision, Interest
@@ -23,15 +26,14 @@ LIMIT = 50
 
 def suggest_on(tx: Transaction, decision: Decision, now: datetime) -> int:
     """Remind each voter of their interests that a new decision seems to concern. Return the number of reminders."""
-    return _suggest_all(tx, decision, bearing(tx.interests(decision.body), tx, decision, now))
+    named = bearing(tx.interests(decision.body), tx, decision, now)
+    return _suggest_all(tx, decision, named) + suggest_to_contractors(tx, decision, now)
 
 
 def suggest_interest(tx: Transaction, interest: Interest, now: datetime) -> int:
     """Send reminders of a new interest for each open decision that it seems to concern, and return their number."""
-    if not interest.organisation:
-        return 0
     return sum(
-        _suggest_all(tx, decision, bearing((interest,), tx, decision, now))
+        _suggest_all(tx, decision, bearing((interest,), tx, decision, now)) + suggest_to_contractors(tx, decision, now)
         for decision in tx.decisions(body=interest.body, state=DecisionState.OPEN, limit=LIMIT)
         if decision.closes_at is None or now < decision.closes_at
     )
@@ -42,7 +44,48 @@ def suggest_to_alternate(tx: Transaction, decision: Decision, person: str, now: 
 
     An interest that names an organisation applies to the seat, whoever occupies it (readings, 14).
     """
-    return _suggest_all(tx, decision, bearing(tx.interests(decision.body), tx, decision, now), only=person)
+    named = bearing(tx.interests(decision.body), tx, decision, now)
+    return _suggest_all(tx, decision, named, only=person) + suggest_to_contractors(tx, decision, now)
+
+
+def suggest_to_contractors(tx: Transaction, decision: Decision, now: datetime) -> int:
+    """Remind, once, each voter whose kind of business the spending mentions. Return the number of reminders.
+
+    Anyone who is reminded because the decision names their organisation gets no second message. Planned spending
+    has no voters until a vote is called.
+    """
+    roles, terms = find_paid_contractors(tx, decision), tx.terms_on(decision)
+    is_planned = terms.classes[decision.judged_as].ratification_only
+    if not roles or (is_planned and not is_vote_called(tx.steps(decision.id))):
+        return 0
+    register = tx.interests(decision.body)
+    named = {entry.person for entry in bearing(register, tx, decision, now)}
+    entries = {entry.person: entry.id for entry in match_entries(register, terms, (), now, now, contractors=roles)}
+    representatives = find_representatives(tx, decision, roles)
+    holders = get_seat_holders(tx, decision, tx.electorate(decision.id))
+    count = 0
+    for seat, person in _map_voters(tx, decision, holders).items():
+        member = holders.get(seat)
+        if person in entries:
+            reason = "entry"
+        elif person in representatives:
+            reason = "role"
+        elif member in entries:
+            reason = "member"
+        else:
+            continue
+        if named.isdisjoint((person, member)) and not has_declared(tx, decision.id, person):
+            data = {"interest": entries.get(person, ""), "seat": seat, "contractor": reason}
+            notify(tx, "interest-suggestion", decision, person, f"{decision.id}:contractor", data=data)
+            count += 1
+    return count
+
+
+def _map_voters(tx: Transaction, decision: Decision, holders: Mapping[str, str | None]) -> dict[str, str]:
+    """Map each seat to the person who is expected to vote in it: at a meeting, only those who are present."""
+    tabled = tx.tabled(decision.id) if decision.channel is Channel.MEETING else None
+    acting = tx.present_seats(tabled.meeting) if tabled else {**holders, **dict(list_deputies(tx, decision))}
+    return {seat: person for seat, person in acting.items() if person is not None and seat in holders}
 
 
 def bearing(interests: Iterable[Interest], tx: Transaction, decision: Decision, now: datetime) -> tuple[Interest, ...]:
@@ -58,8 +101,7 @@ def _suggest_all(tx: Transaction, decision: Decision, interests: tuple[Interest,
     if not interests:
         return 0
     holders = get_seat_holders(tx, decision, tx.electorate(decision.id))
-    accepted = (n for n in tx.nominations(decision=decision.id) if n.state is OfferState.ACCEPTED)
-    voters = [*holders.items(), *((nomination.seat, nomination.person) for nomination in accepted)]
+    voters = [*holders.items(), *list_deputies(tx, decision)]
     return sum(
         _suggest(tx, decision, interest, seat, person)
         for seat, person in voters

@@ -9,6 +9,7 @@ from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel
 from bot.rules.terms.bands import at_cost
 from bot.services.common.fields import FieldErrors
+from bot.services.common.spending import is_spending
 from bot.services.decisions.reopening import find_waiting_in_words
 from bot.services.decisions.replaced_spending import ask_whole_cost, check_spending_kept
 from bot.services.meetings.decided_since import is_live, was_decided_since
@@ -20,7 +21,6 @@ from bot.services.record.matter_links import SAME, can_motion_replace
 from bot.services.record.outcomes import ended, find_rescinded, list_motions, list_versions, put_before
 from bot.services.record.referrals import is_referred, list_related_referrals
 from bot.services.record.replaceable import build_question, is_waiting, needs_answer
-from bot.services.record.spending_reports import is_spending
 from bot.services.record.ties import needs_casting_vote
 from storage.facts import DecisionState, ItemKind, ItemState
 

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.record import Channel
 from bot.rules.parsing.currencies import STERLING
 from bot.services.common.currency import get_currency
+from bot.services.common.spending import find_spending_word
 from bot.services.people.confidence import decision_told
 from bot.services.record.chosen_budget import (
     MoveBrief,
@@ -19,7 +20,6 @@ from bot.services.record.chosen_budget import (
 )
 from bot.services.record.outcomes import can_replace, get_closing_order, list_versions
 from bot.services.record.spending import list_commitments
-from bot.services.record.spending_reports import find_spending_word
 from bot.services.record.totals import EVERYONE, THE_RECORD, Coverage, could_draw_on, count_for, was_open_during
 
 if TYPE_CHECKING:

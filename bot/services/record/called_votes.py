@@ -5,8 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
+from bot.services.common.spending import is_vote_called
 from bot.services.record.consensus_sought import seeks_consensus
-from storage.facts import DecisionState, StepKind
+from storage.facts import DecisionState
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -27,10 +28,6 @@ def can_skip_vote(terms: Terms, decision: Decision) -> bool:
     if decision.channel is Channel.MEETING:
         return terms.classes[decision.judged_as].ratification_only and not decision.rescinds
     return is_planned(terms, decision)
-
-
-def is_vote_called(steps: Iterable[Step]) -> bool:
-    return any(step.kind is StepKind.VOTE for step in steps)
 
 
 def can_call_vote(terms: Terms, decision: Decision, steps: Iterable[Step]) -> bool:

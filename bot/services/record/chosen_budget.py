@@ -6,10 +6,10 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
+from bot.services.common.spending import find_spending_word
 from bot.services.people.confidence import decision_told
 from bot.services.people.meeting_dates import date_decision
 from bot.services.record.outcomes import list_versions
-from bot.services.record.spending_reports import find_spending_word
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence

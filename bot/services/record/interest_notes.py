@@ -9,8 +9,10 @@ from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from typing import TYPE_CHECKING
 
+from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Entry, Ruling
-from bot.services.interests.matches import match_decision
+from bot.services.interests.matches import find_paid_contractors, match_decision
+from bot.services.interests.representatives import find_representatives, select_in_roles
 from bot.services.matters.headings import find_motion_scope, list_parts
 from bot.services.matters.interests import list_interests
 from bot.services.matters.ruling_sources import is_mistaken_entry
@@ -26,6 +28,7 @@ from bot.services.record.separate_business import is_separate_business
 from bot.services.record.settled_lifts import list_cleared_by_interested
 from bot.services.record.similar_matters import describe_with_number, find_occasion
 from storage.facts import DecisionState, InError, ItemState
+from storage.facts.meeting_entries import EntryKind
 from storage.facts.record_corrections import InterestChange, WordingChange
 
 if TYPE_CHECKING:
@@ -48,6 +51,8 @@ class Reason(StrEnum):
     DIFFERENT_MATTER = "different-matter"
     WITHDRAWN = "withdrawn"
     REGISTER = "register"
+    ROLE = "role"
+    """They represent contractors whom the spending mentions, and have no matching entry in the register."""
     OTHER_ITEM = "other-item"
 
 
@@ -159,10 +164,19 @@ def _list_signs(tx: Transaction, decision: Decision, meeting: Meeting | None, de
     registered = {entry.person for entry in match_decision(tx, decision)}
     for person in sorted(registered - declarers - withdrawers - barred):
         yield _Sign(Reason.REGISTER, person)
+    for person in sorted(_find_representatives(tx, decision, meeting) - registered - declarers - withdrawers - barred):
+        yield _Sign(Reason.ROLE, person, allows_deputy=True)
     for item in _list_undecided_items(tx, meeting) if meeting else ():
         held = list_item_interests(tx, item, ())
         relevant = (interest for interest in held if not is_separate_business(tx, decision, item, interest))
         yield from list_bars(Reason.OTHER_ITEM, relevant, item)
+
+
+def _find_representatives(tx: Transaction, decision: Decision, meeting: Meeting | None) -> set[str]:
+    """Include those in the role at the meeting, who may be different people by the time of a ratification."""
+    roles = find_paid_contractors(tx, decision)
+    seated = tx.present_seats(meeting.id).items() if roles and meeting else ()
+    return find_representatives(tx, decision, roles) | select_in_roles(tx.terms_on(decision), roles, seated)
 
 
 def _list_matters(tx: Transaction, decision: Decision) -> list[str]:
@@ -196,7 +210,7 @@ def _find_withdrawers(tx: Transaction, matters: Iterable[str]) -> set[str]:
 
 
 def _list_undecided_items(tx: Transaction, meeting: Meeting) -> Iterator[AgendaItem]:
-    """Yield a meeting's items that have no decision or ratification under them or their parts.
+    """Yield a meeting's items with nothing carried or ratified under them or their parts.
 
     That includes an item that someone removed, but not one that Quorate both added and took off again.
     """
@@ -208,14 +222,23 @@ def _list_undecided_items(tx: Transaction, meeting: Meeting) -> Iterator[AgendaI
 
 
 def _find_decided_matters(tx: Transaction, meeting: Meeting) -> set[str]:
-    ratified = [answer.decision for answer in tx.answered_by(meeting.id)]
-    ratified += [entry.about for entry in list_entries(tx, meeting) if entry.is_ratification and is_waiting(tx, entry)]
-    matters = {decision.matter for decision in map(tx.decision, ratified) if decision is not None}
+    """Return the matters that a meeting carried or ratified, or will have once its entries are confirmed."""
+    answers = {answer.decision: answer.ratified for answer in tx.answered_by(meeting.id)}
+    for entry in list_entries(tx, meeting):
+        if entry.is_ratification and is_waiting(tx, entry):
+            answers[entry.about] = entry.kind is EntryKind.RATIFIED
+    ratified = (tx.decision(decision) for decision, is_ratified in answers.items() if is_ratified)
+    matters = {decision.matter for decision in ratified if decision is not None}
     for tabled in tx.tabled_at(meeting.id):
         motion = tx.decision(tabled.decision)
-        if motion is None or motion.current_state is DecisionState.WITHDRAWN:
-            continue
-        if get_entry(tx.steps(motion.id)) is not Entry.REFUSED:
+        if motion is not None and _is_carried(tx, motion):
             scope = find_motion_scope(tx, tabled)
             matters.update(item.matter for item in (scope.item, *scope.parts))
     return matters
+
+
+def _is_carried(tx: Transaction, motion: Decision) -> bool:
+    if motion.current_state is DecisionState.WITHDRAWN or get_entry(tx.steps(motion.id)) is Entry.REFUSED:
+        return False
+    outcome = outcome_now(tx, load_facts(tx, motion).as_confirmed)
+    return outcome is not None and outcome.result is Result.CARRIED

@@ -8,13 +8,14 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import OPEN_QUESTIONS, Result, Waiting
 from bot.rules.ledger import Signing, State, Stop, Sum, Version
+from bot.services.common.spending import is_spending
 from bot.services.record.chosen_budget import find_budget
 from bot.services.record.decision_status import has_casting_vote
 from bot.services.record.disputes import has_objection, list_successors
 from bot.services.record.facts import get_entry
 from bot.services.record.outcomes import get_closing_order, list_replacements, outcome_now, would_end
 from bot.services.record.rules_input import load_facts
-from bot.services.record.spending_reports import is_spending, with_cost
+from bot.services.record.spending_reports import with_cost
 from storage.facts import StepKind
 from storage.facts.record_corrections import CorrectionState, Hold
 

@@ -11,11 +11,11 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.ledger import State, Stop, Sum
+from bot.services.common.spending import is_spending
 from bot.services.record.ledger_facts import read_versions
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.rules_input import load_facts
 from bot.services.record.spending import build_commitments, list_proposals
-from bot.services.record.spending_reports import is_spending
 from storage.facts import DecisionState, StepKind
 from storage.facts.record_corrections import CorrectionState
 

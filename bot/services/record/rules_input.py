@@ -24,6 +24,7 @@ from bot.rules.facts.record import (
     Weighed,
 )
 from bot.rules.terms.counting_seats import list_officer_seats
+from bot.services.common.spending import is_vote_called
 from bot.services.people.addresses import is_unconfirmed_on
 from bot.services.people.at_meeting import put_there
 from bot.services.people.missed import lapsed_on
@@ -32,7 +33,7 @@ from bot.services.people.recusals import recusals
 from bot.services.people.room import room_of
 from bot.services.people.second_seats import map_carried_seats
 from bot.services.people.unconfirmed_alternates import latest, map_nominees
-from bot.services.record.called_votes import can_call_vote, can_skip_vote, is_vote_called
+from bot.services.record.called_votes import can_call_vote, can_skip_vote
 from bot.services.record.consensus_sought import seeks_consensus
 from bot.services.record.deputy_order import load_namings
 from bot.services.record.facts import (

@@ -7,9 +7,10 @@ from typing import TYPE_CHECKING
 
 from bot.rules.ledger import State, build_ledger
 from bot.services.common.batch_reads import read_decisions
+from bot.services.common.spending import is_spending
 from bot.services.record.ledger_facts import read_versions
 from bot.services.record.outcomes import get_closing_order, list_versions
-from bot.services.record.spending_reports import find_later_report, is_spending, with_cost
+from bot.services.record.spending_reports import find_later_report, with_cost
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Sequence

@@ -1,10 +1,11 @@
-"""Work out whether a decision involves spending and what it costs, from its own words or a member's report."""
+"""Work out what a member's report of spending means for a decision's cost, and for earlier votes in its words."""
 
 from __future__ import annotations
 
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from bot.services.common.spending import find_spending_word, is_spending
 from bot.services.record.disputes import is_in_force
 from bot.services.record.lost_before import bare
 from bot.services.record.outcomes import list_versions
@@ -13,12 +14,6 @@ from storage.facts import DecisionState
 if TYPE_CHECKING:
     from storage.facts import Decision, MoneyWord
     from storage.transaction import Transaction
-
-
-def find_spending_word(tx: Transaction, decision: Decision) -> MoneyWord | None:
-    """Return a member's standing statement that the decision involves spending, made while it was open."""
-    words = tx.money_words(decision.id) if decision.money_class else ()
-    return words[-1] if words and words[-1].commits else None
 
 
 def find_later_report(tx: Transaction, decision: Decision) -> MoneyWord | None:
@@ -41,17 +36,6 @@ def with_cost(tx: Transaction, decision: Decision) -> Decision:
     """Return the decision for display. If it names no amount and a member has named one, it has the member's."""
     word = None if decision.amount_pence or decision.lacks_cost else find_spending_word(tx, decision)
     return replace(decision, amount_pence=word.amount_pence) if word and word.amount_pence else decision
-
-
-def is_spending(tx: Transaction, decision: Decision) -> bool:
-    """Return whether a decision involves spending, by its type, its amount or a member's statement."""
-    if decision.rescinds:
-        return False
-    return (
-        bool(decision.amount_pence or decision.lacks_cost)
-        or tx.terms(decision.terms).classes[decision.judged_as].financial
-        or find_spending_word(tx, decision) is not None
-    )
 
 
 def is_open_spending_vote(tx: Transaction, decision: Decision) -> bool:

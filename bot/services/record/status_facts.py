@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result, Waiting
+from bot.services.common.spending import is_spending
 from bot.services.common.write_ups import MAX_HOLD, find_held_batch, list_held_batches
 from bot.services.record.approvals import approvals_missing
 from bot.services.record.decision_status import NO_CONDITIONS, Conditions, derive_status
@@ -15,7 +16,7 @@ from bot.services.record.meeting_entries import has_waiting_refusal
 from bot.services.record.outcomes import ended, outcome_now
 from bot.services.record.referrals import find_compromise
 from bot.services.record.rules_input import load_facts
-from bot.services.record.spending_reports import find_later_report, is_spending
+from bot.services.record.spending_reports import find_later_report
 from bot.services.record.ties import find_casting_end, is_waiting_tie
 from storage.facts import StepKind
 

@@ -8,12 +8,12 @@ from datetime import date, datetime, time
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
+from bot.services.common.spending import is_spending
 from bot.services.people.confidence import item_told
 from bot.services.people.meeting_dates import date_decision, read_dates
 from bot.services.record.budgets import BudgetBrief, list_spending_decisions, load_briefs
 from bot.services.record.chosen_budget import MoveBrief, describe_body_moves
 from bot.services.record.spending import find_spending_status
-from bot.services.record.spending_reports import is_spending
 from bot.services.record.totals import count_for
 from bot.services.registers.decisions import build_lines, decision_lines, reveals_confidential
 from bot.services.registers.financial_years import find_log_day

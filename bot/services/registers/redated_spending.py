@@ -6,9 +6,9 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import TYPE_CHECKING
 
+from bot.services.common.spending import find_spending_word
 from bot.services.people.meeting_dates import date_decision
 from bot.services.record.spending import list_commitments
-from bot.services.record.spending_reports import find_spending_word
 from bot.services.registers.asked import Asked
 from bot.services.registers.decisions import MAX_DECISIONS
 from storage.facts import Act, DecisionState

@@ -16,11 +16,13 @@ from bot.services.common.messages import announce, notify, send_confidential_cop
 from bot.services.common.outside_copies import select_outside
 from bot.services.common.permissions import check_timing, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
+from bot.services.common.spending import is_vote_called
+from bot.services.interests.suggestions import suggest_to_contractors
 from bot.services.matters.interests import list_interests, list_ruled_out
 from bot.services.people.missed import vote_lost
 from bot.services.people.on_decision import Right, check_alternate_authority, right_to_vote
 from bot.services.people.recusals import recusals_on
-from bot.services.record.called_votes import can_call_vote, can_skip_vote, is_planned, is_vote_called
+from bot.services.record.called_votes import can_call_vote, can_skip_vote, is_planned
 from bot.services.record.matter_questions import list_possible_matters
 from bot.services.record.owing_votes import owing, unused_proxies
 from bot.services.record.ratification_meetings import passed_by
@@ -192,6 +194,7 @@ def _start_vote(tx: Transaction, decision: Decision, *, seat: str = "", person: 
     announce(tx, "vote-opened", called, {"by": person, **passed_by(tx, terms, decision, called)})
     _ask_everyone(tx, terms, called)
     send_confidential_copies(tx, called)
+    suggest_to_contractors(tx, called, tx.now())
     return deadline
 
 

@@ -49,18 +49,33 @@ took-part-barred = Cymerodd { $who } ran, ac { $count ->
     [one] mae wedi’i eithrio
    *[other] maent wedi’u heithrio
  } o’r mater hwn erbyn hyn.
+    .also = Maent wedi’u heithrio o’r mater hwn erbyn hyn.
 took-part-different-matter = Cymerodd { $who } ran, ac { $count ->
     [one] mae wedi’i eithrio
    *[other] maent wedi’u heithrio
  } o fusnes y dywedwyd ei fod yn fater gwahanol: { $business }.
+    .also = Maent wedi’u heithrio o fusnes y dywedwyd ei fod yn fater gwahanol: { $business }.
 took-part-lifted = Cymerodd { $who } ran, er bod y cofnod cyntaf yn dweud nad oedd hawl i bleidleisio ar hyn.
+    .also = Roedd y cofnod cyntaf yn dweud nad oedd ganddynt hawl i bleidleisio ar hyn.
 took-part-settled = Cymerodd { $who } ran. Caniataodd cyfarfod hynny, yn ôl cofnod gan rywun sydd â buddiant yn y mater hwn.
+    .also = Caniataodd cyfarfod hynny, yn ôl cofnod gan rywun sydd â buddiant yn y mater hwn.
 took-part-withdrawn = Cymerodd { $who } ran. Tynnwyd eu datganiad o fuddiant yn y mater hwn yn ôl.
+    .also = Tynnwyd eu datganiad o fuddiant yn y mater hwn yn ôl.
 took-part-register = Cymerodd { $who } ran heb ddatgan buddiant. Gall eu { $count ->
     [one] cofnod
    *[other] cofnodion
  } yn y gofrestr buddiannau fod yn berthnasol i hyn.
+    .also = Gall eu cofnod yn y gofrestr buddiannau fod yn berthnasol i hyn.
 took-part-other-item = Cymerodd { $who } ran, ac { $count ->
     [one] mae wedi’i eithrio
    *[other] maent wedi’u heithrio
- } o eitem arall, na chafwyd penderfyniad arni: { $business }.
+ } o { $items ->
+    [one] eitem arall
+   *[other] eitemau eraill
+ } lle na chariwyd dim: { $business }.
+    .also = Maent wedi’u heithrio o { $items ->
+        [one] eitem arall
+       *[other] eitemau eraill
+     } lle na chariwyd dim: { $business }.
+took-part-role = Cymerodd { $who } ran heb ddatgan buddiant. Gall y gwariant hwn ymwneud â’r contractwyr y maent yn eu cynrychioli.
+    .also = Gall y gwariant hwn ymwneud â’r contractwyr y maent yn eu cynrychioli.

@@ -623,6 +623,7 @@ terms-part-quorums = y cworwm
 terms-part-quorum_by_channel = y cworwm rhwng cyfarfodydd
 terms-part-ballots = sut mae pleidleisiau’n cael eu bwrw a’u dangos
 terms-part-conflicts = datganiadau o fuddiant
+terms-part-contractors = rhybuddion am wariant ar gontractwyr, fel practisau meddygon teulu
 terms-part-vacancies = swyddi gwag
 terms-part-alternates = dirprwyon
 terms-part-stand_in = cadeirio yn lle’r Cadeirydd

@@ -59,18 +59,33 @@ took-part-barred = { $who } took part, and { $count ->
     [one] is
    *[other] are
  } now ruled out of this matter.
+    .also = They are now ruled out of this matter.
 took-part-different-matter = { $who } took part, and { $count ->
     [one] is
    *[other] are
  } ruled out of business that was said to be a different matter: { $business }.
+    .also = They are ruled out of business that was said to be a different matter: { $business }.
 took-part-lifted = { $who } took part, although first recorded as unable to vote on this.
+    .also = They were first recorded as unable to vote on this.
 took-part-settled = { $who } took part. A meeting cleared them to do so, as recorded by someone with an interest in this matter.
+    .also = A meeting cleared them to do so, as recorded by someone with an interest in this matter.
 took-part-withdrawn = { $who } took part. Their declaration of an interest in this matter was withdrawn.
+    .also = Their declaration of an interest in this matter was withdrawn.
 took-part-register = { $who } took part and declared no interest. Their { $count ->
     [one] entry
    *[other] entries
  } in the register of interests may relate to this.
+    .also = Their entry in the register of interests may relate to this.
 took-part-other-item = { $who } took part, and { $count ->
     [one] is
    *[other] are
- } ruled out of another item, which had no decision: { $business }.
+ } ruled out of { $items ->
+    [one] another item
+   *[other] other items
+ }, under which nothing was carried: { $business }.
+    .also = They are ruled out of { $items ->
+        [one] another item
+       *[other] other items
+     }, under which nothing was carried: { $business }.
+took-part-role = { $who } took part and declared no interest. This spending may concern the contractors that they represent.
+    .also = This spending may concern the contractors that they represent.

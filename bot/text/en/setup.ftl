@@ -644,6 +644,7 @@ terms-part-quorums = the quorum
 terms-part-quorum_by_channel = the quorum for votes between meetings
 terms-part-ballots = how votes are cast and shown
 terms-part-conflicts = declarations of interest
+terms-part-contractors = warnings about spending on contractors, such as GP practices
 terms-part-vacancies = vacancies
 terms-part-alternates = deputies
 terms-part-stand_in = cover for the Chair

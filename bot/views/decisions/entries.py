@@ -10,7 +10,7 @@ from bot.views.components.blocks import Block, Message, actions, asking_first, b
 from bot.views.components.message_data import Data, text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.funding import paid_from
-from bot.views.decisions.interest_notes import describe_interest_notes
+from bot.views.decisions.interest_notes import describe_interest_notes, render_interest_notes
 from bot.views.decisions.layout import MAX_NAME, MAX_TITLE, Heading, Part, Quote, compose, compose_about, join_facts
 from bot.views.decisions.same_matter import describe_denied_links
 from bot.views.decisions.tallies import describe_agreement
@@ -54,7 +54,7 @@ def render_entry_request(brief: DecisionBrief, words: Words) -> Message:
             _quote(entries[0], words),
             facts,
             *_list_cautions(entries[0], words),
-            *describe_interest_notes(brief.interest_notes, brief.id, words),
+            render_interest_notes(brief.interest_notes, brief.id, words),
             *describe_own_proxy(entries[0].own_proxy, words),
             intro,
             notice,
@@ -84,7 +84,10 @@ def _render_action_request(brief: DecisionBrief, entry: WaitingEntry, words: Wor
     lead, reason = Heading(words.say("cost-entry-asked")), own(brief.reason, MAX_TEXT)
     why = words.say("cost-entry-reason", reason=reason) if reason else ""
     cost = describe_cost(entry.decision, words)
-    notes = (*describe_interest_notes(brief.interest_notes, brief.id, words), *describe_denied_links(brief, words))
+    notes: tuple[Part, ...] = (
+        render_interest_notes(brief.interest_notes, brief.id, words),
+        *describe_denied_links(brief, words),
+    )
     return compose_about(brief, words, lead, _quote(entry, words), why, cost, *notes, intro, row)
 
 

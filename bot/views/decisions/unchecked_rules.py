@@ -10,7 +10,7 @@ from bot.text import own, own_lines, strong
 from bot.views.components import form
 from bot.views.components.blocks import Block, Message, actions, asking_first, button, primary, section
 from bot.views.components.form import question
-from bot.views.decisions.interest_notes import describe_interest_notes
+from bot.views.decisions.interest_notes import render_interest_notes
 from bot.views.decisions.layout import MAX_NAME, MAX_TITLE, Heading, Quote, compose, compose_about, join_facts
 from bot.views.decisions.tallies import describe_agreement
 from storage.facts.stating import Verdict
@@ -62,7 +62,7 @@ def _list_parts(brief: DecisionBrief, held: HeldResult, words: Words) -> list[Pa
     return [
         Quote(own_lines(decision.text, MAX_RULE, words.say("cut-here-closed"))),
         join_facts(words.money(decision.amount_pence) if decision.amount_pence else "", figures),
-        *describe_interest_notes(brief.interest_notes, decision.id, words),
+        render_interest_notes(brief.interest_notes, decision.id, words),
         *_render_question(held, words),
     ]
 

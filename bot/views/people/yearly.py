@@ -111,9 +111,12 @@ def render_timely_suggestion(brief: DecisionBrief, data: Data, words: Words) -> 
 
 
 def suggestion(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
-    """Tell a voter that a proposal names an organisation in the register, with a button that fills in the form."""
+    """Tell a voter why they may have an interest in a proposal, with a button that fills in the form."""
+    key = "suggested-own" if data.get("own") is not False else "suggested-with-the-seat"
+    if contractor := text_of(data, "contractor"):
+        key = f"suggested-contractor-{contractor}"
     reason = words.say(
-        "suggested-own" if data.get("own") is not False else "suggested-with-the-seat",
+        key,
         organisation=own(text_of(data, "organisation"), ORGANISATION),
         seat=seat_title(brief, text_of(data, "seat")),
     )

@@ -13,11 +13,11 @@ from bot.text.urgent import choose_urgent_key
 from bot.views.components.blocks import Block, Message, actions, asking_first, button, primary
 from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
-from bot.views.decisions.details import to_read
+from bot.views.decisions.details import kept, to_read
 from bot.views.decisions.funding import describe_balance
 from bot.views.decisions.hindrances import has_waiting_refusal, in_dispute, is_stopped, nobody_signs, objections
 from bot.views.decisions.how_reached import list_for_signatory
-from bot.views.decisions.interest_notes import describe_interest_notes
+from bot.views.decisions.interest_notes import render_interest_notes
 from bot.views.decisions.layout import MAX_NAME, Heading, Links, Part, Private, Quote, compose_about, get_cost
 from bot.views.decisions.money import how_much, said_by
 from bot.views.decisions.next_steps import NextSteps, compute_signature_due
@@ -56,8 +56,9 @@ def signature_request(brief: DecisionBrief, _data: Data, words: Words) -> Messag
         brief,
         words,
         Heading(_describe_deadline(brief, text_of(_data, "asked_at"), words)),
+        kept(brief, words),
         *list_for_signatory(brief, words),
-        *describe_interest_notes(brief.interest_notes, brief.id, words),
+        render_interest_notes(brief.interest_notes, brief.id, words),
         _describe_budget(brief, words),
         Quote(own_lines(brief.text, NATURE, words.say("cut-here-closed"))),
         Links(to_read(brief, words)),
@@ -123,7 +124,8 @@ def _render_answer(brief: DecisionBrief, signature: Signature, words: Words) -> 
     facts = {"who": by_names(brief, [signature.person], words), "date": words.past(signature.at, brief.zone)}
     lead = words.say("signature-answered-by-you" if is_mine else "signature-answered", answer=answer, **facts)
     details = (
-        *describe_interest_notes(brief.interest_notes, brief.id, words),
+        kept(brief, words),
+        render_interest_notes(brief.interest_notes, brief.id, words),
         _describe_budget(brief, words),
         Links(to_read(brief, words)),
         *buttons.offer_papers(brief, words),

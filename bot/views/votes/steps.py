@@ -24,7 +24,7 @@ from bot.views.decisions.consensus import answering, awaits_confirmation, knows_
 from bot.views.decisions.details import list_early_close
 from bot.views.decisions.entries import render_entry_request
 from bot.views.decisions.hindrances import disputed, in_dispute
-from bot.views.decisions.interest_notes import describe_interest_notes
+from bot.views.decisions.interest_notes import render_interest_notes
 from bot.views.decisions.layout import Heading, Part, Quote, compose_about, get_cost
 from bot.views.decisions.money import classes, how_much, money_told, overtaken, passed, said_by
 from bot.views.decisions.next_steps import describe_casting_deadline
@@ -273,7 +273,7 @@ def confirmation_request(brief: DecisionBrief, _data: Data, words: Words) -> Mes
     confirm = primary(buttons.about(brief, "result.confirm", words.say("title-confirm-result"), words))
     parts: tuple[Part, ...] = (
         disputed(brief, words),
-        *describe_interest_notes(brief.interest_notes, brief.id, words),
+        render_interest_notes(brief.interest_notes, brief.id, words),
         words.say("confirmation-how"),
         actions("confirmation", confirm, buttons.how_decided(brief, words)),
     )

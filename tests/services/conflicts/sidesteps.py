@@ -26,7 +26,7 @@ MINIBUS = {"title": "Minibus", "text": "That we buy a minibus."}
 REWORDED = {"title": "Patient transport", "text": "That we pay Valley Motors for a vehicle."}
 BARRED = "Person U02 took part, and is now ruled out of this matter."
 DIFFERENT = "Person U02 took part, and is ruled out of business that was said to be a different matter: Minibus"
-OTHER_ITEM = "Person U02 took part, and is ruled out of another item, which had no decision: Minibus"
+OTHER_ITEM = "Person U02 took part, and is ruled out of another item, under which nothing was carried: Minibus"
 WITHDRAWN = "Person U02 took part. Their declaration of an interest in this matter was withdrawn."
 REGISTER = "Person U02 took part and declared no interest. Their entry in the register of interests may relate to this."
 

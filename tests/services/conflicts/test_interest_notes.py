@@ -178,7 +178,7 @@ async def test_a_member_who_was_allowed_to_vote_is_mentioned_only_as_that(world)
 
 
 @pytest.mark.parametrize("choice", [Choice.FOR, Choice.AGAINST, Choice.ABSTAIN, None])
-async def test_the_line_is_the_same_for_any_vote_in_slack_by_email_and_after_a_decline(world, choice):
+async def test_the_line_is_the_same_for_any_vote_and_after_a_decline(world, choice):
     await register(world)
     decision = await world.opened(**REWORDED, can_ask=True)
     await world.votes(decision, ("lead", *SEATS[2:10]))
@@ -188,7 +188,7 @@ async def test_the_line_is_the_same_for_any_vote_in_slack_by_email_and_after_a_d
     expected = [REGISTER] if choice else []
     assert await read_notes(world, decision) == expected
     email = write_text("signature-request", await world.brief(decision, SIGNATORY), {}, words())
-    assert (REGISTER in email) is bool(choice)
+    assert "took part" not in email, "an email has only the notification’s text"
     assert not (await world.brief(decision, DENTIST)).interest_notes
     accepted(await world.do(sign, Sign, SIGNATORY, decision=decision, signed=False, reason="Who gains?"))
     assert await read_notes(world, decision) == expected
@@ -211,7 +211,7 @@ async def test_a_consensus_names_those_present_in_one_line(world):
     await start(world, meeting, 10, late=timedelta(days=2))
     motion = accepted(await agree(world, meeting, report.id, **REWORDED, can_ask=True)).decision
     assert await read_notes(world, motion) == [
-        "Person U02 and Person U03 took part, and are ruled out of another item, which had no decision: Minibus"
+        "Person U02 and Person U03 took part, and are ruled out of another item, under which nothing was carried: Minibus"
     ]
 
 

@@ -14,6 +14,8 @@ from tests.services.duties.helpers.interests import declare, end, register
 from tests.support.services.world import COLLEAGUE, PEOPLE
 
 NAMING = {"text": "That Rhydfelin Pharmacy’s back room be rented for the clinic for a year."}
+FREE = {**NAMING, "decision_class": "ordinary", "amount": ""}
+"""With no spending, the Pharmacy Lead’s role is no match."""
 
 
 async def test_a_decision_that_names_an_organisation_suggests_the_interest_to_its_member_alone(either):
@@ -29,7 +31,7 @@ async def test_a_decision_that_names_an_organisation_suggests_the_interest_to_it
 
 
 async def test_an_interest_declared_later_is_suggested_on_what_is_open(world):
-    decision = await world.opened(**NAMING)
+    decision = await world.opened(**FREE)
     await world.opened(title="Another matter", if_asked="different")
     assert (await declare(world)).suggested == 1
     (told,) = await world.parcels("interest-suggestion")
@@ -37,13 +39,13 @@ async def test_an_interest_declared_later_is_suggested_on_what_is_open(world):
 
 
 async def test_nothing_is_suggested_once_declared_or_once_it_is_over(world):
-    decision = await world.opened(**NAMING)
+    decision = await world.opened(**FREE)
     facts = {"decision": decision, "kind": "financial", "nature": "My shop"}
     await world.do(declare_conflict, DeclareConflict, PEOPLE["pharmacy"], **facts)
     made = await declare(world)
     assert made.suggested == 0
     await end(world, made.interest)
-    await world.opened(title="Rhydfelin Pharmacy again", if_asked="different")
+    await world.opened(title="Rhydfelin Pharmacy again", decision_class="ordinary", amount="", if_asked="different")
     assert await world.parcels("interest-suggestion") == []
 
 
