@@ -31,11 +31,12 @@ from tests.services.conflicts.sidesteps import (
     start_with_deputy,
 )
 from tests.services.duties.helpers.interests import declare
+from tests.support.services.deciding import adopt
 from tests.support.services.inbox import Inbox
 from tests.support.services.meeting_world import LEAD, put
 from tests.support.services.meetings.proxy_world import DENTIST, GP, OTHERS, SPENDING, agree, instruct, start
 from tests.support.services.secrecy.months import accepted
-from tests.support.services.world import COLLEAGUE, SEATS, SECRETARY, SIGNATORY
+from tests.support.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY, SIGNATORY, terms_data
 from tests.support.services.write_up_world import finish_meeting, record_hands
 from tests.support.views.meetings.consoles import read_screen
 from tests.support.views.reading import read
@@ -201,3 +202,21 @@ async def test_a_request_to_sign_says_if_the_business_is_confidential(world, is_
     motion = await spend(world, meeting, minibus)
     await finish_meeting(world, meeting)
     assert ("Confidential: Commercial" in await read_request(world, motion)) is is_confidential
+
+
+async def test_a_lead_who_also_holds_the_gp_role_is_matched_although_she_votes_as_lead(world):
+    await adopt(world, terms_data(), seats=PEOPLE | {"gp": LEAD})
+    decision = await world.opened(**FLU)
+    assert await list_reminded(world) == [LEAD]
+    await carry(world, decision, ("lead", *SEATS[2:]))
+    assert await read_notes(world, decision) == [ROLE.replace(GP, LEAD)]
+
+
+async def test_this_matters_reason_comes_before_a_bar_on_a_different_matter(world):
+    meeting, minibus, report = await plan(world)
+    await start(world, meeting, 10)
+    motion = {"title": "Minibus", "text": "That we buy a minibus for the GP practices."}
+    decision = await spend(world, meeting, report, **motion, same_matter={minibus.matter: "different"})
+    assert await read_notes(world, decision) == [
+        f"{ROLE} They are ruled out of business that was said to be a different matter: Minibus"
+    ]
