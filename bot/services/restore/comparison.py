@@ -17,6 +17,7 @@ from bot.services.restore.membership import list_lost_changes
 from bot.services.restore.notices import Entry, Loss, LostBody, hold_and_notify, notify_lost_body
 from bot.services.restore.protections import EndSignIns, end_sign_ins, keep_protections, read_protections
 from bot.services.restore.references import SkipReferences, read_used_references, skip_references
+from bot.services.restore.rulings import map_lost_rulings
 from bot.services.restore.sent_messages import CorrectMessages, compare_messages, correct_messages, name_decision
 from storage.facts import Act, DecisionState
 from storage.facts.stating import StepKind
@@ -142,9 +143,11 @@ def _plan_known_loss(
     uncertain = [keys[body] for body, history in held.items() if not history.is_complete]
     used = read_used_references(act.team, restored, replaced)
     yield skip_references, SkipReferences(act=act, since=taken_at, used=used, uncertain=uncertain)
+    rulings = map_lost_rulings(act.team, restored, replaced)
     for body, history in held.items():
         lost: dict[str, Any] = {"decisions": tuple(results[body]), "votes": votes[body]}
         lost["membership"] = list_lost_changes(act.team, history.events, replaced)
+        lost["rulings"] = tuple(rulings.get(body, ()))
         changes = map_lost_changes(act.team, body, history.events, replaced)
         erased = {command.person for command in erasures[body].commands} if body in erasures else set()
         lost["changes"] = {person: lines for person, lines in changes.items() if person not in erased}

@@ -8,10 +8,12 @@ from typing import TYPE_CHECKING
 from bot.services.common.looking import get_viewer_roles
 from bot.services.common.messages import list_deputies, list_members
 from bot.services.common.outside_copies import copy_outside
+from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.places import in_charge
 from bot.services.people.seats import signing_under
 from bot.services.record.restored import BACKUP_RESTORED, Freeze, freeze
 from bot.services.restore.lost_events import VOTES, list_redo_lines
+from bot.services.restore.rulings import LostRuling, describe_rulings
 from storage.facts import Act, DecisionState, PersonKind
 from storage.facts.addresses import OUTSIDE_PREFIX
 from storage.message_keys import make_key
@@ -19,6 +21,7 @@ from storage.message_keys import make_key
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
+    from bot.rules.terms.parts import Terms
     from bot.services.restore.erasures import Erasures
     from bot.services.restore.history import History
     from bot.services.restore.membership import Change
@@ -45,6 +48,7 @@ class Loss:
     membership: tuple[Change, ...] = ()
     changes: Mapping[str, list[str]] = field(default_factory=dict)
     """The types of lost change that each person made or was the subject of."""
+    rulings: tuple[LostRuling, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -103,6 +107,8 @@ def hold_and_notify(tx: Transaction, loss: Loss) -> Held:
         chairs, secretariat = in_charge(tx, body.id, terms)
         for person in chairs | secretariat:
             redo = {"redo": list(to_redo), "membership": changes, "changes": own.pop(person, [])}
+            if loss.rulings and not _had_left_office(tx, terms, loss, person):
+                redo["rulings"] = describe_rulings(tx, loss.rulings, person)
             _post(tx, "restore-redo", body.id, person, {**notice, **redo})
     for person in sorted({*votes, *own}):
         lost = {"decisions": votes.get(person, []), "changes": own.get(person, [])}
@@ -117,6 +123,16 @@ def hold_and_notify(tx: Transaction, loss: Loss) -> Held:
         to_redo=to_redo,
         membership=membership,
     )
+
+
+def _had_left_office(tx: Transaction, terms: Terms, loss: Loss, person: str) -> bool:
+    """Return whether someone is an officer again only because the restore lost their leaving."""
+    places = {seat for seat, holder in tx.holders(loss.body).items() if holder == person and seat in terms.may_preside}
+    if person in tx.officers(loss.body, SECRETARIAT):
+        places.add(SECRETARIAT)
+    own = [change for change in loss.membership if change["person"] == person]
+    ended, made = ({change["place"] for change in own if change["state"] == state} for state in ("ended", "made"))
+    return places <= ended and made.isdisjoint({*terms.may_preside, SECRETARIAT})
 
 
 def notify_lost_body(tx: Transaction, lost: LostBody) -> LostBody:

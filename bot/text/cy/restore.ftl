@@ -87,8 +87,20 @@ restore-membership = Newid i’r aelodaeth
 restore-office = swyddog
     .secretariat = ysgrifennydd
     .signatory = llofnodwr
+restore-rulings = Cofnodwch y rhain eto ar gyfer { $business }:
+restore-item-at = { $item } yn y cyfarfod ar { $when }
+restore-unlisted-item = eitem
+restore-ruling = { $state ->
+    [take-part] Y dyfarniad y caiff { $who } bleidleisio.
+    [speak] Y dyfarniad y caiff { $who } siarad ond nid pleidleisio.
+    [send-alternate] Y dyfarniad bod rhaid i { $who } ymneilltuo, ac y caiff rhywun bleidleisio yn lle’r aelod.
+    [unruled] Y buddiant a ddatganwyd gan { $who }. Nid oedd dyfarniad arno eto.
+    [in-error] Tynnu’n ôl fuddiant a gofnodwyd ar gam ar gyfer { $who }.
+   *[withdraw] Y dyfarniad bod rhaid i { $who } ymneilltuo.
+    }
+restore-ruling-undeclared = Rhaid datgan y buddiant eto yn gyntaf.
 restore-redo-item = { $what ->
-    [unknown] Efallai fod dileadau diweddar, dolenni calendr a ataliwyd, buddiannau a gadwyd yn ôl a marciau cyfrinachol wedi’u dadwneud. Ail-wnewch nhw cyn parhau. Yna gwiriwch yr aelodaeth a’r cyhoeddi.
+    [unknown] Efallai fod dileadau diweddar, dolenni calendr a ataliwyd, buddiannau a gadwyd yn ôl a marciau cyfrinachol wedi’u dadwneud. Ail-wnewch nhw cyn parhau. Yna gwiriwch y dyfarniadau, yr aelodaeth a’r cyhoeddi.
     [erasure] Nid oedd modd ailadrodd dilead yn llawn. Dilëwch y geiriau hynny eto cyn parhau.
     [membership] Collwyd newidiadau i’r aelodaeth. Mae gan unrhyw un a dynnwyd fynediad eto.
     [addresses] Collwyd newidiadau i gyfeiriadau e-bost neu symudiadau i Slack. Rhowch gyfeiriad i’r bobl hynny eto, o’r rhestr aelodau.

@@ -88,8 +88,20 @@ restore-membership = Change of membership
 restore-office = officer
     .secretariat = secretary
     .signatory = signatory
+restore-rulings = Enter these again for { $business }:
+restore-item-at = { $item } at the meeting on { $when }
+restore-unlisted-item = an item
+restore-ruling = { $state ->
+    [take-part] The ruling that { $who } can vote.
+    [speak] The ruling that { $who } can speak but not vote.
+    [send-alternate] The ruling that { $who } must withdraw, and that someone can vote in their place.
+    [unruled] The interest that { $who } declared. It had no ruling yet.
+    [in-error] The withdrawal of an interest that was recorded in error for { $who }.
+   *[withdraw] The ruling that { $who } must withdraw.
+    }
+restore-ruling-undeclared = The interest must be declared again first.
 restore-redo-item = { $what ->
-    [unknown] Recent erasures, stopped calendar links, withheld interests and confidential markings may have been undone. Redo them before you continue. Then check membership and publishing.
+    [unknown] Recent erasures, stopped calendar links, withheld interests and confidential markings may have been undone. Redo them before you continue. Then check rulings, membership and publishing.
     [erasure] An erasure could not be repeated in full. Erase those words again before you continue.
     [membership] Changes of membership were lost. Anyone who was removed has access again.
     [addresses] Changes of email address or moves to Slack were lost. Give those people an address again, from the list of members.

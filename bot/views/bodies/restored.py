@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 from typing import TYPE_CHECKING, Any
 
 from bot.text import HOME_ZONE, own, person, strong
-from bot.views.components.blocks import Message, actions, asking_first, button, context, message, note, section
+from bot.views.components.blocks import Block, Message, actions, asking_first, button, context, message, note, section
 from bot.views.components.message_data import text_of
 from bot.views.decisions.layout import compose_about
 from bot.views.decisions.money import passed
@@ -82,7 +82,35 @@ def render_redo_list(_brief: DecisionBrief | None, data: Mapping[str, Any], word
         section(strong(_get_title(entry)), words.say("restore-decision", state=entry["state"], ref=entry["ref"]))
         for entry in data.get("decisions", ())
     ]
-    return message(lines, [section(strong(lines[0]), *lines[1:]), *changes, *decisions], rest=words.say("cut-list"))
+    zone = text_of(data, "zone") or HOME_ZONE
+    rulings = [_render_lost_rulings(business, zone, words) for business in data.get("rulings", ())]
+    blocks = [section(strong(lines[0]), *lines[1:]), *changes, *rulings, *decisions]
+    return message(lines, blocks, rest=words.say("cut-list"))
+
+
+def _render_lost_rulings(business: Mapping[str, Any], zone: str, words: Words) -> Block:
+    """Name one piece of business and each member whose ruling on it was lost. Keep this out of a message's `text`."""
+    lines = [words.say("restore-rulings", business=_cite_business(business, zone, words))]
+    for member in business["members"]:
+        who = own(member["name"], MAX_TITLE_LENGTH) or person(member["person"])
+        line = words.say("restore-ruling", state=member["state"], who=who)
+        is_lost_too = member["lacks_declaration"] and member["state"] != "unruled"
+        lines.append(f"{line} {words.say('restore-ruling-undeclared')}" if is_lost_too else line)
+    return section(strong(_get_title(business)), *lines)
+
+
+def _cite_business(business: Mapping[str, Any], zone: str, words: Words) -> str:
+    if "ref" in business:
+        return text_of(business, "ref")
+    if number := text_of(business, "number"):
+        item = words.say("cite-number", count=1, numbers=number)
+    elif letter := text_of(business, "letter"):
+        item = words.say("cite-letter", count=1, letters=letter)
+    else:
+        item = words.say("restore-unlisted-item")
+    if not (held_at := text_of(business, "held_at")):
+        return item
+    return words.say("restore-item-at", item=item, when=words.deadline(datetime.fromisoformat(held_at), zone))
 
 
 def describe_change(change: Mapping[str, str], who: str, words: Words) -> str:
