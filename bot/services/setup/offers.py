@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import json
 from dataclasses import dataclass, replace
 from functools import lru_cache
@@ -18,6 +17,7 @@ from bot.services.people.places import as_written, in_charge
 from bot.services.setup.drafts import VOTES, find_replaced_terms
 from bot.services.setup.title_bands import COSTS, add_title_bands
 from bot.terms.reading import SHIPPED, read_terms_data
+from bot.terms.released_models import RELEASED_MODELS, hash_model
 from storage.facts import Act, Body, Draft
 
 if TYPE_CHECKING:
@@ -75,14 +75,16 @@ def list_unadopted_changes(tx: Transaction, body: Body) -> list[list[str]]:
     terms = tx.terms(body.terms)
     if (correction := _find_correction(tx, body)) is not None:
         return correction.changes
-    if terms.id not in SHIPPED or terms.varied:  # An update would undo its own changes.
+    if not all(map(_is_earlier_model, (terms, find_replaced_terms(tx, body)))):
         return []
     newer, _ = _load_shipped(terms.id)
-    coming = {tx.terms(version.terms).id: as_written(tx.terms(version.terms))[0] for version in tx.versions(body.id)}
-    for written in (as_written(terms)[0], coming.get(terms.id, {})):  # The choice of a role is no part of the model.
-        if newer == {key: value for key, value in written.items() if key != "counts_first"}:
-            return []
     return told_changes(replace(terms, counts_first=()), renewed(terms, newer))
+
+
+def _is_earlier_model(terms: Terms) -> bool:
+    """Return whether terms are an earlier release's model, unedited. An update would undo a committee's own edits."""
+    digest = hash_model(as_written(terms)[0])
+    return terms.id in SHIPPED and digest in RELEASED_MODELS and digest != _load_shipped(terms.id)[1]
 
 
 def _find_correction(tx: Transaction, body: Body) -> _Correction | None:
@@ -136,4 +138,4 @@ def changes_of(tx: Transaction, draft: Draft, terms: Terms | None) -> list[list[
 def _load_shipped(name: str) -> tuple[Mapping[str, Any], str]:
     """Return the current data of the named shipped terms, and a short hash of that data."""
     data = json.loads(json.dumps(read_terms_data(name)))
-    return data, hashlib.sha256(json.dumps(data, sort_keys=True).encode()).hexdigest()[:12]
+    return data, hash_model(data)

@@ -25,6 +25,7 @@ from bot.services.decisions.closing import (
 )
 from bot.services.decisions.money import SayMoney, say_money
 from bot.services.decisions.opening import Opened
+from bot.services.people.places import as_written
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.reminders.calendar_entries import _list_deadlines
 from bot.services.setup.offers import OfferTerms, offer_terms
@@ -38,6 +39,7 @@ from bot.views.decisions.card import card
 from bot.views.votes.receipts import render_own_vote
 from bot.views.votes.requests import render_request
 from storage.facts import DecisionState
+from tests.support.services.bodies.earlier_models import mark_released
 from tests.support.services.conflicts.conflicts import declare, rule
 from tests.support.services.reminded import goes_to
 from tests.support.services.world import DEADLINE, FILL, PEOPLE, SEATS, START, terms_data
@@ -205,8 +207,9 @@ async def test_the_replay_finds_a_close_that_cut_the_wait_short(world):
     assert problem.endswith("it was not closed as of its deadline")
 
 
-async def test_a_running_cluster_keeps_its_rules_and_is_offered_the_new_ones(world):
+async def test_a_running_cluster_keeps_its_rules_and_is_offered_the_new_ones(world, monkeypatch):
     await adopt_earlier_terms(world)
+    mark_released(monkeypatch, await world.look(lambda tx: as_written(tx.terms(tx.body(world.body).terms))[0]))
     finding = (await world.open(date=TODAY, time="14:00")).errors["date"]
     assert (finding.code, finding.clause) == ("open-too-short", "")
     decision = await world.opened()

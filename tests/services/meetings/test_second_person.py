@@ -30,6 +30,7 @@ from tests.model.reference import SECRETARY as CLERK
 from tests.services.meetings.helpers.second_person import CARRIED, LIVE, WAITING, vote_between_meetings
 from tests.support.services import past_meeting_world as past
 from tests.support.services import planning
+from tests.support.services.bodies.earlier_models import mark_released
 from tests.support.services.corrections.correcting import draft, never_there
 from tests.support.services.meeting_world import HELD, LEAD, called, close, look, matters, put
 from tests.support.services.meetings.past_meetings import (
@@ -94,9 +95,9 @@ async def test_a_vote_in_which_only_its_closer_voted_is_one_persons_word(world):
     assert await get_result(world, motion) == WAITING
 
 
-async def test_a_running_planning_group_is_offered_the_end_of_its_chairs_confirmations(world):
+async def test_a_running_planning_group_is_offered_the_end_of_its_chairs_confirmations(world, monkeypatch):
     words = "The chair will be responsible for ensuring any voting is undertaken appropriately."
-    terms = {**terms_data("pcpg"), "confirmation": {"clause": "6", "words": words}}
+    terms = mark_released(monkeypatch, {**terms_data("pcpg"), "confirmation": {"clause": "6", "words": words}})
     world.body, people = "", {"seats": planning.PCPG, "attendees": {}, "officers": {"secretariat": (SECRETARY,)}}
     accepted(await world.adopt(key="pcpg", channel="C0PCPG", terms=terms, fill=planning.FILL, meetings=(), **people))
     changes = await world.look(lambda tx: list_unadopted_changes(tx, tx.body(world.body)))
