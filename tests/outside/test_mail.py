@@ -22,7 +22,7 @@ from bot.delivery.mail_server import PausedError
 from bot.doctor.mail import check_members_by_email, check_waiting_emails
 from bot.portal.signing_in import SignInPages
 from bot.rules.days.ladder import RungKind
-from bot.rules.facts.record import Choice
+from bot.rules.facts.record import Channel, Choice
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
 from bot.services.bodies.contacts import REPLIES, KeepContact, keep_contact
@@ -124,6 +124,38 @@ async def test_a_vote_is_followed_to_its_end_without_an_email_for_each_edit(room
     await world.do(sign, Sign, SIGNATORY, decision=decision, signed=True)
     assert "until this is signed" in text_of(result)
     assert await room.subjects() == []
+
+
+@pytest.mark.parametrize(
+    ("route", "answers"),
+    [
+        ("vote", [True]),
+        ("vote", [False, True]),
+        ("confidential", [True]),
+        ("action", [True]),
+        ("action", [False, True]),
+    ],
+)
+async def test_a_proposer_gets_one_email_for_each_answer_of_the_signatory(room, route, answers):
+    world = room.world
+    proposal = (
+        await world.do(propose, Propose, NIA, body=world.body, title="Clinic", text="That we fund it.")
+    ).proposal
+    if route == "action":
+        action = {"channel": Channel.URGENT, "reason": "It has failed.", "amount": "£4,000", "date": "", "time": ""}
+        decision = await world.opened(proposal=proposal, **action)
+    else:
+        decision = await world.opened(proposal=proposal, confidential="Staffing" if route == "confidential" else "")
+        await world.votes(decision, SEATS)
+        await world.close(decision)
+    await room.deliver()
+    for is_signed in answers:
+        await world.do(
+            sign, Sign, SIGNATORY, decision=decision, signed=is_signed, reason="" if is_signed else "No code"
+        )
+        (email,) = await room.deliver(minutes=1)
+        assert ("Wound clinic" in email.as_string()) is (route != "confidential")
+        assert route == "confidential" or ("signed" if is_signed else "declined") in text_of(email).lower()
 
 
 @pytest.mark.parametrize("is_signed", [True, False])

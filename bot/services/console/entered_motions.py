@@ -13,10 +13,11 @@ from bot.services.meetings.joined_matters import list_joins
 from bot.services.meetings.tabling import AGREED, PutDecision
 from bot.services.people.at_meeting import load_meeting, open_at, unfit_at
 from bot.services.people.confidence import decision_told, is_item_hidden
-from bot.services.read_models.corrected_items import list_applied, map_corrected_support
+from bot.services.read_models.corrected_items import list_applied
 from bot.services.record.chosen_budget import NO_BUDGET
 from bot.services.record.named_votes import was_agreed_without_count
 from bot.services.record.outcomes import find_rescinded, list_motions
+from bot.services.record.proposers import map_corrected_support
 from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState
 from storage.facts.record_corrections import HowDecided, Preview, ResultChange

@@ -5,8 +5,9 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING, TypeVar
 
+from bot.services.record.proposers import map_corrected_support
 from storage.facts import Conflict, DecisionState, InError, ItemConflict
-from storage.facts.record_corrections import CorrectionState, InterestChange, SupportChange
+from storage.facts.record_corrections import CorrectionState, InterestChange
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping, Sequence
@@ -22,12 +23,6 @@ _Entry = TypeVar("_Entry", Conflict, ItemConflict)
 def list_applied(tx: Transaction, sitting: Sitting) -> Sequence[RecordCorrection]:
     has_begun = sitting.began_at is not None or sitting.closed_at is not None
     return tx.record_corrections(sitting.meeting, CorrectionState.APPLIED) if has_begun else ()
-
-
-def map_corrected_support(applied: Sequence[RecordCorrection]) -> dict[str, tuple[str, ...]]:
-    """Return the latest proposer and seconders of each motion for which they were corrected."""
-    changes = (row.change for row in applied if isinstance(row.change, SupportChange))
-    return {change.decision: change.people if any(change.people) else () for change in changes}
 
 
 def correct_items(items: tuple[ItemBrief, ...], applied: Sequence[RecordCorrection]) -> tuple[ItemBrief, ...]:

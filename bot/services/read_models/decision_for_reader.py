@@ -25,7 +25,6 @@ from bot.services.people.confidence import to_everybody
 from bot.services.people.meeting_dates import date_decision, date_ratification
 from bot.services.people.presiding import Presider, presider, presiding_over
 from bot.services.read_models.comments import describe_comments
-from bot.services.read_models.corrected_items import map_corrected_support
 from bot.services.read_models.decision import ConflictBrief, DecisionBrief, Replaced, SeatBrief
 from bot.services.read_models.readers import ReaderBrief, add_correcting, add_extending, add_register_matches, reader_on
 from bot.services.read_models.seats import seat_briefs
@@ -53,6 +52,7 @@ from bot.services.record.outcomes import find_rescinded, outcome_now
 from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.periods import Periods, periods_of
 from bot.services.record.presence_denials import ratified_since
+from bot.services.record.proposers import find_proposer
 from bot.services.record.ratification_meetings import may_be_asked
 from bot.services.record.ratification_votes import count_refusal
 from bot.services.record.referrals import find_compromise
@@ -75,7 +75,6 @@ from bot.services.record.unchecked_rules import list_held_results, map_rule_conf
 from bot.services.record.urgency import is_urgent
 from bot.services.record.withdrawn_actions import describe_withdrawal
 from storage.facts import DecisionState, ItemState, OfferState
-from storage.facts.record_corrections import CorrectionState
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -232,22 +231,9 @@ def _name_people(
     *,
     with_proposer: bool,
 ) -> dict[str, Any]:
-    proposer = _find_proposer(tx, facts.decision) if with_proposer else ""
+    is_shown = with_proposer and facts.decision.channel is not Channel.URGENT
+    proposer = find_proposer(tx, facts.decision) if is_shown else ""
     return {"proposed_by": proposer, "names": _load_names(tx, facts, signing, recorded, (proposer, *officers))}
-
-
-def _find_proposer(tx: Transaction, decision: Decision) -> str:
-    """Return a motion's recorded proposer, or the member whose proposal someone else started as a vote."""
-    if decision.channel is Channel.MEETING:
-        if (tabled := tx.tabled(decision.id)) is None:
-            return ""
-        applied = tx.record_corrections(tabled.meeting, CorrectionState.APPLIED) if decision.closed_at else ()
-        return next(iter(map_corrected_support(applied).get(decision.id, (tabled.supported_by or "").split(","))), "")
-    proposal = tx.proposal_behind(decision.id) if decision.channel is Channel.REMOTE else None
-    if proposal is None or proposal.proposed_by == decision.opened_by:
-        return ""
-    is_draft = proposal.form is not None and not tx.elector_seats(decision.id, proposal.proposed_by)
-    return "" if is_draft else proposal.proposed_by  # A secretary drafts a vote, but does not propose it.
 
 
 def _describe_recorded(tx: Transaction, facts: DecisionFacts, recorded: tuple[RecordedVote, ...]) -> dict[str, Any]:

@@ -130,7 +130,14 @@ TABLE: tuple[Told, ...] = (
         who="the channel, and everyone who could vote or took part",
         when=AT_ONCE,
         weight=Weight.NEWS,
-        kinds=("result-notice", "result", "withdrawn", "casting-given", "signature-given", "ratified"),
+        kinds=("result-notice", "result", "withdrawn", "casting-given", "ratified"),
+    ),
+    Told(
+        what="The signatory signs or declines",
+        who="the Chair, and the member who proposed the spending; for a refusal, also the channel",
+        when=AT_ONCE,
+        weight=Weight.NEWS,
+        kinds=("signature-given",),
     ),
     Told(
         what="A meeting refused to ratify a decision",

@@ -168,7 +168,7 @@ def result_notice(brief: DecisionBrief, _data: Data, words: Words) -> Message:
 
 
 def signature_given(brief: DecisionBrief, data: Data, words: Words) -> Message:
-    """Tell the Chair about a signature, or the Chair and the channel that it was declined or the decision vetoed."""
+    """Tell the Chair and proposer about a signature, or them and the channel of a refusal or a veto."""
     signature = brief.signature
     if signature is None:
         return result(brief, words)
