@@ -67,6 +67,7 @@ STATED = frozenset(
         *("too-few-ask", "consultation-needed", "still-discussed", "closes-in-discussion", "vote-comes-later"),
         *("class-not-here", "class-not-at-this-meeting", "cost-not-here", "first-round-missing", "lost-too-lately"),
         *("still-in-dispute", "partner-absent", "financial-log", "not-ratified-yet", "veto-too-late"),
+        *("authority-defers", "authority-next-meeting"),
         *("not-the-casting-voter", "not-the-confirmer", "not-signatory", "not-the-signatory", "judged-as-money"),
         *("matters-needed", "notice-too-early", "matter-not-notified", "matter-notice-short", "blank-open-asked"),
         *("short-notice", "too-many-recused", "inquorate", "quorum-heads", "quorum-some", "quorum-weighed"),

@@ -80,7 +80,7 @@ IN_FULL = frozenset({
     "code-unsent",
     "address-ended", "address-given", "address-check-news", "address-changed", "short-notice", "rules-left",
     "signed-disputed", "result-corrected", "correction-request", "correction-settled", "record-corrected",
-    "action-vote-lost", "balances-changed", "minutes-file-question",
+    "action-vote-lost", "balances-changed", "minutes-file-question", "authority-recorded",
 })  # fmt: skip
 """The kinds whose notification text is emailed. Any other kind, including a new one, says only that something waits."""
 DESCRIBED = frozenset({

@@ -38,6 +38,7 @@ from bot.views.meetings import (
     tomorrow,
 )
 from bot.views.meetings.confidences import redact_for_notification
+from bot.views.meetings.lack_of_authority import render_authority_recorded
 from bot.views.meetings.papers import render_not_in_pack, render_papers_changed
 from bot.views.minutes import actions as points
 from bot.views.minutes import copy_forms, corrections, drafted, letters, write_up_requests, write_ups
@@ -145,6 +146,7 @@ AT_MEETINGS: Mapping[str, Render] = {
     "write-up-summary": _require_meeting(write_ups.render_summary_so_far),
     "write-up-receipt": _require_meeting(write_ups.render_receipt),
     "write-up-request": _require_meeting(write_up_requests.render_request),
+    "authority-recorded": _require_meeting(render_authority_recorded),
     "write-up-refused": _require_meeting(write_up_requests.render_refused),
     "minutes-ready": _require_meeting(drafted.ready),
     "minutes-draft": _require_meeting(drafted.draft),

@@ -230,6 +230,11 @@ class AgendaItem:
     """The earliest `settled_at`, if the meeting has since gone back to the item."""
     deferred_until: str | None = None
     """The first day (ISO) on which a meeting may take it again, if it was deferred beyond the next."""
+    authority_seat: str | None = None
+    """The seat whose lack of authority deferred it without a vote. This and the next two end with the deferral."""
+    authority_person: str | None = None
+    """The member or deputy who was in that seat."""
+    authority_recorded_by: str | None = None
     label: str | None = None
     """The number that was typed before its title, such as "3.1" or "a)". Show it through `label_items`."""
     on_summons: bool | None = None

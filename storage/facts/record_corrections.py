@@ -142,7 +142,7 @@ class RecordedChange:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ItemChange:
-    """The outcome of an item that had no motion."""
+    """The outcome of an item that had no motion. It replaces any record that a member lacked authority."""
 
     kind: Literal["item"] = "item"
     item: str

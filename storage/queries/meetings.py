@@ -14,7 +14,7 @@ from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts import ActionPoint, AgendaItem, Agreement, Correction, Invitation, Meeting, Presence, Sitting, Tabled
 from storage.facts.meeting_entries import MeetingEntry
-from storage.facts.meetings import PresenceState, SittingState
+from storage.facts.meetings import ItemState, PresenceState, SittingState
 from storage.queries.outcomes import MEETINGS, OutcomeQueries
 from storage.queries.row_mapper import RowMapper
 
@@ -95,6 +95,9 @@ _SELECT_LIVE = (
 _LOCK_MEETING = Prepared(MEETINGS.select().where(MEETINGS.table.c.id == bindparam("by")).with_for_update())
 _SELECT_DEFERRED_ITEMS = Prepared(
     ITEMS.select().where(ITEMS.table.c.body == bindparam("body"), ITEMS.table.c.deferred_until >= bindparam("day"))
+)
+_SELECT_ITEMS_LACKING_AUTHORITY = Prepared(
+    ITEMS.select().where(ITEMS.table.c.body == bindparam("body"), ITEMS.table.c.authority_seat.is_not(None))
 )
 _SELECT_CONFIDENTIAL_ITEMS = Prepared(
     ITEMS.select().where(ITEMS.table.c.body == bindparam("body"), ITEMS.table.c.confidential.is_not(None))
@@ -203,6 +206,9 @@ class MeetingQueries(OutcomeQueries):
     def items_deferred_beyond(self, body: str, day: str) -> tuple[AgendaItem, ...]:
         return self._all(ITEMS, _SELECT_DEFERRED_ITEMS, body=body, day=day)
 
+    def items_lacking_authority(self, body: str) -> tuple[AgendaItem, ...]:
+        return self._all(ITEMS, _SELECT_ITEMS_LACKING_AUTHORITY, body=body)
+
     def confidential_items(self, body: str) -> tuple[AgendaItem, ...]:
         return self._all(ITEMS, _SELECT_CONFIDENTIAL_ITEMS, body=body)
 
@@ -227,7 +233,12 @@ class MeetingQueries(OutcomeQueries):
         )
 
     def update_item(self, item: str, **changes: Any) -> None:
-        """Update fields of an agenda item. Changing the note's text discards its old translations."""
+        """Update fields of an agenda item. Changing the note's text discards its old translations.
+
+        Any state other than deferred discards the record of whose lack of authority deferred it.
+        """
+        if changes.get("state", ItemState.DEFERRED) != ItemState.DEFERRED:
+            changes |= dict.fromkeys(("authority_seat", "authority_person", "authority_recorded_by"))
         note = changes.get("note")
         known = self._find(ITEMS, item) if note is not None and not isinstance(note, Title) else None
         if note is not None and (known is None or known.note != note):

@@ -116,6 +116,9 @@ class AgendaItems(Row, table=True):
     has_current_numbering: bool | None = None
     can_be_unnumbered: bool | None = None
     letter: str | None = None
+    authority_seat: str | None = None
+    authority_person: str | None = None
+    authority_recorded_by: str | None = None
     __table_args__ = (
         _reference_meeting(),
         owned("bodies", "body"),

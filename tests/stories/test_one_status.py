@@ -284,6 +284,10 @@ async def test_a_second_failure_to_agree_has_one_name(story):
             await story.do(chair.start())
             await chair.open_business()
     assert "Not agreed: dispute procedure applies" in await story.read_result(f"pmg-{YEAR + 1}-1", PMG)
+    summaries = [
+        text for text in map(shown, story.slack.messages(PMG, SECRETARY)) if text.startswith("Meeting summary")
+    ]
+    assert ["sent to the dispute procedure" in text for text in summaries] == [False, True]
     minutes = (await story.type(SECRETARY, "/quorate minutes", PMG)).text
     assert "dispute procedure" in minutes
     assert ("NOT AGREED" in minutes, "No decision" in minutes, "NOT CARRIED" in minutes) == (True, False, False)

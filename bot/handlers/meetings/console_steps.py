@@ -52,6 +52,7 @@ from bot.services.meetings.deputy_cover import NO_ONE
 from bot.services.meetings.ending_votes import CloseVote, close_vote
 from bot.services.meetings.everybody import NobodyDeclares, nobody_declares
 from bot.services.meetings.guests_invited import NAME_LIMIT, InviteGuest, invite_guest
+from bot.services.meetings.lack_of_authority import LACKS_AUTHORITY
 from bot.services.meetings.ratification import Ratified, Ratify, ratify
 from bot.services.meetings.ratification_hands import add_hands, list_hands
 from bot.services.meetings.recorded_casting import RecordCastingVote, record_casting_vote
@@ -471,7 +472,11 @@ def _plan_discussion(console: Console, tap: Interaction, _words: Words) -> Plan:
         return _finish(console, tap)
     if tap.entered("next") == motions.DEFER:
         deferral = FinishItem(
-            act=tap.act, item=console.step.item, outcome=ItemState.DEFERRED, until=tap.entered("until")
+            act=tap.act,
+            item=console.step.item,
+            outcome=ItemState.DEFERRED,
+            until=tap.entered("until"),
+            lacks_authority=tap.entered(LACKS_AUTHORITY),
         )
         return Call(finish_item, deferral)
     if "text" not in tap.all_entered:

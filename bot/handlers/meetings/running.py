@@ -23,6 +23,7 @@ from bot.services.common.fields import clean_text
 from bot.services.console.reading import read_early_closing
 from bot.services.meetings.closing_checks import still_to_ask
 from bot.services.meetings.ending_votes import CloseVote, close_vote
+from bot.services.meetings.lack_of_authority import LACKS_AUTHORITY
 from bot.services.meetings.running import SettleItem, settle_item
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes
 from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
@@ -111,7 +112,12 @@ async def settle(desk: HandlerContext, tap: Interaction) -> Answer:
     """Record an agenda item's outcome, such as done or deferred, with a note."""
     outcome = ItemState(tap.entered("outcome") or ItemState.DONE)
     command = SettleItem(
-        act=tap.act, item=tap.value, outcome=outcome, note=tap.entered("note"), shown=tap.prefilled.get("note", "")
+        act=tap.act,
+        item=tap.value,
+        outcome=outcome,
+        note=tap.entered("note"),
+        shown=tap.prefilled.get("note", ""),
+        lacks_authority=tap.all_entered.get(LACKS_AUTHORITY),
     )
     result = await desk.run(settle_item, command)
     return await respond_to_meeting_form(desk, tap, result, "settled-done", await _find_meeting_id(desk, tap))

@@ -74,12 +74,13 @@ class ProgressSet:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FinishItem:
-    """`until` is as in `SettleItem`."""
+    """`until` and `lacks_authority` are as in `SettleItem`."""
 
     act: Act
     item: str
     outcome: ItemState = ItemState.DONE
     until: str = ""
+    lacks_authority: str | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -206,9 +207,8 @@ def finish_item(tx: Transaction, command: FinishItem) -> ItemSettled | Refusal |
     """Settle an item with the notes that have been saved for it."""
     item = tx.item(command.item)
     note = item.note if item else ""
-    return settle_item(
-        tx, SettleItem(act=command.act, item=command.item, outcome=command.outcome, note=note, until=command.until)
-    )
+    settle = SettleItem(act=command.act, item=command.item, outcome=command.outcome, note=note, until=command.until)
+    return settle_item(tx, replace(settle, lacks_authority=command.lacks_authority))
 
 
 def take_seat(tx: Transaction, command: TakeSeat) -> Noted | Refusal | None:

@@ -279,7 +279,9 @@ def _is_met(tx: Transaction, decision: Decision, denial: Denial) -> bool:
 
 def _correct_outcome(tx: Transaction, change: ItemChange) -> None:
     if (item := tx.item(change.item)) is not None:
-        tx.update_item(item.id, state=change.state)
+        tx.update_item(
+            item.id, state=change.state, authority_seat=None, authority_person=None, authority_recorded_by=None
+        )
         pass_on_deferral(tx, item, change.state)
 
 

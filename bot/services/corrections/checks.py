@@ -210,7 +210,7 @@ def _check_item(tx: Transaction, meeting: MeetingFacts, change: ItemChange) -> _
     item = next((item for item in list_open_items(tx, meeting, tx.act.person) if item.id == change.item), None)
     if item is None or change.state not in (ItemState.DONE, ItemState.DEFERRED):
         return _error("item", "correction-not-listed")
-    return _error("state", UNCHANGED) if item.state is change.state else {}
+    return _error("state", UNCHANGED) if item.state is change.state and item.authority_seat is None else {}
 
 
 def _check_order(tx: Transaction, meeting: MeetingFacts, change: OrderChange) -> _Errors:

@@ -8,15 +8,17 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Channel
+from bot.rules.schema.basics import Actor
 from bot.services.corrections.confirmers import find_waiting, list_awaited
 from bot.services.decisions.casting_vote import awaits_chair
 from bot.services.decisions.signature import signatories
 from bot.services.duties.body_that_day import DUTY_DONE, at_meeting, on_decision
 from bot.services.duties.disputed_results import list_dispute_tasks
+from bot.services.people.confidence import item_told
 from bot.services.people.places import in_charge
 from bot.services.people.presiding import list_vote_rulers, presider
 from bot.services.people.seats import seated_under
-from bot.services.record.approvals import APPROVAL, approvals_missing
+from bot.services.record.approvals import APPROVAL, approvals_missing, is_taken_again
 from bot.services.record.awaited_rulings import answered, awaited, to_rule, unanswered
 from bot.services.record.confirmers import list_confirmers
 from bot.services.record.dispute_stage import END, NOTICE, goes_to_dispute
@@ -276,6 +278,31 @@ def on_approvals(here: BodyThatDay) -> Iterator[Duty]:
             yield here.owed(APPROVAL, about, here.within(since), (owner,), DUTY_DONE, **fields)
 
 
+def on_deferred_items(here: BodyThatDay) -> Iterator[Duty]:
+    """Yield the same duty for each member who was named as lacking authority when an item was deferred."""
+    rule = here.terms.deferral
+    if rule is None:
+        return
+    for item in here.tx.items_lacking_authority(here.body.id):
+        about, meeting = f"{item.id}:{item.authority_seat}", here.tx.meeting(item.meeting)
+        if meeting is None or f"{APPROVAL}:{about}" in here.done or is_taken_again(here.tx, item):
+            continue
+        since = item.settled_at or meeting.held_at
+        fields: DutyFields = {"title": item_told(here.tx, item, "").title, "clause": rule.clause, "since": since}
+        owner = here.holders.get(item.authority_seat or "") or item.authority_person or ""
+        yield here.owed(APPROVAL, about, here.within(since), (owner,), DUTY_DONE, **fields, **at_meeting(meeting))
+
+
+def _list_notice_givers(here: BodyThatDay, decision: Decision, owner: str) -> tuple[str, ...]:
+    """Where Chairs take turns, the Chair is the one who presided over the vote, for as long as they hold office."""
+    owners = here.who(owner)
+    if owner != Actor.CHAIR or len(owners) == 1:
+        return owners
+    chair = presider(here.tx, decision, here.tx.terms_on(decision))
+    holder = here.holders.get(chair.seat) if chair else None
+    return (holder,) if holder and holder in owners else here.presiding
+
+
 def on_disputes(here: BodyThatDay) -> Iterator[Duty]:
     """Yield the next dispute duty for each matter that failed its final attempt: give notice, then end it."""
     for decision in here.tx.unsettled(here.body.id):
@@ -284,7 +311,7 @@ def on_disputes(here: BodyThatDay) -> Iterator[Duty]:
             continue
         since = decision.closed_at or here.now
         fields: DutyFields = {**on_decision(decision), "subject": decision.id, "clause": failure.clause, "since": since}
-        owners = here.who(failure.notice_by)
+        owners = _list_notice_givers(here, decision, failure.notice_by)
         if f"{NOTICE}:{decision.id}" not in here.done:
             yield here.owed(NOTICE, decision.id, here.within(since), owners, DUTY_DONE, **fields)
         elif f"{END}:{decision.id}" not in here.done:

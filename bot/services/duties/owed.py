@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.duties.body_that_day import DUTY_DONE, body_that_day
 from bot.services.duties.calendar import by_calendar
-from bot.services.duties.closed_decisions import on_approvals, on_closed, on_disputes
+from bot.services.duties.closed_decisions import on_approvals, on_closed, on_deferred_items, on_disputes
 from bot.services.duties.duty import Duty
 from bot.services.duties.meetings import by_meetings
 from bot.services.duties.offers import on_offers
@@ -39,6 +39,7 @@ _SOURCES = (
     on_closed,
     on_disputes,
     on_approvals,
+    on_deferred_items,
     on_offers,
     on_petitions,
     about_people,

@@ -33,6 +33,7 @@ from bot.services.decisions.unused_proxy_votes import tell_unused
 from bot.services.matters.headings import list_parts
 from bot.services.matters.interests import list_interests
 from bot.services.meetings.attendance import note
+from bot.services.meetings.lack_of_authority import check_named, record_named, tell_named
 from bot.services.meetings.quorum import find_lost_quorum
 from bot.services.meetings.untouched import (
     LEAVE_PARTS,
@@ -100,6 +101,8 @@ class SettleItem:
     """The note that the form opened with. Anything saved since is kept. With None, `note` replaces the saved note."""
     until: str = ""
     """For a deferral, the first day (ISO) on which a meeting may take the item again."""
+    lacks_authority: str | None = None
+    """For a deferral, the seat in which the person present lacks authority, or "" for none. None changes nothing."""
 
 
 @service_result
@@ -176,6 +179,9 @@ def settle_item(tx: Transaction, command: SettleItem) -> ItemSettled | Refusal |
 
     if (error := _check_return_day(meeting, command.until)) is not None:
         return FieldErrors(errors={"until": error})
+    seat = command.lacks_authority
+    if seat and (errors := check_named(tx, meeting, item, seat, outcome=command.outcome, until=command.until)):
+        return FieldErrors(errors=errors)
     result = led_to(tx, item)
     outcome = command.outcome if result is None else AFTER_A_VOTE.get(result, command.outcome)
     if is_held_ratification(item, tx.decision(item.decision) if item.kind is ItemKind.RATIFICATION else None):
@@ -185,6 +191,8 @@ def settle_item(tx: Transaction, command: SettleItem) -> ItemSettled | Refusal |
     if until != (item.deferred_until or ""):
         tx.update_item(item.id, deferred_until=until or None)
         tx.log(meeting.body.id, "slack:agenda:item-deferred-until", {"item": item.id, "until": until})
+    if seat is not None:
+        record_named(tx, meeting, item, seat)
     pass_on_deferral(tx, item)
     save_meeting_drafts(tx, meeting)
     following = find_next_item(tx, item)
@@ -329,6 +337,7 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
     tell_unused(tx, meeting.meeting)
     release_batches(tx, meeting.meeting.id)
     release_receipts(tx, meeting.meeting.id)
+    tell_named(tx, meeting)
     announce_carried_rulings(tx, meeting.meeting.id)
     review_ties(tx, meeting.meeting.id)
     tx.checkpoint(meeting.body.id)

@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from enum import StrEnum
 from typing import TYPE_CHECKING
 
+from bot.rules.schema.basics import Office
 from bot.services.common.cover import MEETING_LENGTH, is_current, list_current_cover
 from bot.services.common.looking import LIVE_OFFER_STATES, get_viewer_roles
 from bot.services.common.roles import Role
@@ -119,10 +120,22 @@ def body_asked(tx: Transaction, body: str, channel: str) -> Body | None:
 def those_presiding(tx: Transaction, body: Body) -> tuple[str, ...]:
     """Return who gets messages for the Chair: the Chair, or else the Vice-Chair, or else the secretaries."""
     terms, holders = tx.terms(body.terms), tx.holders(body.id)
-    for seat in terms.may_preside:
+    for seat in rank_offices(tx, body.id, terms):
         if (person := holders.get(seat)) is not None:
             return (person,)
     return tx.officers(body.id, SECRETARIAT)
+
+
+def rank_offices(tx: Transaction, body: str, terms: Terms) -> tuple[str, ...]:
+    """Return the seats that may take the chair. Alternate Chairs are equals, so the last one to preside leads them."""
+    equals = terms.offices.get(Office.ALTERNATE_CHAIR, ())
+    if len(equals) <= 1:
+        return terms.may_preside
+    sittings = {sitting.meeting: sitting for sitting in tx.sittings_at_hand(body) if sitting.began_at is not None}
+    chairs = (sittings[held.id].presiding for held in reversed(tx.meetings_at_hand(body)) if held.id in sittings)
+    last = next((seat for seat in chairs if seat in equals), equals[0])
+    ranked = iter(sorted(equals, key=lambda seat: seat != last))
+    return tuple(next(ranked) if seat in equals else seat for seat in terms.may_preside)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

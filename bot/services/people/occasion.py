@@ -11,6 +11,7 @@ from bot.services.people.addresses import find_unconfirmed, is_unconfirmed_on
 from bot.services.people.at_meeting import named_for
 from bot.services.people.confidence import decision_told
 from bot.services.people.elected_officers import map_officers_for_vote
+from bot.services.people.in_body import rank_offices
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.officer_seats import map_officers
 from bot.services.people.on_decision import SECRETARIAT
@@ -30,7 +31,7 @@ class Occasion:
     terms: Terms
     holders: Mapping[str, str | None]
     officers: Mapping[str, str]
-    """Where each presiding officer sits, as in `map_officers`."""
+    """Where each presiding officer sits, as in `map_officers`, but in the order of `rank_offices`."""
     secretaries: tuple[str, ...]
     present: frozenset[str] | None
     """The people at the meeting, or None between meetings."""
@@ -55,11 +56,12 @@ class Occasion:
         if room is not None:
             powerless |= _find_powerless(tx, decision.body, room.meeting, room.there)
         holders = seated_under(tx, decision.body, terms)
+        officers = map_officers_for_vote(tx, decision, holders) if room else map_officers(terms, holders, ())
         return cls(
             body=decision.body,
             terms=terms,
             holders=holders,
-            officers=map_officers_for_vote(tx, decision, holders) if room else map_officers(terms, holders, ()),
+            officers=_sort_officers(tx, decision.body, terms, officers),
             secretaries=tuple(tx.officers(decision.body, SECRETARIAT)),
             present=None if room is None else frozenset(room.there.values()),
             chair=chair,
@@ -84,7 +86,9 @@ class Occasion:
             body=body,
             terms=meeting.terms,
             holders=meeting.in_post,
-            officers=map_officers(meeting.terms, meeting.in_post, meeting.elected),
+            officers=_sort_officers(
+                tx, body, meeting.terms, map_officers(meeting.terms, meeting.in_post, meeting.elected)
+            ),
             secretaries=tuple(tx.officers(body, SECRETARIAT)),
             present=None if meeting.sitting.began_at is None else frozenset(meeting.there.values()),
             chair=None if meeting.presider is None else (meeting.chair_seat, meeting.presider),
@@ -93,6 +97,10 @@ class Occasion:
             recusals=recusals_on_item(tx, meeting, item),
             interested={} if listed is None else find_interested(tx, listed),
         )
+
+
+def _sort_officers(tx: Transaction, body: str, terms: Terms, officers: Mapping[str, str]) -> dict[str, str]:
+    return {office: officers[office] for office in rank_offices(tx, body, terms) if office in officers}
 
 
 def _find_powerless(tx: Transaction, body: str, meeting: str, present: Mapping[str, str]) -> frozenset[tuple[str, str]]:

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
+from bot.rules.schema.basics import Office
 from bot.rules.terms.counting_seats import map_second_seats
 from bot.services.people.away import find_away
 from bot.services.people.elected_officers import map_officers_for_vote
@@ -89,10 +90,14 @@ def choose_ruler(occasion: Occasion, interest: Conflict | ItemConflict) -> Presi
     """Return who rules on an interest. The person first asked keeps that right while eligible and present.
 
     A secretary is the last resort, so keeps it against an officer only for a ruling that they gave.
+    An alternate Chair who has not yet ruled gives way to the one who is in the chair.
     """
     able = _list_eligible(occasion, interest)
     if able and able[0].as_what != SECRETARIAT:
         able = [ruler for ruler in able if ruler.as_what != SECRETARIAT or ruler.person == interest.ruled_by]
+    is_in_chair = bool(able) and occasion.chair is not None and able[0].person == occasion.chair[1]
+    if is_in_chair and interest.ruling is None and able[0].as_what == Office.ALTERNATE_CHAIR:
+        return able[0]
     first_asked = (ruler for ruler in able if ruler.person == interest.asked and not _is_absent(occasion, ruler))
     return next(first_asked, able[0] if able else Presiding(person=None))
 

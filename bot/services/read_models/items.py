@@ -16,6 +16,7 @@ from bot.services.conflicts.items_ahead import DECIDED
 from bot.services.matters.interests import get_interest_id
 from bot.services.matters.ruling_sources import omit_corrected
 from bot.services.matters.shared_interests import list_item_interests
+from bot.services.meetings.lack_of_authority import list_nameable
 from bot.services.meetings.quorum import find_lost_quorum, out_of_reach_now, quorum_on, quorum_on_item
 from bot.services.people.at_meeting import list_notified_seats
 from bot.services.people.room import is_agreed
@@ -260,6 +261,8 @@ class ItemBrief:
     """The ID of the heading whose motion dealt with it."""
     undecided: Undecided | None = None
     """Set if a correction means that this meeting's answer on ratification decided nothing."""
+    nameable: Mapping[str, str] = field(default_factory=dict)
+    """Who can be named as lacking authority, by seat. Only filled in for the item that is being taken."""
 
     @property
     def status(self) -> DecisionStatus | None:
@@ -462,11 +465,17 @@ def items_of(tx: Transaction, house: MeetingFacts) -> tuple[ItemBrief, ...]:
             asks=received[item.id].asks.value if item.id in received else "",
             report=received.get(item.id),
             uploaded_at=tuple(upload.added_at for upload in map(tx.upload, item.uploads.split()) if upload),
+            nameable=_map_nameable(tx, house, item),
             **_describe_recusals(tx, house, item),
         )
         for item in tx.items(house.meeting.id)
         if not is_withdrawn(item) or item.id in referred_to
     )
+
+
+def _map_nameable(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> dict[str, str]:
+    seats = list_nameable(tx, meeting, item) if item.id == meeting.sitting.item else ()
+    return {seat: meeting.there[seat] for seat in seats}
 
 
 def _find_former_members(tx: Transaction, meeting: MeetingFacts, people: set[str]) -> frozenset[str]:

@@ -219,4 +219,6 @@ def _list_people(brief: MeetingBrief) -> Iterator[str]:
     yield from (correction.person for correction in brief.corrections)
     yield from (person for entry in brief.items for person in entry.invited)
     yield from (entry.item.proposed_by for entry in brief.items)
+    for entry in brief.items:
+        yield from filter(None, (entry.item.authority_person, entry.item.authority_recorded_by))
     yield from (row.person for row in (brief.around.copying.recipients if brief.around.copying else ()) if row.person)

@@ -6,12 +6,12 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Capacity
-from bot.services.record.outcomes import ended, opened_again
-from storage.facts import DecisionState, Said, Statement
+from bot.services.record.outcomes import ended, list_motions, opened_again
+from storage.facts import DecisionState, ItemState, Said, Statement
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Outcome
-    from storage.facts import Decision
+    from storage.facts import AgendaItem, Decision
     from storage.transaction import Transaction
 
 APPROVAL = "approval"
@@ -60,6 +60,20 @@ def _list_deputies_without_authority(
         for elector in electors
         if isinstance(lacking, tuple) and elector.seat in lacking and elector.seat not in stated
     ]
+
+
+def is_taken_again(tx: Transaction, item: AgendaItem) -> bool:
+    """Return whether a later meeting has voted on or finished a deferred item, or named the same seat again."""
+    held = tx.meeting(item.meeting)
+    for other in tx.matter_items(item.matter):
+        meeting = tx.meeting(other.meeting)
+        if held is None or meeting is None or meeting.held_at <= held.held_at:
+            continue
+        is_finished = other.state in (ItemState.DONE, ItemState.REFERRED)
+        has_vote = any(motion.state is not DecisionState.WITHDRAWN for motion in list_motions(tx, other))
+        if is_finished or has_vote or other.authority_seat == item.authority_seat:
+            return True
+    return False
 
 
 def key_of(one: Statement) -> str:

@@ -204,6 +204,13 @@ TABLE: tuple[Told, ...] = (
         ),
     ),
     Told(
+        what="An item was deferred because you lack authority, and someone else recorded that",
+        who="you",
+        when="when the meeting is closed",
+        weight=Weight.ALWAYS,
+        kinds=("authority-recorded",),
+    ),
+    Told(
         what="A request was answered",
         who="the person who asked",
         when=AT_ONCE,

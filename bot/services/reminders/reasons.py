@@ -89,7 +89,7 @@ KINDS: Mapping[str, tuple[str, str]] = {
     "casting-given": (ACTED, "tie"),
     "confirmation-request": (OWED, "confirmation"),
     "write-up-request": (OWED, "meeting"),
-    **dict.fromkeys(("entry-refused", "write-up-refused"), (ACTED, "meeting")),
+    **dict.fromkeys(("entry-refused", "write-up-refused", "authority-recorded"), (ACTED, "meeting")),
     "notes-unsaved": (TROUBLE, ""),
     "correction-request": (OWED, "meeting"),
     **dict.fromkeys(

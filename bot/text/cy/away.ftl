@@ -358,7 +358,7 @@ alternate-answer-no = Nid yw { $by } wedi anfon { $who }.
 ## Absent partners
 
 partner-away = Mae { $organisation } yn absennol a heb anfon safbwynt. Peidiwch â chofnodi unrhyw ymrwymiad ar ran y partner.
-partner-away-sent = Mae { $organisation } yn absennol ac wedi anfon safbwynt. Cofnodwch ymrwymiadau sy’n cyd-fynd â’r safbwynt yn unig.
+partner-away-sent = Mae { $organisation } yn absennol ac wedi anfon safbwynt at y person yn y gadair. Holwch y person hwnnw cyn cofnodi unrhyw ymrwymiad ar ran y partner.
 partner-away-wrote = Mae { $organisation } yn absennol. Cofnodwch ymrwymiadau sy’n cyd-fynd â’r safbwynt hwn yn unig: “{ $position }”
 
 ## Missed meetings and votes

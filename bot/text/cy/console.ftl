@@ -218,6 +218,7 @@ write-up-unput = Teipiwyd cynnig, ond nid oes canlyniad iddo eto.
 write-up-earlier-entries = { $count } yn gynharach, a:
 write-up-state-done = Wedi’i thrafod
 write-up-deferred-until = Gohiriwyd tan { $day }
+write-up-lacks-authority = Gohiriwyd, am nad oes gan { $who } awdurdod
 write-up-approval-waits = Cymeradwywyd, i’w gadarnhau
 console-parts = Is-eitemau heb ddim wedi’i nodi
     .finish = Gorffen y rhain gyda’u pennawd

@@ -165,6 +165,8 @@ correct-wording-was = Yn flaenorol: { $text }
 correct-cost-is = Cost: { $cost }
 correct-item-was-done = Ymdriniwyd â hyn yn y cyfarfod.
 correct-item-was-deferred = Gohiriwyd hyn.
+correct-item-no-authority = Ni chofnodir bod neb heb awdurdod.
+correct-item-authority-hint = Mae’r ddau ateb yn dileu unrhyw gofnod bod aelod heb awdurdod ar gyfer yr eitem.
 correct-taken = { $count ->
     [0] Cymerwyd hyn gyntaf.
    *[other] Cymerwyd hyn ar ôl { $items }.

@@ -250,6 +250,7 @@ paper-short-unauthorised = Derbyniwyd, ond nid oes gwariant wedi’i awdurdodi:
 paper-short-awaited = Yn aros am y canlyniad:
 paper-short-unsignable = Gwrthodwyd llofnodi:
 paper-short-not-agreed = Dim cytundeb:
+paper-short-dispute-procedure = Dim cytundeb, felly anfonwyd i’r weithdrefn anghydfod:
 paper-short-unconfirmed = I’w gadarnhau:
 paper-short-disputed = Mewn anghydfod:
 paper-short-replaced = Disodlwyd:

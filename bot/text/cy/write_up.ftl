@@ -2,6 +2,16 @@
 
 minute-deferred-until = GOHIRIWYD tan y cyfarfod cyntaf ar neu ar ôl { $day }.
 finding-return-day-early = Dewiswch ddiwrnod ar ôl y cyfarfod hwn
+finding-authority-not-nameable = Dewiswch rywun sy’n bresennol ac sy’n cael pleidleisio ar yr eitem hon
+finding-authority-defers = Gohiriwch yr eitem, neu cliriwch yr enw hwn. Mae diffyg awdurdod yn gohirio eitem
+finding-authority-next-meeting = Cliriwch y dyddiad hwn. Mae diffyg awdurdod yn gohirio eitem tan y cyfarfod nesaf
+authority-who = Aelod sydd heb awdurdod
+    .hint = Dim ond os mai dyna’r rheswm dros ohirio. Caiff yr aelod wybod pan gaiff y cyfarfod ei gau.
+authority-recorded = Gohiriwyd i gael awdurdod
+authority-recorded-by = Cofnododd { $who } fod angen cymeradwyaeth eich sefydliad arnoch cyn y gallwch gytuno.
+authority-recorded-wrong = Os yw hynny’n anghywir, gofynnwch am gywiriad.
+authority-recorded-over = Ni chofnodir mwyach eich bod heb awdurdod
+minute-authority-recorded = Cofnodwyd hyn gan { $who }.
 
 ## Actions for the whole committee
 

@@ -358,7 +358,7 @@ alternate-answer-no = { $by } did not send { $who }.
 ## Absent partners
 
 partner-away = { $organisation } is absent and has sent no position. Do not record any commitment on its behalf.
-partner-away-sent = { $organisation } is absent and has sent its position. Record only commitments that match it.
+partner-away-sent = { $organisation } is absent and has sent its position to the person in the chair. Ask them before you record any commitment on its behalf.
 partner-away-wrote = { $organisation } is absent. Record only commitments that match its position: “{ $position }”
 
 ## Missed meetings and votes

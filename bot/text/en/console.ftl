@@ -221,6 +221,7 @@ write-up-unput = A motion was typed, but has no result yet.
 write-up-earlier-entries = { $count } earlier, and:
 write-up-state-done = Dealt with
 write-up-deferred-until = Deferred until { $day }
+write-up-lacks-authority = Deferred, because { $who } lacks authority
 write-up-approval-waits = Approved, to be confirmed
 console-parts = Sub-items with nothing entered
     .finish = Finish these with their heading

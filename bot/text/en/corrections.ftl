@@ -165,6 +165,8 @@ correct-wording-was = It was: { $text }
 correct-cost-is = Cost: { $cost }
 correct-item-was-done = This was dealt with at the meeting.
 correct-item-was-deferred = This was deferred.
+correct-item-no-authority = No one is recorded as lacking authority.
+correct-item-authority-hint = Either answer removes any record that a member lacked authority for the item.
 correct-taken = { $count ->
     [0] This was taken first.
    *[other] This was taken after { $items }.

@@ -258,6 +258,7 @@ paper-short-unauthorised = Carried, but no spending is authorised:
 paper-short-awaited = Result awaited:
 paper-short-unsignable = Signature declined:
 paper-short-not-agreed = Not agreed:
+paper-short-dispute-procedure = Not agreed, so sent to the dispute procedure:
 paper-short-unconfirmed = To be confirmed:
 paper-short-disputed = Disputed:
 paper-short-replaced = Replaced:

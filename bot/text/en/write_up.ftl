@@ -2,6 +2,16 @@
 
 minute-deferred-until = DEFERRED to the first meeting on or after { $day }.
 finding-return-day-early = Choose a day after this meeting
+finding-authority-not-nameable = Choose someone who is present and can vote on this item
+finding-authority-defers = Defer the item, or clear this name. A lack of authority defers an item
+finding-authority-next-meeting = Clear this date. A lack of authority defers an item to the next meeting
+authority-who = Member who lacks authority
+    .hint = Only if that is why it is deferred. They are told when the meeting is closed.
+authority-recorded = Deferred for authority
+authority-recorded-by = { $who } recorded that you need your organisation’s approval before you can agree.
+authority-recorded-wrong = If that is wrong, request a correction.
+authority-recorded-over = You are no longer recorded as lacking authority
+minute-authority-recorded = This was recorded by { $who }.
 
 ## Actions for the whole committee
 

@@ -16,6 +16,7 @@ from bot.services.decisions.amounts import is_not_stated, money_named
 from bot.services.decisions.decision_types import fit_type_to_cost, infer_type, is_type_decided_by_cost, is_type_settled
 from bot.services.matters.headings import list_parts
 from bot.services.meetings.covered_parts import COVERS
+from bot.services.meetings.lack_of_authority import LACKS_AUTHORITY
 from bot.services.meetings.running import is_split
 from bot.services.record.decision_status import State
 from bot.services.record.matter_links import FIELD_PREFIX
@@ -59,6 +60,7 @@ from bot.views.meetings.forms import (
     list_way_choices,
     propose_text,
 )
+from bot.views.meetings.lack_of_authority import ask_who_lacks_authority
 from bot.views.meetings.motions import ask_supporters, needs_supporters
 from bot.views.meetings.proxy_votes import ask_different_question
 from bot.views.meetings.show_of_hands import render_show_of_hands
@@ -100,6 +102,7 @@ def render_discussion(console: Console, entered: Entered, words: Words) -> Middl
         blocks.append(
             form.day(question("until", "console-until", words, optional=True), entered=values.get("until", ""))
         )
+        blocks += ask_who_lacks_authority(item, console.meeting, words, values.get(LACKS_AUTHORITY, ""))
     if choice in (NOTE, DEFER):
         return Middle(blocks=blocks, submit="console-next-item", details=details)
     fields = (_ask_text(values.get("text", text), words), _ask_cost(values.get("amount", cost), words))

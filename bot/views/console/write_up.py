@@ -27,6 +27,7 @@ from bot.views.components.blocks import (
 )
 from bot.views.console import business
 from bot.views.console.change_ratification import offer_ratification_change
+from bot.views.console.parts import MAX_NAME
 from bot.views.console.position import Mode, Position
 from bot.views.console.screen import LONG_MENU, NOTICE, frame_screen, number_item
 from bot.views.console.summons import get_message_prefix
@@ -252,6 +253,9 @@ def _describe_state(entry: ItemBrief, brief: MeetingBrief, words: Words) -> str:
         return words.say("item-dealt-with-under", item=cite_item(entry.dealt_with_under, brief, words))
     if item.state is ItemState.ACCEPTED:
         return words.say("write-up-state-done") if item.first_settled_at and not entry.put else ""
+    if item.authority_person:
+        who = own(brief.names.get(item.authority_person, ""), MAX_NAME) or words.say("somebody")
+        return words.say("write-up-lacks-authority", who=who)
     if item.state is ItemState.DEFERRED and item.deferred_until:
         return words.say("write-up-deferred-until", day=words.plain_day(date.fromisoformat(item.deferred_until)))
     if item.state is ItemState.DONE and entry.answer is None:

@@ -312,11 +312,13 @@ class ChangeForm:
 
     def _ask_item(self) -> list[Block]:
         states = self._list_choices("correct-item", (ItemState.DONE, ItemState.DEFERRED))
+        is_named = any(entry.item.authority_seat for entry in self.brief.items)
+        hint = self.words.say("correct-item-authority-hint") if is_named else ""
         return [
             form.chosen(
                 Field(name="item", label=self.words.say("item-which")), self._list_items(self.options.open_items)
             ),
-            form.picked(Field(name="state", label=self.words.say("settle-outcome")), states),
+            form.picked(Field(name="state", label=self.words.say("settle-outcome"), hint=hint), states),
         ]
 
     def _ask_order(self) -> list[Block]:

@@ -177,7 +177,9 @@ def _name_occupant(brief: MeetingBrief, seat: str, stays: Iterable[Stay], words:
 
 def _describe_item(brief: MeetingBrief, change: ItemChange | OrderChange, words: Words) -> str:
     if isinstance(change, ItemChange):
-        return words.say(f"correct-item-was-{change.state}")
+        outcome = words.say(f"correct-item-was-{change.state}")
+        is_named = any(entry.item.id == change.item and entry.item.authority_seat for entry in brief.items)
+        return f"{outcome} {words.say('correct-item-no-authority')}" if is_named else outcome
     return words.say("correct-taken", **_cite(brief, [change.after], words))
 
 

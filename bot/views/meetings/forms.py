@@ -25,6 +25,7 @@ from bot.views.decisions.rule import label_class
 from bot.views.meetings.agenda_lines import render_lines_field
 from bot.views.meetings.consent import ask_consent
 from bot.views.meetings.items import item_title
+from bot.views.meetings.lack_of_authority import ask_who_lacks_authority
 from bot.views.meetings.meeting import which
 from bot.views.meetings.partners_away import partners_away
 
@@ -219,6 +220,7 @@ def settle(brief: MeetingBrief, one: ItemBrief, words: Words, preset: str = "don
     """
     fields = [
         _render_outcome(one, brief.terms, words, preset),
+        *ask_who_lacks_authority(one, brief, words),
         *partners_away(brief, one.item.id, words),
         *render_boxes(question("note", "settle-note", words, optional=True), one.item.note, words),
     ]

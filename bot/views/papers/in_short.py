@@ -41,8 +41,8 @@ ORDER = (
         "awaited",
         "disputed",
     ),
-    *("reopened", "replaced", "rescinded", "unsignable", "lost", "refused", "vetoed", "not-agreed", "undecided"),
-    *("deferred", "referred"),
+    *("reopened", "replaced", "rescinded", "unsignable", "lost", "refused", "vetoed", "not-agreed"),
+    *("dispute-procedure", "undecided", "deferred", "referred"),
 )
 _LABELS = {
     **dict.fromkeys(FINAL, "carried"),
@@ -59,7 +59,7 @@ _LABELS = {
     State.DECLINED: "unsignable",
     State.NOT_RATIFIED: "refused",
     State.VETOED: "vetoed",
-    State.DISPUTE_PROCEDURE: "not-agreed",
+    State.DISPUTE_PROCEDURE: "dispute-procedure",
     State.REFERRED: "referred",
 }
 """The line under which a motion is listed. A line is shown only if it is in `ORDER`."""
@@ -83,8 +83,10 @@ def in_short(
     unanswered = {item.item.id for item in brief.items if is_unanswered(item, brief)}
     actions = select_actions(brief.actions, brief, part_two=False)
     items = sort_as_taken((brief if is_current else without_later_disputes(brief)).part_one, brief)
+    # Approved minutes keep their text, and give the dispute procedure under its item.
+    merged = {} if is_current else {"dispute-procedure": "not-agreed"}
     titles = _group_titles(
-        (label, _add_citation(title, item, brief, words))
+        (merged.get(label, label), _add_citation(title, item, brief, words))
         for _, item in items
         if not brief.follows_heading(item)
         for label, title in _list_entries(item, words, unanswered, most)

@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 
 from bot.papers import Para, Run
 from bot.rules.decision.rights import ORGANISATION_SPLIT
-from bot.rules.facts.findings import Result, Waiting
+from bot.rules.facts.findings import Finding, Result, Waiting
 from bot.rules.facts.record import Channel, Choice
 from bot.rules.forecast.ratified import count_present, count_proxy_votes, count_votes
 from bot.rules.terms.by_class import as_for
@@ -43,7 +43,7 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.papers.paper import Part
-    from bot.rules.facts.findings import Finding, Outcome
+    from bot.rules.facts.findings import Outcome
     from bot.rules.terms.parts import Terms
     from bot.services.read_models.items import ItemBrief, PutBrief
     from bot.services.read_models.meeting import MeetingBrief
@@ -99,6 +99,7 @@ def list_results(item: ItemBrief, brief: MeetingBrief, words: Words, *, in_full:
         *_describe_settlements(item, words),
         *_explain_deferral(item, words),
         *_describe_ending(item, brief, words),
+        *_describe_lack_of_authority(item, brief, words),
     ]
 
 
@@ -112,6 +113,18 @@ def _explain_deferral(item: ItemBrief, words: Words) -> list[Part]:
     return _make_paragraph(
         [words.say("minute-lost-quorum.counted", counted=quorum.present, needed=quorum.needed)], words
     )
+
+
+def _describe_lack_of_authority(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
+    """Give the reason that a member's own statement on a motion gives, and say who entered it."""
+    seat, rule = item.item.authority_seat, brief.terms.deferral
+    if seat is None:
+        return []
+    who = plainly(name_person(item.item.authority_person or "", brief, words), words.say("somebody"), words.people)
+    finding = Finding(code="lacks-authority", clause=rule.clause if rule else "", met=False, facts={"seats": (seat,)})
+    reason = words.naming({**words.held, seat: who}, words.mine, words.people).finding(finding, brief.terms)
+    recorder = name_person(item.item.authority_recorded_by or "", brief, words)
+    return _make_paragraph([reason, words.say("minute-authority-recorded", who=recorder)], words)
 
 
 def _describe_rule_answers(item: ItemBrief, terms: Terms, brief: MeetingBrief, words: Words) -> list[str]:

@@ -8,9 +8,12 @@ from bot.services.meetings.apologies import ShareView, share_view
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
 from bot.services.minutes.actions import AddAction, add_action
+from bot.text import words as get_words
+from bot.views.meetings.partners_away import partners_away
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, partners
 from tests.support.services.meeting_world import HELD, add, here, look
 from tests.support.services.world import SECRETARY
+from tests.support.views.reading import read
 
 OVERSPEND = "Home care overspend"
 
@@ -78,3 +81,10 @@ async def test_the_words_of_its_position_are_for_whoever_presides(world):
     for reader, words in ((CHIEF, "We pay up to half."), (SECRETARY, "")):
         around = (await look(world, meeting, reader)).around
         assert [one.words for one in around.partners_away[0].positions] == [words]
+
+
+async def test_the_secretary_is_sent_to_the_person_who_can_read_the_position(world):
+    meeting, items = await without_the_council(world, wrote="We pay up to half.")
+    for reader, advice in ((CHIEF, "We pay up to half."), (SECRETARY, "the person in the chair. Ask them")):
+        blocks = partners_away(await look(world, meeting, reader), items[OVERSPEND], get_words())
+        assert advice in " ".join(read(blocks))

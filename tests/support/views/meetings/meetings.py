@@ -69,6 +69,11 @@ def messages(own):
     yield "write-up-receipt (unused proxy vote)", AT_MEETINGS["write-up-receipt"](renamed, DATA, SAY)
     lodged |= {"by": "U0LEAD", "received": "e-mail", "received_on": "2026-11-24", "rest": "none"}
     yield "proxy-votes (lodged by an officer)", AT_MEETINGS["proxy-votes"](voted, lodged, SAY)
+    *others, last = closed(own).items
+    named = dataclasses.replace(last.item, authority_seat="gp", authority_person="U0GP", authority_recorded_by="U0LEAD")
+    deferred = dataclasses.replace(closed(own), items=(*others, dataclasses.replace(last, item=named)))
+    data = {"item": named.id, "member": "U0GP"}
+    yield "authority-recorded", AT_MEETINGS["authority-recorded"](deferred, data, SAY)
     written_up = brief(own)
     entry = OwnEntry(decision=written_up.items[2].put[0].decision.id, by="U0LEAD", how="voted", choice="for")
     entries = (entry, dataclasses.replace(entry, for_seat="gp", objection="vote"))
