@@ -288,9 +288,10 @@ def on_deferred_items(here: BodyThatDay) -> Iterator[Duty]:
         if meeting is None or f"{APPROVAL}:{about}" in here.done or is_taken_again(here.tx, item):
             continue
         since = item.settled_at or meeting.held_at
-        fields: DutyFields = {"title": item_told(here.tx, item, "").title, "clause": rule.clause, "since": since}
+        title = item_told(here.tx, item, "").title
+        fields: DutyFields = {**at_meeting(meeting), "title": title, "clause": rule.clause, "since": since}
         owner = here.holders.get(item.authority_seat or "") or item.authority_person or ""
-        yield here.owed(APPROVAL, about, here.within(since), (owner,), DUTY_DONE, **fields, **at_meeting(meeting))
+        yield here.owed(APPROVAL, about, here.within(since), (owner,), DUTY_DONE, **fields)
 
 
 def _list_notice_givers(here: BodyThatDay, decision: Decision, owner: str) -> tuple[str, ...]:

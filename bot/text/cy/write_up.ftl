@@ -3,8 +3,10 @@
 minute-deferred-until = GOHIRIWYD tan y cyfarfod cyntaf ar neu ar ôl { $day }.
 finding-return-day-early = Dewiswch ddiwrnod ar ôl y cyfarfod hwn
 finding-authority-not-nameable = Dewiswch rywun sy’n bresennol ac sy’n cael pleidleisio ar yr eitem hon
-finding-authority-defers = Gohiriwch yr eitem, neu cliriwch yr enw hwn. Mae diffyg awdurdod yn gohirio eitem
-finding-authority-next-meeting = Cliriwch y dyddiad hwn. Mae diffyg awdurdod yn gohirio eitem tan y cyfarfod nesaf
+finding-authority-defers = Mae diffyg awdurdod yn gohirio eitem
+    .next = Gohiriwch yr eitem, neu cliriwch yr enw hwn.
+finding-authority-next-meeting = Mae diffyg awdurdod yn gohirio eitem tan y cyfarfod nesaf
+    .next = Cliriwch y dyddiad hwn.
 authority-who = Aelod sydd heb awdurdod
     .hint = Dim ond os mai dyna’r rheswm dros ohirio. Caiff yr aelod wybod pan gaiff y cyfarfod ei gau.
 authority-recorded = Gohiriwyd i gael awdurdod

@@ -3,8 +3,10 @@
 minute-deferred-until = DEFERRED to the first meeting on or after { $day }.
 finding-return-day-early = Choose a day after this meeting
 finding-authority-not-nameable = Choose someone who is present and can vote on this item
-finding-authority-defers = Defer the item, or clear this name. A lack of authority defers an item
-finding-authority-next-meeting = Clear this date. A lack of authority defers an item to the next meeting
+finding-authority-defers = A lack of authority defers an item
+    .next = Defer the item, or clear this name.
+finding-authority-next-meeting = A lack of authority defers an item to the next meeting
+    .next = Clear this date.
 authority-who = Member who lacks authority
     .hint = Only if that is why it is deferred. They are told when the meeting is closed.
 authority-recorded = Deferred for authority

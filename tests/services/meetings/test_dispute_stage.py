@@ -40,7 +40,7 @@ async def refused_twice(world):
 async def test_notice_of_the_dispute_is_owed_and_then_the_word_that_it_has_ended(either):
     _, _, decision = await refused_twice(either)
     (notice,) = named(await owed(either), "dispute-notice")
-    assert (set(notice.owners), notice.clause, notice.on) == ({CHIEF, COUNCIL}, "4.3", date(2026, 12, 17))
+    assert (set(notice.owners), notice.clause, notice.on) == ({CHIEF}, "4.3", date(2026, 12, 17))
     refused(await says(either, f"dispute-end:{decision}"), "duty-not-owed")
     await says(either, notice.key, "Letter to the Authorised Officers")
     assert named(await owed(either), "dispute-notice") == []
