@@ -570,14 +570,14 @@ duties:
     owner: parent-chair
     also: [pcpg]
     due: {every_years: 1, since: adopted}
-    ladder: {before: [28, 7, 1]}
+    ladder: {before: [91, 28, 7]}
   - name: date-of-review
     title: Terms of reference due for review
     words: "Date of Review:"
     reading: the-date-of-review
     owner: chair
     due: {on_blank: review_on}
-    ladder: {before: [28, 7, 1]}
+    ladder: {before: [91, 28, 7]}
   - name: vacancy
     clause: "2.2"
     words: The core membership of the Cluster shall comprise of representation from all local services
@@ -602,6 +602,7 @@ duties:
     reading: yearly-from-adoption
     owner: chair
     due: {every_years: 1, since: adopted}
+    ladder: {before: [28, 7]}
   - name: financial-review
     title: Financial review for the PCPG
     clause: "3.3.4"
@@ -627,17 +628,20 @@ duties:
     to: pcpg
     asks: approve
     due: {every_years: 1, since: adopted}
+    ladder: {before: [91, 28, 7]}
   - name: annual-plan
     title: Cluster Annual Plan (IMTP)
     reading: from-the-overview
     owner: chair
     to: pcpg
     due: {every_years: 1, since: adopted}
+    ladder: {before: [91, 28, 7]}
   - name: peer-review
     title: Peer Review of the Cluster's performance
     reading: from-the-overview
     owner: chair
     due: {every_years: 1, since: adopted}
+    ladder: {before: [28, 7]}
   - name: declarations-refresh
     clause: "3.2.7"
     words: Declarations of interest should be openly recorded by all members and considered when decisions are made.
@@ -652,6 +656,7 @@ duties:
     owner: chair
     to: pcpg
     due: {each_year: 03-31}
+    ladder: {before: [91, 28, 7]}
 
 # Overdue tasks are chased every two weeks. Members are asked once to check draft minutes.
 ladder:

@@ -136,12 +136,12 @@ readings:
   - name: yearly-from-adoption
     number: 8
     words: Tasks with no date of their own are due annually, on the anniversary of set-up. These terms of reference have no date of agreement.
-    setting: duties.engagement-plan.due
-  - name: who-answers-for-the-plans
+    setting: duties.membership-review.due
+  - name: one-annual-review
     number: 8
-    clause: "2"
-    words: No clause says who is responsible for each plan. The Director of Public Health leads the needs assessment, the Director of Planning the integrated plan, the County Director the workforce plan, and the Chair the rest.
-    setting: duties.needs-assessment.owner
+    clause: "8"
+    words: Sections 2, 4 and 7 set no interval for their reviews, so the annual review covers them. They are the needs assessment, the county and workforce plans, the maturity of integration, the quality and performance framework, risks, resources and grants, partnership agreements, the engagement plan and the link with the Wellbeing Plan.
+    setting: duties.terms-review.title
 
 blanks:
   - {name: county, clause: "1", optional: true, question: "Which county?"}
@@ -355,6 +355,7 @@ meetings:
       words: Additional meetings may be required from time to time in order that any urgent matters are dealt with promptly.
       reading: who-calls-a-meeting
       called_by: [chair, vice-chair, secretariat]
+  absences: 0  # No clause asks anyone to follow up a member's absence.
   rhythm:
     clause: "5"
     words: Meetings of the PCPG will take place every two months. Meetings will normally take place on [day] of the month
@@ -417,17 +418,22 @@ duties:
     to: parent
     due: {days_after: 14}
   - name: terms-review
+    title: Review the terms of reference, needs, plans, integration, quality, risks, resources, agreements, engagement and Wellbeing Plan
     clause: "8"
     words: The function, purpose, membership and governance of PCPG will be reviewed annually and the Terms of Reference altered accordingly.
+    reading: one-annual-review
     owner: chair
     due: {every_years: 1, since: adopted}
+    ladder: {before: [91, 28, 7]}
   - name: membership-review
     title: Review the membership, Chair and Vice-Chair
     clause: "3"
     words: The membership of the PCPG, the Chair and Vice Chair will be reviewed annually
+    reading: yearly-from-adoption
     owner: chair
     also: [vice-chair]
     due: {every_years: 1, since: adopted}
+    ladder: {before: [91, 28, 7]}
   - name: membership-confirmation
     clause: "3"
     words: All members must confirm their willingness to continue to participate in PCPG activity each year.
@@ -447,76 +453,6 @@ duties:
     reading: a-month-for-people
     owner: members
     due: {days_in_post: 28}
-  - name: needs-assessment
-    title: Review the county needs assessment
-    clause: "2"
-    words: To provide the detailed assessment of needs and operational plans which set common ambitions between partners for integrated service delivery
-    reading: who-answers-for-the-plans
-    owner: director-of-public-health
-    due: {every_years: 1, since: adopted}
-  - name: integrated-plan
-    title: Review the integrated county plan
-    clause: "2"
-    words: Develop an aligned Integrated [County] Plan
-    reading: who-answers-for-the-plans
-    owner: director-of-planning
-    due: {every_years: 1, since: adopted}
-  - name: workforce-plan
-    title: Review the integrated workforce plan
-    clause: "2"
-    words: Develop an Integrated Workforce Plan which reflects both the local sustainability of services and the ambitions of the County
-    reading: who-answers-for-the-plans
-    owner: county-director
-    due: {every_years: 1, since: adopted}
-  - name: integration-maturity
-    title: Assess how far services have been integrated
-    clause: "2"
-    words: Assess the level of maturity of integration across health, social care and partner organisations.
-    reading: who-answers-for-the-plans
-    owner: chair
-    due: {every_years: 1, since: adopted}
-  - name: performance-framework
-    title: Review the quality and performance framework and action plans
-    clause: "2"
-    words: the development of an integrated quality and performance framework for the performance of local services, and agree action plans related to improving performance
-    reading: yearly-from-adoption
-    owner: chair
-    due: {every_years: 1, since: adopted}
-  - name: risks
-    title: Review risks and mitigations
-    clause: "2"
-    words: To identify, monitor and seek assurance that actions are in place to mitigate risks
-    reading: yearly-from-adoption
-    owner: chair
-    due: {every_years: 1, since: adopted}
-  - name: use-of-resources
-    title: Review the use of resources and grants
-    clause: "4"
-    words: Exercise oversight of the way in which resources are used, including relevant grants from Welsh Government
-    reading: yearly-from-adoption
-    owner: chair
-    due: {every_years: 1, since: adopted}
-  - name: agreements-assurance
-    title: Assurance from the Joint Management Boards on the partnership agreements
-    clause: "2"
-    words: seeking assurance from Joint Management Boards regarding the delivery of expected outcomes
-    reading: yearly-from-adoption
-    owner: chair
-    due: {every_years: 1, since: adopted}
-  - name: engagement-plan
-    title: Review the public, user and carer engagement plan
-    clause: "2"
-    words: Develop, implement and monitor a plan for a consistent and targeted approach to public, user and carer engagement
-    reading: yearly-from-adoption
-    owner: members
-    due: {every_years: 1, since: adopted}
-  - name: wellbeing-plan
-    title: Link with the Public Services Board on the Wellbeing Plan
-    clause: "7"
-    words: The PCPG will link to the Public Services Board (PSB) with regard to the Wellbeing Plan
-    reading: yearly-from-adoption
-    owner: chair
-    due: {every_years: 1, since: adopted}
   - name: declarations-refresh
     clause: "4"
     words: Members will need to ensure that they declare and manage any conflicts of interest in line with supporting guidance.
@@ -589,17 +525,8 @@ titles:
     RPB Partnership Organisation: Sefydliad y Bwrdd Partneriaeth Rhanbarthol
     Ordinary: Cyffredin
     Meeting report for the Health Board sub-group: Adroddiad y cyfarfod i is-grŵp y Bwrdd Iechyd
-    Review the county needs assessment: Adolygu’r asesiad o anghenion y sir
-    Review the integrated county plan: Adolygu cynllun integredig y sir
-    Review the integrated workforce plan: Adolygu cynllun integredig y gweithlu
-    Assess how far services have been integrated: Asesu i ba raddau y mae gwasanaethau wedi’u hintegreiddio
-    Review the quality and performance framework and action plans: Adolygu’r fframwaith ansawdd a pherfformiad a’r cynlluniau gweithredu
-    Review risks and mitigations: Adolygu risgiau a mesurau lliniaru
-    Review the use of resources and grants: Adolygu’r defnydd o adnoddau a grantiau
+    Review the terms of reference, needs, plans, integration, quality, risks, resources, agreements, engagement and Wellbeing Plan: Adolygu’r cylch gorchwyl, anghenion, cynlluniau, integreiddio, ansawdd, risgiau, adnoddau, cytundebau, ymgysylltu a’r Cynllun Llesiant
     Review the membership, Chair and Vice-Chair: Adolygu’r aelodaeth, y Cadeirydd a’r Is-gadeirydd
-    Assurance from the Joint Management Boards on the partnership agreements: Sicrwydd gan y Cyd-fyrddau Rheoli ynghylch y cytundebau partneriaeth
-    Review the public, user and carer engagement plan: Adolygu’r cynllun ymgysylltu â’r cyhoedd, defnyddwyr a gofalwyr
-    Link with the Public Services Board on the Wellbeing Plan: Cysylltu â’r Bwrdd Gwasanaethau Cyhoeddus ynghylch y Cynllun Llesiant
     The votes cast: Y pleidleisiau a fwriwyd
     All organisations, whether or not they vote: Yr holl sefydliadau, p’un a ydynt yn pleidleisio ai peidio
     No, they only count towards the quorum: Nac ydynt, dim ond tuag at y cworwm y maent yn cyfrif

@@ -255,6 +255,7 @@ meetings:
       called_by: [voting-member]
       names_matters: true
       clear_days: 3
+  absences: 0  # No clause asks anyone to follow up a member's absence.
   rhythm:
     clause: "4.1"
     words: The Partnership Management group will meet bi monthly at a time to be agreed
@@ -273,10 +274,10 @@ duties:
     due: {days_after: 7}
     ladder: {before: [4, 2, 0]}
   - {name: terms-review, clause: version, words: At least every three years or earlier should business needs require it, owner: chair, due: {every_years: 3, since: adopted}, ladder: {before: [91, 28, 7]}}
-  - {name: risk-assessment, clause: 2.1.5, words: review and agree annually a risk assessment, reading: yearly-from-adoption, owner: voting-member, due: {every_years: 1}}
-  - {name: payment-protocol, clause: 2.1.5, words: a Performance Payment protocol, reading: yearly-from-adoption, owner: voting-member, due: {every_years: 1}}
-  - {name: schedules-review, clause: 2.1.6, words: review and agree annually revised Schedules as necessary, reading: yearly-from-adoption, owner: voting-member, due: {every_years: 1}}
-  - {name: business-plan, clause: "2.1", words: Agree annual business plan for the ICS, reading: yearly-from-adoption, owner: voting-member, due: {every_years: 1}}
+  - {name: risk-assessment, clause: 2.1.5, words: review and agree annually a risk assessment, reading: yearly-from-adoption, owner: voting-member, due: {every_years: 1}, ladder: {before: [91, 28, 7]}}
+  - {name: payment-protocol, clause: 2.1.5, words: a Performance Payment protocol, reading: yearly-from-adoption, owner: voting-member, due: {every_years: 1}, ladder: {before: [91, 28, 7]}}
+  - {name: schedules-review, clause: 2.1.6, words: review and agree annually revised Schedules as necessary, reading: yearly-from-adoption, owner: voting-member, due: {every_years: 1}, ladder: {before: [91, 28, 7]}}
+  - {name: business-plan, clause: "2.1", words: Agree annual business plan for the ICS, reading: yearly-from-adoption, owner: voting-member, due: {every_years: 1}, ladder: {before: [91, 28, 7]}}
   - name: pooled-fund-report
     clause: "7.1"
     words: Each Pooled Fund Manager shall supply to the Partnership Management Group on a monthly basis the financial and activity information as required under the Agreement.

@@ -7,6 +7,8 @@ from datetime import date, timedelta
 from enum import StrEnum
 
 CHASE_EVERY_DAYS = 3
+BEFORE_YEARLY_BUSINESS = (91, 28, 7)
+"""The days ahead on which to raise yearly business, so that a meeting has time to agree it."""
 _A_MONDAY = 1
 """The ordinal of 1 January of the year 1, which is a Monday."""
 

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from copy import deepcopy
 from typing import TYPE_CHECKING
 from zoneinfo import available_timezones
 
+from bot.rules.days.ladder import BEFORE_YEARLY_BUSINESS
 from bot.rules.editing.between_meetings import list_actors
 from bot.rules.editing.currency import ask_currency, write_currency
 from bot.rules.editing.questions import KEEP, Question, Topic, UnfitAnswerError, ask_number, choose, put, tick
@@ -31,7 +33,10 @@ _DEADLINES = {
     "minutes": "days_after",
     "terms-review": "every_years",
 }
-_OWNERS: dict[str, Data] = {"agenda-items": {"owner": "members", "to": "chair"}, "terms-review": {"owner": "chair"}}
+_NEW_TASKS: dict[str, Data] = {
+    "agenda-items": {"owner": "members", "to": "chair"},
+    "terms-review": {"owner": "chair", "ladder": {"before": list(BEFORE_YEARLY_BUSINESS)}},
+}
 YEAR_START = "year_start_month"
 _RHYTHMS = ("every_weeks", "every_months", "times_a_year")
 
@@ -102,7 +107,7 @@ def _write_tasks(source: Source, answers: Answers) -> None:
         way, duties = ways.get(name, _DEADLINES[name]), data.get("duties", [])
         number = answers.get_number(name, least=int(way.startswith("every")))
         at = next((at for at, duty in enumerate(duties) if duty["name"] == name), len(duties))
-        old = duties[at] if at < len(duties) else {"name": name, **_OWNERS.get(name, {}), "due": {}}
+        old = duties[at] if at < len(duties) else {"name": name, **deepcopy(_NEW_TASKS.get(name, {})), "due": {}}
         duties[at : at + 1] = [] if number is None else [answers.cite(old, due={**old["due"], way: number})]
         put(data, "duties", duties)
     if answers.has_changed("frequency", "frequency-unit"):

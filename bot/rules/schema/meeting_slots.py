@@ -136,9 +136,9 @@ class MeetingsForm(Slot):
     `days_off` lists extra non-working days, yearly ("12-24") or single ("2027-05-03"). `week` lists the working
     weekdays, by default Monday to Friday.
 
-    The chair is notified once a member has missed `absences` meetings in a row without sending anyone. `missed` lists
-    the consequences that the terms set for missed meetings or votes, counting only `missed_kinds` (by default, all
-    kinds).
+    The chair is notified once a member has missed `absences` meetings in a row without sending anyone, or never if
+    that is 0. `missed` lists the consequences that the terms set for missed meetings or votes, counting only
+    `missed_kinds` (by default, all kinds).
 
     `chair_absent` says who chairs in the chair's absence, and `on_request` lets members request a meeting.
     With `summons`, a meeting can decide only the business on a summons that went out with its notice.
@@ -155,7 +155,7 @@ class MeetingsForm(Slot):
     closing: ClosingForm = ClosingForm()
     chair_absent: ChairAbsentForm | None = None
     rhythm: RhythmForm | None = None
-    absences: Positive = 2
+    absences: Small = 2
     on_request: MeetingOnRequest | None = None
     missed: Annotated[tuple[MissedForm, ...], Field(max_length=10)] = ()
     missed_kinds: tuple[Id, ...] = ()

@@ -24,7 +24,7 @@ OF_THE_TERMS = frozenset(
         *("answer-mandate", "answer-mandate-proxy"),
     }
 )
-"""The duties whose title comes from the terms. Any other duty's title was typed by a user."""
+"""The duties whose title comes from the terms, or is a person's name. Any other duty's title was typed by a user."""
 
 _OWNERS, _DECLARER, _PENCE = "owners", "declarer", "pence"
 """Stored with a digest line's words, so that its row can still be shown once the task is gone."""

@@ -10,7 +10,7 @@ from bot.rules.terms.titles import titled
 from bot.services.common.visibility import Shown, can_see
 from bot.services.duties.body_that_day import DUTY_DONE
 from bot.services.duties.drafts import on_drafts
-from bot.services.duties.owed import AT_HOME, SOON, all_missed, is_missed, select_tasks, to_do
+from bot.services.duties.owed import AT_HOME, SOON, all_missed, can_know_of, horizon, is_missed, to_do
 from bot.services.duties.reading_ahead import read_ahead, read_places
 from bot.services.duties.settled import PERSONAL
 from bot.services.duties.task_cache import load_all_tasks
@@ -31,7 +31,9 @@ if TYPE_CHECKING:
 
 LATELY = timedelta(days=31)
 SAYABLE = timedelta(days=92)
-"""A duty can be marked as done this long before it is due."""
+"""A duty can be marked as done at least this long before it is due."""
+_WEEK = 7
+"""A reminder can go out up to this many days early, in an officer's weekly list or before a holiday."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -102,7 +104,7 @@ class DutiesBrief:
 
 
 def duties_of(tx: Transaction, query: DutiesQuery) -> DutiesBrief:
-    """Return the reader's tasks that are actionable or due within a month, and everyone's in bodies they run."""
+    """Return the reader's tasks that are actionable or coming up, and everyone's in bodies they run."""
     channel_body = body_asked(tx, query.body, query.channel)
     person, now = query.act.person, tx.now()
     mine: list[DutyLine] = []
@@ -111,9 +113,10 @@ def duties_of(tx: Transaction, query: DutiesQuery) -> DutiesBrief:
     bodies = (channel_body,) if channel_body else list_task_bodies(tx, person)
     duties = load_all_tasks(tx, bodies)
     for body in bodies:
-        all_lines = build_lines(select_tasks(tx, duties[body.id], now, now + SOON, person), body, person, now)
+        listed = (duty for duty in duties[body.id] if _is_coming_up(duty, now) or duty.can_be_done(now))
+        all_lines = build_lines([duty for duty in listed if can_know_of(tx, duty, person)], body, person, now)
         mine += [line for line in all_lines if line.mine]
-        lines = tuple(line for line in all_lines if line.owed.due <= now + SOON)
+        lines = tuple(line for line in all_lines if _is_coming_up(line.owed, now))
         if _can_see_all(tx, body, person):
             managed.append(BodyDuties(body=body, lines=lines, done=_list_recently_done(tx, body, now), reader=person))
         else:
@@ -160,6 +163,16 @@ def load_names(tx: Transaction, people: Iterable[str]) -> dict[str, str]:
     return {person: known.name for person in ids if (known := tx.person(person)) and known.name != person}
 
 
+def find_reach(tx: Transaction, body: Body, now: datetime) -> timedelta:
+    """Return how far ahead a task can be opened or marked as done. It covers every task that a digest can list."""
+    return max(SAYABLE, horizon(tx.terms(body.terms), now) - now)
+
+
+def _is_coming_up(owed: Duty, now: datetime) -> bool:
+    """Return whether a task is due within a month, or its reminders have started."""
+    return owed.due <= now + max(SOON, timedelta(days=max(owed.ladder.before, default=0) + _WEEK))
+
+
 def _is_near(owed: Duty, now: datetime) -> bool:
     return owed.can_be_done(now) if owed.since is not None else owed.due <= now + AT_HOME
 
@@ -188,7 +201,7 @@ def duties_to_say(tx: Transaction, query: DutiesQuery) -> tuple[DutyLine, ...]:
     markable: list[DutyLine] = []
     for body in (channel_body,) if channel_body else _load_bodies(tx, person):
         runs = _can_see_all(tx, body, person)
-        lines = _load_lines(tx, body, person, now, SAYABLE)
+        lines = _load_lines(tx, body, person, now, find_reach(tx, body, now))
         markable += [line for line in lines if line.owed.act == DUTY_DONE and (runs or line.mine)]
     return tuple(sorted(markable, key=lambda line: line.owed.due))
 

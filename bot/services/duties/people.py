@@ -26,7 +26,7 @@ from bot.services.people.stays import find_attenders
 from storage.facts import EVERYONE, ActionPoint, AppointmentState, MandateKind, PlaceKind
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
+    from collections.abc import Container, Iterator, Mapping
 
     from bot.services.duties.body_that_day import BodyThatDay
     from bot.services.duties.duty import Duty, DutyFields
@@ -213,20 +213,21 @@ def _list_gap_duty(here: BodyThatDay) -> Iterator[Duty]:
 
 def staying_away(here: BodyThatDay) -> Iterator[Duty]:
     """Yield the duties to follow up members and attendees who have missed meetings."""
-    taken_up = tuple(_list_escalated_absences(here))
-    yield from taken_up
-    yield from (duty for duty in _list_absences(here) if duty.title not in {raised.title for raised in taken_up})
+    taken_up = dict(_list_escalated_absences(here))
+    yield from taken_up.values()
+    yield from _list_absences(here, {here.holders[seat] for seat in taken_up})
     yield from _list_attendee_absences(here)
 
 
-def _list_absences(here: BodyThatDay) -> Iterator[Duty]:
+def _list_absences(here: BodyThatDay, taken_up: Container[str | None]) -> Iterator[Duty]:
     """Yield a duty to contact each member who missed too many recent meetings and sent no deputy.
 
-    The duty is the Chair's, or the secretaries' if the Chair is the absent member.
+    The duty is the Chair's, or the secretaries' if the Chair is the absent member. `taken_up` has the members whose
+    absence is to go on an agenda instead.
     """
     count, tx = here.terms.meetings.absences, here.tx
-    noted = _noted(here)[-count:]
-    if len(noted) < count:
+    noted = _noted(here)[-count:] if count else []
+    if not noted or len(noted) < count:
         return
     last = [meeting for meeting, _ in noted]
     absent = {
@@ -235,9 +236,13 @@ def _list_absences(here: BodyThatDay) -> Iterator[Duty]:
         if person is not None and all(states.get(seat) in (Came.APOLOGIES, Came.NEITHER) for _, states in noted)
     }
     since = seated_since(tx, here.body.id, here.zone) if absent else {}
+    seats: dict[str, str] = {}  # A member with two roles is followed up once.
     for seat, person in absent.items():
+        if person not in taken_up and since.get(seat, date.min) <= here.day(last[0].held_at):
+            seats.setdefault(person, seat)
+    for person, seat in seats.items():
         key = f"{seat}:{last[-1].id}"
-        if f"{ASK_AFTER}:{key}" in here.done or since.get(seat, date.min) > here.day(last[0].held_at):
+        if f"{ASK_AFTER}:{key}" in here.done:
             continue
         others = tuple(chair for chair in here.presiding if chair != person)
         fields: DutyFields = {
@@ -252,14 +257,18 @@ def _list_absences(here: BodyThatDay) -> Iterator[Duty]:
 
 
 def _name_member(here: BodyThatDay, seat: str) -> str:
-    """Return the title of a member's role or, if others have that role too, their name."""
-    role = here.terms.seat(seat)
-    member = here.tx.person(here.holders.get(seat) or "") if role.kind else None
-    return member.name if member is not None and member.name else role.shown_title
+    return _name_absentee(here, here.holders.get(seat) or "", here.terms.seat(seat).shown_title)
 
 
-def _list_escalated_absences(here: BodyThatDay) -> Iterator[Duty]:
-    """Yield the Chair's duty to put a member's absences on the agenda, where a clause requires it."""
+def _name_absentee(here: BodyThatDay, person: str, role: str) -> str:
+    """Return a member's or attendee's name, or the title of their role if their name is not known."""
+    here.tx.together("people", filter(None, (*here.holders.values(), *here.tx.attendees(here.body.id).values())))
+    known = here.tx.person(person)
+    return known.name if known is not None and known.name not in ("", person) else role
+
+
+def _list_escalated_absences(here: BodyThatDay) -> Iterator[tuple[str, Duty]]:
+    """Yield each seat whose absences a clause requires the Chair to put on the agenda, with that duty."""
     rules = [candidate for candidate in here.terms.meetings.missed if candidate.then == "taken-up"]
     if not rules:
         return
@@ -273,7 +282,7 @@ def _list_escalated_absences(here: BodyThatDay) -> Iterator[Duty]:
             continue
         fields: DutyFields = {"subject": here.body.id, "title": _name_member(here, seat), "clause": rule.clause}
         on = here.within(last[-1].held_at if last else here.now)
-        yield here.owed(TAKEN_UP, key, on, here.presiding, DUTY_DONE, **fields)
+        yield seat, here.owed(TAKEN_UP, key, on, here.presiding, DUTY_DONE, **fields)
 
 
 def _noted(here: BodyThatDay) -> list[tuple[Meeting, dict[str, Came]]]:
@@ -297,7 +306,8 @@ def _list_attendee_absences(here: BodyThatDay) -> Iterator[Duty]:
         key = f"{place}:{last.id}"
         if place in attended or person in attended or f"missed-meetings:{key}" in here.done:
             continue
-        title = next((attendee.title for attendee in here.terms.attendees if attendee.id == place), place)
+        role = next((attendee.title for attendee in here.terms.attendees if attendee.id == place), place)
+        title = _name_absentee(here, person, role)
         fields: DutyFields = {**at_meeting(last), "subject": here.body.id, "title": title, "clause": form.clause}
         on = here.within(last.held_at)
         yield here.owed("missed-meetings", key, on, here.who(form.owner), DUTY_DONE, **fields)

@@ -12,7 +12,7 @@ from bot.services.common.visibility import Shown, can_see
 from bot.services.decisions.proposals import describe_proposal
 from bot.services.duties.disputed_results import ADD_TO_AGENDA, VOTE_AGAIN
 from bot.services.duties.drafts import on_drafts
-from bot.services.duties.lists import SAYABLE, DutyLine, load_names
+from bot.services.duties.lists import DutyLine, find_reach, load_names
 from bot.services.duties.owed import to_do
 from bot.services.duties.reading_ahead import read_ahead
 from bot.services.people.places import roles_in
@@ -71,7 +71,7 @@ def find_task(tx: Transaction, query: TaskQuery) -> TaskBrief | None:
     tasks = list(on_drafts(tx, person))
     if body is not None:
         read_ahead(tx, (body,))
-        tasks += [(body, duty) for duty in to_do(tx, body, now, now + SAYABLE, only=person)]
+        tasks += [(body, duty) for duty in to_do(tx, body, now, now + find_reach(tx, body, now), only=person)]
     for owning_body, duty in tasks:
         if duty.key == query.key and duty.concerns(person):
             question = tx.matter_question(duty.subject) if duty.name == "same-matter" else None

@@ -23,6 +23,7 @@ if TYPE_CHECKING:
     from bot.services.reminders.digests import DigestBrief
 
 FRIDAY = 4
+DAYS_IN_WEEK = 7
 
 
 def render_digest(brief: DigestBrief, data: Mapping[str, Any], words: Words) -> Message | None:
@@ -106,8 +107,16 @@ def _is_covered(line: DutyLine, lines: Sequence[DutyLine]) -> bool:
 
 
 def _choose_rows(lines: Sequence[DutyLine], day: date, limit: int) -> list[DutyLine]:
-    """Keep the tasks on decisions and those due nearest to the day, so that old ones cannot bury tomorrow's."""
-    pressing = sorted(lines, key=lambda line: (not line.owed.ref, abs((line.owed.on - day).days), line.owed.key))
+    """Keep the tasks on decisions and those due nearest to the day, so that old ones cannot bury tomorrow's.
+
+    A task that is raised weeks ahead counts as due in a week. Unlike an overdue task, it is not soon raised again.
+    """
+
+    def rank(line: DutyLine) -> tuple[bool, int, int, str]:
+        days = (line.owed.on - day).days
+        return not line.owed.ref, abs(min(days, DAYS_IN_WEEK)), abs(days), line.owed.key
+
+    pressing = sorted(lines, key=rank)
     return sorted(pressing[:limit], key=lambda line: (line.owed.due, line.owed.key))
 
 

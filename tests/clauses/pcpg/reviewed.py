@@ -33,34 +33,30 @@ async def _assert_reminded(room, who, title, number):
     await room.reminded(who, title, date(2027, 11, 24), number)
 
 
+async def _assert_in_annual_review(room, *subjects):
+    review = await room.told(CHAIR, "Review the terms of reference, needs")
+    for subject in subjects:
+        assert subject in review
+
+
 @clause("2")
 async def needs_and_plans_are_looked_at_each_year(room):
-    """Annual reminders cover the needs assessment, county plan, workforce plan and integration of services."""
-    await _assert_reminded(room, CHAIR, "Review the county needs assessment", "2")
-    await _assert_reminded(room, CHAIR, "Assess how far services have been integrated", "2")
-    await _assert_reminded(room, "DIRECTOROFPLANNING", "Review the integrated county plan", "2")
-    await _assert_reminded(room, VICE, "Review the integrated workforce plan", "2")
-
-
-@clause("2")
-async def agreements_quality_and_risks_are_looked_at_each_year(room):
-    """The Chair is reminded annually to review partnership assurance, engagement, quality and risks."""
-    await _assert_reminded(room, CHAIR, "Assurance from the Joint Management Boards", "2")
-    await _assert_reminded(room, CHAIR, "Review the public, user and carer engagement plan", "2")
-    await _assert_reminded(room, CHAIR, "Review the quality and performance framework", "2")
-    await _assert_reminded(room, CHAIR, "Review risks", "2")
+    """The annual review lists needs, plans, integration, quality, risks, partnership agreements and engagement."""
+    await _assert_in_annual_review(
+        room, "needs", "plans", "integration", "quality", "risks", "agreements", "engagement"
+    )
 
 
 @clause("4")
 async def the_use_of_resources_is_looked_at_each_year(room):
-    """The Chair is reminded annually to review the use of resources and grants."""
-    await _assert_reminded(room, CHAIR, "Review the use of resources and grants", "4")
+    """The annual review lists the use of resources."""
+    await _assert_in_annual_review(room, "resources")
 
 
 @clause("7")
 async def the_wellbeing_plan_is_not_forgotten(room):
-    """The Chair is reminded annually to liaise with the Public Services Board on the Wellbeing Plan."""
-    await _assert_reminded(room, CHAIR, "Link with the Public Services Board on the Wellbeing Plan", "7")
+    """The annual review lists the Wellbeing Plan."""
+    await _assert_in_annual_review(room, "Wellbeing Plan")
 
 
 @clause("8")

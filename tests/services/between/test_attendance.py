@@ -2,18 +2,21 @@
 
 from __future__ import annotations
 
+from copy import deepcopy
 from datetime import timedelta
 
 import pytest
 
+from bot.rules.terms.reading import read_terms
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.people.came import Came
 from bot.services.read_models.attendance import AttendanceQuery, attendance
 from tests.services.between.helpers.attendance import met
 from tests.services.duties.owing import named, owed
+from tests.support.databases import sqlite_url
 from tests.support.services.meeting_world import HELD, LEAD, called
-from tests.support.services.world import CHANNEL, PEOPLE, SECRETARY, STRANGER
+from tests.support.services.world import CHANNEL, PEOPLE, SECRETARY, STRANGER, World, terms_data
 
 GP, AHP = PEOPLE["gp"], PEOPLE["ahp"]
 
@@ -27,8 +30,8 @@ async def test_the_lead_hears_of_a_member_who_missed_two_meetings_running_and_no
     assert absent(await owed(either)) == {}
     last = await met(either, 1, seats=("pharmacy", "dental", "optometry", "nursing", "medicines"))
     found = absent(await owed(either))
-    assert found["General Practice Collaborative Lead"] == (LEAD,)
-    assert "Allied Health Professional Collaborative Lead" not in found, "came to the first of the two"
+    assert found[f"Person {GP}"] == (LEAD,)
+    assert f"Person {AHP}" not in found, "came to the first of the two"
     assert f"member-absent:gp:{last}" in await owed(either)
 
 
@@ -62,3 +65,20 @@ async def test_meetings_at_which_nobody_was_noted_say_nothing_of_anybody(world):
         await world.do(begin, Begin, SECRETARY, meeting=meeting)
         await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True, log="")
     assert absent(await owed(world)) == {}
+
+
+@pytest.mark.parametrize("model", ["pcpg", "pmg"])
+def test_the_groups_whose_terms_have_no_such_duty_do_not_follow_up_absence(model):
+    assert read_terms(terms_data(model)).meetings.absences == 0
+
+
+async def test_no_one_is_followed_up_if_the_terms_say_never(tmp_path):
+    world = await World.start(sqlite_url(tmp_path))
+    terms = deepcopy(terms_data("cluster"))
+    terms["meetings"]["absences"] = 0
+    await world.people()
+    await world.adopt(terms=terms)
+    for number in range(3):
+        await met(world, number)
+        assert absent(await owed(world)) == {}
+    await world.store.stop()

@@ -127,7 +127,7 @@ async def test_where_the_body_takes_it_up_whoever_presides_sees_to_it(world):
         assert named(await owed(world), "member-taken-up") == []
         await met(world, number, seats=OTHERS)
     found = {one.title: one for one in named(await owed(world), "member-taken-up")}
-    mine = found["General Practice Collaborative Lead"]
+    mine = found[f"Person {GP}"]
     assert (mine.owners, mine.clause) == ((LEAD,), "2.9")
-    assert "General Practice Collaborative Lead" not in {o.title for o in named(await owed(world), "member-absent")}
+    assert f"Person {GP}" not in {o.title for o in named(await owed(world), "member-absent")}
     assert not isinstance(await world.vote(await voted_on(world, channel=Channel.REMOTE), "gp"), Refusal)

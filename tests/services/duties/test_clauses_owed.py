@@ -46,18 +46,8 @@ CLUSTER = (
     Row("CW peer review", "peer-review", "2027-02-10", (LEAD,), ""),
 )
 PLANNING = (
-    Row("P2 planning, PW needs", "needs-assessment", "2027-11-24", (CHAIR,), "2"),
-    Row("P1, P2 plan", "integrated-plan", "2027-11-24", (CHAIR,), "2"),
-    Row("P1, P2 workforce", "workforce-plan", "2027-11-24", ("U02",), "2"),
-    Row("P2 maturity", "integration-maturity", "2027-11-24", (CHAIR,), "2"),
-    Row("P2 framework", "performance-framework", "2027-11-24", (CHAIR,), "2"),
-    Row("P2 risks", "risks", "2027-11-24", (CHAIR,), "2"),
-    Row("P4 resources", "use-of-resources", "2027-11-24", (CHAIR,), "4"),
-    Row("P2 agreements", "agreements-assurance", "2027-11-24", (CHAIR,), "2"),
-    Row("P2 engagement", "engagement-plan", "2027-11-24", (CHAIR,), "2"),
     Row("P3(c)", "membership-review", "2027-11-24", (CHAIR, "U02"), "3"),
     Row("P3(d)", "chair-rotation", "2028-11-24", tuple(PCPG_SEATS.values()), "3"),
-    Row("P7(c)", "wellbeing-plan", "2027-11-24", (CHAIR,), "7"),
     Row("P8(a)", "terms-review", "2027-11-24", (CHAIR,), "8"),
 )
 PARTNERS = (

@@ -16,7 +16,7 @@ from bot.views.meetings.meeting import notice
 from storage.facts import PresenceState
 from tests.services.duties.owing import CHAIR, FUNDS, LEAD, end, meet, owed
 from tests.support.services.meeting_world import HELD, begun, called, here
-from tests.support.services.world import PEOPLE, SECRETARY
+from tests.support.services.world import ATTENDING, PEOPLE, SECRETARY
 
 
 async def test_c54_items_are_called_for_and_c21_c322_apologies_are_covered(world):
@@ -102,6 +102,7 @@ async def test_c4_places_in_attendance_that_miss_twice_running(world):
     }
     found = (await owed(world, world.now + timedelta(days=14)))[f"missed-meetings:public-health-wales:{second}"]
     assert (found.owners, found.clause) == ((PEOPLE["senior-manager"],), "4")
+    assert found.title == f"Person {ATTENDING['public-health-wales']}"
 
 
 async def begin_again(world, meeting):

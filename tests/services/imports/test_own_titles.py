@@ -162,11 +162,7 @@ async def test_a_partnership_needs_both_partners_and_their_agreement(group):
 @pytest.mark.parametrize(
     ("model", "text", "owners"),
     [
-        (
-            "pcpg",
-            PLANNING_TABLE,
-            {"needs-assessment": "chair", "workforce-plan": "chair", "integrated-plan": "director-of-planning"},
-        ),
+        ("pcpg", PLANNING_TABLE, {"terms-review": "chair", "chair-rotation": "member"}),
         ("pmg", lists.PARTNERSHIP_LINES, {"progress-report": "chair", "budget-plan": "council"}),
     ],
     ids=["pcpg", "pmg"],
