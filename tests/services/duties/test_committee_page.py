@@ -89,7 +89,7 @@ async def test_only_the_review_of_the_terms_is_counted_as_a_review(world):
 async def test_the_review_of_the_terms_is_counted_once_and_listed_once(world):
     parent = await world.adopt(key="south", name="South", channel="C0SOUTH", terms=terms_data())
     await world.do(name_parent, NameParent, SECRETARY, body=world.body, parent=parent.body)
-    world.now += timedelta(days=400)
+    world.now += timedelta(days=330)  # Before next year's review is raised.
     brief = await world.ask(duties_of, DutiesQuery, SECRETARY, body=world.body)
     names = {line.owed.key.partition(":")[0] for line in brief.bodies[0].lines if line.late}
     assert {"terms-review", "date-of-review", "financial-review", "peer-review"} <= names

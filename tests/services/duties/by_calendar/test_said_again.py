@@ -7,6 +7,7 @@ from datetime import date
 
 import pytest
 
+from tests.services.duties.helpers.settling_duties import say
 from tests.support.databases import sqlite_url
 from tests.support.services.reminded import (
     cancel_first_meeting,
@@ -33,6 +34,7 @@ async def test_whoever_owes_it_and_whoever_presides_hear_again_until_it_is_done(
     """Due on 16 December; the secretariat heard by the 19th. Two weeks later is a Saturday after New Year."""
     key = await give(either, GP)
     await cancel_first_meeting(either)
+    await say(either, LEADING, "spending-plan:2027-03-31")  # Or the Lead's list of 29 December would show the action.
     await goes_to(either, london(1, 10, year=2027))
     assert since(await entered(either, key)) == [(LEADING, "chair", "2027-01-04"), (GP, "owner", "2027-01-04")]
     (line,) = await told(either, GP, date(2027, 1, 4), key)
