@@ -115,8 +115,16 @@ def test_an_organisation_that_the_quorum_names_can_be_renamed_but_not_removed():
     ],
 )
 def test_an_error_names_its_line(old, new, more, why):
+    written = load("pcpg")
+    task = {
+        "name": "plan",
+        "title": "Write the plan",
+        "owner": "director-of-planning",
+        "due": {"every_years": 1, "since": "adopted"},
+    }
+    written = replace(written, data={**written.data, "duties": [*written.data["duties"], task]})
     with pytest.raises(UnfitAnswerError) as raised:
-        change(load("pcpg"), "members", **retype("pcpg", old, new), **more)
+        change(written, "members", **retype("pcpg", old, new), **more)
     assert (raised.value.why, raised.value.facts["line"]) == (why, "Director of Planning")
 
 
