@@ -36,7 +36,7 @@ if TYPE_CHECKING:
 
     from bot.services.matters.interests import MatterInterest
     from bot.services.record.similar_matters import Occasion
-    from storage.facts import AgendaItem, Decision, Meeting
+    from storage.facts import AgendaItem, Decision, Meeting, Ratification
     from storage.facts.meeting_entries import MeetingEntry
     from storage.facts.record_corrections import Change, Effect
     from storage.transaction import Transaction
@@ -54,6 +54,9 @@ class Reason(StrEnum):
     ROLE = "role"
     """They represent contractors whom the spending mentions, and have no matching entry in the register."""
     OTHER_ITEM = "other-item"
+
+
+_UNDECLARED = (Reason.REGISTER, Reason.ROLE)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -77,7 +80,10 @@ class _Sign:
 
 
 def list_interest_notes(tx: Transaction, decision: Decision) -> tuple[InterestNote, ...]:
-    """Return the notes on a closed decision, as it will be once any confirmation is given."""
+    """Return the notes on a closed decision, as it will be once any confirmation is given.
+
+    They include an undeclared match for someone who only ratified it, because planned spending has no other vote.
+    """
     facts = load_facts(tx, decision).as_confirmed
     outcome = outcome_now(tx, facts)
     if outcome is None:
@@ -85,11 +91,20 @@ def list_interest_notes(tx: Transaction, decision: Decision) -> tuple[InterestNo
     meeting = tx.meeting(facts.room.meeting) if facts.room else None
     declarers = {conflict.declared_by for conflict in list_declared_on(tx, decision.id)}
     participants = list_participants(tx, tx.terms_on(decision), facts, outcome)
-    return _build_notes(tx, participants, _list_signs(tx, decision, meeting, declarers))
+    notes = _build_notes(tx, participants, _list_signs(tx, decision, meeting, declarers))
+    everyone = {participant.person for participant in participants}
+    later = _list_ratifiers_notes(tx, decision, facts.ratification) if facts.ratification else ()
+    return (*notes, *(note for note in later if note.person not in everyone and note.reason in _UNDECLARED))
 
 
 def list_ratification_notes(tx: Transaction, decision: Decision, entry: MeetingEntry) -> tuple[InterestNote, ...]:
     """Return the notes on a meeting's answer on ratification that is to be confirmed."""
+    return _list_ratifiers_notes(tx, decision, entry)
+
+
+def _list_ratifiers_notes(
+    tx: Transaction, decision: Decision, entry: MeetingEntry | Ratification
+) -> tuple[InterestNote, ...]:
     meeting = tx.meeting(entry.meeting)
     if meeting is None or entry.vote is None:
         return ()

@@ -23,6 +23,7 @@ from tests.services.conflicts.sidesteps import (
     MINIBUS,
     OTHER_ITEM,
     REGISTER,
+    pick_notes,
     plan,
     read_notes,
     read_request,
@@ -33,8 +34,17 @@ from tests.services.conflicts.sidesteps import (
 from tests.services.duties.helpers.interests import declare
 from tests.support.services.deciding import adopt
 from tests.support.services.inbox import Inbox
-from tests.support.services.meeting_world import LEAD, put
-from tests.support.services.meetings.proxy_world import DENTIST, GP, OTHERS, SPENDING, agree, instruct, start
+from tests.support.services.meeting_world import LEAD, called, put
+from tests.support.services.meetings.proxy_world import (
+    DENTIST,
+    GP,
+    OTHERS,
+    SPENDING,
+    agree,
+    ask_to_ratify,
+    instruct,
+    start,
+)
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY, SIGNATORY, terms_data
 from tests.support.services.write_up_world import finish_meeting, record_hands
@@ -220,3 +230,14 @@ async def test_this_matters_reason_comes_before_a_bar_on_a_different_matter(worl
     assert await read_notes(world, decision) == [
         f"{ROLE} They are ruled out of business that was said to be a different matter: Minibus"
     ]
+
+
+async def test_a_gp_who_ratifies_planned_spending_is_added_to_the_unsigned_request(world):
+    meeting = await called(world, kind="ordinary")
+    decision = await world.opened(**FLU, decision_class="planned", plan_line="IMTP 4.2")
+    await world.close(decision)
+    inbox = Inbox(world, "signature-request")
+    assert pick_notes(*await inbox.texts(SIGNATORY)) == []
+    await start(world, meeting, 10)
+    accepted(await ask_to_ratify(world, decision))
+    assert pick_notes(*await inbox.texts(SIGNATORY)) == [ROLE]
