@@ -309,12 +309,14 @@ duties:
     owner: director-of-better-care
     also: [director-of-quality]
     due: {every_months: 3, since: adopted}
+    ladder: {before: [28]}
   - name: delivery-reports
     title: Reports of the BCF Delivery leads group and the Project Groups
     clause: "10.1"
     words: receive reports and give direction to the BCF Delivery leads group, and relevant BCF Project Groups
     reading: regular-is-quarterly
     due: {every_months: 3, since: adopted}
+    ladder: {before: [28]}
   - name: section-256
     title: Review section 256 progress, outcomes and spending
     clause: "2.1"
@@ -322,6 +324,7 @@ duties:
     reading: regular-is-quarterly
     owner: members
     due: {every_months: 3, since: adopted}
+    ladder: {before: [28]}
   - name: risk-register
     title: Review of the Risk Register
     clause: "2.1"
@@ -329,6 +332,7 @@ duties:
     reading: regular-is-quarterly
     owner: members
     due: {every_months: 3, since: adopted}
+    ladder: {before: [28]}
   - name: publication
     title: Publish priorities and commissioning intentions
     clause: App 1
@@ -336,6 +340,7 @@ duties:
     reading: yearly-from-adoption
     owner: members
     due: {every_years: 1}
+    ladder: {before: [28]}
   - name: ccg-budget-start
     title: Start of the CCG's initial budget setting
     clause: 8.1.2
