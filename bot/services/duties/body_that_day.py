@@ -17,7 +17,7 @@ from bot.services.duties.reading_ahead import meetings_that_matter
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.confidence import to_everybody
 from bot.services.people.held_meetings import is_held
-from bot.services.people.looking_at_meetings import presides_or_will
+from bot.services.people.looking_at_meetings import find_expected_chair
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.parents import goes_up
@@ -141,7 +141,7 @@ class BodyThatDay(BodyPeople):
     def running(self, house: MeetingFacts) -> tuple[str, ...]:
         """Return who can run a meeting: the person who chairs it or is to do so, the Chair and the secretaries."""
         chair = self.holders.get(self.terms.may_preside[0]) if self.terms.may_preside else None
-        people = (presides_or_will(house), chair, *self.tx.officers(self.body.id, SECRETARIAT))
+        people = (find_expected_chair(self.tx, house), chair, *self.tx.officers(self.body.id, SECRETARIAT))
         return tuple(dict.fromkeys(person for person in people if person))
 
     def house(self, meeting: Meeting, *, with_attendance: bool = True) -> MeetingFacts:

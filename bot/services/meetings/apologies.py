@@ -22,7 +22,7 @@ from bot.services.people.at_meeting import (
 )
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.chair_order import find_absentees
-from bot.services.people.looking_at_meetings import presides_or_will
+from bot.services.people.looking_at_meetings import find_expected_chair
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.proxy_instructions import apply_instructions
@@ -267,7 +267,7 @@ def share_view(tx: Transaction, command: ShareView) -> ViewGiven | Refusal | Fie
     tx.add_view(view)
     data = {"meeting": meeting.meeting.id, "item": command.item, "of_seat": seat, "words": tx.text(words)}
     tx.log(meeting.body.id, "slack:meeting:view-shared", data)
-    chair = presides_or_will(meeting)
+    chair = find_expected_chair(tx, meeting)
 
     if chair is not None and chair != person:
         tell_at(tx, "view-given", meeting, chair, view.id, view=view.id)

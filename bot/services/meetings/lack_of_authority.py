@@ -58,5 +58,5 @@ def tell_named(tx: Transaction, meeting: MeetingFacts) -> None:
     """Tell those whom someone else named. This waits for the close, when slips are over and corrections can start."""
     for item in tx.items(meeting.meeting.id):
         if item.authority_person and item.authority_person != item.authority_recorded_by:
-            person = item.authority_person
-            tell_at(tx, "authority-recorded", meeting, person, item.id, item=item.id, member=person)
+            person, recorder = item.authority_person, item.authority_recorded_by
+            tell_at(tx, "authority-recorded", meeting, person, item.id, item=item.id, member=person, by=recorder)

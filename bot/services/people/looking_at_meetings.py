@@ -13,6 +13,7 @@ from bot.services.common.roles import Role
 from bot.services.common.visibility import BODY_ROLES
 from bot.services.people.at_meeting import load_meeting, roles_at
 from bot.services.people.covered_business import map_meeting_deputies
+from bot.services.people.in_body import rank_offices
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.people.seats import signing_office
 from storage.facts import Act
@@ -40,14 +41,21 @@ def seen_at(tx: Transaction, house: MeetingFacts, person: str, channel: str = ""
     if person and roles.isdisjoint(BODY_ROLES) and person in map_meeting_deputies(tx, house):
         roles |= {Role.ALTERNATE}  # They left before the end.
     presides = (
-        bool(person) and presides_or_will(house) == person and (house.presider is None or Role.PRESIDING in roles)
+        bool(person)
+        and find_expected_chair(tx, house) == person
+        and (house.presider is None or Role.PRESIDING in roles)
     )
     return roles | {Role.PRESIDING} if presides else roles - {Role.PRESIDING}
 
 
-def presides_or_will(house: MeetingFacts) -> str | None:
-    """Return the person in the chair or, before the meeting, the Chair's stand-in or else the Chair."""
-    seat = house.stand_in or next(iter(house.terms.may_preside), "")
+def find_expected_chair(tx: Transaction, meeting: MeetingFacts) -> str | None:
+    """Return who chairs a meeting or is expected to. Of two alternate Chairs, that is the last one to preside."""
+    return meeting.presider or presides_or_will(meeting, rank_offices(tx, meeting.body.id, meeting.terms))
+
+
+def presides_or_will(house: MeetingFacts, offices: tuple[str, ...] = ()) -> str | None:
+    """Return the person in the chair or, before the meeting, the Chair's stand-in or else the first of `offices`."""
+    seat = house.stand_in or next(iter(offices or house.terms.may_preside), "")
     return house.presider or house.holders.get(seat)
 
 

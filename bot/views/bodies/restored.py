@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from datetime import datetime, timedelta
 from typing import TYPE_CHECKING, Any
 
+from bot.services.common.visibility import WITHHELD
 from bot.text import HOME_ZONE, own, person, strong
 from bot.views.components.blocks import Block, Message, actions, asking_first, button, context, message, note, section
 from bot.views.components.message_data import text_of
@@ -96,7 +97,7 @@ def _render_lost_rulings(business: Mapping[str, Any], zone: str, words: Words) -
         line = words.say("restore-ruling", state=member["state"], who=who)
         is_lost_too = member["lacks_declaration"] and member["state"] != "unruled"
         lines.append(f"{line} {words.say('restore-ruling-undeclared')}" if is_lost_too else line)
-    return section(strong(_get_title(business)), *lines)
+    return section(strong(_get_title(business) or words.called(own(WITHHELD, MAX_TITLE_LENGTH))), *lines)
 
 
 def _cite_business(business: Mapping[str, Any], zone: str, words: Words) -> str:

@@ -8,6 +8,7 @@ import pytest
 
 from bot.rules.facts.record import Choice
 from bot.services.duties.owed import owed_by
+from bot.services.meetings.apologies import ShareView, share_view
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.meetings.tabling import PutDecision, put_decision
@@ -62,3 +63,12 @@ async def test_the_chair_of_the_last_attempt_gives_notice_of_the_dispute(world, 
         await close(world, decision, chair)
         await world.do(close_meeting, CloseMeeting, chair, meeting=meeting)
     assert await list_owners(world, "dispute-notice") == [(chairs[1],)]
+
+
+@pytest.mark.parametrize("chair", [CHIEF, COUNCIL])
+async def test_an_absent_members_views_go_to_the_last_to_preside(world, chair):
+    first, second = await partners(world)
+    await start(world, first, chair, HELD)
+    await world.do(close_meeting, CloseMeeting, chair, meeting=first)
+    await world.do(share_view, ShareView, FINANCE, meeting=second, words="We support the plan.")
+    assert [row["to"] for row in await world.parcels("view-given")] == [chair]

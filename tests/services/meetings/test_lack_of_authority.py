@@ -14,6 +14,8 @@ from bot.services.meetings.attendance import NoteActing, note_acting
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, SettleItem, TakeItem, close_meeting, settle_item, take_item
 from bot.services.minutes.corrections import Correct, correct
+from bot.text import words
+from bot.views.emails import write_text
 from storage.facts import ItemState
 from storage.facts.record_corrections import ItemChange
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, not_agreed, partners
@@ -163,4 +165,8 @@ async def test_a_confidential_title_is_in_neither_the_message_nor_the_task(world
     await close(world, meeting)
     ((message,), (task,)) = await inbox.messages(FINANCE), await list_tasks(world)
     assert TITLE not in f"{message.text} {message.blocks} {task}"
+    (queued,) = await world.parcels("authority-recorded")
+    email = write_text("authority-recorded", await look(world, meeting, FINANCE), queued["data"], words())
+    assert email.startswith("Deferred for authority")
+    assert TITLE not in email
     assert REASON not in (await read_minutes(world, meeting)).partition(TITLE)[0]
