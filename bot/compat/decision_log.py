@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.services.people.confidence import decision_told
+from bot.services.people.confidence import can_read_decision
 from bot.services.read_models.decision_log import Search, choose_bodies, find_imported, find_lines, list_imported
 from storage.facts import Act
 
@@ -33,4 +33,4 @@ def earlier_shown(tx: Transaction, query: EarlierQuery) -> tuple[EarlierDecision
 def decisions_with(tx: Transaction, bodies: Iterable[str], words: str, limit: int) -> tuple[Decision, ...]:
     known = [body for body in map(tx.body, bodies) if body is not None]
     decisions = (tx.decision(line.id) for line in find_lines(tx, known, Search(words=words), limit))
-    return tuple(decision for decision in decisions if decision and decision_told(tx, decision) is decision)
+    return tuple(decision for decision in decisions if decision and can_read_decision(tx, decision))

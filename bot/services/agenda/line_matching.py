@@ -21,7 +21,7 @@ from bot.services.agenda.coming import takes_other_business
 from bot.services.agenda.items import is_automatic, lies_ahead
 from bot.services.agenda.standing import is_place_for_minutes
 from bot.services.matters.labels import is_part_of, is_relative, label_in_order, label_items
-from bot.services.people.confidence import item_told
+from bot.services.people.confidence import can_read_item
 from storage.facts import ItemKind, StandingItem
 
 if TYPE_CHECKING:
@@ -139,7 +139,7 @@ def _match_as_given(
 ) -> list[Match]:
     items = tx.items(meeting.meeting.id)
     matches = [
-        Match(item=item, standing=_get_standing(item), is_hidden=item_told(tx, item, tx.act.person) is not item)
+        Match(item=item, standing=_get_standing(item), is_hidden=not can_read_item(tx, item, tx.act.person))
         for item in items
         if lies_ahead(item)
     ]

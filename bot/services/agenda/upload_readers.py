@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.agenda.items import is_withdrawn
 from bot.services.matters.headings import find_motion_scope
-from bot.services.people.confidence import can_read_shared_paper, decision_told, privy
+from bot.services.people.confidence import can_read_decision, can_read_shared_paper, privy
 from bot.services.people.seats import signs_for
 
 if TYPE_CHECKING:
@@ -28,7 +28,7 @@ def can_read_upload(tx: Transaction, upload: Upload, person: str) -> bool:
     """
     if not upload.item:
         vote = tx.decision(upload.decision) if upload.decision else None
-        return decision_told(tx, vote, person) is vote if vote else bool(person and privy(tx, upload.body, person))
+        return can_read_decision(tx, vote, person) if vote else bool(person and privy(tx, upload.body, person))
     current: list[AgendaItem | None] = [item for item in list_items_with(tx, upload) if not is_withdrawn(item)]
     items = current or [tx.item(upload.item)]
     return None not in items and can_read_shared_paper(tx, filter(None, items), person)

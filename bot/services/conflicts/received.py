@@ -13,7 +13,7 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.conflicts.declaring import read_entry, store_for_ruling
 from bot.services.conflicts.on_decisions import ConflictDeclared, describe_declaration
 from bot.services.conflicts.subjects import VoteSubject, load_vote
-from bot.services.people.confidence import decision_told
+from bot.services.people.confidence import can_read_decision
 from bot.services.people.on_decision import offices
 from bot.services.people.presiding import choose_ruler
 from storage.facts import Act, Conflict
@@ -34,7 +34,7 @@ class RecordVoteInterest:
 def record_vote_interest(tx: Transaction, command: RecordVoteInterest) -> ConflictDeclared | Refusal | FieldErrors:
     """Record only the declaration, tell the member, and ask someone else to rule. It bars nothing until they do."""
     vote = load_vote(tx, command.decision)
-    if vote is None or tx.tabled(command.decision) or decision_told(tx, vote.record) is not vote.record:
+    if vote is None or tx.tabled(command.decision) or not can_read_decision(tx, vote.record):
         return refuse_unknown("no-such-decision")
     decision = vote.record
     roles = offices(tx, decision, vote.terms, tx.act.person)

@@ -12,7 +12,7 @@ from bot.services.matters.shared_interests import list_item_interests
 from bot.services.meetings.joined_matters import list_joins
 from bot.services.meetings.tabling import AGREED, PutDecision
 from bot.services.people.at_meeting import load_meeting, open_at, unfit_at
-from bot.services.people.confidence import decision_told, is_item_hidden
+from bot.services.people.confidence import can_read_decision, is_item_hidden
 from bot.services.read_models.corrected_items import list_applied
 from bot.services.record.chosen_budget import NO_BUDGET
 from bot.services.record.named_votes import was_agreed_without_count
@@ -52,7 +52,7 @@ def list_entered(tx: Transaction, query: ItemQuery) -> list[EnteredMotion]:
         _describe(tx, meeting, item, motion, tabled)
         for motion in list_motions(tx, item)
         if query.about in (item.id, motion.id) and motion.state is DecisionState.CLOSED
-        if decision_told(tx, motion, person) is motion and (tabled := tx.tabled(motion.id))
+        if can_read_decision(tx, motion, person) and (tabled := tx.tabled(motion.id))
     ]
 
 

@@ -34,7 +34,7 @@ from bot.services.minutes.arising import Arising, list_arising, load_arising
 from bot.services.minutes.minutes import will_approval_wait
 from bot.services.own_minutes import can_upload, has_file
 from bot.services.people.chair_order import find_late_officer
-from bot.services.people.confidence import decision_told, is_item_hidden
+from bot.services.people.confidence import can_read_decision, is_item_hidden
 from bot.services.people.meeting_facts import ItemQuery
 from bot.services.people.meeting_hours import before_its_time
 from bot.services.people.places import roles_in
@@ -233,7 +233,7 @@ def _is_motion_hidden(tx: Transaction, step: MeetingStep, entry: ItemBrief | Non
     if (entry.put and entry.is_withheld) or any(is_item_hidden(tx, part, reader) for part in covers):
         return True
     motion = tx.decision(step.decision) if any(put.decision.id == step.decision for put in entry.put) else None
-    return motion is not None and decision_told(tx, motion, reader) is not motion
+    return motion is not None and not can_read_decision(tx, motion, reader)
 
 
 def read_early_closing(tx: Transaction, query: MeetingQuery) -> Console | None:

@@ -25,7 +25,7 @@ from bot.services.corrections.timeline import correct_chair, find_chair, load_ti
 from bot.services.decisions.amounts import money_named
 from bot.services.matters.interests import has_interest
 from bot.services.people.at_meeting import open_at
-from bot.services.people.confidence import decision_told
+from bot.services.people.confidence import can_read_decision
 from bot.services.record.confirmers import choose_meeting_confirmers
 from bot.services.record.disputes import changes_result, matters
 from bot.services.record.named_votes import mark_recorded_vote
@@ -357,9 +357,7 @@ def _needs_second_person(tx: Transaction, effect: Effect, authors: set[str]) -> 
         return True
     if (effect.earlier_text is not None or decision.agreed) and has_avoided_rule(tx, decision):
         return True
-    if any(
-        has_interest(tx, decision.matter, who) or decision_told(tx, decision, who) is not decision for who in authors
-    ):
+    if any(has_interest(tx, decision.matter, who) or not can_read_decision(tx, decision, who) for who in authors):
         return True
     is_unsigned = (
         outcome is not None and outcome.result is Result.CARRIED and Waiting.SIGNATURE not in outcome.waiting_for

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.corrections.lifted_bars import map_rulers
 from bot.services.matters.interests import has_interest
-from bot.services.people.confidence import decision_told
+from bot.services.people.confidence import can_read_decision
 from bot.services.record.confirmers import choose_meeting_confirmers
 from storage.facts.record_corrections import CorrectionState, InterestChange
 
@@ -32,7 +32,7 @@ def list_confirmers(
 
     def is_free(person: str) -> bool:
         return person not in concerned and not any(
-            has_interest(tx, decision.matter, person) or decision_told(tx, decision, person) is not decision
+            has_interest(tx, decision.matter, person) or not can_read_decision(tx, decision, person)
             for decision in decisions
         )
 

@@ -25,7 +25,7 @@ from bot.services.corrections.waiting import (
 from bot.services.minutes.corrections import WORDS_LIMIT
 from bot.services.minutes.minutes import approved_already
 from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
-from bot.services.people.confidence import decision_told
+from bot.services.people.confidence import can_read_decision
 from bot.services.record.ratification_roll import load_as_held
 from bot.services.votes.counts import BY_ORGANISATION
 from storage.facts.record_corrections import (
@@ -264,7 +264,7 @@ def accept_objection(tx: Transaction, command: AcceptObjection) -> Drafted | Ref
 def list_missing(tx: Transaction, preview: Preview, reader: str) -> list[MissingVote]:
     """Return the missing votes that a person can be asked for. On a motion that they may not read, there is none."""
     decisions = ((vote, tx.decision(vote.decision)) for vote in preview.missing)
-    return [vote for vote, decision in decisions if decision and decision_told(tx, decision, reader) is decision]
+    return [vote for vote, decision in decisions if decision and can_read_decision(tx, decision, reader)]
 
 
 def discard_change(tx: Transaction, command: DiscardChange) -> Drafted | Refusal:

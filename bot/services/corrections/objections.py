@@ -11,7 +11,7 @@ from bot.services.corrections.business import map_choices
 from bot.services.corrections.options import list_attendance
 from bot.services.corrections.timeline import list_history
 from bot.services.decisions.meeting_denials import find_departure, list_business
-from bot.services.people.confidence import decision_told
+from bot.services.people.confidence import can_read_decision
 from bot.services.people.stays import NOT_THERE
 from bot.services.record.disputes import dispute_of
 from bot.services.record.outcomes import outcome_now
@@ -70,7 +70,7 @@ def list_objections(tx: Transaction, meeting: MeetingFacts, reader: str | None) 
         dispute = dispute_of(tx, facts)
         is_decisive = dispute is not None and dispute.stops_action and not dispute.again
         for objection in _list_own(tx, meeting, facts) if dispute is not None else ():
-            is_readable = reader is None or decision_told(tx, decision, reader) is decision
+            is_readable = reader is None or can_read_decision(tx, decision, reader)
             if is_readable or not objection.decision:
                 earlier = objections.get(objection.key, objection)
                 words = earlier.words or (_find_words(tx, decision.id, objection.person) if is_readable else "")

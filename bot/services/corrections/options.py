@@ -12,7 +12,7 @@ from bot.services.corrections.agreement import is_consensus
 from bot.services.corrections.business import can_restore, list_closed_motions, list_hands, list_own_votes
 from bot.services.corrections.ratifications import can_be_answered, find_how, list_questions
 from bot.services.corrections.timeline import find_made_room, list_entries, list_history, load_timeline
-from bot.services.people.confidence import decision_told, is_item_hidden
+from bot.services.people.confidence import can_read_decision, is_item_hidden
 from bot.services.people.secretaries import list_implied_secretaries, map_secretary_lines
 from bot.services.people.stays import ARRIVED, find_attenders
 from bot.services.record.named_votes import can_name_voters, is_recorded_vote, was_agreed_without_count
@@ -135,11 +135,11 @@ def list_business(tx: Transaction, meeting: MeetingFacts, reader: str) -> list[B
         row for row in list_questions(tx, meeting) if row.entered or can_be_answered(tx, load_facts(tx, row.decision))
     ]
     return [
-        *(_describe_question(row) for row in questions if decision_told(tx, row.decision, reader) is row.decision),
+        *(_describe_question(row) for row in questions if can_read_decision(tx, row.decision, reader)),
         *(
             _describe_motion(tx, motion)
             for motion in list_closed_motions(tx, meeting.meeting.id)
-            if decision_told(tx, motion, reader) is motion
+            if can_read_decision(tx, motion, reader)
         ),
     ]
 

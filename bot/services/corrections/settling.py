@@ -31,7 +31,7 @@ from bot.services.meetings.quorum import inquorate_there, without_unsent
 from bot.services.minutes.corrections import WORDS_LIMIT, amended
 from bot.services.minutes.minutes import update_draft
 from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
-from bot.services.people.confidence import decision_told
+from bot.services.people.confidence import can_read_decision, decision_told
 from bot.services.people.meeting_hours import before_its_time
 from bot.services.people.stays import ARRIVED
 from bot.services.record.confirmers import are_partners_unanimous, is_answerable, list_authors
@@ -134,7 +134,7 @@ def list_doubts(tx: Transaction, earlier: MeetingFacts, current: MeetingFacts, r
 def _list_unconfirmed(tx: Transaction, meeting: str, reader: str) -> list[DecisionFacts]:
     """Return the motions that await a second person. Only its holder confirms a casting vote, so that is put again."""
     motions = (row for row in list_closed_motions(tx, meeting) if is_answerable(tx, row) and not is_disputed(tx, row))
-    readable = (load_facts(tx, row) for row in motions if decision_told(tx, row, reader) is row)
+    readable = (load_facts(tx, row) for row in motions if can_read_decision(tx, row, reader))
     return [facts for facts in readable if facts.recorded_casting is None]
 
 

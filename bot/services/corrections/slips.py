@@ -15,7 +15,7 @@ from bot.services.corrections.slip_holds import is_own_motion
 from bot.services.corrections.slip_limits import has_lasting_join, may_change_matter
 from bot.services.decisions import committed, rescinding
 from bot.services.matters.shared_interests import has_stake
-from bot.services.people.confidence import decision_told
+from bot.services.people.confidence import can_read_decision
 from bot.services.record.outcomes import list_versions
 from bot.services.record.restored import was_open_in_restore
 from bot.services.record.rules_input import load_facts
@@ -95,7 +95,7 @@ def _is_open_to_slip(tx: Transaction, meeting: MeetingFacts, decision: Decision,
     """`is_altered` is False if only the figures change, as a consequence of another entry."""
     if decision.hold is not None or has_stake(tx, decision, tx.act.person):
         return False
-    if decision_told(tx, decision, tx.act.person) is not decision:
+    if not can_read_decision(tx, decision, tx.act.person):
         return False
     tabled = tx.tabled(decision.id)
     if tabled is None or tabled.meeting != meeting.meeting.id:

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.services.common.messages import refresh_result, send_confidential_copies
 from bot.services.common.permissions import check_permission, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
-from bot.services.people.confidence import decision_told
+from bot.services.people.confidence import can_read_decision
 from bot.services.people.on_decision import offices
 from storage.facts import Act, DecisionState
 from storage.queries.inbox import service_result
@@ -39,7 +39,7 @@ def disclose(tx: Transaction, command: Disclose) -> Disclosed | Refusal:
     terms = tx.terms_on(decision)
     roles = offices(tx, decision, terms, command.act.person)
     finding = check_permission("disclosure", roles, decision=decision, terms=terms, now=tx.now())
-    if finding is None and decision_told(tx, decision) is not decision:
+    if finding is None and not can_read_decision(tx, decision):
         finding = not_met(terms, "item-hidden", "conflicts")
     if finding is not None:
         return refuse(tx, "disclosure", finding, decision)

@@ -14,7 +14,7 @@ from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.decisions.proposals import openers
 from bot.services.decisions.reopening import list_everybody, tell_those_who_acted
-from bot.services.people.confidence import decision_told
+from bot.services.people.confidence import can_read_decision
 from bot.services.people.on_decision import SECRETARIAT, offices
 from bot.services.record.changed_papers import record_changed_papers
 from storage.facts import Act
@@ -55,7 +55,7 @@ def check_may_change_papers(tx: Transaction, decision: Decision, terms: Terms, p
         return finding
     if decision.channel is Channel.MEETING:
         return Finding(code="papers-of-motion", met=False, reading="state")
-    is_hidden = decision_told(tx, decision, person) is not decision
+    is_hidden = not can_read_decision(tx, decision, person)
     return Finding(code="papers-with-interest", met=False, reading="state") if is_hidden else None
 
 

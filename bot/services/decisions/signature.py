@@ -25,7 +25,7 @@ from bot.services.common.permissions import check_permission, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.write_ups import find_release_time, list_held_batches
 from bot.services.decisions.reopening import redraw_earlier
-from bot.services.people.confidence import decision_told
+from bot.services.people.confidence import can_read_decision
 from bot.services.people.on_decision import ROLE_SIGNATORY, offices
 from bot.services.people.presiding import presider
 from bot.services.people.seats import seated_under, signing_under
@@ -264,7 +264,7 @@ def _list_proposers_to_tell(tx: Transaction, facts: DecisionFacts, *, is_signed:
     return [
         person
         for person in list_proposers(tx, decision) - emailed
-        if get_viewer_roles(tx, decision.body, person) and decision_told(tx, decision, person) is decision
+        if get_viewer_roles(tx, decision.body, person) and can_read_decision(tx, decision, person)
     ]
 
 

@@ -10,7 +10,7 @@ from bot.rules.terms.interests import concerns
 from bot.services.common.spending import is_spending
 from bot.services.interests.form import day_in
 from bot.services.matters.headings import Scope, find_motion_scope, find_scope, list_parts
-from bot.services.people.confidence import decision_told, is_item_hidden
+from bot.services.people.confidence import can_read_decision, is_item_hidden
 from bot.services.people.meeting_dates import date_at_meeting, date_decision
 
 if TYPE_CHECKING:
@@ -72,7 +72,7 @@ def list_readable(tx: Transaction, item: AgendaItem, reader: str) -> tuple[list[
     motions = (tabled.decision for tabled in tx.tabled_at(item.meeting) if tabled.item == item.id)
     decisions = []
     for decision in map(tx.decision, filter(None, (item.decision, *motions))):
-        if decision is not None and decision_told(tx, decision, reader) is decision:
+        if decision is not None and can_read_decision(tx, decision, reader):
             decisions.append(decision)
             texts += _list_own_texts(decision)
     return texts, decisions

@@ -17,7 +17,7 @@ from bot.services.interests.confirmations import latest_answers, outstanding, ow
 from bot.services.interests.form import day_in, stands
 from bot.services.matters.interests import get_interest_id
 from bot.services.matters.ruling_sources import is_mistaken_entry
-from bot.services.people.confidence import decision_told, item_told
+from bot.services.people.confidence import can_read_decision, can_read_item, decision_told, item_told
 from bot.services.people.in_body import acting_in, bodies_for, members, roles_in, those_presiding
 from bot.services.people.meeting_dates import date_at_meeting
 from bot.services.people.on_decision import SECRETARIAT
@@ -255,14 +255,14 @@ def _describe(tx: Transaction, entry: Conflict | ItemConflict) -> DeclaredOn | N
 
 def _describe_on_decision(tx: Transaction, conflict: Conflict, decision: Decision) -> DeclaredOn:
     visible = decision_told(tx, decision)
-    shown = conflict if visible is decision else replace(redact(conflict), nature=WITHHELD)
+    shown = conflict if can_read_decision(tx, decision) else replace(redact(conflict), nature=WITHHELD)
     return DeclaredOn(made=shown, title=visible.title, ref=decision.ref, closed_at=decision.closed_at)
 
 
 def _describe_on_item(tx: Transaction, conflict: ItemConflict) -> DeclaredOn:
     stored, meeting = tx.item(conflict.item), tx.meeting(conflict.meeting)
     item = item_told(tx, stored, tx.act.person) if stored else None
-    if item is not stored:
+    if stored and not can_read_item(tx, stored, tx.act.person):
         conflict = replace(redact(conflict), nature=WITHHELD)
     return DeclaredOn(
         made=conflict,

@@ -29,20 +29,23 @@ AWAY = frozenset({Ruling.WITHDRAW, Ruling.SEND_ALTERNATE})
 _OFFICES_WITH_ACCESS = frozenset({SECRETARIAT, Role.SIGNATORY.value})
 
 
-def decision_told(tx: Transaction, decision: Decision, person: str | None = None) -> Decision:
-    """Return the decision itself if `person` may read it, and a redacted copy if not.
+def can_read_decision(tx: Transaction, decision: Decision, person: str | None = None) -> bool:
+    """Return whether `person` may read a decision: it is not confidential, or they are trusted with it.
 
     `person` defaults to the acting user. An empty string means an audience that anyone may be in, such as a channel.
     """
     person = tx.act.person if person is None else person
-    if decision.confidential is None or (person and _can_read_decision(tx, decision, person)):
-        return decision
-    return redact(decision)
+    return decision.confidential is None or can_read_in_confidence(tx, decision, person)
+
+
+def decision_told(tx: Transaction, decision: Decision, person: str | None = None) -> Decision:
+    """Return the decision itself if `person` may read it, and a redacted copy if not."""
+    return decision if can_read_decision(tx, decision, person) else redact(decision)
 
 
 def can_read_in_confidence(tx: Transaction, decision: Decision, person: str) -> bool:
     """Return whether a person may read what is confidential about a decision, even if the rest is now public."""
-    return bool(person) and _can_read_decision(tx, decision, person)
+    return bool(person) and _is_trusted_with_decision(tx, decision, person)
 
 
 def to_everybody(decision: Decision) -> Decision:
@@ -50,11 +53,14 @@ def to_everybody(decision: Decision) -> Decision:
     return decision if decision.confidential is None else redact(decision)
 
 
+def can_read_item(tx: Transaction, item: AgendaItem, person: str) -> bool:
+    """Return whether `person` may read an agenda item. `is_item_hidden` also considers its motions."""
+    return item.confidential is None or (bool(person) and _is_trusted_with_item(tx, item, person))
+
+
 def item_told(tx: Transaction, item: AgendaItem, person: str) -> AgendaItem:
     """Return the agenda item itself if `person` may read it, and a redacted copy if not."""
-    if item.confidential is None or (person and _can_read_item(tx, item, person)):
-        return item
-    return redact(item)
+    return item if can_read_item(tx, item, person) else redact(item)
 
 
 def marks_told(tx: Transaction, marks: Iterable[Marked], person: str) -> tuple[Marked, ...]:
@@ -70,11 +76,11 @@ def is_item_hidden(tx: Transaction, item_id: str, person: str) -> bool:
     item = tx.item(item_id) if item_id else None
     if item is None:
         return False
-    if item_told(tx, item, person) is not item:
+    if not can_read_item(tx, item, person):
         return True
     tabled = () if item.motion_covers is None else tx.tabled_at(item.meeting)
     motions = filter(None, (tx.decision(row.decision) for row in tabled if row.item == item.id))
-    return any(decision_told(tx, motion, person) is not motion for motion in motions)
+    return any(not can_read_decision(tx, motion, person) for motion in motions)
 
 
 def can_read_shared_paper(tx: Transaction, items: Iterable[AgendaItem], person: str) -> bool:
@@ -83,7 +89,7 @@ def can_read_shared_paper(tx: Transaction, items: Iterable[AgendaItem], person: 
     A deputy needs to cover only one of the meetings at which it is confidential.
     """
     confidential = [item for item in items if item.confidential is not None]
-    hidden = [item for item in confidential if item_told(tx, item, person) is not item]
+    hidden = [item for item in confidential if not can_read_item(tx, item, person)]
     if not hidden or not person:
         return not hidden
     members = {member for item in confidential for member in _list_covered_on_item(tx, item, person)}
@@ -104,7 +110,7 @@ def privy(tx: Transaction, body: str, person: str) -> frozenset[Role]:
     return roles if can_see(Shown.CONFIDENTIAL, roles) else frozenset()
 
 
-def _can_read_decision(tx: Transaction, decision: Decision, person: str) -> bool:
+def _is_trusted_with_decision(tx: Transaction, decision: Decision, person: str) -> bool:
     if _is_excluded(tx, decision.matter, tx.conflicts(decision.id), person):
         return False
     if decision.state is DecisionState.OPEN and seats_of(tx, decision, person):
@@ -118,7 +124,7 @@ def _can_read_decision(tx: Transaction, decision: Decision, person: str) -> bool
     return _can_deputy_read(tx, decision.matter, list_covered_on_decision(tx, decision, person))
 
 
-def _can_read_item(tx: Transaction, item: AgendaItem, person: str) -> bool:
+def _is_trusted_with_item(tx: Transaction, item: AgendaItem, person: str) -> bool:
     if _is_excluded_from_item(tx, item, person):
         return False
     if privy(tx, item.body, person) or (person == item.proposed_by and _has_own_role(tx, item.body, person)):

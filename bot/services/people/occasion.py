@@ -9,7 +9,7 @@ from bot.rules.terms.parts import Terms
 from bot.services.common.cover import list_cover_at, list_meeting_cover
 from bot.services.people.addresses import find_unconfirmed, is_unconfirmed_on
 from bot.services.people.at_meeting import named_for
-from bot.services.people.confidence import decision_told
+from bot.services.people.confidence import can_read_decision
 from bot.services.people.elected_officers import map_officers_for_vote
 from bot.services.people.in_body import rank_offices
 from bot.services.people.meeting_facts import MeetingFacts
@@ -52,7 +52,7 @@ class Occasion:
         covering = list_cover_at(tx, decision.body, tx.now(), MandateKind.ALTERNATE) if room is None else []
         others = [(m.seat, m.person) for m in covering if m.is_for_absence and (m.seat, m.person) not in deputies]
         powerless = frozenset((seat, person) for seat, person in deputies if is_unconfirmed_on(tx, decision, person))
-        powerless |= {(seat, person) for seat, person in others if decision_told(tx, decision, person) is not decision}
+        powerless |= {(seat, person) for seat, person in others if not can_read_decision(tx, decision, person)}
         if room is not None:
             powerless |= _find_powerless(tx, decision.body, room.meeting, room.there)
         holders = seated_under(tx, decision.body, terms)

@@ -8,7 +8,7 @@ from bot.rules.conduct.acting import can_deputies_vote
 from bot.services.common.messages import is_decided_alone, notify, notify_about_body
 from bot.services.matters.interests import awaits_answer, get_interest_id
 from bot.services.people.at_meeting import load_meeting, open_at
-from bot.services.people.confidence import item_told
+from bot.services.people.confidence import can_read_item, item_told
 from bot.services.people.item_rulings import list_part_entries, needs_own_request
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.presiding import list_item_rulers, list_vote_rulers
@@ -85,7 +85,7 @@ def describe_item_request(
     """Return the data of a request about an item, without anything that this person may not read."""
     shown = item_told(tx, item, person)
     data = describe_interest(meeting, item, entry) | _describe_parts(tx, entry)
-    return data | ({} if shown is item else {"title": shown.title, "nature": "…"})
+    return data | ({} if can_read_item(tx, item, person) else {"title": shown.title, "nature": "…"})
 
 
 def _describe_parts(tx: Transaction, entry: ItemConflict) -> dict[str, object]:

@@ -19,7 +19,7 @@ from bot.services.corrections.timeline import load_timeline
 from bot.services.corrections.waiting import fingerprint, get_preview, list_waiting
 from bot.services.decisions.meeting_denials import list_business as list_decided
 from bot.services.people.at_meeting import load_meeting
-from bot.services.people.confidence import decision_told, is_item_hidden
+from bot.services.people.confidence import can_read_decision, is_item_hidden
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import meeting_brief
 from bot.services.record.chosen_budget import find_motion_preset, list_offered_budgets
@@ -120,7 +120,7 @@ def _name_decisions(decisions: Sequence[Decision], hidden: frozenset[str]) -> di
 def _find_hidden(tx: Transaction, meeting: MeetingFacts, decisions: Sequence[Decision], reader: str) -> frozenset[str]:
     """Return the IDs of the meeting's items and decisions that a person may not read."""
     items = (item.id for item in tx.items(meeting.meeting.id) if is_item_hidden(tx, item.id, reader))
-    return frozenset((*items, *(row.id for row in decisions if decision_told(tx, row, reader) is not row)))
+    return frozenset((*items, *(row.id for row in decisions if not can_read_decision(tx, row, reader))))
 
 
 def _describe_set(

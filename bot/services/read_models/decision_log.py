@@ -15,7 +15,7 @@ from bot.rules.parsing.days import DateOrder
 from bot.services.common.batch_reads import read_bodies
 from bot.services.common.looking import can_see_in_body
 from bot.services.common.visibility import Shown
-from bot.services.people.confidence import decision_told
+from bot.services.people.confidence import can_read_decision
 from bot.services.people.in_body import bodies_of, body_asked
 from bot.services.read_models.register_lines import build_lines
 from bot.services.read_models.search_terms import Term, find_unread_date, fold, parse_search, read_imported_result
@@ -261,7 +261,7 @@ class _DecisionScorer(_Scorer):
             decisions = [decision for _, row in batch if (decision := tx.decision(row.id))]
             lines = build_lines(tx, self.bodies, decisions)
             for (key, row), decision, line in zip(batch, decisions, lines, strict=True):
-                text = f"{line.ref} {row.text}" if decision_told(tx, decision) is decision else line.ref
+                text = f"{line.ref} {row.text}" if can_read_decision(tx, decision) else line.ref
                 yield key, self.score(row.body, text, line.amount_pence, self._get_day(row), list_outcomes(line)), line
             size = max(min(size * 2, MAX_BATCH), size)
 

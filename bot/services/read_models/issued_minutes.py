@@ -13,7 +13,7 @@ from bot.papers import Paper
 from bot.papers.kept import unpacked
 from bot.services.common.visibility import Readers
 from bot.services.minutes.stored import Source
-from bot.services.people.confidence import decision_told, is_item_hidden, privy
+from bot.services.people.confidence import can_read_decision, is_item_hidden, privy
 from bot.services.people.covered_business import list_current_deputies
 from bot.services.read_models.minutes_editions import list_decisions, list_items
 
@@ -57,7 +57,7 @@ def _is_whole_copy(tx: Transaction, whole: MeetingBrief, edition: EditionBrief, 
     if person and (not had_access or _could_show_confidential_cost(tx, whole, edition)):
         return False
     return not any(is_item_hidden(tx, item, person) for item in edition.items) and all(
-        decision_told(tx, decision, person) is decision for decision in list_decisions(whole)
+        can_read_decision(tx, decision, person) for decision in list_decisions(whole)
     )
 
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.common.visibility import Readers
 from bot.services.people.at_meeting import load_meeting
-from bot.services.people.confidence import decision_told, is_item_hidden
+from bot.services.people.confidence import can_read_decision, is_item_hidden
 from bot.services.people.covered_business import list_current_deputies, map_meeting_deputies
 from bot.services.read_models.meeting import told_to
 from bot.services.read_models.outside import told_outside
@@ -70,7 +70,7 @@ def _list_ids(decisions: Iterable[Decision]) -> tuple[str, ...]:
 def _narrow(tx: Transaction, whole: MeetingBrief, person: str, decisions: list[Decision]) -> EditionBrief:
     """Build the edition for everyone with the same access as `person`, without anything that is theirs alone."""
     items = tuple(item for item in list_items(whole) if not is_item_hidden(tx, item, person))
-    visible = _list_ids(decision for decision in decisions if decision_told(tx, decision, person) is decision)
+    visible = _list_ids(decision for decision in decisions if can_read_decision(tx, decision, person))
 
     def keep(actions: Iterable[ActionPoint]) -> tuple[ActionPoint, ...]:
         return tuple(action for action in actions if not action.item or action.item in items)

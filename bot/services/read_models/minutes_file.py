@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.common.visibility import Readers
 from bot.services.interests.publication import is_publishable
-from bot.services.people.confidence import decision_told, is_item_hidden
+from bot.services.people.confidence import can_read_decision, is_item_hidden
 from storage.facts import Act
 
 if TYPE_CHECKING:
@@ -63,7 +63,7 @@ def describe_file(tx: Transaction, stored: StoredMinutes | None, reader: Reader)
 def _can_read(tx: Transaction, file: MinutesFile, person: str) -> bool:
     decisions = filter(None, map(tx.decision, file.decisions))
     return not any(is_item_hidden(tx, item, person) for item in file.items) and all(
-        decision_told(tx, decision, person) is decision for decision in decisions
+        can_read_decision(tx, decision, person) for decision in decisions
     )
 
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from bot.rules.terms.bands import get_class_title
 from bot.services.common.batch_reads import read_decisions
 from bot.services.common.redaction import redact
-from bot.services.people.confidence import decision_told
+from bot.services.people.confidence import can_read_decision, decision_told
 from bot.services.people.meeting_dates import date_decision
 from bot.services.read_models.decision import RegisterLine
 from bot.services.record.disputes import dispute_on
@@ -32,7 +32,7 @@ def _build_line(tx: Transaction, body: Body, stored: Decision) -> RegisterLine:
     """The outcome is worked out from the stored decision, because its cost can decide which rule applies."""
     decision, outcome = decision_told(tx, stored), read_outcome(tx, stored)
     conditions = read_conditions(tx, stored, outcome)
-    conditions = conditions if decision is stored else redact(conditions)
+    conditions = conditions if can_read_decision(tx, stored) else redact(conditions)
     return RegisterLine(
         id=decision.id,
         ref=decision.ref,
@@ -43,7 +43,7 @@ def _build_line(tx: Transaction, body: Body, stored: Decision) -> RegisterLine:
         decision_class=decision.judged_as,
         class_title=get_class_title(tx.terms_on(decision), decision.judged_as),
         channel=decision.channel,
-        amount_pence=with_cost(tx, decision).amount_pence if decision is stored else None,
+        amount_pence=with_cost(tx, decision).amount_pence if can_read_decision(tx, stored) else None,
         currency=tx.terms(body.terms).currency,
         state=decision.current_state,
         withdrawal=describe_withdrawal(tx, decision),

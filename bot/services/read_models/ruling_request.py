@@ -12,7 +12,7 @@ from bot.services.conflicts.standing_rulings import find_pending_entry
 from bot.services.conflicts.subjects import load_item, load_subject
 from bot.services.matters.interests import find_entry
 from bot.services.matters.ruling_sources import find_recorder, is_mistaken_entry
-from bot.services.people.confidence import item_told
+from bot.services.people.confidence import can_read_item
 from bot.services.people.looking_at_meetings import seen_at
 from bot.services.people.presiding import list_rulers
 from bot.services.people.ruling_requests import describe_item_request
@@ -80,7 +80,7 @@ def _read_item_request(tx: Transaction, entry: ItemConflict, query: RequestQuery
     data = describe_item_request(tx, item.meeting, item.record, entry, reader)
     data["entered_by"] = find_recorder(tx, entry, item.record.matter) or ""
     heading = tx.item(item.record.heading) if item.record.heading else None
-    if heading is not None and item_told(tx, heading, reader) is heading:
+    if heading is not None and can_read_item(tx, heading, reader):
         data["heading"] = heading.title
         data["confidential"] = data["confidential"] or heading.confidential is not None
     return ItemRequest(

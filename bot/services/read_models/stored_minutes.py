@@ -9,7 +9,7 @@ from bot.rules.facts.findings import Waiting
 from bot.services.common.visibility import Readers
 from bot.services.interests.publication import is_publishable
 from bot.services.minutes.stored import describe_reopening, find_stored, list_confidential_items, load_copy
-from bot.services.people.confidence import decision_told, is_item_hidden
+from bot.services.people.confidence import can_read_decision, is_item_hidden
 from bot.services.people.unconfirmed_alternates import latest
 from bot.services.record.disputes import is_disputed
 from bot.services.record.meeting_entries import is_waiting, list_entries
@@ -139,7 +139,7 @@ def _can_read(tx: Transaction, edition: Edition, person: str) -> bool:
         return False
     decisions = filter(None, map(tx.decision, edition.decisions))
     return not any(is_item_hidden(tx, item, person) for item in edition.items) and all(
-        decision_told(tx, decision, person) is decision for decision in decisions
+        can_read_decision(tx, decision, person) for decision in decisions
     )
 
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.agenda.pack_contents import LeftOut, find_left_out
 from bot.services.agenda.upload_readers import can_read_upload, list_item_uploads
-from bot.services.people.confidence import item_told
+from bot.services.people.confidence import can_read_item
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import MeetingBrief, meeting_brief
 from storage.facts import Act
@@ -44,7 +44,7 @@ def list_uploads(tx: Transaction, brief: MeetingBrief, person: str) -> tuple[Ite
         listed = {paper.upload.id for paper in papers}  # Two versions of a vote can share a paper.
         idents = [ident for ident in list_item_uploads(entry.item, entry.about) if ident not in listed]
         is_listed = idents and entry.item.state != "not-taken" and not entry.is_withheld
-        if not is_listed or item_told(tx, entry.item, person) is not entry.item:
+        if not is_listed or not can_read_item(tx, entry.item, person):
             continue
         for upload in filter(None, map(tx.upload, idents)):
             is_open = entry.confidential is None and can_read_upload(tx, upload, "")

@@ -9,7 +9,7 @@ from bot.services.agenda.upload_readers import can_read_upload, list_signatory_u
 from bot.services.common.looking import find_visible_decision, get_viewer_roles
 from bot.services.common.messages import get_body
 from bot.services.decisions.paper_changes import check_may_change_papers, is_party_to
-from bot.services.people.confidence import decision_told
+from bot.services.people.confidence import can_read_decision
 from bot.services.people.seats import signs_for
 from bot.services.read_models.uploads import ItemPaper
 from storage.facts import Act, DecisionState
@@ -75,7 +75,7 @@ def _can_read(tx: Transaction, decision: Decision, person: str) -> bool:
         or signs_for(tx, decision, tx.terms_on(decision), person)
         or (decision.state is DecisionState.OPEN and find_visible_decision(tx, decision.id, person) is not None)
     )
-    return has_part and decision_told(tx, decision, person) is decision
+    return has_part and can_read_decision(tx, decision, person)
 
 
 def _read_proposal(tx: Transaction, proposal: Proposal, person: str) -> VotePapers | None:

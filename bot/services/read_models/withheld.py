@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 from bot.rules.parsing.agendas import list_readings, read_agenda
 from bot.services.common.redaction import redact
-from bot.services.people.confidence import decision_told, is_item_hidden, item_told
+from bot.services.people.confidence import can_read_decision, decision_told, is_item_hidden, item_told
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -85,7 +85,7 @@ def redact_around(tx: Transaction, around: Around, person: str) -> Around:
 
 
 def _is_hidden(tx: Transaction, decision: Decision, person: str) -> bool:
-    return decision_told(tx, decision, person) is not decision
+    return not can_read_decision(tx, decision, person)
 
 
 def _redact_item(tx: Transaction, brief: ItemBrief, person: str) -> ItemBrief:

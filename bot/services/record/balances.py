@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.ledger import State
-from bot.services.people.confidence import decision_told
+from bot.services.people.confidence import can_read_decision
 from bot.services.record.budgets import load_briefs
 from bot.services.record.chosen_budget import find_budget
 from bot.services.record.outcomes import would_end
@@ -42,7 +42,7 @@ class SigningBalances:
 
 def find_balance(tx: Transaction, decision: Decision, reader: str) -> Balance | None:
     """Return what would be left, as `reader` may know it. None if no budget pays, or they may not read the decision."""
-    if decision_told(tx, decision, reader) is not decision:
+    if not can_read_decision(tx, decision, reader):
         return None
     cost = with_cost(tx, decision).amount_pence or 0
     return forecast_balance(tx, find_budget(tx, decision), [(decision, cost)], reader)
@@ -60,7 +60,7 @@ def forecast_balance(
     for decision, cost in costs:
         state = brief.states.get(decision.id)
         is_counted = state is not None and state.is_in_force and cost == with_cost(tx, decision).amount_pence
-        if is_counted or decision_told(tx, decision, reader) is not decision:
+        if is_counted or not can_read_decision(tx, decision, reader):
             continue
         left -= _sum_uncounted(tx, decision, cost, budget.id, reader)
         if decision.confidential is not None and coverage is Coverage.COMPLETE:

@@ -9,7 +9,7 @@ from bot.rules.facts.record import Channel
 from bot.rules.parsing.currencies import STERLING
 from bot.services.common.currency import get_currency
 from bot.services.common.spending import find_spending_word
-from bot.services.people.confidence import decision_told
+from bot.services.people.confidence import can_read_decision
 from bot.services.record.chosen_budget import (
     MoveBrief,
     describe_moves,
@@ -144,7 +144,7 @@ def find_ended_budget(
         line.budget
         for line in list_commitments(tx, (decision for decision in earlier if decision.body == body.id))
         if line.pence and can_replace(channel, line.decision)
-        if decision_told(tx, line.decision, reader) is line.decision
+        if can_read_decision(tx, line.decision, reader)
     ]
     budget = tx.budget(paying[-1]) if paying and paying[-1] else None
     return None if budget is None or budget in list_offered_budgets(tx, body, at) else budget

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.services.common.spending import find_spending_word
-from bot.services.people.confidence import decision_told
+from bot.services.people.confidence import can_read_decision
 from bot.services.people.meeting_dates import date_decision
 from bot.services.record.outcomes import list_versions
 
@@ -89,7 +89,7 @@ def describe_body_moves(tx: Transaction, body: str, reader: str) -> tuple[MoveBr
     return tuple(
         _describe_move(tx, decision, move)
         for move in moves
-        if (decision := tx.decision(move.decision)) and decision_told(tx, decision, reader) is decision
+        if (decision := tx.decision(move.decision)) and can_read_decision(tx, decision, reader)
     )
 
 

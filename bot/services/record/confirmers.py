@@ -9,7 +9,7 @@ from bot.rules.decision.stages import needs_unanimity
 from bot.rules.facts.record import Channel, Choice, Entry
 from bot.services.matters.interests import has_interest
 from bot.services.people.away import find_away
-from bot.services.people.confidence import decision_told
+from bot.services.people.confidence import can_read_decision
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.presiding import presides_there
 from bot.services.people.seats import as_at_meeting, seated_under, terms_on
@@ -235,7 +235,7 @@ def _map_eligible(tx: Transaction, facts: DecisionFacts) -> dict[str, str]:
         newcomers = map_newcomers(tx, meeting, terms)
         excluded |= {*newcomers, *(newcomers[who] for who in facts.room.there.values() if who in newcomers)}
         deputies = {who for seat, who in facts.room.there.items() if seat in facts.room.sent}
-        excluded |= {who for who in deputies if decision_told(tx, decision, who) is not decision}
+        excluded |= {who for who in deputies if not can_read_decision(tx, decision, who)}
         people = map_witnesses(tx, meeting, facts.room.there, holders, is_free)
     return _without_partners(terms, people, _find_own_partners(terms, facts, authors))
 

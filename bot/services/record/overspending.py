@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result
-from bot.services.people.confidence import decision_told
+from bot.services.people.confidence import can_read_decision
 from bot.services.record.balances import Balance, find_balance, forecast_balance
 from bot.services.record.chosen_budget import find_budget
 from bot.services.record.outcomes import get_closing_order, list_replacements, list_versions, outcome_now
@@ -37,7 +37,7 @@ def read_overspending(tx: Transaction, query: OverspendingQuery) -> Balance | No
     """Return the balance of a decision's budget, if it is below zero once the decision is counted."""
     decision, person = tx.decision(query.decision), query.act.person
     budget = find_budget(tx, decision) if decision else ""
-    if decision is None or not budget or decision_told(tx, decision, person) is not decision:
+    if decision is None or not budget or not can_read_decision(tx, decision, person):
         return None
     if query.is_moved:
         balance = forecast_balance(tx, budget, (), person)

@@ -16,7 +16,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.facts.findings import Result
 from bot.rules.ledger import State
 from bot.services.common.batch_reads import read_decisions
-from bot.services.people.confidence import decision_told
+from bot.services.people.confidence import can_read_decision, decision_told
 from bot.services.people.meeting_dates import date_decision
 from bot.services.record.outcomes import list_versions, outcome_now
 from bot.services.record.rules_input import load_facts
@@ -88,7 +88,7 @@ def hide_commitments(
 def list_hidden(tx: Transaction, body: str, reader: str) -> tuple[Decision, ...]:
     """Return a body's closed decisions that `reader` may not read."""
     closed = () if reader == THE_RECORD else tx.confidential_decisions(body)
-    return tuple(decision for decision in closed if decision_told(tx, decision, reader) is not decision)
+    return tuple(decision for decision in closed if not can_read_decision(tx, decision, reader))
 
 
 def could_draw_on(tx: Transaction, decision: Decision, budget: Budget) -> bool:

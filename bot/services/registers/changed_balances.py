@@ -10,7 +10,7 @@ from bot.rules.ledger import State, build_ledger
 from bot.services.common.batch_reads import read_decisions
 from bot.services.common.messages import notify_about_body
 from bot.services.decisions.committed import ask_committed
-from bot.services.people.confidence import decision_told
+from bot.services.people.confidence import can_read_decision
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.chosen_budget import find_budget
 from bot.services.record.ledger_facts import read_versions
@@ -119,7 +119,7 @@ def announce_changed_balances(tx: Transaction, command: ChangedBalancesQuery) ->
         return False
     decisions = {change.decision: row for change in changes if (row := tx.decision(change.decision))}
     for person in tx.officers(body.id, SECRETARIAT):
-        visible = {name for name, row in decisions.items() if decision_told(tx, row, person) is row}
+        visible = {name for name, row in decisions.items() if can_read_decision(tx, row, person)}
         rows = [[change.ref, change.budget, change.cause.value] for change in changes if change.decision in visible]
         if rows:
             data = {"body_name": body.name, "changes": rows}

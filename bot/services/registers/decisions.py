@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Result, Waiting
 from bot.services.common.batch_reads import read_decisions
 from bot.services.common.redaction import redact
-from bot.services.people.confidence import decision_told
+from bot.services.people.confidence import can_read_decision
 from bot.services.people.meeting_dates import date_decision, date_ratification, read_dates
 from bot.services.people.room import is_agreed
 from bot.services.record.decision_status import NO_CONDITIONS, Conditions, DecisionStatus, derive_status
@@ -122,7 +122,7 @@ def build_lines(tx: Transaction, asked: Asked, decisions: Collection[Decision]) 
 
 def _build_line(tx: Transaction, decision: Decision, asked: Asked) -> DecisionLine:
     line = _build_full_line(tx, decision)
-    return line if decision_told(tx, decision, asked.reader) is decision else replace(redact(line), withheld=True)
+    return line if can_read_decision(tx, decision, asked.reader) else replace(redact(line), withheld=True)
 
 
 def _build_full_line(tx: Transaction, decision: Decision) -> DecisionLine:

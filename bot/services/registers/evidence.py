@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
 from bot.services.common.visibility import Shown
-from bot.services.people.confidence import decision_told, item_told
+from bot.services.people.confidence import can_read_decision, can_read_item
 
 if TYPE_CHECKING:
     from bot.services.registers.asked import Asked
@@ -37,7 +37,7 @@ def _has_hidden_business(tx: Transaction, asked: Asked) -> bool:
     """Return whether any confidential decision or item is hidden from the reader, for example by a ruling."""
     body, reader = asked.body.id, asked.reader
     logged = (*tx.decisions(body=body, limit=ALL), *tx.removed_motions(body))
-    if any(decision_told(tx, row, reader) is not row for row in logged):
+    if any(not can_read_decision(tx, row, reader) for row in logged):
         return True
     items = (item for meeting in tx.meetings(body) for item in tx.items(meeting.id))
-    return any(item_told(tx, row, reader) is not row for row in items)
+    return any(not can_read_item(tx, row, reader) for row in items)

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.services.common.spending import is_spending
-from bot.services.people.confidence import item_told
+from bot.services.people.confidence import can_read_item
 from bot.services.people.meeting_dates import date_decision, read_dates
 from bot.services.record.budgets import BudgetBrief, list_spending_decisions, load_briefs
 from bot.services.record.chosen_budget import MoveBrief, describe_body_moves
@@ -364,7 +364,7 @@ def _read_note(tx: Transaction, asked: Asked, sitting: Sitting) -> str:
     if not sitting.financial_log:
         return ""
     items = tx.items(sitting.meeting)
-    open_ = asked.within and all(item_told(tx, item, asked.reader) is item for item in items)
+    open_ = asked.within and all(can_read_item(tx, item, asked.reader) for item in items)
     return sitting.financial_log if open_ else ""
 
 

@@ -9,7 +9,7 @@ from bot.rules.facts.record import Channel
 from bot.rules.terms.by_class import as_for
 from bot.services.common.messages import list_members, notify_about_body
 from bot.services.common.outside_copies import copy_outside
-from bot.services.people.confidence import decision_told
+from bot.services.people.confidence import can_read_decision
 from bot.services.people.moves import find_first_seats, find_seat, list_moves, undo_moves
 from storage.facts.petitions import Backing, Petition, Wanted
 from storage.message_keys import make_key
@@ -154,7 +154,7 @@ def show(tx: Transaction, body: Body, petition: Petition, **more: object) -> Non
         about = petition.decision or str((petition.form or {}).get("after") or "")
         vote = tx.decision(about) if about else None
         for person in list_members(tx, body.id):
-            if vote is None or decision_told(tx, vote, person) is vote:
+            if vote is None or can_read_decision(tx, vote, person):
                 notify_about_body(tx, "petition", body, person, petition.id, data=data, anew=True)
         return
     key, decision = make_key("petition", petition.id), petition.decision
