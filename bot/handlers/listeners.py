@@ -50,7 +50,7 @@ def create_bolt_app(desk: HandlerContext, oauth_flow: AsyncOAuthFlow | None = No
     """Create the app that serves both HTTP and Socket Mode.
 
     There is one listener for each kind of request, which looks the handler up by name. Bolt tries its listeners in
-    turn, so one for each of some 350 handlers would cost more than recording a vote does.
+    turn, so one for each of several hundred handlers would cost more than recording a vote does.
     """
     app = AsyncApp(
         name="quorate",
