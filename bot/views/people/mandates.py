@@ -22,6 +22,7 @@ from bot.views.components.cover import (
 )
 from bot.views.components.message_data import text_of
 from bot.views.decisions.buttons import offer_papers
+from bot.views.decisions.details import kept
 from bot.views.decisions.wording import running
 from bot.views.people.cover_requests import (
     Subject,
@@ -282,6 +283,7 @@ def proxy_ballot(brief: DecisionBrief, data: Data, words: Words) -> Message | No
     blocks = [
         render_heading(lead),
         subject.block,
+        *([section(kept(brief, words))] if brief.confidential is not None else []),
         *([rich(quote(own_lines(brief.text, MAX_PROPOSAL)))] if brief.text else []),
         *offer_papers(brief, words),
         section(*status, words.say("proxy-vote-note", first=first)),

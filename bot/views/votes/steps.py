@@ -21,7 +21,7 @@ from bot.views.components.message_data import text_of
 from bot.views.components.repeated_requests import is_asked_elsewhere
 from bot.views.decisions import buttons
 from bot.views.decisions.consensus import answering, awaits_confirmation, knows_block, move_on, recused, to_answer
-from bot.views.decisions.details import list_early_close
+from bot.views.decisions.details import kept, list_early_close
 from bot.views.decisions.entries import render_entry_request
 from bot.views.decisions.hindrances import disputed, in_dispute
 from bot.views.decisions.interest_notes import render_interest_notes
@@ -230,6 +230,7 @@ def casting_request(brief: DecisionBrief, _data: Data, words: Words) -> Message 
         brief,
         words,
         Heading(words.say("casting-asked")),
+        kept(brief, words),
         Quote(own_lines(brief.text, MAX_TEXT_LENGTH, words.say("cut-here-closed"))),
         words.say("casting-asked-how"),
         words.say("casting-unconfirmed") if Waiting.MEMBER in outcome.waiting_for else "",

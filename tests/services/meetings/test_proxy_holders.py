@@ -16,6 +16,7 @@ from bot.services.votes.show_of_hands import HandsQuery, find_show_of_hands
 from bot.text import words
 from bot.views.messages import render
 from storage.facts import PresenceState
+from tests.support.services.alternates.naming import answer, lodge
 from tests.support.services.inbox import Inbox
 from tests.support.services.meeting_world import LEAD, close, here
 from tests.support.services.meetings.proxy_holders import HOLDER, put_one_vote_short
@@ -97,3 +98,11 @@ async def test_after_the_close_a_request_is_retired_but_never_sent_for_the_first
         assert "proxyvote.for" in await inbox.actions(PEOPLE[HOLDER])
     await close(world, decision)
     assert ["Voting has closed." in text for text in await inbox.texts(PEOPLE[HOLDER])] == [True] * was_asked
+
+
+@pytest.mark.parametrize("reason", ["", "Commercial"])
+async def test_a_holder_is_told_if_the_business_is_confidential(world, reason):
+    await answer(world, await lodge(world, HOLDER, "medicines", None), HOLDER)
+    await world.opened(confidential=reason)
+    (request,) = await Inbox(world, "proxy-ballot").texts(PEOPLE[HOLDER])
+    assert ("Confidential: Commercial" in request) is bool(reason)
