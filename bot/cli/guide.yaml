@@ -21,7 +21,7 @@
   place: C0CLUSTER
   words: "Huw Bevan has no Slack. To vote as him, follow the link in his email and sign in as huw.bevan@dental.example."
   mailbox: true
-  button: Skip to the close
+  button: Skip to the deadline
   deeds:
     - cue: {wait_until: deadline, settle: true}
 - when: {state: open}
@@ -30,7 +30,7 @@
   words: "Voting closes 5 minutes after everyone has voted. Until then, votes stay hidden and can be changed."
   button: Skip to the close
   deeds:
-    - cue: {wait_until: deadline, settle: true}
+    - cue: {wait_until: closes_at, settle: true}
 - when: {may_act: once-signed}
   who: U0SIGNATORY
   place: messages

@@ -45,17 +45,16 @@
     - {do: choose_committee, key: cluster}
     - do: start_vote
       by: U0LEAD
-      days: 4
-      title: Eye tests at home in {village}
-      text: Spend £3,600 on sight tests for housebound people in {village}.
-      amount: "3,600"
-    - {do: vote, choice: for, by: [U0LEAD, U0GP, U0PHARMACY, U0NURSING, U0AHP, U0THIRDSECTOR, U0MEDICINES, U0DEVELOPMENTMANAGER]}
+      days: 2
+      title: Patient survey in {village}
+      text: Ask patients in {village} what they think of the surgery’s opening hours.
+    - {do: vote, choice: for, by: [U0LEAD, U0GP, U0PHARMACY, U0NURSING, U0AHP]}
   steps:
-    - number: 1
-      words: You’re Siân Maddocks, and you haven’t voted on “{title}”. Quorate reminds only those who have yet to vote.
+    - number: 3
+      words: You haven’t voted on “{title}”. Quorate reminds only those who have yet to vote.
       button: Skip to the reminder
       cues: [{wait_until: reminder_at, settle: true}]
-    - number: 2
+    - number: 4
       when: {reminder_at: ""}
       place: messages
       words: Reminders come to your messages. You’re going on leave. On “{title}”, tap “Deputy or proxy”. Choose “Dr Ffion Morris” as your deputy, and tap “Ask deputy”.
@@ -68,12 +67,12 @@
     - when: {voters: ".*U0OPTOMETRY:.*"}
       is_early: true
       words: Siân voted herself, so she needs no deputy. Choose the tour again for a new vote.
-    - number: 3
+    - number: 5
       when: {cover: deputy offered}
       words: "{cover_name} has been asked, and can’t act for you without accepting."
       button: Let them accept
       cues: [{do: accept_as_deputy, nomination: "{cover_id}", by: "{cover_by}"}]
-    - number: 4
+    - number: 6
       when: {cover: deputy accepted}
       words: "{cover_name} is your deputy for this vote, and decides how to vote. Without that vote, the proposal is one short."
       button: Let them vote, then close
@@ -85,6 +84,27 @@
       words: The vote closed with {for} in favour and {needed} needed. Tap “How this was decided” on the result to see who counted.
     - when: {cover: deputy accepted, result: carried, cover_vote: for}
       words: Carried, with {for} in favour and {needed} needed. {cover_name} took your place, and counted towards both the quorum and the majority. “How this was decided” gives the clauses.
+    # The tour's first vote. Its steps come last, so that none of those above hides them.
+    - number: 1
+      when: {title: Patient survey .*, state: open}
+      words: You’re Siân Maddocks. A decision needs a quorum, so half of the members must take part. Don’t vote on “{title}”, and see what happens.
+      button: Skip to the close
+      cues: [{wait_until: closes_at, settle: true}]
+    - number: 2
+      when: {title: Patient survey .*, result: inquorate}
+      words: The vote was not quorate, so nothing was decided, even with {for} in favour. “How this was decided” gives the clause. A deputy counts towards the quorum, so name one next time.
+      button: Start the next vote
+      cues:
+        - do: start_vote
+          by: U0LEAD
+          days: 4
+          title: Eye tests at home in {village}
+          text: Spend £3,600 on sight tests for housebound people in {village}.
+          amount: "3,600"
+        - {do: vote, choice: for, by: [U0LEAD, U0GP, U0PHARMACY, U0NURSING, U0AHP, U0THIRDSECTOR, U0MEDICINES, U0DEVELOPMENTMANAGER]}
+    - when: {title: Patient survey .*, result: carried|lost}
+      is_early: true
+      words: Enough members took part, so the vote was quorate. Choose the tour again, and don’t vote, to see one that isn’t.
 
 - title: Lodge a proxy
   who: U0AHP

@@ -13,17 +13,25 @@ from bot.slack_simulator.frontend.guide import OFF_COURSE, Guide, read_steps
 from bot.slack_simulator.frontend.tours import read_tours
 
 
-def find_step(title, **facts):
+def find_step(title, /, **facts):
     tour = next(tour for tour in read_tours(yaml.safe_load(TOURS.read_text(encoding="utf-8"))) if tour.title == title)
     return [step for step in tour.steps if step.applies_to(defaultdict(str, **facts))][-1]
 
 
 def test_a_visitor_who_votes_is_no_longer_told_to_arrange_cover():
     assert (
-        find_step("Name a deputy", state="open", voters="U0LEAD:for", yet_to_vote="optometry:U0OPTOMETRY").number == 2
+        find_step("Name a deputy", state="open", voters="U0LEAD:for", yet_to_vote="optometry:U0OPTOMETRY").number == 4
     )
     ending = find_step("Name a deputy", state="open", voters="U0LEAD:for U0OPTOMETRY:for")
     assert (ending.is_early, "needs no" in ending.words) == (True, True)
+
+
+def test_a_vote_is_called_not_quorate_only_if_it_was():
+    vote = {"title": "Patient survey in Pentre", "state": "closed"}
+    step = find_step("Name a deputy", **vote, result="inquorate")
+    assert (step.number, "was not quorate" in step.words) == (2, True)
+    ending = find_step("Name a deputy", **vote, result="lost")
+    assert (ending.is_early, "was quorate" in ending.words) == (True, True)
 
 
 def test_a_visitor_who_takes_chairs_action_is_not_told_of_a_vote():
@@ -38,6 +46,7 @@ def test_a_visitor_who_takes_chairs_action_is_not_told_of_a_vote():
     [
         ("Name a deputy", {"state": "open", "interest": "withdraw", "yet_to_vote": "dental:U0DENTAL"}),
         ("Name a deputy", {"state": "open", "cover": "proxy offered", "yet_to_vote": "optometry:U0OPTOMETRY"}),
+        ("Name a deputy", {"state": "withdrawn", "title": "Patient survey in Pentre"}),
         ("Partners who disagree", {"meeting": "past", "stage": "start"}),
         ("Partners who disagree", {"meeting": "gone", "stage": "over"}),
         ("Partners who disagree", {"meeting": "due", "stage": "vote", "state": "open"}),

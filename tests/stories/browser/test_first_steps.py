@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from datetime import timedelta
 
 import pytest
 from playwright.async_api import expect
@@ -23,14 +24,16 @@ async def page(browser, demo, claims_checked):
     await context.close()
 
 
-async def test_the_first_steps_lead_to_a_decision_that_is_carried_signed_and_ratified(page):
+async def test_the_first_steps_lead_to_a_decision_that_is_carried_signed_and_ratified(page, demo):
     guide, act = page.locator("#guide"), page.locator("[data-role=guide-act]")
     await expect(guide).to_contain_text("You’re Anita Desai")
     await expect(act).to_have_count(0)
     await page.locator('[data-action-id="vote.for"]').click()
     await act.get_by_text("Let the others vote").click()
+    before = demo.demo.clock.now()
     await act.get_by_text("Skip to the close").click()
     await act.get_by_text("Act as Alun Griffiths").click()
+    assert demo.demo.clock.now() - before < timedelta(hours=1), "the guide says that voting closes in 5 minutes"
     await page.locator('[data-action-id="signature.sign"]').click()
     await page.locator("[data-role=confirm]").click()
     await act.get_by_text("Act as Carys Llewellyn").click()

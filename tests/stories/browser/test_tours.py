@@ -39,6 +39,8 @@ def check_interest(tx, vote, outcome):
 
 
 def check_deputy(tx, vote, outcome):
+    first = read_outcome(tx, tx.latest([vote.body], limit=2)[1])
+    assert (first.result, first.votes_for, first.present, first.quorum) == (Result.INQUORATE, 5, 5, 6)
     assert len(tx.sent_requests(vote.id, "U0OPTOMETRY")) == 2, "the request to vote, and the reminder"
     ballot = tx.live_ballot(vote.id, "optometry")
     assert (ballot.cast_by, ballot.capacity, ballot.choice) == ("U0ALTERNATE1", Capacity.ALTERNATE, Choice.FOR)
@@ -166,7 +168,7 @@ async def test_the_tours_are_chosen_and_left_by_keyboard(visitor):
 async def test_after_the_first_steps_every_tour_can_be_taken_in_reverse_and_again(visitor, demo):
     page, act = visitor.page, visitor.page.locator("[data-role=guide-act]")
     await page.locator('[data-action-id="vote.for"]').click()
-    for label in ("Let the others vote", "Skip to the close", "Act as Alun Griffiths"):
+    for label in ("Let the others vote", "Skip to the deadline", "Act as Alun Griffiths"):
         await act.get_by_text(label).click()
     await page.locator('[data-action-id="signature.sign"]').click()
     await page.locator("[data-role=confirm]").click()

@@ -78,6 +78,8 @@ async def test_a_tour_says_so_when_the_visitor_does_something_else_and_can_then_
             await slack.press(person, channel, (await workspace.until(find_card, title))["ts"], action)
 
         await ask(do="tour", title="Name a deputy")
+        assert "not quorate, so nothing was decided, even with 5 in favour" in (await ask(do="next"))["words"]
+        await ask(do="next")
         await workspace.advance(timedelta(days=7))
         ending = await ask()
         assert "“Eye tests at home in Pentre” ended before the tour did" in ending["words"]
