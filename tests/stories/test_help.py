@@ -92,11 +92,18 @@ async def test_words_that_people_try_open_the_right_screen(demo):
         "status": "Vote details",
         "quorum": "Vote details",
         "poll": "Start a vote",
+        "chair's action": "Chair’s action",
+        "Chair’s action": "Chair’s action",
+        "chairs action Replace the fridge": "New decision",
     }
     for command, title in (titles | {"extraordinary": "Call a meeting", "new": "New decision"}).items():
         await type_command(demo, CHAIR, command)
         assert demo.slack.view(CHAIR)["title"] == title, command
         await demo.slack.close(CHAIR)
+
+
+async def test_spending_is_another_word_for_budgets(demo):
+    assert shown(await type_command(demo, CHAIR, "spending")) == shown(await type_command(demo, CHAIR, "budgets"))
 
 
 async def test_without_an_open_vote_position_leads_to_the_form_for_views(demo):

@@ -162,14 +162,16 @@ MEANT = {
     **dict.fromkeys(("propose", "poll"), "open"),
     **dict.fromkeys(("cymraeg", "welsh", "english"), "language"),
     **dict.fromkeys(("back", "absence", "cover"), "acting"),
+    **dict.fromkeys(("budget", "spending"), "budgets"),
     "action": "actions",
     "amend": "status",
     "delegate": "away",
-    "budget": "budgets",
     "cancel": "withdraw",
     "rules": "clauses",
 }
 """Other words for a command. Each only shows something or opens a form."""
+_CHAIRS = frozenset({"chair's", "chairs"})
+"""The first word of "chair's action", as `command_typed` returns it."""
 
 CHOSEN = "decision.chosen"
 """The action ID of a button that runs the command in its value."""
@@ -184,6 +186,8 @@ def called_otherwise(typed: str, rest: str, verbs: Iterable[str], words: Words) 
     labels = COMMAND_BY_PHRASE | {words.say(key).lower(): verb for key, verb in keys.items() if words.has(key)}
     if phrase in labels:
         return labels[phrase], ""
+    if typed in _CHAIRS and (second := command_typed(rest))[0] == "action":
+        return "urgent", second[1]
     if typed == "amend":  # Details has no field for words.
         rest = split_argument(rest, {}).reference
     return (MEANT[typed], rest) if typed in MEANT else None
