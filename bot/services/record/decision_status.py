@@ -273,12 +273,15 @@ def _find_undetermined_state(outcome: Outcome) -> State:
 
 
 def _fell_on_tie(outcome: Outcome, conditions: Conditions) -> bool:
-    """An equal vote is not the reason if one more vote in favour would still have been too few."""
     if _has_finding(outcome, "casting-not-given"):
         return True
     is_tie = _has_finding(outcome, "tie", "tie-of-some") or (conditions.loses_ties and is_equal_vote(outcome))
-    is_close = outcome.needed is None or outcome.needed <= outcome.votes_for + 1
-    return is_tie and is_close and not has_casting_vote(outcome)
+    return is_tie and is_within_one_vote(outcome) and not has_casting_vote(outcome)
+
+
+def is_within_one_vote(outcome: Outcome) -> bool:
+    """Return whether one more vote in favour might have been enough. If not, an equal vote is not why it fell."""
+    return outcome.needed is None or outcome.needed <= outcome.votes_for + 1
 
 
 def is_equal_vote(outcome: Outcome) -> bool:

@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
-from bot.services.record.decision_status import is_equal_vote
+from bot.services.record.decision_status import is_equal_vote, is_within_one_vote
 from bot.services.record.status_facts import loses_ties
 
 if TYPE_CHECKING:
@@ -39,16 +39,18 @@ def describe_declined_casting(finding: Finding, who: str, words: Words) -> str:
     return words.say("full-stop", sentence=words.say("casting-declined-by", who=who) + words.cited(finding.clause))
 
 
-def explain_tie(terms: Terms, outcome: Outcome) -> tuple[Finding, ...]:
+def explain_tie(terms: Terms, outcome: Outcome, *, with_any_equal_vote: bool = False) -> tuple[Finding, ...]:
     """Return an outcome's findings as they are to be read, for `word_tie_reason`.
 
-    A tie that the terms make lost gets a finding. Where the tie is what settles the result, or is waiting to, the rules
-    that the ordinary votes fell short of are marked. A casting vote gets the totals that include it.
+    A tie that the terms make lost gets a finding, if it was within one vote of being carried or `with_any_equal_vote`
+    is set. Where the tie is what settles the result, or is waiting to, the rules that the ordinary votes fell short of
+    are marked. A casting vote gets the totals that include it.
     """
     findings = list(outcome.findings)
     position = next((index for index, finding in enumerate(findings) if finding.code in TIES), None)
     if position is None:
-        return (*findings, *_find_lost_tie(terms, outcome))
+        is_relevant = with_any_equal_vote or is_within_one_vote(outcome)
+        return (*findings, *(_find_lost_tie(terms, outcome) if is_relevant else ()))
     tie = findings[position]
     for index in reversed(range(position)):
         finding = findings[index]

@@ -348,7 +348,7 @@ def _describe_votes(put: PutBrief, dispute: Dispute | None, terms: Terms, words:
 
 def _list_findings(put: PutBrief, terms: Terms, words: Words) -> list[str]:
     """Return the decision's own quorum, what settled a tie, and who was missing or defeated the motion."""
-    findings = told_once(explain_tie(terms, put.outcome)) if put.outcome is not None else ()
+    findings = told_once(explain_tie(terms, put.outcome, with_any_equal_vote=True)) if put.outcome is not None else ()
     codes = ("quorum-heads", "casting-vote", *TIES)
     minuted = (finding for finding in findings if finding.code in codes or _names_the_cause(finding))
     lines = ((finding, words.finding(finding, terms)) for finding in minuted)

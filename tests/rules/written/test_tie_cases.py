@@ -32,7 +32,10 @@ terms: cluster
 cases:
   - name: A tie
     decision: {class: ordinary}
-    ballots: {lead: for, gp: for, dental: for, pharmacy: against, nursing: against, ahp: %s}
+    ballots: {
+      lead: for, gp: for, dental: for, optometry: for, medicines: for, third-sector: for, pharmacy: against,
+      nursing: against, mental-health: against, senior-manager: against, development-manager: against, ahp: %s
+    }
     expect: {result: lost}
 """
 
@@ -84,7 +87,7 @@ def test_a_casting_vote_is_never_unmet_and_comes_with_the_totals(explain, castin
 
 @pytest.mark.parametrize(("last_vote", "is_tie"), [("against", True), ("abstain", False)])
 def test_a_tie_that_the_terms_make_lost_is_called_a_tie(explain, last_vote, is_tie):
-    assert ("3 for, 3 against. A tied proposal falls" in explain(CLUSTER % last_vote)) is is_tie
+    assert ("6 for, 6 against. A tied proposal falls" in explain(CLUSTER % last_vote)) is is_tie
 
 
 @pytest.mark.parametrize(

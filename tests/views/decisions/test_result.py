@@ -15,6 +15,7 @@ from bot.services.common.redaction import redact
 from bot.services.read_models.decision import Via
 from bot.views.decisions.card import card
 from bot.views.decisions.result import choices, result, told_once
+from bot.views.decisions.ties import explain_tie
 from bot.views.decisions.wording import following
 from bot.views.messages import RENDER
 from bot.views.votes import explanation as pages
@@ -33,6 +34,22 @@ def test_the_test_that_failed_comes_first():
     assert next(line for line in lines if line.endswith(" met")) == "Quorum: not met"
     assert any(line.startswith("Not met:") and "Cluster Lead" in line for line in lines)
     assert lines[lines.index("Did not vote") + 1].startswith("Cluster Lead, ")
+
+
+@pytest.mark.parametrize(
+    ("kind", "each_way", "is_tie"),
+    [("financial", 3, False), ("financial", 6, False), ("ordinary", 5, False), ("ordinary", 6, True)],
+)
+def test_an_equal_vote_is_called_a_tie_only_if_one_more_vote_would_have_carried_it(kind, each_way, is_tie):
+    """Of 12 members, spending needs 9 in favour and other business needs 7."""
+    sides = [Choice.FOR, Choice.AGAINST] * each_way
+    votes = dict(zip((seat.id for seat in b.terms().seats), sides, strict=False))
+    ballots = tuple(Ballot(seat=seat, choice=choice) for seat, choice in votes.items())
+    outcome = decide(b.terms(), Record(decision_class=kind, channel=Channel.REMOTE, ballots=ballots))
+    lines = explained(b.closed(outcome=outcome, seats=b.seats(voted=votes)))
+    assert ("Majority: tied" if is_tie else "Majority: not met") in lines
+    assert ("A tied proposal falls" in " ".join(lines)) is is_tie
+    assert explain_tie(b.terms(), outcome, with_any_equal_vote=True)[-1].code == "tie", "as the first minutes had it"
 
 
 def test_what_was_not_met_is_the_first_reason_of_a_decision_that_was_lost():
