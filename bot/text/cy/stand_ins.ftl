@@ -35,7 +35,7 @@ case-quorum-stand-in = Wedi’i enwi i weithredu ar ran { Y($chair) }: { $seats 
 
 ## Refusals
 
-finding-not-naming-a-vote-stand-in = Dim ond { Y($chair) } all enwi aelod i weithredu
+finding-not-naming-a-vote-stand-in = Dim ond { Y($chair) } all enwi aelod i weithredu yn ei le
 finding-no-vote-stand-in = Ni all aelod weithredu ar ran { Y($chair) } yn y bleidlais hon
     .next = Gweler Manylion am yr hyn sydd ei angen ar gyfer cworwm.
 finding-stand-in-not-free = Ni all { $person } weithredu yn eich lle yn y bleidlais hon
