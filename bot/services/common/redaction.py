@@ -114,7 +114,7 @@ _PUBLIC_FIELDS = {
     "Room": "meeting there agreed presiding sent vouched objecting had_quorum item has_dispersed lacks_notice",
     "SeatBrief": """
         seat title person alternate answered recused via cast_by since doubled not_counted organisations
-        awaits_alternate proxied voteless over_limit in_count
+        awaits_alternate proxied voteless over_limit in_count successor
     """,
     "Settlement": "subject ref is_accepted votes voters",
     "StandIn": "is_needed person has_responded candidates",

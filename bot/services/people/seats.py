@@ -86,6 +86,19 @@ def as_in_vote(tx: Transaction, decision: Decision, holders: Holders, known: Hol
     return undo_moves(list_moves(tx, decision.body, decision.opened_at), holders, known)
 
 
+def map_successors(tx: Transaction, decision: Decision, terms: Terms, known: Holders) -> dict[str, str]:
+    """Return, by seat, those who joined during a vote between meetings and held the seat when it closed.
+
+    `known` has the members when it opened.
+    """
+    if decision.channel is not Channel.REMOTE or decision.closed_at is None:
+        return {}
+    at = decision.closed_at - timedelta(microseconds=1)
+    moves = list_moves(tx, decision.body, decision.opened_at, at)
+    holders, members = undo_moves(moves, held_on(tx, decision.body, terms, at), known), set(known.values())
+    return {seat: person for seat, person in holders.items() if person and known.get(seat) and person not in members}
+
+
 def list_backdated(tx: Transaction, meeting: Meeting, terms: Terms, until: datetime) -> list[Appointment]:
     """Return the appointments to seats that cover a meeting's day, but were entered between its start and `until`."""
     day = meeting.held_at.astimezone(ZoneInfo(terms.time_zone)).date().isoformat()

@@ -105,6 +105,8 @@ class SeatBrief:
     """The person at the meeting in this seat has no ordinary vote, so the turnout leaves it out."""
     over_limit: bool = False
     """The vote is open, and its deputy can't vote, because of the limit on deputies."""
+    successor: str | None = None
+    """For a closed vote between meetings, the new member who had taken over this seat and did not vote in it."""
 
     @property
     def voter(self) -> str:

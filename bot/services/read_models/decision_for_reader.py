@@ -24,6 +24,7 @@ from bot.services.matters.ruling_sources import find_recorder, is_mistaken_entry
 from bot.services.people.confidence import to_everybody
 from bot.services.people.meeting_dates import date_decision, date_ratification
 from bot.services.people.presiding import Presider, presider, presiding_over
+from bot.services.people.seats import map_successors
 from bot.services.read_models.comments import describe_comments
 from bot.services.read_models.decision import ConflictBrief, DecisionBrief, Replaced, SeatBrief
 from bot.services.read_models.readers import ReaderBrief, add_correcting, add_extending, add_register_matches, reader_on
@@ -114,6 +115,8 @@ def brief_of(
     outcome, presiding, recorded = outcome_now(tx, facts), presider(tx, decision, terms), _recorded(tx, facts, reader)
     signing, reached = _describe_signing(tx, facts, terms, outcome), _read_reached(tx, decision, outcome)
     has_outlook = reckon and decision.state is DecisionState.OPEN
+    seats = _add_successors(tx, facts, terms, _list_seats(tx, facts, terms, outcome, reached))
+    others = (*reached.officers, *(seat.successor for seat in seats if seat.successor))
     brief = DecisionBrief(
         **_describe_opening(tx, decision, terms),
         funding=funding_of(tx, decision, reader=viewer),
@@ -121,7 +124,7 @@ def brief_of(
         outlook=_build_outlook(facts, terms, reader, now, certainty=certainty) if has_outlook else None,
         outcome=outcome,
         announced=decision.outcome,
-        seats=_list_seats(tx, facts, terms, outcome, reached),
+        seats=seats,
         conflicts=_list_conflicts(tx, facts, terms),
         nominations=facts.nominations,
         proxies=_list_proxies(facts, terms, reader),
@@ -133,7 +136,7 @@ def brief_of(
         attendees=tx.attendees(body.id),
         **_describe_turnout(facts, terms),
         chosen=_find_proxy_choices(facts, reader),
-        **(_name_people(tx, facts, signing, recorded, reached.officers, with_proposer=is_full) if names else {}),
+        **(_name_people(tx, facts, signing, recorded, others, with_proposer=is_full) if names else {}),
         **_describe_stage(facts) | (describe_comments(tx, decision, reader or "") if is_full else {}),
         money=money_brief(tx, decision, presiding.person if presiding else None),
         **_describe_recorded(tx, facts, recorded),
@@ -163,6 +166,19 @@ def _list_seats(
         return seats
     agreeing = {vote.seat for votes in (facts.ballots, facts.proxy_votes) for vote in votes}
     return tuple(replace(seat, voted=None) if seat.seat in agreeing else seat for seat in seats)
+
+
+def _add_successors(
+    tx: Transaction, facts: DecisionFacts, terms: Terms, seats: tuple[SeatBrief, ...]
+) -> tuple[SeatBrief, ...]:
+    """A closed vote keeps the members that it opened with, but an unused vote may have passed to someone else."""
+    unused = {seat.seat for seat in seats if seat.person and not seat.has_voted and seat.via is None}
+    if facts.decision.state is not DecisionState.CLOSED or not unused:
+        return seats
+    voters = {ballot.cast_by for ballot in facts.ballots} | {response.person for response in facts.consensus.values()}
+    joined = map_successors(tx, facts.decision, terms, facts.holders)
+    successors = {seat: person for seat, person in joined.items() if seat in unused and person not in voters}
+    return tuple(replace(seat, successor=successors[seat.seat]) if seat.seat in successors else seat for seat in seats)
 
 
 def _add_stand_in(tx: Transaction, facts: DecisionFacts, brief: DecisionBrief) -> DecisionBrief:

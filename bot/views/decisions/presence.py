@@ -84,7 +84,14 @@ def silent(brief: DecisionBrief) -> list[SeatBrief]:
 
 def did_not_answer(brief: DecisionBrief, words: Words) -> list[str]:
     """Name the members who were asked to vote and have not."""
-    return [words.called(holder_of(brief.terms, seat.seat, words)) for seat in silent(brief)]
+    return [_name_last_holder(brief, seat, words) for seat in silent(brief)]
+
+
+def _name_last_holder(brief: DecisionBrief, seat: SeatBrief, words: Words) -> str:
+    """Name the member who had the vote at the close. Words that hold no names give the role's title."""
+    if seat.successor and seat.seat in words.held:
+        return words.say("voter-joined-late", who=by_names(brief, [seat.successor], words))
+    return words.called(holder_of(brief.terms, seat.seat, words))
 
 
 def spoken_for(brief: DecisionBrief, seat: str) -> bool:
