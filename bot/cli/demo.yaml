@@ -105,7 +105,7 @@ decision:
   title: Wound-care clinic at Rhydfelin health centre
   text: >-
     Spend up to £12,500 from the cluster's delegated budget to run a nurse-led wound-care clinic two mornings a week,
-    for six months. Priority 2 of the cluster plan; the district nurses and the pharmacy have agreed the rota.
+    for six months. Priority 2 of the cluster plan; the district nurses have agreed the rota.
     An evaluation follows.
   class: financial
   amount: "12,500"
