@@ -34,7 +34,7 @@ def texts(r, user):
 
 async def test_five_answers_are_taken_and_no_more(r, pressed):
     for number in range(5):
-        assert (await send(pressed[1], text=str(number)))[0] == 200
+        assert (await send(pressed[1], text=str(number), replace_original=False))[0] == 200
     assert await send(pressed[1], text="5") == (404, {"ok": False, "error": "used_url"})
     assert texts(r, "U0ANN") == ["hello", "card", "0", "1", "2", "3", "4"]
     assert texts(r, "U0BEN") == ["hello", "card"]
@@ -54,7 +54,7 @@ async def test_an_address_that_was_never_given_is_expired(r):
 
 
 async def test_the_sdks_webhook_client_can_answer_the_whole_channel(r, pressed):
-    answer = await AsyncWebhookClient(pressed[1]).send(text="for all", response_type="in_channel")
+    answer = await AsyncWebhookClient(pressed[1]).send(text="for all", response_type="in_channel", replace_original=False)
     assert answer.status_code == 200
     assert texts(r, "U0BEN") == ["hello", "card", "for all"]
 
@@ -64,6 +64,11 @@ async def test_the_original_is_replaced_or_deleted(r, pressed):
     assert texts(r, "U0BEN") == ["hello", "new"]
     await send(pressed[1], delete_original=True)
     assert texts(r, "U0BEN") == ["hello"]
+
+
+async def test_the_original_is_replaced_for_everyone_unless_the_app_says_otherwise(r, pressed):
+    await send(pressed[1], text="psst", response_type="ephemeral")
+    assert texts(r, "U0BEN") == ["hello", "psst"]
 
 
 async def test_an_ephemeral_original_is_replaced_for_its_reader(r, slack, listen):

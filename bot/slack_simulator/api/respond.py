@@ -46,6 +46,7 @@ async def serve(stage: Stage, request: web.Request) -> web.StreamResponse:
 def answer(stage: Stage, reply: Reply, sent: Json) -> tuple[Channel, Message | None]:
     """Apply a post to a response URL: replace or delete the original message, or add a new one.
 
+    The message whose button was pressed is replaced for all its readers, unless `replace_original` is false.
     A new message is ephemeral unless `response_type` is "in_channel".
     """
     world = stage.world
@@ -56,7 +57,7 @@ def answer(stage: Stage, reply: Reply, sent: Json) -> tuple[Channel, Message | N
             world.delete(channel, original)
         return channel, original
     text, blocks = compose(sent.get("text"), sent.get("blocks"), most=MAX_TEXT_LENGTH, fresh=world.fresh())
-    if sent.get("replace_original") and original is not None:
+    if sent.get("replace_original") is not False and original is not None:
         world.edit(channel, original, text=text, blocks=blocks)
         return channel, original
     thread = sent.get("thread_ts")

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import Any
 
+from bot.slack_simulator.blocks.additions import add_slack_properties
 from bot.slack_simulator.blocks.surfaces import check_view, name_blocks
 from bot.slack_simulator.errors import Json, SlackError
 from bot.slack_simulator.workspace.inputs import Raw, fill, same_fields, slack_state
@@ -134,6 +135,7 @@ class Modals:
             "clear_on_close": False,
             "notify_on_close": False,
             **view.given,
+            "blocks": add_slack_properties(view.blocks),
             "state": slack_state(view.blocks, view.raw),
             "hash": view.hash,
             "root_view_id": view.root,

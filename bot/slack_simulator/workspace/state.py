@@ -48,7 +48,7 @@ class Person:
             "name": self.name,
             "deleted": self.kind == "deactivated",
             "profile": profile,
-            "is_bot": self.kind == "bot",
+            "is_bot": self.kind == "bot" and self.id != "USLACKBOT",  # Slack does not mark Slackbot as a bot.
             "is_app_user": False,
             "updated": self.updated,
         }
@@ -99,7 +99,7 @@ class Message:
     def as_json(self, *, team: str, metadata: bool = False) -> Json:
         """Return Slack's message object, with its metadata only if `metadata` is set."""
         payload: Json = {"type": "message", "user": self.user, "ts": self.ts, "text": self.text, "team": team}
-        if self.bot_id:
+        if self.bot_id and not self.files:  # A file that an app shares can come back as its bot user's own message.
             payload |= {"bot_id": self.bot_id, "app_id": self.app_id}
         if self.blocks:
             payload["blocks"] = self.blocks

@@ -39,6 +39,7 @@ people:
   - {id: U0GUEST, name: jo.fenwick, real_name: Jo Fenwick, title: Patient participation forum, group: Guests and strangers, kind: guest}
   - {id: U0STRANGER, name: victor.lane, real_name: Victor Lane, title: From another organisation's Slack, group: Guests and strangers, kind: stranger, team: T0ELSEWHERE}
   - {id: U0LEAVER, name: ken.barlow-price, real_name: Ken Barlow-Price, title: Retired dental lead (account closed), group: Guests and strangers, kind: deactivated}
+  - {id: USLACKBOT, name: slackbot, real_name: Slackbot, group: Apps, kind: bot}
   # --- the Pan Cluster Planning Group: the other twelve of its thirteen seats; the cluster lead is U0LEAD ---
   - {id: U0EXECUTIVESPONSOR, name: delyth.amos, real_name: Delyth Amos, title: Executive Sponsor, group: Pan Cluster Planning Group}
   - {id: U0DIRECTOROFSOCIALSERVICES, name: robert.ashdown, real_name: Robert Ashdown, title: Director of Social Services, group: Pan Cluster Planning Group}
