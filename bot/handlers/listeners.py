@@ -5,6 +5,7 @@ from __future__ import annotations
 import logging
 import re
 from collections.abc import Awaitable, Callable, Mapping
+from dataclasses import replace
 from functools import partial
 from typing import Any
 
@@ -19,6 +20,7 @@ from slack_bolt.response import BoltResponse
 from bot.handlers import ACTIONS, COMMAND, EVENTS, VERBS, VIEWS
 from bot.handlers.core import interactions
 from bot.handlers.core.context import RUN_MEETING, Answer, Handler, HandlerContext, restore_slack_ids
+from bot.handlers.core.documented import drop_undocumented
 from bot.handlers.core.incidents import log_unhandled_error, reject_malformed, report_incident
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.linked_accounts import replace_accounts
@@ -137,6 +139,8 @@ class ParseInteraction(AsyncMiddleware):
         if parse is not None:
             try:
                 interaction = parse(req.body, req.context)
+                if interaction.view.get("type") == "modal":  # Handlers send a modal's own blocks back to Slack.
+                    interaction = replace(interaction, view=drop_undocumented(interaction.view))
             except interactions.PARSE_ERRORS as error:
                 return reject_malformed(error)
             organisation, wide = req.context.enterprise_id or "", bool(req.context.is_enterprise_install)

@@ -7,6 +7,7 @@ import re
 import pytest
 
 from bot.handlers import VIEWS
+from bot.handlers.core.documented import drop_undocumented
 from bot.views.components.form import MORE
 from bot.views.console.write_up import ROW
 from bot.views.messages import AT_MEETINGS, RENDER, RENDER_DAILY
@@ -201,3 +202,18 @@ async def test_every_screen_keeps_to_the_style(screens):
     assert not faults, "\n".join(faults)
     assert not RETIRED_FORMS & {screen.kind for screen in screens}
     assert render_page(screens).count("<figure>") == len(screens)
+
+
+def _add_unknown_property(node):
+    if isinstance(node, list):
+        return [_add_unknown_property(item) for item in node]
+    if isinstance(node, dict):
+        return {"added_by_slack": 1} | {name: _add_unknown_property(value) for name, value in node.items()}
+    return node
+
+
+async def test_whatever_slack_adds_to_a_modal_is_dropped_and_nothing_else(screens):
+    for screen in screens:
+        if screen.surface == "modal":
+            cleaned = drop_undocumented({"blocks": _add_unknown_property(screen.blocks)})
+            assert cleaned["blocks"] == screen.blocks, screen.name
