@@ -35,8 +35,8 @@ _ADVICE_BY_ERROR = {
     "not_allowed_token_type": "Wrong type of token. Copy the bot token (xoxb-...) from “OAuth & Permissions”.",
     "token_revoked": "Install the app again, and set the new token.",
     "token_expired": (
-        "The app has token rotation on, which Slack cannot turn off. Create a new app from `quorate manifest`, "
-        "or install by OAuth (SLACK_CLIENT_ID), which renews tokens."
+        "The app has token rotation on, which Slack cannot turn off. Create a new app from `quorate manifest` "
+        "(paste it into the YAML tab), or install by OAuth (SLACK_CLIENT_ID), which renews tokens."
     ),
     "account_inactive": "The app was removed from the workspace. Install it again, and set the new token.",
 }

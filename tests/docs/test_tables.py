@@ -28,7 +28,7 @@ from tests.support.docs.pages import PAGES, ROOT, cells, found, no, prose, quote
 DOCS = ROOT / "docs"
 SLACKS_OWN_LABELS = (
     *("Create New App", "From a manifest", "Basic Information", "Display Information", "Install App", "Collaborators"),
-    *("Manage Distribution", "Activate Public Distribution"),
+    *("Manage Distribution", "Activate Public Distribution", "App Manifest", "YAML"),
 )
 
 

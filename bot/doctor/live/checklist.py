@@ -6,7 +6,7 @@ from bot.doctor.installations import uses_oauth
 from bot.settings import Settings
 
 _ALWAYS = (
-    "Paste the output of `quorate manifest` into “App Manifest” in the app's settings. Slack accepts it.",
+    "Paste the output of `quorate manifest` into the YAML tab of the app's “App Manifest” page. Slack accepts it.",
     (
         "Make a private channel with Quorate, you and two helpers: a secretary and a signatory. Type the commands "
         "below there."
