@@ -160,7 +160,10 @@ class WebContext(HandlerContext):
     async def words(self, tap: Interaction) -> Words:
         return (await HandlerContext.words(self, tap)).away()
 
-    async def send_ephemeral(self, tap: Interaction, said: str, blocks: Sequence[Block] | None = None) -> None:
+    async def send_ephemeral(
+        self, tap: Interaction, said: str, blocks: Sequence[Block] | None = None, **_routes: bool
+    ) -> None:
+        """Show a note on the page, which has no conversation and no response URL."""
         await self.client.chat_postEphemeral(channel="", user=tap.act.person, text=said, blocks=blocks)
 
     async def call_with_deadline(self, call: Any, most: float | None = None) -> Any:  # noqa: ARG002

@@ -12,7 +12,8 @@ import structlog
 from slack_bolt.response import BoltResponse
 from slack_sdk.errors import SlackClientError
 from slack_sdk.web.async_client import AsyncWebClient
-from slack_sdk.webhook.async_client import AsyncWebhookClient
+
+from bot.handlers.core.private_answers import post_to_response_url
 
 log = structlog.get_logger(__name__)
 
@@ -66,7 +67,4 @@ async def _send(client: AsyncWebClient, request: Payload, payload: Payload) -> N
     if payload.get("view"):
         await client.views_update(view_id=request["view"]["id"], view=payload["view"])
         return
-    webhook = AsyncWebhookClient(str(request["response_url"]), session=client.session, retry_handlers=[])
-    answer = await webhook.send_dict(dict(payload))
-    if answer.status_code != 200:  # noqa: PLR2004  HTTP OK
-        raise SlackClientError
+    await post_to_response_url(client, str(request["response_url"]), dict(payload))

@@ -152,6 +152,7 @@ async def test_when_slack_will_not_show_it_where_it_was_tapped_it_comes_as_a_dir
 ):
     monkeypatch.setitem(handlers.ACTIONS, "vote.for", stumble)
     workspace.slack.weather.add(method="chat.postEphemeral", kind="error", code="internal_error")
+    workspace.slack.weather.add(method="response_url", kind="server_error")
     with pytest.raises(DeskError):
         await workspace.tap(DENTAL, "vote.for")
     said = await workspace.told(DENTAL, "Nothing was recorded")

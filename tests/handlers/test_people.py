@@ -14,6 +14,7 @@ from bot.handlers.core import slack_people as people
 from bot.handlers.core.context import HandlerContext
 from bot.handlers.core.slack_people import fetch_all_people, fetch_person_if_unknown, read_person
 from bot.services.bodies.known_people import PersonQuery, is_known
+from bot.services.bodies.languages import ChooseLanguage, Language, choose_language
 from storage.facts import Act, PersonKind
 from storage.store import open_store
 from tests.support.databases import sqlite_url
@@ -81,6 +82,24 @@ async def test_somebody_unknown_is_looked_up_once_and_then_known(store):
 async def test_where_slack_does_not_answer_they_stay_unknown_and_nothing_breaks(store, trouble):
     await fetch_person_if_unknown(HandlerContext(store, Slack(trouble)), TAP, "U9")
     assert not await _known(store, "U9")
+
+
+async def test_a_change_of_language_or_time_zone_in_one_process_reaches_the_next_request_in_another(store):
+    first, second = HandlerContext(store, Slack()), HandlerContext(store, Slack())
+
+    async def set_zone(zone):
+        await people.on_user_change(first, SimpleNamespace(act=TAP.act, event={"user": profile("U1", tz=zone)}))
+
+    async def read_in_new_request():
+        second.begin()
+        words = await second.words(TAP)
+        return words.language, words.reader_zones
+
+    await asyncio.create_task(set_zone("Europe/London"))
+    assert await asyncio.create_task(read_in_new_request()) == ("en", {"Europe/London"})
+    await asyncio.create_task(set_zone("Asia/Tokyo"))
+    await first.run(choose_language, ChooseLanguage(act=TAP.act, language=Language.WELSH))
+    assert await asyncio.create_task(read_in_new_request()) == ("cy", {"Asia/Tokyo"})
 
 
 async def test_all_pages_are_read_and_what_slack_refuses_is_asked_again(store, monkeypatch):

@@ -11,13 +11,13 @@ from contextvars import ContextVar
 from dataclasses import dataclass, field
 from typing import Any, Protocol, TypeVar
 
-import aiohttp
-from slack_sdk.errors import SlackApiError, SlackClientError
+from slack_sdk.errors import SlackApiError
 from slack_sdk.web.async_client import AsyncWebClient
 
 from bot.handlers.core.choices import add_suffixes
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.open_homes import OpenHomes
+from bot.handlers.core.private_answers import PrivateAnswer
 from bot.handlers.core.vote_rate import VoteRate
 from bot.oauth.accounts import Accounts
 from bot.page_links import can_serve_pages
@@ -30,7 +30,6 @@ from bot.views.components.blocks import Message
 from bot.views.components.typed_words import keep_words
 from bot.views.console.position import Position
 from bot.views.console.screen import read_position
-from bot.views.notifications import as_rich_text
 from storage.store import Command, Store
 from storage.transaction import Transaction
 
@@ -46,6 +45,8 @@ MAX_FORMS = 1_000
 _recorded: ContextVar[bool] = ContextVar("recorded", default=False)
 _stale: ContextVar[bool] = ContextVar("stale", default=False)
 _deadline: ContextVar[float] = ContextVar("deadline", default=math.inf)
+_readers: ContextVar[dict[tuple[str, str], Audience]] = ContextVar("readers")
+"""Languages and time zones, by workspace and person. They last one request, because any process may change them."""
 FROM_HOME = "home."
 """The prefix of the external ID of a modal that was opened from Home, directly or through another modal."""
 FROM_CHANNEL = "in."
@@ -105,7 +106,6 @@ class HandlerContext:
     open_homes: OpenHomes = field(default_factory=OpenHomes)
     restored_teams: dict[str, bool] = field(default_factory=dict)
     """Whether each workspace has been restored from a backup. That cannot change while Quorate runs."""
-    _languages: dict[tuple[str, str], Audience] = field(default_factory=dict)
     _forms: dict[str, _OpenForm] = field(default_factory=dict)
     _background_tasks: set[asyncio.Task[Any]] = field(default_factory=set)
     vote_rate: VoteRate = field(default_factory=VoteRate)
@@ -124,6 +124,7 @@ class HandlerContext:
         """Reset the state for a new request, and start its deadline."""
         _recorded.set(False)
         _stale.set(False)
+        _readers.set({})
         self.restart_deadline()
 
     def restart_deadline(self) -> None:
@@ -204,19 +205,19 @@ class HandlerContext:
 
     async def words(self, tap: Interaction) -> Words:
         """Return the message catalogue for the person's language and time zone."""
-        key = (tap.act.team, tap.act.person)
-        if key not in self._languages:
-            self._languages[key] = await self.read(read_private_audience, AudienceQuery(act=tap.act))
-        reader = self._languages[key]
+        readers, key = _readers.get({}), (tap.act.team, tap.act.person)
+        if key not in readers:
+            readers[key] = await self.read(read_private_audience, AudienceQuery(act=tap.act))
+        reader = readers[key]
         return words(reader.language).at(self.store.estimate_now()).for_zones(reader.zones)
 
     def forget_language(self, tap: Interaction) -> None:
-        """Drop the cached language after the person changes it."""
+        """Make the rest of this request use the language that the person has just chosen."""
         self.forget_profile(tap.act.team, tap.act.person)
 
     def forget_profile(self, team: str, person: str) -> None:
-        """Drop a person's cached language and time zone."""
-        self._languages.pop((team, person), None)
+        """Make this request read a person's language and time zone again."""
+        _readers.get({}).pop((team, person), None)
 
     async def open_modal(self, tap: Interaction, view: Mapping[str, Any]) -> None:
         """Open a modal. Its trigger expires in three seconds, so this cannot go through the outbox.
@@ -240,19 +241,23 @@ class HandlerContext:
     async def _keep_typed(self, tap: Interaction, view: Mapping[str, Any]) -> Mapping[str, Any]:
         return keep_words(view, tap.typed, await self.words(tap)) if tap.typed else view
 
-    async def send_ephemeral(self, tap: Interaction, said: str, blocks: Sequence[dict[str, Any]] | None = None) -> None:
-        """Show a message to this person alone, where they acted or wrote. Failures are ignored."""
-        if tap.channel:
-            place: dict[str, Any] = {"channel": tap.channel}
-            if thread := tap.event.get("thread_ts"):
-                place["thread_ts"] = thread
-            posting = self.client.chat_postEphemeral(**place, user=tap.act.person, text=said, blocks=blocks)
-            with suppress(SlackClientError, aiohttp.ClientError, TimeoutError):
-                await self.call_with_deadline(posting)
+    async def send_ephemeral(
+        self,
+        tap: Interaction,
+        said: str,
+        blocks: Sequence[dict[str, Any]] | None = None,
+        *,
+        replace: bool = False,
+        or_direct: bool = False,
+    ) -> None:
+        """Show a message to this person alone, where they acted or wrote. `PrivateAnswer.send` explains the options."""
+        answer = PrivateAnswer(self.store, self.client, tap, said, blocks)
+        with suppress(TimeoutError):  # It is still sent, after the acknowledgement.
+            await self.call_with_deadline(answer.send(tap.channel, replace=replace, or_direct=or_direct))
 
     async def confirm(self, tap: Interaction, outcome: Message) -> Answer:
         """Close a submitted form. Show its outcome privately where it was opened, or else by direct message."""
-        self.run_in_background(self._send_privately(find_origin(tap), tap.act.person, outcome))
+        self.send_in_order(tap, [outcome])
         return {"response_action": "clear"}
 
     def send_in_order(self, tap: Interaction, messages: Sequence[Message], *, is_direct: bool = False) -> None:
@@ -263,18 +268,10 @@ class HandlerContext:
 
         async def send() -> None:
             for message in messages:
-                await self._send_privately("" if is_direct else find_origin(tap), tap.act.person, message)
+                answer = PrivateAnswer(self.store, self.client, tap, message.text, message.blocks)
+                await answer.send("" if is_direct else find_origin(tap), or_direct=True)
 
         self.run_in_background(send())
-
-    async def _send_privately(self, channel: str, person: str, outcome: Message) -> None:
-        content: dict[str, Any] = {"text": outcome.text, "blocks": outcome.blocks}
-        if channel:
-            with suppress(SlackClientError, aiohttp.ClientError, TimeoutError):
-                await self.client.chat_postEphemeral(channel=channel, user=person, **content)
-                return
-        content["blocks"] = as_rich_text(outcome).blocks  # Unlike an ephemeral reply, this notifies.
-        await self.client.chat_postMessage(channel=person, unfurl_links=False, unfurl_media=False, **content)
 
     async def update_modal(self, tap: Interaction, view: Mapping[str, Any]) -> bool:
         """Replace the open modal, unless a later press or submission in it has already done so.

@@ -10,9 +10,9 @@ from typing import Any
 import aiohttp
 import structlog
 from slack_bolt.response import BoltResponse
-from slack_sdk.errors import SlackClientError
+from slack_sdk.errors import SlackApiError, SlackClientError
 
-from bot.handlers.core.context import Answer, HandlerContext, SlowFormError
+from bot.handlers.core.context import Answer, HandlerContext, SlowFormError, get_error_code
 from bot.handlers.core.interactions import Interaction
 from bot.services.common.local_time import LocalTimeQuery, read_local_time
 from bot.text import Words, words
@@ -65,8 +65,11 @@ async def report_incident(desk: HandlerContext, tap: Interaction, error: Excepti
 
 
 def _log_incident(tap: Interaction, error: Exception, number: str, catalogue: Words, *, recorded: bool) -> str:
-    """Log a fault, and return what to tell the person."""
+    """Log a fault, and return what to tell the person. An expired trigger is only a delay, so it gets no number."""
     act = describe_for_log(tap)
+    if isinstance(error, SlackApiError) and get_error_code(error) == "expired_trigger_id":
+        log.warning("window not opened in time", act=act, via=tap.act.via, recorded=recorded)
+        return catalogue.say("window-late-recorded" if recorded else "window-late")
     log.error("incident", incident=number, act=act, via=tap.act.via, recorded=recorded, exc_info=error)
     return catalogue.say("incident-recorded" if recorded else "incident", number=number)
 
@@ -105,13 +108,8 @@ def _show_in_form(tap: Interaction, text: str, catalogue: Words, *, recorded: bo
 
 async def _show_after_button(desk: HandlerContext, tap: Interaction, text: str, catalogue: Words) -> None:
     """Use an ephemeral message in a channel, and a modal elsewhere. If that fails, send a direct message."""
-    call: Coroutine[Any, Any, object]
-    if tap.channel:
-        call = desk.client.chat_postEphemeral(channel=tap.channel, user=tap.act.person, text=text)
-    else:
-        call = desk.open_modal(tap, page_with(text, catalogue))
-    if not await _try_call(desk, call):
-        await _try_call(desk, desk.client.chat_postMessage(channel=tap.act.person, text=text))
+    if tap.channel or not await _try_call(desk, desk.open_modal(tap, page_with(text, catalogue))):
+        await desk.send_ephemeral(tap, text, or_direct=True)
 
 
 async def _try_call(desk: HandlerContext, call: Coroutine[Any, Any, object]) -> bool:

@@ -23,6 +23,8 @@ from storage.facts import Act, Person, PersonKind
 log = structlog.get_logger(__name__)
 
 ENGLISH, WELSH = Language.ENGLISH.value, Language.WELSH.value
+SLACKBOT = "USLACKBOT"
+"""Slackbot's user ID in every workspace. Slack does not mark it as a bot."""
 LOOK_UP_SECONDS = 1.0
 PAGE = 200
 PAGE_PAUSE = 3.0
@@ -43,7 +45,7 @@ def read_person(team: str, profile: Mapping[str, Any]) -> Person:
     kind = PersonKind.MEMBER
     if profile.get("deleted"):
         kind = PersonKind.DEACTIVATED
-    elif profile.get("is_bot"):
+    elif profile.get("is_bot") or profile["id"] == SLACKBOT:
         kind = PersonKind.BOT
     elif profile.get("is_stranger") or not _is_in_workspace(team, profile):
         kind = PersonKind.STRANGER

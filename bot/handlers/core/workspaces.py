@@ -3,12 +3,9 @@
 from __future__ import annotations
 
 import re
-from contextlib import suppress
 from dataclasses import replace
 
-import aiohttp
 import structlog
-from slack_sdk.webhook.async_client import AsyncWebhookClient
 
 from bot.handlers.core.context import Answer, HandlerContext, find_origin, is_from_home
 from bot.handlers.core.incidents import NotRecordedError
@@ -70,15 +67,7 @@ async def answer_not_installed(desk: HandlerContext, tap: Interaction) -> Answer
         case "form":
             return {"response_action": "update", "view": page_with(text, words, title="title-not-installed")}
         case "button":
-            await _respond(desk, tap, text)
+            await desk.send_ephemeral(tap, text)
             if not desk.recorded():
                 raise NotRecordedError(tap.act.team)
     return None
-
-
-async def _respond(desk: HandlerContext, tap: Interaction, text: str) -> None:
-    if tap.response_url:
-        client = desk.client
-        webhook = AsyncWebhookClient(tap.response_url, session=client.session, proxy=client.proxy, retry_handlers=[])
-        with suppress(aiohttp.ClientError, TimeoutError):
-            await desk.call_with_deadline(webhook.send(text=text, response_type="ephemeral", replace_original=False))

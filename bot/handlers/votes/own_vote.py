@@ -3,22 +3,15 @@
 from __future__ import annotations
 
 import asyncio
-from contextlib import suppress
-from http import HTTPStatus
-
-import aiohttp
-from slack_sdk.errors import SlackClientError
-from slack_sdk.webhook.async_client import AsyncWebhookClient
 
 from bot.handlers.core.answers import open_decision_modal, read_refusal_context, render_refusal_page
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.outside_names import name_outside_people
 from bot.rules.facts.findings import Refusal
 from bot.services.read_models.decision import DecisionBrief
 from bot.services.read_models.register import BriefQuery, brief
 from bot.views.components import pages
-from bot.views.components.blocks import Message, note
+from bot.views.components.blocks import note
 from bot.views.decisions.translation import read_in
 from bot.views.decisions.wording import running
 from bot.views.notifications import as_rich_text
@@ -82,13 +75,13 @@ async def _show_receipt(desk: HandlerContext, tap: Interaction) -> None:
     commands_before = desk.store.acts
     await asyncio.sleep(RECEIPT_DELAY_SECONDS)
     if tap.is_ephemeral or desk.store.acts - commands_before <= MAX_COMMANDS_DURING_DELAY:
-        await _show_privately(desk, tap, await _render_own_vote(desk, tap), replace=tap.is_ephemeral)
+        await _show_own_vote(desk, tap, replace=tap.is_ephemeral)
 
 
 async def on_check_vote(desk: HandlerContext, tap: Interaction) -> Answer:
     """Show the reader's vote privately. Home has no conversation to show it in, so there it opens Details."""
     if tap.channel:
-        await _show_privately(desk, tap, await _render_own_vote(desk, tap), replace=False)
+        await _show_own_vote(desk, tap, replace=False)
     else:
         await open_decision_modal(desk, tap, explanation.needed)
     return None
@@ -99,8 +92,7 @@ async def on_change_vote(desk: HandlerContext, tap: Interaction) -> Answer:
     if tap.view:
         await update_details(desk, tap, changing=True)
     else:
-        is_private = tap.is_ephemeral or tap.channel.startswith("D")
-        await _show_privately(desk, tap, await _render_own_vote(desk, tap, changing=True), replace=is_private)
+        await _show_own_vote(desk, tap, replace=True, changing=True)
     return None
 
 
@@ -122,21 +114,10 @@ async def _read_decision(desk: HandlerContext, tap: Interaction, *, outlook: boo
     return await desk.read(brief, query)
 
 
-async def _render_own_vote(desk: HandlerContext, tap: Interaction, *, changing: bool = False) -> Message:
+async def _show_own_vote(desk: HandlerContext, tap: Interaction, *, replace: bool, changing: bool = False) -> None:
     decision, words = await _read_decision(desk, tap, outlook=False), await desk.words(tap)
     if decision is None:
-        return note([words.say("page-not-found")])
-    return render_own_vote(read_in(decision, words), words, changing=changing, is_temporary=True)
-
-
-async def _show_privately(desk: HandlerContext, tap: Interaction, message: Message, *, replace: bool) -> None:
-    """Replace the private message whose button was pressed or, failing that, add an ephemeral one."""
-    message = as_rich_text(message)
-    if replace and tap.response_url:
-        webhook = AsyncWebhookClient(tap.response_url, session=desk.client.session, retry_handlers=[])
-        content = await name_outside_people(desk.store, tap.act.team, {"text": message.text, "blocks": message.blocks})
-        with suppress(SlackClientError, aiohttp.ClientError, TimeoutError):
-            sending = webhook.send(**content, replace_original=True)
-            if (await desk.call_with_deadline(sending)).status_code == HTTPStatus.OK:
-                return
-    await desk.send_ephemeral(tap, message.text, message.blocks)
+        message = note([words.say("page-not-found")])
+    else:
+        message = render_own_vote(read_in(decision, words), words, changing=changing, is_temporary=True)
+    await desk.send_ephemeral(tap, message.text, as_rich_text(message).blocks, replace=replace)

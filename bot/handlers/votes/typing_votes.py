@@ -5,12 +5,12 @@ from __future__ import annotations
 from bot.handlers.bodies.channels import message_deleted
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
+from bot.handlers.core.slack_people import SLACKBOT
 from bot.handlers.decisions.looking_up import answer_direct_message, split_mention
 from bot.services.votes.typed_votes import TypedWords, find_signature, nudge
 
 _WRITTEN_BY_PEOPLE = frozenset({"", "file_share", "me_message", "thread_broadcast"})
 """Subtypes of a new message that a person wrote. The others are edits, notices from Slack and posts by apps."""
-_SLACKBOT = "USLACKBOT"
 
 
 async def said(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -23,7 +23,8 @@ async def said(desk: HandlerContext, tap: Interaction) -> Answer:
         await message_deleted(desk, tap)
         return None
     subtype = str(event.get("subtype") or "")
-    if tap.act.person in {"", _SLACKBOT} or event.get("bot_id") or subtype not in _WRITTEN_BY_PEOPLE:
+    # A file that Quorate shares can come back with no `bot_id`.
+    if tap.act.person in {"", SLACKBOT, tap.bot} or event.get("bot_id") or subtype not in _WRITTEN_BY_PEOPLE:
         return None
     text, thread = str(event.get("text", "")), str(event.get("thread_ts", ""))
     # A mention arrives as an ordinary message, so the app_mentions:read scope is not needed.
