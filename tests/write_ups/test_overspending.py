@@ -6,6 +6,7 @@ from datetime import timedelta
 
 import pytest
 
+from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.decisions.budgets import EnterBudget, enter_budget
 from tests.write_ups.meetings.committees import ANN
 from tests.write_ups.models import open_write_up, start
@@ -43,3 +44,19 @@ async def test_a_live_result_warns_only_if_it_is_carried(tmp_path, in_favour, is
         await screen.move("Roads", VERGE, "hands", amount="1500")
         await screen.record_count(**{"for": in_favour, "against": 7 - in_favour})
         assert ("Works: £500 over budget after this." in screen.text) is is_warned
+
+
+@pytest.mark.parametrize(("public_cost", "warning"), [("300", ""), ("1050", "Works: £50 over budget after this.")])
+async def test_a_public_motions_warning_leaves_out_confidential_spending(tmp_path, public_cost, warning):
+    """The secretary may read both motions, but the room may see her screen during the public one."""
+    async with open_write_up(tmp_path, AGENDA) as (council, screen):
+        await add_budget(council)
+        items = await council.read(lambda tx: tx.items(council.meeting))
+        parks = next(item for item in items if item.title == "Parks")
+        await council.run(keep_confidential, KeepConfidential, ANN, item=parks.id, reason="Commercial")
+        await start(screen)
+        await screen.add_decision("Parks", SWING, amount="1100")
+        assert "Works: £100 over budget after this." in screen.text
+        await screen.add_decision("Roads", VERGE, amount=public_cost)
+        assert f"Decision recorded. {warning}".strip() in screen.text
+        assert screen.text.count("over budget") == bool(warning)
