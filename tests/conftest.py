@@ -16,6 +16,7 @@ pytest.register_assert_rewrite("tests.support", *HELPERS)
 pytest_plugins = [
     "tests.support.tiers",
     "tests.support.timings",
+    "tests.support.clock",
     "tests.support.threads",
     "tests.support.log_guard",
     "tests.ways_back.witness",

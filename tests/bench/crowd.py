@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import copy
 import json
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 from itertools import pairwise
 from pathlib import Path
 from typing import Any
@@ -19,6 +19,7 @@ from bot.terms.strict_yaml import read_yaml
 from storage.facts import Act
 from storage.store import Store
 from tests.bench import TEAM
+from tests.support.clock import read_now
 from tests.support.databases import postgres_url
 
 MEMBERS, SECONDS = 500, 10
@@ -59,7 +60,7 @@ async def seat(store: Store, members: int) -> str:
         OpenDecision(
             act=Act(team=TEAM, person=people[0], request="", via="bench"), body=adopted.body, title="A clinic", text="Why",
             decision_class="financial", channel=Channel.REMOTE, amount="12500", time="17:00",
-            date=(datetime.now(UTC).date() + timedelta(days=60)).isoformat(), can_ask=True,
+            date=(read_now().date() + timedelta(days=60)).isoformat(), can_ask=True,
         ),
     )  # fmt: skip
     assert isinstance(opened, Opened), opened

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 from collections import Counter
-from datetime import timedelta
 
 import aiohttp
 from aiohttp import web
@@ -83,7 +82,7 @@ class Crashing:
         act = Act(team=self.slack.world.team_id, person=person, request=f"vote-{person}")
         return await self.store.run(cast_ballot, CastBallot(act=act, decision=self.decision, choice=choice))
 
-    async def bot(self, offset=timedelta(), *, history=True):
+    async def bot(self, offset=None, *, history=True):
         process = BotProcess(
             self.url, self.api_url, offset=offset, token=self.slack.world.app.bot_token, history=history
         )

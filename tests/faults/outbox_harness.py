@@ -10,7 +10,6 @@ from dataclasses import dataclass, field
 from typing import Any
 
 import aiohttp
-from sqlalchemy import delete
 
 from bot.app import CALL_SECONDS
 from bot.clock import Clock
@@ -18,10 +17,10 @@ from bot.delivery.outbox import Delivery
 from bot.delivery.slack_client import CountingClient
 from bot.slack_simulator import SlackSimulator
 from storage import tables as t
-from storage.database.connection import Prepared
 from storage.facts import Act
 from storage.store import Store, open_store
 from tests.bench import SECRET
+from tests.support.clock import get_offset
 from tests.support.cluster import open_cluster
 from tests.support.faults.slack_requests import pending, rows
 from tests.support.services.world import Query
@@ -107,10 +106,6 @@ class OutboxHarness:
         return [entry.at for entry in self.slack.ledger.find("chat.*", channel=channel, since=since)]
 
 
-_DELETE_VOTE_REQUESTS = Prepared(delete(t.table_of(t.Outbox)).where(t.table_of(t.Outbox).c.key.endswith(":opened")))
-"""Deletes the new vote's requests, which at night would be held until quiet hours end."""
-
-
 @asynccontextmanager
 async def post_office(database: str, programs: int = 1, *, history: bool = True) -> AsyncIterator[OutboxHarness]:
     """Yield a harness with an open vote, its first messages delivered, and `programs` workers running."""
@@ -126,7 +121,6 @@ async def post_office(database: str, programs: int = 1, *, history: bool = True)
             await store.start()
             stack.push_async_callback(store.stop)
         harness.decision = await open_cluster(harness.store, slack.world.team_id)
-        await harness.store._write(lambda connection: connection.change(_DELETE_VOTE_REQUESTS), repeatable=True)
         (body,) = await harness.store.bodies()
         harness.body = body.id
         for store in harness.stores:
@@ -134,7 +128,7 @@ async def post_office(database: str, programs: int = 1, *, history: bool = True)
                 failed=lambda _method, code: harness.errors.update([code]),
                 token=slack.world.app.bot_token, base_url=slack.api_url, session=session,
             )  # fmt: skip
-            worker = Delivery(store, client, Clock(), history=history)
+            worker = Delivery(store, client, Clock(get_offset()), history=history)
             harness.clients.append(client)
             harness.carriers.append(worker)
             harness.runs.append(asyncio.create_task(worker.run()))

@@ -3,13 +3,11 @@
 from __future__ import annotations
 
 import asyncio
-from datetime import UTC, datetime, timedelta
 
 import aiohttp
 import pytest
 
 from bot.app import Quorate
-from bot.clock import Clock
 from bot.settings import Settings
 from storage import tables as t
 from tests.bench import SECRET
@@ -31,9 +29,7 @@ async def _vote_all(database, members, seconds, edits_before_last_vote=0):
         slack_bot_token="xoxb-crowd", slack_signing_secret=SECRET, slack_api_url=slack, quorate_port=0,
         database_url=database, quorate_sweep_seconds=60,
     )  # fmt: skip
-    clock = Clock()
-    clock.move_to(datetime.now(UTC).replace(hour=12) + timedelta(days=1))  # No one is asked during quiet hours.
-    bot = Quorate(settings, clock=clock)
+    bot = Quorate(settings)
     await bot.start()
     decision = await seat(bot.store, members)
     await _card_settled(bot)

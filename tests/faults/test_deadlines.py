@@ -14,6 +14,7 @@ from storage.facts import DecisionState
 from tests.bench import TEAM
 from tests.bench.servers import stand_in
 from tests.faults.storm import set_up
+from tests.support.clock import get_offset
 from tests.support.databases import postgres_url, sqlite_url
 from tests.support.faults.bot_process import BotProcess
 from tests.support.services.settled import settled
@@ -81,7 +82,7 @@ async def test_a_deadline_that_cannot_be_dealt_with_holds_up_no_other_and_is_tri
 async def test_started_after_the_deadline_the_bot_closes_it_once_and_nobody_has_to_ask(tmp_path, kind):
     database = where(kind, tmp_path)
     decision = await set_up(database)
-    bot = BotProcess(database, await stand_in(0), offset=timedelta(days=400))
+    bot = BotProcess(database, await stand_in(0), offset=get_offset() + timedelta(days=400))
     await asyncio.to_thread(bot.start)
     world = await World.start(database)
     act = world.act("", team=TEAM)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 
 import aiohttp
 import pytest
@@ -12,6 +12,7 @@ from bot.delivery import sending
 from bot.delivery.sending import Lease, Sender, TooLateError
 from bot.views.components.blocks import Message
 from tests.faults.outbox_harness import PEOPLE, post_office
+from tests.support.clock import read_now
 from tests.support.databases import postgres_url, sqlite_url
 
 SAID = Message(text="You have been moved.", blocks=())
@@ -24,7 +25,7 @@ class Owed:
 
     def __init__(self, office, ahead=timedelta()):
         self.office = office
-        self.now = datetime.now(UTC) + ahead
+        self.now = read_now() + ahead
 
     async def claim(self, **after):
         (parcel,) = await self.office.store.claim(1, self.now + timedelta(**after), 30)
@@ -91,7 +92,7 @@ async def test_what_is_not_there_is_looked_for_no_further_back_than_it_was_first
     monkeypatch.setattr(sending, "SKEW_SECONDS", 0.0)
     office.slack.weather.change({"clear": True})
     await owed.others(20)
-    owed.now = datetime.now(UTC)
+    owed.now = read_now()
     since = office.slack.world.clock()
     looks = []
     real = office.clients[0].conversations_history

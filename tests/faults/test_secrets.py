@@ -84,6 +84,7 @@ async def _play(port: int, decision: str) -> list[int]:
 
 @pytest.mark.provokes("incident")
 @pytest.mark.parametrize("kind", ["sqlite", "postgresql"])
+@pytest.mark.real_date  # `quorate serve` has no way to set its clock.
 async def test_no_secret_is_found_anywhere_after_a_bad_day(tmp_path, kind):
     url = sqlite_url(tmp_path) if kind == "sqlite" else postgres_url()
     store = open_store(url)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 
 import aiohttp
 import pytest
@@ -21,6 +21,7 @@ from storage.facts import Act
 from tests.bench import PEOPLE, SECRET, TEAM
 from tests.bench.load import click, lines
 from tests.bench.servers import stand_in
+from tests.support.clock import read_now
 from tests.support.cluster import open_cluster
 from tests.support.databases import sqlite_url
 
@@ -153,7 +154,7 @@ async def test_no_title_name_choice_or_secret_is_in_the_figures(bot):
         OpenDecision(
             act=Act(team=TEAM, person="U0LEAD", request="", via="test"), body=body.id, title=CANARY, text=CANARY,
             decision_class="financial", channel=Channel.REMOTE, amount="12500", time="17:00",
-            date=(datetime.now(UTC).date() + timedelta(days=90)).isoformat(), can_ask=True,
+            date=(read_now().date() + timedelta(days=90)).isoformat(), can_ask=True,
         ),
     )  # fmt: skip
     assert isinstance(opened, Opened)

@@ -11,6 +11,7 @@ from tests.operating.installing import share_dependencies
 from tests.support.commands import START_SECONDS, until_status
 from tests.support.faults.bot_process import free_port
 from tests.support.log_guard import check_output
+from tests.support.postgres import programs
 from tests.support.waiting import TIMEOUT_SECONDS
 
 COMMAND_SECONDS = 600
@@ -18,8 +19,14 @@ COMMAND_SECONDS = 600
 
 def read_commands(guide, heading):
     """Return the lines of the first shell block after a heading."""
-    block = guide.split(f"\n## {heading}\n")[1].split("```sh\n")[1].split("```")[0]
-    return [line.strip() for line in block.strip().splitlines()]
+    return read_blocks(guide, heading)[0]
+
+
+def read_blocks(guide, heading):
+    """Return the lines of each shell block in a section."""
+    section = guide.split(f"\n## {heading}\n")[1].split("\n## ")[0]
+    blocks = re.findall(r"```sh\n(.*?)```", section, re.DOTALL)
+    return [[line.strip() for line in block.strip().splitlines()] for block in blocks]
 
 
 class Machine:
@@ -40,9 +47,27 @@ class Machine:
         self.settings = settings | {"QUORATE_PORT": str(port)}
         self.url = f"http://127.0.0.1:{port}"
         self.service = None
-        (root / "etc/quorate.env").write_text("".join(f"{name}={value}\n" for name, value in self.settings.items()))
+        self._write_settings()
+
+    @property
+    def database(self):
+        return self.settings.get("DATABASE_URL", f"sqlite:///{self.state}/quorate.db")
+
+    def _write_settings(self):
+        lines = (f"{name}={value}\n" for name, value in self.settings.items())
+        (self.root / "etc/quorate.env").write_text("".join(lines))
+
+    def use_postgres(self, server):
+        """Make a test's own server this machine's PostgreSQL. It trusts everyone, so no one needs `runuser`."""
+        self.environment = {name: value for name, value in self.environment.items() if not name.startswith("PG")}
+        self.environment |= {"PGHOST": str(server.folder), "PGUSER": "postgres"}
+        self.environment["PATH"] = os.pathsep.join([str(programs()), self.environment["PATH"]])
+        self.settings["DATABASE_URL"] = f"postgresql://quorate@/quorate?host={server.folder}"
+        self._write_settings()
 
     def relocate(self, text):
+        text = text.replace("runuser -u postgres -- ", "")
+        text = text.replace("@localhost/quorate", f"@/quorate?host={self.environment.get('PGHOST')}")
         return re.sub(r"/(opt|var|etc|usr/local)/", rf"{self.root}/\1/", text)
 
     def _install_script(self, script, target):

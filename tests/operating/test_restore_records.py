@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import shutil
 from dataclasses import replace
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 
 import pytest
 
@@ -33,6 +33,7 @@ from storage.facts.installed import Installed
 from storage.snapshot import open_snapshot
 from storage.tables import METADATA
 from tests.storage.released import kept
+from tests.support.clock import read_now
 from tests.support.cluster import open_cluster
 from tests.support.databases import new_database, postgres_url
 from tests.support.operating.restoring import Database, accept, act, erase_text, find_cluster, quorate, start_vote, vote
@@ -64,7 +65,7 @@ async def remember(store, person, name):
 
 
 async def add_agenda_item(store, title):
-    day = (datetime.now(UTC) + timedelta(days=40)).date().isoformat()
+    day = (read_now() + timedelta(days=40)).date().isoformat()
     call = CallMeeting(act=act("U0LEAD"), body=await find_cluster(store), kind="ordinary", date=day, time="14:00")
     meeting = (await store.run(call_meeting, call)).meeting
     return (await store.run(add_item, AddItem(act=act("U0LEAD"), meeting=meeting, title=title, can_ask=True))).item

@@ -1,11 +1,15 @@
 """Install a release by its own guide, upgrade that checkout by today's guide, and finish a vote that was open."""
 
 import asyncio
+import gzip
 import shutil
 import subprocess
+import sys
 from datetime import UTC, datetime
+from pathlib import Path
 from types import SimpleNamespace
 
+import psycopg
 import pytest
 
 from bot.cli.demo import MANIFEST, SIGNING_SECRET
@@ -14,14 +18,19 @@ from bot.slack_simulator.workspace import passes
 from storage import tables
 from storage.store import open_store
 from tests.operating.installing import add_leftovers, copy_source, find_packages, hash_files
-from tests.operating.machine import Machine, read_commands
+from tests.operating.machine import Machine, read_blocks, read_commands
 from tests.simulation.agreement import AgreementCheck
+from tests.storage.released import kept
+from tests.support.cluster import open_cluster
 from tests.support.commands import ROOT
 from tests.support.faults.slack_requests import rows
+from tests.support.postgres import PostgresServer
 from tests.support.stories.one_status import download_log_row
 from tests.support.stories.workspace import CHANNEL, Workspace, shown
-from tests.support.tiers import in_long_tier
+from tests.support.tiers import LATEST_RELEASE, in_long_tier
 from tests.support.waiting import TIMEOUT_SECONDS, until
+
+pytestmark = pytest.mark.real_date  # An installed `quorate serve` has no way to set its clock.
 
 GUIDE = "docs/guides/administrator.md"
 FIRST_RELEASE = "066c955"
@@ -35,6 +44,7 @@ INSTALL_SECTIONS = {
     "59b114e9": (GUIDE, "Install"),
     "1d05de31": (GUIDE, "Install"),
 }
+POSTGRES_SETUPS = ("one role", "two roles")
 LEAVE_BUILD_FOLDER = {FIRST_RELEASE, "fab34837", "f93654ed"}
 """Installing these leaves their files in `build/`, and the upgrade must not install them again."""
 
@@ -52,7 +62,7 @@ except ModuleNotFoundError:
 Delivery.run = unittest.mock.AsyncMock()
 async def main():
     async with contextlib.AsyncExitStack() as stack:
-        await Demo(port=0, bot_port=0, database="sqlite:///quorate.db").start(stack)
+        await Demo(port=0, bot_port=0, database=sys.argv[2]).start(stack)
 asyncio.run(main())
 """
 SERVE_WITH_MOVABLE_CLOCK = """
@@ -81,6 +91,20 @@ async def machine(tmp_path, slack):
     await machine.stop()
 
 
+@pytest.fixture
+async def postgres(machine):
+    """A server of its own, because the guide names the database and its roles."""
+    server = PostgresServer()
+    server.create()
+    server.start()
+    try:
+        yield server
+        await machine.stop()
+    finally:
+        server.kill()
+        shutil.rmtree(server.folder)
+
+
 def has_commit(commit):
     find = ["git", "cat-file", "-e", f"{commit}^{{commit}}"]
     return bool(shutil.which("git")) and not subprocess.run(find, cwd=ROOT, capture_output=True, check=False).returncode
@@ -93,6 +117,12 @@ def require_commit(commit):
 
 @pytest.mark.parametrize("commit", [*INSTALL_SECTIONS][-1:] + in_long_tier([*INSTALL_SECTIONS][:-1]))
 async def test_a_release_upgraded_by_the_guide_finishes_its_open_vote(machine, slack, commit):
+    await install_release(machine, commit)
+    await upgrade_during_vote(machine, slack, has_backup=commit != FIRST_RELEASE)
+
+
+async def install_release(machine, commit):
+    """Install a release by its own guide, then replace its source with today's."""
     require_commit(commit)
     await machine.run("git", "clone", "--shared", "--no-checkout", ROOT, ".")
     await machine.run("git", "checkout", commit)
@@ -105,7 +135,6 @@ async def test_a_release_upgraded_by_the_guide_finishes_its_open_vote(machine, s
     await machine.run("git", "rm", "-rq", ".")
     copy_source(machine.source)
     assert (machine.source / "build/lib/bot").is_dir() == (commit in LEAVE_BUILD_FOLDER)
-    await upgrade_during_vote(machine, slack, has_backup=commit != FIRST_RELEASE)
 
 
 @pytest.mark.parametrize("repeats_upgrade", [False, *in_long_tier([True])])
@@ -123,20 +152,75 @@ async def test_a_mixed_installation_is_repaired_as_it_advises_and_then_upgraded(
         await upgrade_during_vote(machine, slack)
 
 
-async def upgrade_during_vote(machine, slack, *, has_backup=True):
+@pytest.mark.postgres
+@pytest.mark.parametrize("setup", POSTGRES_SETUPS)
+async def test_the_guide_backs_up_and_upgrades_the_latest_release_on_postgresql(machine, postgres, setup):
+    """To save time, today's code is already installed and no service runs. The next test leaves out nothing."""
+    owner = create_database(machine, postgres, setup)
+    with psycopg.connect(owner) as connection:
+        connection.execute(gzip.decompress((kept.HERE / LATEST_RELEASE / kept.POSTGRES).read_bytes()))
+    shutil.copytree(ROOT / "deploy", machine.source / "deploy")
+    (machine.venv / "bin").mkdir(parents=True)
+    (machine.venv / "bin/quorate").symlink_to(Path(sys.executable).with_name("quorate"))
+    commands = [line for line in list_upgrade_commands(setup) if not line.startswith("systemctl") and "pip" not in line]
+    await machine.run("python3", "-m", "venv", "--without-pip", machine.venv)
+    await machine.follow(commands)
+
+    (backup,) = machine.root.glob("var/backups/*-upgrade.dump")
+    assert backup.stat().st_mode & 0o077 == 0, "The backup holds secret votes."
+    assert f"\n{LATEST_RELEASE}\n" in await machine.run("pg_restore", "--data-only", "--file=-", backup)
+    store = open_store(machine.database)
+    await store.start()
+    try:
+        await open_cluster(store, "T0NEW")
+    finally:
+        await store.stop()
+
+
+@pytest.mark.postgres
+@pytest.mark.long(of="test_the_guide_backs_up_and_upgrades_the_latest_release_on_postgresql")
+@pytest.mark.parametrize("setup", POSTGRES_SETUPS)
+async def test_a_release_upgraded_on_postgresql_finishes_its_open_vote(machine, slack, postgres, setup):
+    await install_release(machine, [*INSTALL_SECTIONS][-1])
+    owner = create_database(machine, postgres, setup)
+    role = ("--role", "quorate") if setup == "two roles" else ()
+    await machine.run("quorate", "migrate", *role, "--database", owner)
+    await upgrade_during_vote(machine, slack, setup)
+
+
+def create_database(machine, server, setup):
+    """Create the machine's empty database, with the guide's names, and return its owner's URL."""
+    owner = "owner" if setup == "two roles" else "quorate"
+    with psycopg.connect(server.url(), autocommit=True) as connection:
+        for role in {owner, "quorate"}:
+            connection.execute(f"CREATE ROLE {role} LOGIN")
+        connection.execute(f"CREATE DATABASE quorate OWNER {owner}")
+    machine.use_postgres(server)
+    return server.url("quorate").replace("postgres@", f"{owner}@")
+
+
+def list_upgrade_commands(setup):
+    """Return the lines that the guide tells the administrator of this kind of database to run."""
+    sqlite, postgres, upgrade, (migrate_as_owner,) = read_blocks((ROOT / GUIDE).read_text("utf-8"), "Upgrade")
+    if setup == "two roles":
+        upgrade[upgrade.index("quorate migrate")] = migrate_as_owner
+    return (sqlite if setup == "sqlite" else postgres) + upgrade
+
+
+async def upgrade_during_vote(machine, slack, setup="sqlite", *, has_backup=True):
     workspace = Workspace(SimpleNamespace(rehearsal=slack, bot=machine))
-    await machine.run(machine.venv / "bin/python", "-c", START_VOTE, MANIFEST, folder=machine.state)
+    await machine.run(machine.venv / "bin/python", "-c", START_VOTE, MANIFEST, machine.database, folder=machine.state)
     await machine.start()
     await press(slack, "U0THIRDSECTOR", "vote.for", CHANNEL)
 
-    commands = read_commands((ROOT / GUIDE).read_text("utf-8"), "Upgrade")
+    commands = list_upgrade_commands(setup)
     if not has_backup:  # The guide says to run that line after the two `pip` lines.
         (backup,) = (line for line in commands if line.startswith("quorate backup"))
         commands.remove(backup)
         commands.insert(commands.index("quorate migrate"), backup)
     await machine.follow(commands)
     assert hash_files(find_packages(machine.venv)) == hash_files(ROOT)
-    assert list(machine.root.glob("var/backups/*-upgrade.db"))
+    assert list(machine.root.glob("var/backups/*-upgrade.*"))
     for member in ("U0DENTAL", "U0OPTOMETRY", "U0PHARMACY", "U0AHP"):
         await press(slack, member, "vote.for", CHANNEL)
         await workspace.told(member, "Vote recorded")
@@ -145,7 +229,7 @@ async def upgrade_during_vote(machine, slack, *, has_backup=True):
     await machine.stop()
     await machine.start("python", ("-c", SERVE_WITH_MOVABLE_CLOCK))
     await close_sign_and_ratify(workspace, machine)
-    await machine.run(machine.venv / "bin/quorate", "verify", folder=machine.state)
+    await machine.run(machine.venv / "bin/quorate", "verify", "--database", machine.database)
 
 
 async def press(slack, person, action, channel=None):
@@ -160,7 +244,7 @@ async def press(slack, person, action, channel=None):
 async def check_agreement(workspace, machine):
     """Once the messages are out, check every screen and file against the card. Return the downloaded log's codes."""
     offset = datetime.fromisoformat((await workspace.move(seconds=1))["now"]) - datetime.now(UTC)
-    store = open_store(f"sqlite:///{machine.state}/quorate.db", clock=lambda: offset)
+    store = open_store(machine.database, clock=lambda: offset)
     await store.start()
     try:
         async with asyncio.timeout(TIMEOUT_SECONDS):

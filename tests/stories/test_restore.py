@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import asyncio
 from contextlib import AsyncExitStack
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 
 import pytest
 
 from bot.app import Quorate
+from tests.support.clock import read_now
 from tests.support.databases import new_database
 from tests.support.operating.restoring import Database, erase_text, start_vote
 from tests.support.stories.workspace import CHANNEL, open_workspace, shown
@@ -63,7 +64,7 @@ class Story:
 @pytest.fixture(params=["sqlite", "postgresql"])
 async def story(request, tmp_path):
     database = Database(new_database(request.param, tmp_path), tmp_path)
-    async with open_workspace(database.url, begins=datetime.now(UTC)) as workspace, AsyncExitStack() as stack:
+    async with open_workspace(database.url, begins=read_now()) as workspace, AsyncExitStack() as stack:
         story = Story(workspace, database, stack)
         await story.settle()
         yield story

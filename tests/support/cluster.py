@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 from pathlib import Path
 
 from bot.cli import demo
@@ -14,6 +14,7 @@ from bot.services.decisions.proposal import OpenDecision
 from bot.terms.strict_yaml import read_yaml
 from storage.facts import Act
 from storage.store import Store
+from tests.support.clock import read_now
 
 
 async def open_cluster(store: Store, team: str) -> str:
@@ -30,7 +31,7 @@ async def open_cluster(store: Store, team: str) -> str:
         OpenDecision(
             act=Act(team=team, person="U0LEAD", request="", via="test"), body=adopted.body, title="A clinic", text="Why",
             decision_class="financial", channel=Channel.REMOTE, amount="12500", time="12:00",
-            date=(datetime.now(UTC).date() + timedelta(days=300)).isoformat(), can_ask=True,
+            date=(read_now().date() + timedelta(days=300)).isoformat(), can_ask=True,
         ),
     )  # fmt: skip
     assert isinstance(opened, Opened), opened

@@ -53,7 +53,9 @@ async def test_a_message_on_its_way_is_drawn_again_by_whatever_it_is_asked(datab
             asked = {"key": {"key": "k"}, "decision": {"decision": office.decision}}
             await _redraw(office, **asked.get(which, {"decision": office.decision, "to": PEOPLE[0]}))
         await office.idle()
-        drawn = [entry.method for entry in office.slack.ledger.find("chat.*", since=since) if entry.channel != CHANNEL]
+        (posted,) = office.slack.ledger.posts(since=since)
+        calls = office.slack.ledger.find("chat.*", channel=posted.channel, since=since)
+        drawn = [entry.method for entry in calls if entry.ts == posted.ts]  # The vote's requests may be redrawn too.
         assert drawn == ["chat.postMessage", "chat.update"]
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import time
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 
 import pytest
 
@@ -15,6 +15,7 @@ from storage import tables as t
 from storage.facts import Act
 from tests.faults.crashing import Crashing, posts
 from tests.faults.outbox_harness import post_office
+from tests.support.clock import read_now
 from tests.support.faults.slack_requests import rows
 from tests.support.tiers import in_long_tier
 from tests.support.waiting import until
@@ -22,7 +23,7 @@ from tests.support.waiting import until
 
 async def start_urgent_vote(store):
     (body,) = await store.bodies()
-    closes = datetime.now(UTC) + timedelta(minutes=65)
+    closes = read_now() + timedelta(minutes=65)
     command = OpenDecision(
         act=Act(team=body.team, person="U0LEAD", request="", via="test"), body=body.id, title="A boiler", text="Heat",
         decision_class="financial", channel=Channel.REMOTE, amount="900",

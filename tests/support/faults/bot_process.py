@@ -24,6 +24,7 @@ from bot.shutdown import GRACE_SECONDS, ShutdownSignal
 from storage import store
 from storage.database import sqlite
 from tests.bench import SECRET
+from tests.support.clock import get_offset
 from tests.support.log_guard import watch_logs
 
 CONTEXT = multiprocessing.get_context("forkserver")
@@ -86,7 +87,8 @@ def _run_bot(
 class BotProcess:
     """A bot that can be started, then killed or stopped cleanly.
 
-    `offset` moves the bot's clock ahead, `skew` makes its host's clock wrong, and `hurried` lifts its rate limits.
+    `offset` is how far its clock is ahead of the real one, and defaults to the test's. `skew` makes its host's clock
+    wrong, and `hurried` lifts its rate limits.
     """
 
     def __init__(
@@ -94,12 +96,13 @@ class BotProcess:
         database: str,
         slack: str,
         *,
-        offset: timedelta = timedelta(),
+        offset: timedelta | None = None,
         token: str = "xoxb-faults",  # noqa: S107  # not a real token
         history: bool = True,
         hurried: bool = False,
         skew: timedelta = timedelta(),
     ) -> None:
+        offset = get_offset() if offset is None else offset
         self.port = free_port()
         self.process = CONTEXT.Process(
             target=_run_bot,

@@ -7,7 +7,7 @@ import hmac
 import json
 import secrets
 import time
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 from string import ascii_lowercase
 from typing import Any
 from urllib.parse import quote
@@ -22,6 +22,7 @@ from storage.database.connection import Prepared
 from storage.facts import Act
 from storage.store import Store
 from tests.bench import SECRET, TEAM
+from tests.support.clock import read_now
 
 
 def tap(person: str, action: str, value: str, *, at: int, **more: Any) -> dict[str, Any]:
@@ -69,7 +70,7 @@ def signed(payload: dict[str, Any], secret: str = SECRET) -> tuple[bytes, dict[s
 async def open_another(store: Store, body: str, by: str = "U0LEAD", team: str = TEAM) -> str:
     """Open a financial decision and return its ID. Its words are random, so it resembles no earlier matter."""
     title = "".join(secrets.choice(ascii_lowercase) for _ in range(24))
-    date = (datetime.now(UTC).date() + timedelta(days=300)).isoformat()
+    date = (read_now().date() + timedelta(days=300)).isoformat()
     command = OpenDecision(
         act=Act(team=team, person=by, request="", via="test"), body=body, title=title, text=title,
         decision_class="financial", channel=Channel.REMOTE, amount="12500", date=date, time="12:00", can_ask=True,
@@ -90,6 +91,5 @@ async def rows(store: Store, table: Any, *names: str, **where: Any) -> list[dict
 
 
 async def pending(store: Any, **where: Any) -> list[dict[str, Any]]:
-    """Return the pending outbox messages, except a new vote's requests, which wait out quiet hours."""
-    messages = await rows(store, t.Outbox, "id", "key", "kind", state="pending", **where)
-    return [message for message in messages if not message["key"].endswith(":opened")]
+    """Return the pending outbox messages."""
+    return await rows(store, t.Outbox, "id", "key", "kind", state="pending", **where)

@@ -6,7 +6,7 @@ import asyncio
 import subprocess
 from contextlib import asynccontextmanager
 from dataclasses import replace
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 from pathlib import Path
 
 from bot.cli.command import main
@@ -22,6 +22,7 @@ from bot.views.bodies.erasing import instead
 from storage.facts import Act
 from storage.snapshot import open_snapshot
 from storage.store import open_store
+from tests.support.clock import read_now
 from tests.support.databases import postgres_url
 from tests.support.form_mode import choose_answers
 from tests.support.postgres import programs
@@ -96,7 +97,7 @@ async def start_vote(store, title: str, team: str = "T1", **more) -> Opened:
     command = OpenDecision(
         act=act("U0LEAD", team), body=await find_cluster(store, team), title=title, text=more.pop("text", "Why"),
         decision_class="financial", channel=Channel.REMOTE, amount="900", time="17:00",
-        date=(datetime.now(UTC).date() + timedelta(days=20)).isoformat(), can_ask=True, **more,
+        date=(read_now().date() + timedelta(days=20)).isoformat(), can_ask=True, **more,
     )  # fmt: skip
     opened = await store.run(open_decision, command)
     while answers := choose_answers(opened, "different"):
