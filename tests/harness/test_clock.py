@@ -8,6 +8,7 @@ from bot.app import Quorate
 from bot.settings import Settings
 from bot.slack_simulator import SlackSimulator
 from storage.store import open_store
+from tests.bench import SECRET
 from tests.support.clock import PATHS, START, read_now
 from tests.support.commands import ROOT
 
@@ -15,7 +16,7 @@ from tests.support.commands import ROOT
 @pytest.mark.parametrize("is_real", [False, pytest.param(True, marks=pytest.mark.real_date)])
 def test_every_clock_starts_at_the_same_time(is_real):
     expected = datetime.now(UTC) if is_real else START
-    app = Quorate(Settings(slack_bot_token="xoxb-test", slack_signing_secret="secret"))
+    app = Quorate(Settings(slack_bot_token="xoxb-test", slack_signing_secret=SECRET))
     slack_time = datetime.now(UTC) + timedelta(seconds=SlackSimulator().world.offset)
     store = open_store("sqlite:///unopened.db")
     for now in (read_now(), app.clock.now(), slack_time, store.time() + store._offset()):

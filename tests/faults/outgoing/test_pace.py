@@ -69,9 +69,9 @@ async def test_delivery_pauses_after_an_empty_claim_only_while_a_channel_is_held
 
 
 async def test_who_has_just_tapped_sees_their_message_change_at_once(database_url, monkeypatch):
-    monkeypatch.setattr(outbox, "hash_message", lambda _message: secrets.token_hex())  # Each rendering differs.
-    monkeypatch.setattr(rate_limit, "MAX_UPDATES", 1)
     async with post_office(database_url) as office:
+        monkeypatch.setattr(outbox, "hash_message", lambda _message: secrets.token_hex())  # Each rendering differs.
+        monkeypatch.setattr(rate_limit, "MAX_UPDATES", 1)
         keys = {f"k{n}": person for n, person in enumerate(PEOPLE[:4])}
         await office.post(*keys.items())
         await office.idle()

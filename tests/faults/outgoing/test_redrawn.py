@@ -75,11 +75,8 @@ async def test_a_reminder_that_is_redrawn_while_its_answer_is_lost_is_found_and_
 @pytest.mark.parametrize("spoilt", ["answer_lost", "dropped"])
 async def test_a_reminder_that_stands_is_drawn_anew_as_often_as_it_takes(database_url, spoilt):
     async with post_office(database_url) as office:
-        since = office.slack.world.clock()
-        await office.post(
-            ("k", PEOPLE[0]), kind="reminder", decision=office.decision, reminder=True, data={"slot": "1d"}
-        )
-        await office.idle()
+        (request,) = office.slack.dms(PEOPLE[0])
+        request_ts = request["ts"]
         office.slack.weather.add(method="chat.update", kind=spoilt, count=2)
         await _vote(office, PEOPLE[0], Choice.FOR, "vote")
         await office.until(lambda: office.errors["no_answer"] == 2, "two lost answers")
@@ -88,7 +85,7 @@ async def test_a_reminder_that_stands_is_drawn_anew_as_often_as_it_takes(databas
         assert stood["state"] == "sent"
         (shown,) = office.slack.dms(PEOPLE[0])  # The receipt has taken the reminder's place.
         assert (shown["ts"], shown["text"][:13]) == (stood["sent_ts"], "Vote recorded"), shown
-        assert office.came(since)
+        assert shown["ts"] == request_ts
 
 
 @pytest.mark.provokes("undeliverable")
