@@ -92,7 +92,7 @@ def _runs(words: list[str]) -> bool:
         program.removeprefix(".venv/bin/").removeprefix("/opt/quorate/bin/").removeprefix("/usr/local/bin/")
         != "quorate"
     ):
-        return program in ELSEWHERE
+        return program.removeprefix("(") in ELSEWHERE
     try:
         _build_parser().parse_args(rest)
     except SystemExit:

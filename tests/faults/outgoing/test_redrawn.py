@@ -42,6 +42,7 @@ async def test_of_two_votes_in_a_second_one_receipt_is_in_force(database_url):
 @pytest.mark.parametrize("which", ["key", "decision", "to"])
 @pytest.mark.parametrize("reminder", [False, True])
 async def test_a_message_on_its_way_is_drawn_again_by_whatever_it_is_asked(database_url, monkeypatch, which, reminder):
+    monkeypatch.setattr(outbox, "CHANNEL_PACE_SECONDS", 0.0)  # Editing every request would reach the rate limit.
     monkeypatch.setattr(outbox, "hash_message", lambda _message: secrets.token_hex())  # Each rendering differs.
     async with post_office(database_url) as office:
         since = office.slack.world.clock()
