@@ -42,6 +42,7 @@ async def test_of_two_votes_in_a_second_one_receipt_is_in_force(database_url):
 @pytest.mark.parametrize("which", ["key", "decision", "to"])
 @pytest.mark.parametrize("reminder", [False, True])
 async def test_a_message_on_its_way_is_drawn_again_by_whatever_it_is_asked(database_url, monkeypatch, which, reminder):
+    monkeypatch.setattr(outbox, "CHANNEL_PACE_SECONDS", 0.0)  # Editing every request would reach the rate limit.
     monkeypatch.setattr(outbox, "hash_message", lambda _message: secrets.token_hex())  # Each rendering differs.
     async with post_office(database_url) as office:
         since = office.slack.world.clock()
@@ -53,7 +54,9 @@ async def test_a_message_on_its_way_is_drawn_again_by_whatever_it_is_asked(datab
             asked = {"key": {"key": "k"}, "decision": {"decision": office.decision}}
             await _redraw(office, **asked.get(which, {"decision": office.decision, "to": PEOPLE[0]}))
         await office.idle()
-        drawn = [entry.method for entry in office.slack.ledger.find("chat.*", since=since) if entry.channel != CHANNEL]
+        (posted,) = office.slack.ledger.posts(since=since)
+        calls = office.slack.ledger.find("chat.*", channel=posted.channel, since=since)
+        drawn = [entry.method for entry in calls if entry.ts == posted.ts]  # The vote's requests may be redrawn too.
         assert drawn == ["chat.postMessage", "chat.update"]
 
 
@@ -73,11 +76,8 @@ async def test_a_reminder_that_is_redrawn_while_its_answer_is_lost_is_found_and_
 @pytest.mark.parametrize("spoilt", ["answer_lost", "dropped"])
 async def test_a_reminder_that_stands_is_drawn_anew_as_often_as_it_takes(database_url, spoilt):
     async with post_office(database_url) as office:
-        since = office.slack.world.clock()
-        await office.post(
-            ("k", PEOPLE[0]), kind="reminder", decision=office.decision, reminder=True, data={"slot": "1d"}
-        )
-        await office.idle()
+        (request,) = office.slack.dms(PEOPLE[0])
+        request_ts = request["ts"]
         office.slack.weather.add(method="chat.update", kind=spoilt, count=2)
         await _vote(office, PEOPLE[0], Choice.FOR, "vote")
         await office.until(lambda: office.errors["no_answer"] == 2, "two lost answers")
@@ -86,7 +86,7 @@ async def test_a_reminder_that_stands_is_drawn_anew_as_often_as_it_takes(databas
         assert stood["state"] == "sent"
         (shown,) = office.slack.dms(PEOPLE[0])  # The receipt has taken the reminder's place.
         assert (shown["ts"], shown["text"][:13]) == (stood["sent_ts"], "Vote recorded"), shown
-        assert office.came(since)
+        assert shown["ts"] == request_ts
 
 
 @pytest.mark.provokes("undeliverable")
