@@ -65,7 +65,7 @@ def test_the_story_has_its_other_people(world):
     groups = collections.Counter(person.group for person in world.people.values())
     assert (groups["In attendance"], groups["Colleagues who can stand in"]) == (5, 2)
     kinds = collections.Counter(person.kind for person in world.people.values())
-    assert (kinds["guest"], kinds["stranger"], kinds["deactivated"], kinds["bot"]) == (1, 1, 1, 1)
+    assert (kinds["guest"], kinds["stranger"], kinds["deactivated"], kinds["bot"]) == (1, 1, 1, 2)  # With Slackbot.
     assert {"U0SIGNATORY", "U0SECRETARY"} <= set(world.people)
     assert all(person.title and person.group for person in world.people.values() if person.kind != "bot")
 
