@@ -11,6 +11,7 @@ from tests.bench import (
     documents,
     evidence,
     files,
+    large_meeting,
     long_meeting,
     page,
     redraws,
@@ -44,6 +45,7 @@ SECTIONS = {
     "evidence": evidence.show,
     "corrections": corrections.show,
     "long-meeting": long_meeting.show,
+    "large-meeting": large_meeting.show,
     "years": years.show,
     "workspaces": workspaces.show,
 }
