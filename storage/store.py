@@ -117,6 +117,22 @@ class Store:
         """Run a read-only query on a snapshot of committed data, without blocking writers."""
         return await self._read(lambda link: query(self._transaction(link, command.act, writing=False), command))
 
+    async def read_together(
+        self, team: str, queries: Sequence[tuple[Callable[[Transaction, Any], R], Command]]
+    ) -> list[R]:
+        """Run several people's queries on one snapshot. They share its rows, and whatever they `derive_once`."""
+        if any(command.act.team != team for _, command in queries):
+            raise ValueError("queries that share a read must be in one workspace")
+
+        def work(link: DbConnection) -> list[R]:
+            shared = self._transaction(link, Act(team=team, person=""), writing=False)
+            return [
+                query(Transaction(link, command.act, self._clock, writing=False, shared=shared), command)
+                for query, command in queries
+            ]
+
+        return await self._read(work)
+
     def migrate(self, role: str = "") -> None:
         """Upgrade the schema, keeping the data.
 
@@ -216,14 +232,16 @@ class Store:
         return self.time() + self._offset()
 
     async def claim(
-        self, limit: int, now: datetime | None, lease_seconds: int, redraws: int | None = None
+        self, limit: int, now: datetime | None, lease_seconds: int, redraws: int | None = None, meeting_redraws: int = 0
     ) -> list[OutboxMessage]:
         """Lease up to `limit` ready messages, oldest first and at most one per recipient.
 
         Other senders can claim them once the lease expires. If `now` is None, the database's clock is used.
-        Redraws come last, and `redraws` limits their number.
+        Redraws come last, and `redraws` limits their number. Those about one meeting may number `meeting_redraws`.
         """
-        work = partial(claim, limit=limit, lease=timedelta(seconds=lease_seconds), redraws=redraws)
+        work = partial(
+            claim, limit=limit, lease=timedelta(seconds=lease_seconds), redraws=redraws, meeting_redraws=meeting_redraws
+        )
         return await self._write(lambda link: work(link, now=now or self._delivery_clock(link)), repeatable=False)
 
     async def renew(self, parcel: OutboxMessage, now: datetime, lease_seconds: int) -> bool:

@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-from typing import TYPE_CHECKING
+import asyncio
+from collections import defaultdict
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from functools import partial
+from typing import TYPE_CHECKING, Any
 
 from bot.services.bodies.known_people import LanguageQuery, language_of
 from bot.services.bodies.languages import ChannelLanguageQuery, channel_language
+from bot.services.common.batch_reads import read_meeting
 from bot.services.common.write_ups import RECEIPT
 from bot.services.corrections.notices import ABOUT_CORRECTIONS
 from bot.services.people import proxy_vote_receipts
@@ -27,10 +32,16 @@ from bot.services.reminders.live_requests import LiveRequestQuery, list_asked_el
 from bot.views.messages import AT_MEETINGS, KINDS_NEEDING_NAMES, KINDS_WITHOUT_FORECAST, RENDER_DAILY
 from storage.facts import Act
 from storage.facts.acts import Redraw
+from storage.queries.claiming import get_meeting_key
 
 if TYPE_CHECKING:
+    from collections.abc import Callable, Iterable
+
     from storage.facts import OutboxMessage
     from storage.store import Store
+    from storage.transaction import Transaction
+
+    _MeetingReader = Callable[[Transaction, Any], MeetingBrief | None]
 
 About = DecisionBrief | MeetingBrief | Seated | ItemRequest
 """The subjects that a message can have, apart from a daily digest."""
@@ -40,18 +51,60 @@ KINDS_WITH_OWN_READER = frozenset(
 """The kinds of message that need more than the brief of their decision or meeting."""
 
 
+@dataclass(slots=True)
+class SharedRead:
+    """One read for the messages about a meeting that were claimed together. Each gets a brief for its own recipient.
+
+    The read starts after the claim. A change that it misses therefore marks the messages, and they are rendered again.
+    """
+
+    store: Store
+    messages: list[OutboxMessage]
+    _briefs: dict[str, MeetingBrief | None] | None = None
+    _turn: asyncio.Lock = field(default_factory=asyncio.Lock)
+
+    async def take(self, parcel: OutboxMessage) -> MeetingBrief | None:
+        """Return a message's brief. If the shared read fails, each is read alone, so that only a faulty one fails."""
+        async with self._turn:
+            if self._briefs is None:
+                self._briefs = {}
+                with suppress(Exception):
+                    self._briefs = await self._read_all()
+        if parcel.id in self._briefs:
+            return self._briefs.pop(parcel.id)
+        return await self.store.read(*_ask_about_meeting(parcel))
+
+    async def _read_all(self) -> dict[str, MeetingBrief | None]:
+        queries = [(partial(_read_batched, read), query) for read, query in map(_ask_about_meeting, self.messages)]
+        briefs = await self.store.read_together(self.messages[0].team, queries)
+        return {message.id: about for message, about in zip(self.messages, briefs, strict=True)}
+
+
+def share_reads(store: Store, claimed: Iterable[OutboxMessage]) -> dict[str, SharedRead]:
+    """Return the read that each message about a meeting takes part in, by the message's ID."""
+    by_meeting: dict[tuple[str, str], list[OutboxMessage]] = defaultdict(list)
+    for message in claimed:
+        if _shows_meeting(message) and (meeting := get_meeting_key(message)):
+            by_meeting[meeting].append(message)
+    reads = [SharedRead(store, messages) for messages in by_meeting.values()]
+    return {message.id: read for read in reads for message in read.messages}
+
+
+def _read_batched(read: _MeetingReader, tx: Transaction, query: MeetingQuery) -> MeetingBrief | None:
+    read_meeting(tx, query.meeting)
+    return read(tx, query)
+
+
 async def load_message_data(
-    store: Store, parcel: OutboxMessage, *, owed: bool = True, language: str = ""
+    store: Store, parcel: OutboxMessage, *, owed: bool = True, language: str = "", shared: SharedRead | None = None
 ) -> tuple[About | DigestBrief | None, str]:
     """Return the current state of the message's subject, and the language to render it in.
 
     A message is `owed` to its recipient even if they can no longer see its subject, but not on the web page or after
     a change that is not about them. `language` is the recipient's, if the caller has already read it.
     """
-    person = parcel.to if parcel.to[0] not in "CG" else ""
-    act = Act(team=parcel.team, person=person, request="", via="delivery")
-    is_on_page = not owed
-    owed = owed and parcel.redraw != Redraw.OTHERS
+    act, is_on_page = _act_as_recipient(parcel), not owed
+    person, owed = act.person, owed and _is_owed(parcel)
     if parcel.kind in RENDER_DAILY:
         digest_brief = await store.read(digest, digest_query(act, parcel.data))
         return digest_brief, language or await store.read(language_of, LanguageQuery(act=act))
@@ -78,8 +131,10 @@ async def load_message_data(
         about = await store.read(brief, query)
         if about is not None and not is_on_page:
             about = await _note_live_requests(store, act, parcel, about)
-    elif parcel.kind in AT_MEETINGS or parcel.kind in ABOUT_CORRECTIONS:
-        about = await _read_meeting(store, act, parcel, owed=owed)
+    elif _shows_meeting(parcel):
+        about = await (
+            shared.take(parcel) if shared and not is_on_page else store.read(*_ask_about_meeting(parcel, owed=owed))
+        )
     elif parcel.kind in KINDS_NEEDING_NAMES:
         about = await store.read(seated, SeatedQuery(act=act, body=parcel.body))
     if person:
@@ -101,15 +156,28 @@ async def _note_live_requests(store: Store, act: Act, parcel: OutboxMessage, abo
     return replace(about, reader=replace(about.reader, asked_elsewhere=asked))
 
 
-async def _read_meeting(store: Store, act: Act, parcel: OutboxMessage, *, owed: bool) -> MeetingBrief | None:
+def _act_as_recipient(parcel: OutboxMessage) -> Act:
+    return Act(team=parcel.team, person="" if parcel.to[0] in "CG" else parcel.to, request="", via="delivery")
+
+
+def _is_owed(parcel: OutboxMessage) -> bool:
+    return parcel.redraw != Redraw.OTHERS
+
+
+def _shows_meeting(parcel: OutboxMessage) -> bool:
+    return parcel.kind in AT_MEETINGS or parcel.kind in ABOUT_CORRECTIONS
+
+
+def _ask_about_meeting(parcel: OutboxMessage, *, owed: bool = True) -> tuple[_MeetingReader, MeetingQuery]:
+    act, owed = _act_as_recipient(parcel), owed and _is_owed(parcel)
     if parcel.kind == RECEIPT:
-        return await store.read(read_receipt, _ask_about_receipt(act, parcel, owed=owed))
+        return read_receipt, _ask_about_receipt(act, parcel, owed=owed)
     if parcel.kind == proxy_vote_receipts.RECEIPT:
-        return await store.read(read_lodged_votes, _ask_about_proxy(act, parcel, owed=owed))
+        return read_lodged_votes, _ask_about_proxy(act, parcel, owed=owed)
     if parcel.kind in ABOUT_CORRECTIONS:
-        return await store.read(read_correcting, _ask_about_corrections(act, parcel, act.person, owed=owed))
+        return read_correcting, _ask_about_corrections(act, parcel, act.person, owed=owed)
     query = MeetingQuery(act=act, meeting=str(parcel.data["meeting"]), reader=act.person or None, owed=owed)
-    return await store.read(read_write_up_request if parcel.kind == WRITE_UP_REQUEST else meeting_brief, query)
+    return read_write_up_request if parcel.kind == WRITE_UP_REQUEST else meeting_brief, query
 
 
 def _ask_about_receipt(act: Act, parcel: OutboxMessage, *, owed: bool) -> ReceiptQuery:

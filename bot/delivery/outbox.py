@@ -17,7 +17,7 @@ from bot.clock import Clock
 from bot.delivery.audiences import Audiences
 from bot.delivery.card_links import CardLinks
 from bot.delivery.edit_priority import add_hidden_parts, choose_priority, has_same_content
-from bot.delivery.facts import has_subject, load_message_data
+from bot.delivery.facts import SharedRead, has_subject, load_message_data, share_reads
 from bot.delivery.gate import Gate
 from bot.delivery.guests import GUEST_KINDS, invite_or_remove_guest
 from bot.delivery.mailing import Mail
@@ -25,6 +25,7 @@ from bot.delivery.member_mail import EMAILED_AFTER_CHANGE, MemberMail, is_first_
 from bot.delivery.rate_limit import (
     CARD_SECONDS,
     MAX_IN_FLIGHT,
+    MAX_MEETING_REDRAWS_IN_FLIGHT,
     MAX_REDRAWS_IN_FLIGHT,
     PRIORITY_SECONDS,
     Priority,
@@ -168,9 +169,11 @@ class Delivery:
             await self._limiter.wait_for_messages()
 
     def _start(self, claimed: list[OutboxMessage], until: float) -> None:
+        reads = share_reads(self.store, claimed)
         for parcel in claimed:
             self.carried += 1
-            task = self._last[parcel.id] = asyncio.create_task(self._deliver(parcel, until, self._last.get(parcel.id)))
+            attempt = self._deliver(parcel, until, self._last.get(parcel.id), reads.get(parcel.id))
+            task = self._last[parcel.id] = asyncio.create_task(attempt)
             self._tasks.add(task)
             task.add_done_callback(self._tasks.discard)
             if parcel.redraw:
@@ -186,9 +189,10 @@ class Delivery:
 
     async def _claim(self, limit: int) -> list[OutboxMessage]:
         self._claiming = True
+        redraws = len(self._redraws - self._emails)
         try:
             return await self.store.claim(
-                limit, None, LEASE_SECONDS, MAX_REDRAWS_IN_FLIGHT - len(self._redraws - self._emails)
+                limit, None, LEASE_SECONDS, MAX_REDRAWS_IN_FLIGHT - redraws, MAX_MEETING_REDRAWS_IN_FLIGHT - redraws
             )
         finally:
             self._claiming = False
@@ -210,7 +214,13 @@ class Delivery:
             task.cancel()
         await asyncio.gather(*remaining, return_exceptions=True)
 
-    async def _deliver(self, parcel: OutboxMessage, until: float, earlier: asyncio.Task[None] | None = None) -> None:
+    async def _deliver(
+        self,
+        parcel: OutboxMessage,
+        until: float,
+        earlier: asyncio.Task[None] | None = None,
+        shared: SharedRead | None = None,
+    ) -> None:
         """Make one attempt at delivering a message, and record the outcome."""
         TEAM.set(parcel.team)
         if earlier is not None:  # a clock jump can expire the lease of an attempt that is still in flight
@@ -226,7 +236,7 @@ class Delivery:
                 await self._queue_email(parcel, audience.language, self._make_lease(parcel, until))
             elif parcel.sent_channel.startswith(EMAILED):  # Its reader has since moved to Slack.
                 if is_first_send(parcel):
-                    await self._render_and_send(replace(parcel, sent_channel="", sent_ts=""), until, audience)
+                    await self._render_and_send(replace(parcel, sent_channel="", sent_ts=""), until, audience, shared)
                 else:
                     await self.store.mark_sent(parcel, parcel.sent_channel, parcel.sent_ts)
             elif (pause := await self.gate.check_pause(parcel.team)) is not None:
@@ -235,7 +245,7 @@ class Delivery:
             elif await self._confirm_in_request(parcel, audience):
                 await self.store.mark_sent(parcel, "", "")
             elif not (await self._withhold(parcel, is_retry=parcel.attempts > 1) or await self._suppress(parcel)):
-                await self._render_and_send(await self._place_receipt(parcel), until, audience)
+                await self._render_and_send(await self._place_receipt(parcel), until, audience, shared)
         except Exception as error:  # noqa: BLE001  e.g. the database is down; it is retried when the lease expires
             log.warning("parcel left", kind=parcel.kind, parcel=parcel.id, trouble=type(error).__name__)
 
@@ -319,13 +329,15 @@ class Delivery:
         now = self.clock.now()
         await self.store.delay_edit(parcel, now + timedelta(seconds=seconds), now if until_changed else None)
 
-    async def _render_and_send(self, parcel: OutboxMessage, until: float, audience: Audience) -> None:
+    async def _render_and_send(
+        self, parcel: OutboxMessage, until: float, audience: Audience, shared: SharedRead | None
+    ) -> None:
         pace = CARD_SECONDS if CHANNEL_PACE_SECONDS and parcel.sent_ts else CHANNEL_PACE_SECONDS
         if parcel.kind in GUEST_KINDS or parcel.kind == FILE:
             await self._deliver_file_or_guest(parcel, pace, self._make_lease(parcel, until))
             return
         try:
-            rendered = await self._render(parcel, audience)
+            rendered = await self._render(parcel, audience, shared)
         except Exception as error:
             from bot.delivery.trouble import in_plain_words  # noqa: PLC0415  only needed after an error
 
@@ -342,13 +354,15 @@ class Delivery:
         elif not await self._throttle_update(parcel, rendered):
             await self._send(parcel, rendered, pace, self._make_lease(parcel, until))
 
-    async def _render(self, parcel: OutboxMessage, audience: Audience) -> _Rendered | None:
+    async def _render(
+        self, parcel: OutboxMessage, audience: Audience, shared: SharedRead | None = None
+    ) -> _Rendered | None:
         """Render a message from current data. Return None if there is nothing to send, or it must stay as it is."""
         if parcel.redraw and parcel.sent_hash == WITHHELD:
             return None
         # These can wait, so they come before the facts are read.
         link, thread = await self.card_links.find_link(parcel), await self.card_links.find_thread(parcel)
-        about, language = await load_message_data(self.store, parcel, language=audience.language)
+        about, language = await load_message_data(self.store, parcel, language=audience.language, shared=shared)
         if about is None and parcel.redraw == Redraw.OTHERS and has_subject(parcel):
             return None  # Its reader can no longer see its subject.
         if isinstance(about, DigestBrief) and about.overtaken and not parcel.sent_ts:

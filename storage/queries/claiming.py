@@ -162,10 +162,12 @@ def claim(
     lease: timedelta,
     only_emails: bool = False,
     redraws: int | None = None,
+    meeting_redraws: int = 0,
 ) -> list[OutboxMessage]:
     """Lease up to `limit` ready messages, oldest first and at most one per recipient.
 
-    Redraws take only the places that are left, and no more than `redraws` of them.
+    Redraws take only the places that are left, and no more than `redraws` of them. If the first is about a meeting,
+    others about that meeting can bring the number to `meeting_redraws`, because they are read together.
     """
     times = {"now": now, "far": now + MAX_DELAY}
     rows = link.rows(_EMAILS if only_emails else _FROM_FRONT, **times, most=limit)
@@ -174,12 +176,29 @@ def claim(
     messages = [_lease(link, row, now, lease) for row in rows]
     room = min(limit - len(messages), limit if redraws is None else redraws)
     if room > 0 and not only_emails:
-        by_recipient: dict[tuple[str, str], Sequence[Any]] = {}
-        for row in link.rows(_REDRAWS, **times, most=room * REDRAWS_PER_PLACE):
-            message = _read_message(row[1:])
-            by_recipient.setdefault((message.team, message.to), row)
-        messages += [_lease(link, row, now, lease) for row in list(by_recipient.values())[:room]]
+        most = max(room, min(limit - len(messages), meeting_redraws))
+        rows = link.rows(_REDRAWS, **times, most=most * REDRAWS_PER_PLACE)
+        messages += [_lease(link, row, now, lease) for row in _choose_redraws(rows, room)[:most]]
     return messages
+
+
+def _choose_redraws(rows: Sequence[Sequence[Any]], room: int) -> list[Sequence[Any]]:
+    """Return one row for each recipient: the first `room`, and then those about the same meeting as the first."""
+    by_recipient: dict[tuple[str, str], tuple[Sequence[Any], OutboxMessage]] = {}
+    for row in rows:
+        message = _read_message(row[1:])
+        by_recipient.setdefault((message.team, message.to), (row, message))
+    candidates = list(by_recipient.values())
+    chosen = [row for row, _ in candidates[:room]]
+    if candidates and (meeting := get_meeting_key(candidates[0][1])):
+        chosen += [row for row, message in candidates[room:] if get_meeting_key(message) == meeting]
+    return chosen
+
+
+def get_meeting_key(message: OutboxMessage) -> tuple[str, str] | None:
+    """Return the workspace and ID of a message's meeting. None if it has none, or is about a decision."""
+    meeting = message.data.get("meeting")
+    return (message.team, str(meeting)) if meeting and not message.decision else None
 
 
 def _lease(link: DbConnection, row: Sequence[Any], now: datetime, lease: timedelta) -> OutboxMessage:

@@ -48,14 +48,22 @@ class TransactionScope:
     """The state that all query mixins share: the tenant (`team`), the act, the connection and the clock."""
 
     def __init__(
-        self, link: DbConnection, act: Act, clock: Callable[[DbConnection], datetime], *, writing: bool = True
+        self,
+        link: DbConnection,
+        act: Act,
+        clock: Callable[[DbConnection], datetime],
+        *,
+        writing: bool = True,
+        shared: TransactionScope | None = None,
     ) -> None:
         self.act = act
         self.team = act.team
         self._link = link
         self._clock = clock
         self._writing = writing
-        self._asked: datetime | None = None
+        self._shared = shared
+        """Where several people's queries share a read, the one that derives what they have in common, for no one."""
+        self._asked: datetime | None = None if shared is None else shared.now()
         self._listed: dict[tuple[object, str], Any] = {}
         """What a batched read has already found, by its mapper or query and an ID."""
 
@@ -84,12 +92,15 @@ class TransactionScope:
     def derive_once(self, derive: Callable[[Any, S], F], ident: str, source: S) -> F:
         """Return `derive(self, source)`. While reads are batched nothing can change, so the answer is remembered.
 
-        `ident` is the source's ID. An altered copy of the source is derived again.
+        `ident` is the source's ID, or the source itself. An altered copy of the source is derived again.
+        The answer may go to several readers, so it must not depend on who asks.
         """
+        if self._shared is not None:
+            return self._shared.derive_once(derive, ident, source)
         if not self._link.remembers:
             return derive(self, source)
         known: tuple[S, F] | None = self._listed.get((derive, ident))
-        if known is None or known[0] is not source:
+        if known is None or (known[0] is not source and source != ident):
             known = self._listed[derive, ident] = source, derive(self, source)
         return known[1]
 

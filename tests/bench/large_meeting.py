@@ -25,7 +25,6 @@ from bot.handlers.core.stored_minutes import send_and_store
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Channel, Choice
 from bot.services.agenda.agenda import AgreeAgenda, agree_agenda
-from bot.services.meetings.agenda_sending import SendAgenda, send_agenda
 from bot.services.bodies.adoption import AdoptBody, adopt_body
 from bot.services.bodies.known_people import RememberPerson, remember_person
 from bot.services.common.fields import FieldErrors
@@ -33,6 +32,7 @@ from bot.services.console.commands import FinishItem, finish_item, put_for_show_
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.decisions.opening import open_decision
 from bot.services.decisions.proposal import OpenDecision
+from bot.services.meetings.agenda_sending import SendAgenda, send_agenda
 from bot.services.meetings.calling import CallMeeting, call_meeting
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.meetings.tabling import PutDecision
@@ -52,7 +52,7 @@ from tests.support.services.world import FILL, terms_data
 SIZES, ITEMS, MOTIONS = (12, 120), 15, 5
 SECRETARY, SIGNATORY = "U0SECRETARY", "U0SIGN"
 CALLED, HELD = datetime(2027, 2, 8, 9, 0, tzinfo=UTC), datetime(2027, 3, 11, 14, 0, tzinfo=UTC)
-CLOSING = "close it and send the minutes"
+BALLOTS, BALLOT_SECONDS = 20, 0.02
 UNLIMITED = 1e9
 
 
@@ -149,24 +149,27 @@ class Story:
         self.clock.advance(timedelta(hours=1))  # Some messages are held in case of a slip.
         await self.deliver()
 
-    async def vote_during_closing(self) -> list[float]:
-        """Return the seconds that each ballot on another matter took, at ten a second."""
+    async def vote_during_closing(self) -> tuple[list[float], list[float]]:
+        """Time the ballots on another matter: some while nothing is sent, and the rest while the messages go out."""
         proposal = {"title": "A clinic", "text": "Why", "decision_class": "ordinary", "channel": Channel.REMOTE}
-        opened = await self.run(
-            open_decision, OpenDecision, self.seats["lead"], body=self.body, date="2027-04-20", time="17:00", **proposal
-        )
-        await self.deliver()
-        closing, waits = asyncio.create_task(self.close()), []
-        await asyncio.sleep(0)
-        for voter in list(self.seats.values())[:-1]:
-            due = time.perf_counter() + 0.1
-            await asyncio.sleep(0.1)
-            if closing.done():
-                break
-            await self.run(cast_ballot, CastBallot, voter, decision=opened.decision, choice=Choice.FOR)
-            waits.append(time.perf_counter() - due)
-        await closing
-        return waits
+        proposal |= {"body": self.body, "date": "2027-04-20", "time": "17:00"}
+        opened = await self.run(open_decision, OpenDecision, self.seats["lead"], **proposal)
+        voters = list(self.seats.values())
+        idle = [await self._time_ballot(opened.decision, voter) for voter in voters[:BALLOTS]]
+        await self.run(close_meeting, CloseMeeting, SECRETARY, meeting=self.meeting, confirmed=True)
+        await self.run(send_and_store, SendMinutes, SECRETARY, meeting=self.meeting)
+        running = asyncio.create_task(self.delivery.run())
+        busy = [await self._time_ballot(opened.decision, voter) for voter in voters[BALLOTS : 2 * BALLOTS]]
+        assert await self.is_delivering()
+        await self.delivery.stop(running, 5.0)
+        return idle, busy
+
+    async def _time_ballot(self, decision: str, voter: str) -> float:
+        """Count from when the ballot was due, so that a blocked event loop shows too."""
+        due = time.perf_counter() + BALLOT_SECONDS
+        await asyncio.sleep(BALLOT_SECONDS)
+        await self.run(cast_ballot, CastBallot, voter, decision=decision, choice=Choice.FOR)
+        return time.perf_counter() - due
 
 
 @asynccontextmanager
@@ -200,12 +203,12 @@ async def measure(members: int) -> dict[str, tuple[float, int]]:
             await story.call()
         async with story.step("enter the write-up, before delivery"):
             await story.write_up()
-        async with story.step(CLOSING):
+        async with story.step("close it and send the minutes"):
             await story.close()
         return story.costs
 
 
-async def measure_votes(members: int) -> list[float]:
+async def measure_votes(members: int) -> tuple[list[float], list[float]]:
     async with open_story(members) as story:
         await story.call()
         await story.write_up()
@@ -222,11 +225,9 @@ def show() -> None:
         print(f"    {SIZES[0]:>4} members{seconds:>8.2f} s{statements:>9} statements")
         print(f"    {SIZES[1]:>4} members{more_seconds:>8.2f} s{more_statements:>9} statements")
         print(f"    {'ratio':>12}{more_seconds / seconds:>8.1f}  {more_statements / statements:>9.1f}", flush=True)
-    waits = asyncio.run(measure_votes(SIZES[1]))
-    print(
-        f"  {len(waits)} ballots while the larger meeting closes and its messages go out: "
-        f"median {statistics.median(waits) * 1000:.0f} ms, slowest {max(waits) * 1000:.0f} ms"
-    )
+    print(f"  the wait for a ballot to be stored, with {SIZES[1]} members")
+    for name, waits in zip(("nothing is sent", "the messages go out"), asyncio.run(measure_votes(SIZES[1])), strict=True):
+        print(f"    while {name}: median {statistics.median(waits) * 1000:.0f} ms, slowest {max(waits) * 1000:.0f} ms")
 
 
 if __name__ == "__main__":

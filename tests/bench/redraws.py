@@ -36,6 +36,9 @@ class Slack:
         self.posts.append((time.perf_counter(), channel))
         return {"channel": channel, "ts": f"{len(self.posts)}.0"}
 
+    async def auth_test(self) -> dict[str, str]:
+        return {"url": "https://bench.example/"}
+
     async def chat_update(self, *, channel: str, **_: Any) -> None:
         self.edits.append((time.perf_counter(), channel))
 
@@ -60,7 +63,7 @@ async def measure(url: str) -> tuple[float, float, int]:
         for message in claimed:
             # The edit of a message with no hash is taken for a receipt, which the limit never delays.
             await store.mark_sent(replace(message, sent_hash="earlier"), message.to, "1.0")
-    delivery = Delivery(store, slack, Clock(), history=False)  # type: ignore[arg-type]  # it has the two calls in use
+    delivery = Delivery(store, slack, Clock(), history=False)  # type: ignore[arg-type]  # it has the calls in use
     running = asyncio.create_task(delivery.run())
     data = {"body_name": body.name, "by": people[0]}
     await _run(store, lambda tx: tx.post("body-moved", body=body.id, to="U0SIGN", key="warm-up", data=data))

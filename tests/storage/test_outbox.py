@@ -293,6 +293,16 @@ async def test_a_new_message_goes_before_any_number_of_redraws(posting):
     assert "U0" not in {parcel.to for parcel in waiting}, "A recipient has one message in flight at a time."
 
 
+@pytest.mark.parametrize(("limit", "expected"), [(50, ["a0", "b1", "a2", "a4", "a6"]), (3, ["a0", "b1", "a2"])])
+async def test_more_redraws_are_claimed_if_they_are_about_the_same_meeting(posting, limit, expected):
+    for number, meeting in enumerate("ab" * 5):
+        await post(posting, f"{meeting}{number}", to=f"U{number}", data={"meeting": meeting})
+    await drain(posting)
+    await posting.run(lambda tx, _: [tx.changed(meeting=meeting) for meeting in "ab"], Do(act=act(person="")))
+    claimed = await posting.claim(limit, await posting.now(), 30, redraws=2, meeting_redraws=5)
+    assert [parcel.key for parcel in claimed] == expected
+
+
 async def test_a_redraw_does_not_wait_for_a_message_that_is_held_until_later(posting):
     await post(posting, "sent", to="U1", decision="D000000001")
     await drain(posting)

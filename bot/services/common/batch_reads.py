@@ -42,3 +42,10 @@ def read_votes(tx: Transaction, decisions: Iterable[Decision]) -> None:
     """Prefetch what `load_facts` reads of every decision. Call `read_decisions` first."""
     queries = (tx.electorate, tx.conflicts, tx.proxies, tx.statements, tx.steps, tx.ballots, tx.signature)
     tx.at_once((decision.id for decision in decisions), *queries, lambda ident: tx.nominations(decision=ident))
+
+
+def read_meeting(tx: Transaction, meeting: str) -> None:
+    """Batch later reads of the motions that were put to a meeting."""
+    tx.together("meetings", [meeting])
+    motions = [tabled.decision for tabled in tx.tabled_at(meeting)]
+    tx.together("decisions", motions)

@@ -108,41 +108,55 @@ def around(tx: Transaction, house: MeetingFacts, reader: str | None, then: Meeti
 
     `house` is the meeting with today's members and terms, and `then` is the meeting as it was held.
     """
-    open_ = house.sitting.state in (SittingState.CALLED, SittingState.SITTING)
-    silent = silent_seats(tx, house) if open_ else ()
-    mine = set(house.seats_of(reader)) if reader else set()
-    attendance = load_attendance_list(tx, house.meeting.id, house.holders)
-    apologies = [seat for seat in attendance.apologies if seat in house.holders]
-    coming = mine.intersection(attendance.find_people(PresenceState.EXPECTED))
-    changes = tx.date_and_venue_changes(house.meeting.id)
-    is_own = bool(reader) and tx.act.person == reader
-    may_move = is_own and why_not_move(tx, house) is None
-    is_ahead = house.sitting.state is SittingState.CALLED
+    return add_readers_details(tx, house, load_details(tx, house, then), reader)
+
+
+def load_details(tx: Transaction, meeting: MeetingFacts, then: MeetingFacts) -> Around:
+    """Return the part of `around` that does not depend on the reader. Nothing in it is redacted."""
+    is_open = meeting.sitting.state in (SittingState.CALLED, SittingState.SITTING)
+    attendance = load_attendance_list(tx, meeting.meeting.id, meeting.holders)
+    changes = tx.date_and_venue_changes(meeting.meeting.id)
     return Around(
         moved=tuple(move for move in changes if move.is_new_date),
         venue_changes=tuple(move for move in changes if not move.is_new_date),
-        silent=silent,
-        undeclared=undeclared(tx, house) if house.sitting.state is SittingState.SITTING else (),
-        nothing=list_nil_seats(tx, house),
-        mine=tuple(seat for seat in silent if seat in mine and reader in house.in_post.values()),
-        views=tx.views_shared(house.meeting.id),
-        invitations=tx.invitations(house.meeting.id),
-        absent={seat: arranged(tx, house, seat) for seat in apologies},
-        own_cover=arranged(tx, house, min(coming)) if coming else None,
-        chair_covered=chair_is_covered(tx, house) if open_ else True,
-        copying=copying_of(tx, house) if house.sitting.state is SittingState.CLOSED else None,
-        marks=marks_told(tx, tx.marks_open(house.body.id), reader or "") if open_ else (),
-        sendings=tx.sendings(house.meeting.id),
-        papers=papers_of(tx, house, reader),
-        reports=missing_reports(tx, house.body.id, house.terms) if open_ else (),
-        unanswered=() if open_ else unanswered(tx, then),
-        partners_away=absent_partners(tx, house),
-        check=check_words(tx, house, reader),
-        hanging=hanging_on(tx, house.meeting.id, reader) if reader else (),
-        items_by=find_item_deadline(house) if is_ahead else None,
-        may_move=may_move,
-        may_change_venue=may_move or (is_own and is_ahead and check_may_change_venue(tx, house) is None),
+        silent=silent_seats(tx, meeting) if is_open else (),
+        undeclared=undeclared(tx, meeting) if meeting.sitting.state is SittingState.SITTING else (),
+        nothing=list_nil_seats(tx, meeting),
+        views=tx.views_shared(meeting.meeting.id),
+        invitations=tx.invitations(meeting.meeting.id),
+        absent={seat: arranged(tx, meeting, seat) for seat in attendance.apologies if seat in meeting.holders},
+        chair_covered=chair_is_covered(tx, meeting) if is_open else True,
+        copying=copying_of(tx, meeting) if meeting.sitting.state is SittingState.CLOSED else None,
+        sendings=tx.sendings(meeting.meeting.id),
+        reports=missing_reports(tx, meeting.body.id, meeting.terms) if is_open else (),
+        unanswered=() if is_open else unanswered(tx, then),
+        partners_away=absent_partners(tx, meeting),
+        items_by=find_item_deadline(meeting) if meeting.sitting.state is SittingState.CALLED else None,
     )
+
+
+def add_readers_details(tx: Transaction, meeting: MeetingFacts, details: Around, reader: str | None) -> Around:
+    is_open = meeting.sitting.state in (SittingState.CALLED, SittingState.SITTING)
+    mine = set(meeting.seats_of(reader)) if reader else set()
+    coming = mine.intersection(tx.derive_once(_list_expected, meeting.meeting.id, meeting))
+    is_own = bool(reader) and tx.act.person == reader
+    may_move = is_own and why_not_move(tx, meeting) is None
+    is_ahead = meeting.sitting.state is SittingState.CALLED
+    return replace(
+        details,
+        mine=tuple(seat for seat in details.silent if seat in mine and reader in meeting.in_post.values()),
+        own_cover=arranged(tx, meeting, min(coming)) if coming else None,
+        marks=marks_told(tx, tx.marks_open(meeting.body.id), reader or "") if is_open else (),
+        papers=papers_of(tx, meeting, reader),
+        check=check_words(tx, meeting, reader),
+        hanging=hanging_on(tx, meeting.meeting.id, reader) if reader else (),
+        may_move=may_move,
+        may_change_venue=may_move or (is_own and is_ahead and check_may_change_venue(tx, meeting) is None),
+    )
+
+
+def _list_expected(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:
+    return tuple(load_attendance_list(tx, meeting.meeting.id, meeting.holders).find_people(PresenceState.EXPECTED))
 
 
 def hanging_on(tx: Transaction, meeting: str, member: str | None) -> tuple[Hanging, ...]:

@@ -35,7 +35,7 @@ from bot.services.people.seats import (
 from bot.services.people.short_notice import ShortNotice, read_short_notice
 from bot.services.people.stays import Attendance, Business, build_attendance
 from bot.services.people.unconfirmed_alternates import not_sent
-from bot.services.read_models.around_meeting import Around, around
+from bot.services.read_models.around_meeting import Around, add_readers_details, load_details
 from bot.services.read_models.corrected_items import correct_items, list_applied
 from bot.services.read_models.items import ItemBrief, PutBrief, items_of
 from bot.services.read_models.meeting_as_seen import Parts, as_seen
@@ -378,17 +378,44 @@ def _limit_to_roles(brief: MeetingBrief, person: str, roles: frozenset[Role]) ->
 
 
 def _whole(tx: Transaction, house: MeetingFacts, reader: str | None) -> MeetingBrief:
+    """Add what depends on the reader to what every reader's brief starts from."""
+    common = tx.derive_once(_load_for_channel if reader is None else _load_for_people, house.meeting.id, house)
+    details = add_readers_details(tx, house, common.around, reader)
+    rights = reader_of(tx, house, reader, common.agenda_waits, agreed_to_stand_down(tx, house)) if reader else None
+    return replace(
+        common,
+        reader=rights,
+        around=details,
+        forecast=forecast_meeting(tx, house, common.items) if rights and rights.may_run else None,
+        shortfall=find_shortfall(tx, house, details.absent, reader),
+        names={**common.names, **_map_names(tx, (mark.person for mark in details.marks if mark.person))},
+    )
+
+
+def _load_for_channel(tx: Transaction, meeting: MeetingFacts) -> MeetingBrief:
+    return _load_common(tx, meeting, has_reader=False)
+
+
+def _load_for_people(tx: Transaction, meeting: MeetingFacts) -> MeetingBrief:
+    return _load_common(tx, meeting, has_reader=True)
+
+
+def _map_names(tx: Transaction, people: Iterable[str]) -> dict[str, str]:
+    return {ident: profile.name for ident, profile in tx.people(people).items()}
+
+
+def _load_common(tx: Transaction, house: MeetingFacts, *, has_reader: bool) -> MeetingBrief:
+    """Load the meeting with nothing redacted and no reader, so that several readers can share it."""
     waits = () if house.sitting.state is SittingState.CLOSED else agenda_waits_for(tx, house)
     agreed, then = agreed_to_stand_down(tx, house), as_held(tx, house)
-    details = around(tx, house, reader, then)
+    details = load_details(tx, house, then)
     applied = list_applied(tx, house.sitting)
     presences, items = presences_held(tx, house), correct_items(items_of(tx, then), applied)
     actions = tuple(action for action in tx.actions(house.body.id) if action.meeting == house.meeting.id)
-    corrections, account = tx.corrections(house.meeting.id), _load_minuted(tx, then, reader)
+    corrections, account = tx.corrections(house.meeting.id), _load_minuted(tx, then, has_reader=has_reader)
     named = {*named_there(then, presences, items, details), *named_after(corrections, (*actions, *account.earlier))}
     short_notice = read_short_notice(tx, then)
     named |= {*account.people, *_list_named_in_items(items), *(short_notice.consenting if short_notice else ())}
-    rights = reader_of(tx, house, reader, waits, agreed) if reader else None
     return MeetingBrief(
         meeting=house.meeting,
         body=house.body,
@@ -405,19 +432,17 @@ def _whole(tx: Transaction, house: MeetingFacts, reader: str | None) -> MeetingB
         actions=actions,
         corrections=corrections,
         is_corrected=any(not correction.is_slip for correction in applied),
-        reader=rights,
-        forecast=forecast_meeting(tx, house, items) if rights and rights.may_run else None,
-        shortfall=find_shortfall(tx, house, details.absent, reader),
+        reader=None,
         now=tx.now(),
         around=details,
         stand_in=then.stand_in,
         elected=then.elected,
-        budgets=_load_budgets(tx, house, reader),
-        names={ident: profile.name for ident, profile in tx.people(named).items()},
+        budgets=_load_budgets(tx, house, has_reader=has_reader),
+        names=_map_names(tx, named),
         minuted=account,
         named_until=house.named_until,
         short_notice=short_notice,
-        proxy_voted=frozenset(_list_proxy_voted(tx, house) if reader else ()),
+        proxy_voted=frozenset(_list_proxy_voted(tx, house) if has_reader else ()),
         first_reopened_at=find_first_reopening(tx, house.sitting),
         appointments=tuple(entry for entry in list_entries(tx, house.meeting) if entry.kind is EntryKind.APPOINTMENT),
     )
@@ -430,10 +455,10 @@ def _list_proxy_voted(tx: Transaction, meeting: MeetingFacts) -> Iterator[str]:
         yield from filter(instructions.has_vote_on, instructions.agenda)
 
 
-def _load_minuted(tx: Transaction, meeting: MeetingFacts, reader: str | None) -> Minuted:
+def _load_minuted(tx: Transaction, meeting: MeetingFacts, *, has_reader: bool) -> Minuted:
     """The channel's panel is rendered again after each vote, and does not need the account of attendance."""
     is_running = meeting.sitting.state is SittingState.SITTING
-    return record_attendance(tx, meeting) if is_running and reader else minuted(tx, meeting)
+    return record_attendance(tx, meeting) if is_running and has_reader else minuted(tx, meeting)
 
 
 def _list_named_in_items(items: Iterable[ItemBrief]) -> Iterator[str]:
@@ -446,11 +471,11 @@ def _list_named_in_items(items: Iterable[ItemBrief]) -> Iterator[str]:
             yield item.about.opened_by
 
 
-def _load_budgets(tx: Transaction, facts: MeetingFacts, reader: str | None) -> tuple[BudgetBrief, ...]:
+def _load_budgets(tx: Transaction, facts: MeetingFacts, *, has_reader: bool) -> tuple[BudgetBrief, ...]:
     """Return the budgets for the financial log. The channel's panel skips them, as it renders after each vote."""
     sitting = facts.sitting
     logged = facts.terms.meetings.closing.financial_log and sitting.state in (SittingState.SITTING, SittingState.CLOSED)
-    if not logged or (reader is None and sitting.state is SittingState.SITTING):
+    if not logged or (not has_reader and sitting.state is SittingState.SITTING):
         return ()
     return budgets_of(tx, facts.body, sitting.closed_at)
 
@@ -534,10 +559,14 @@ def presences_held(tx: Transaction, house: MeetingFacts) -> tuple[Presence, ...]
 
 def meeting_known_to(tx: Transaction, meeting: str, person: str, channel: str = "") -> MeetingFacts | None:
     """Load a meeting if this person may know of it from `channel`. People who were invited may too."""
-    facts = load_meeting(tx, meeting, lock=False)
+    facts = tx.derive_once(_load_unlocked, meeting, meeting)
     if facts is None or not person:
         return facts
     return facts if can_see(Shown.MEETING, seen_at(tx, facts, person, channel)) else None
+
+
+def _load_unlocked(tx: Transaction, meeting: str) -> MeetingFacts | None:
+    return load_meeting(tx, meeting, lock=False)
 
 
 def named_there(

@@ -106,7 +106,7 @@ async def play_cluster(world, secrets: Secrets) -> Outsiders:
     await do(world, set_public, SetPublic, SECRETARY, body=world.body, public=True)
     accepted(await enters(world, amount="60,000"))
     meeting = await called(world, matters="Flu clinics")
-    items = [await _add_confidential_item(world, meeting, secrets, what) for what in ("regrading", "grievance")]
+    items = [await add_confidential_item(world, meeting, secrets, what) for what in ("regrading", "grievance")]
     await do(world, invite, Invite, LEAD, item=items[0], person=GUEST)
     for person in (LEAD, DEVELOPMENT_MANAGER):
         await do(world, agree_agenda, AgreeAgenda, person, meeting=meeting)
@@ -154,16 +154,14 @@ async def _decide_between_meetings(outsiders: Outsiders, secrets: Secrets, item:
 
 async def _hold_first_meeting(outsiders: Outsiders, secrets: Secrets, meeting: str, items, carried) -> None:
     world, (vote, clinic) = outsiders.world, carried
-    await _begin(world, meeting, HELD, LEAD, (*VOTERS, "pharmacy"))
-    await _carry(
-        world, meeting, LEAD, VOTERS, item=items[0], **secrets.proposal("new grade", 222), if_asked="different"
-    )
+    await begin_with(world, meeting, HELD, LEAD, (*VOTERS, "pharmacy"))
+    await carry(world, meeting, LEAD, VOTERS, item=items[0], **secrets.proposal("new grade", 222), if_asked="different")
     await _add_actions(world, meeting, items[0], secrets, chair=LEAD, owner=OWNER)
     await do(world, settle_item, SettleItem, LEAD, item=items[0], outcome=ItemState.DONE, note=f"{secrets.word} spoke.")
     risk = {"body": world.body, "calls": "attention", "item": items[0], "person": ATTENDEE}
     await do(world, mark_matter, MarkMatter, LEAD, **risk)
     await do(world, settle_item, SettleItem, LEAD, item=items[1], outcome=ItemState.DEFERRED, note=secrets.word)
-    flu = await _carry(world, meeting, LEAD, VOTERS, decision_class="financial", amount="2,400")
+    flu = await carry(world, meeting, LEAD, VOTERS, decision_class="financial", amount="2,400")
     public = {"meeting": meeting, "item": flu, "words": "Book the hall", "owner": ATTENDEE, "due": "2026-12-08"}
     await do(world, add_action, AddAction, LEAD, **public)
     await _ratify(world, clinic, ratified=True)
@@ -193,7 +191,7 @@ async def _hold_second_meeting(outsiders: Outsiders, secrets: Secrets, meeting: 
     await do(world, sign, Sign, SIGNATORY, decision=lease, signed=True)
     await jumps_to(world, MEETING)
     following = (await world.look(lambda tx: tx.meetings(world.body)))[-1].id
-    await _begin(world, following, MEETING, LEAD, (*VOTERS, "pharmacy"))
+    await begin_with(world, following, MEETING, LEAD, (*VOTERS, "pharmacy"))
     await do(world, approve_and_store, ApproveMinutes, LEAD, meeting=meeting)
     await do(world, release_minutes, ReleaseMinutes, SECRETARY, meeting=meeting)
     await _ratify(world, lease, ratified=False, note=f"{secrets.word} costs too much.")
@@ -213,16 +211,16 @@ async def play_planning_group(world, secrets: Secrets) -> Outsiders:
     meeting = await called(world, by=CHAIR, kind="ordinary", matters=f"Flu clinics\n{secrets.word}")
     item = (await matters(world, meeting))[1].id
     await do(world, keep_confidential, KeepConfidential, CHAIR, item=item, reason=WHY)
-    await _begin(world, meeting, HELD, CHAIR, PCPG)
+    await begin_with(world, meeting, HELD, CHAIR, PCPG)
     hidden = {"title": secrets.word, "text": f"That {secrets.word} leaves.", "amount": secrets.optional_cost}
     voters = [PCPG[seat] for seat in sorted((await look(world, meeting)).terms.voters)]
-    await _carry(world, meeting, CHAIR, voters, item=item, **hidden)
+    await carry(world, meeting, CHAIR, voters, item=item, **hidden)
     await _add_actions(world, meeting, item, secrets, chair=CHAIR, owner=PCPG["team-leader"])
-    await _carry(world, meeting, CHAIR, voters, amount="2,000")
+    await carry(world, meeting, CHAIR, voters, amount="2,000")
     await do(world, close_meeting, CloseMeeting, CHAIR, meeting=meeting)
     await do(world, send_and_store, SendMinutes, SECRETARY, meeting=meeting)
     following = await called(world, by=CHAIR, kind="ordinary", date="2026-12-17", matters="Winter plan")
-    await _begin(world, following, datetime(2026, 12, 17, 14, 0, tzinfo=UTC), CHAIR, PCPG)
+    await begin_with(world, following, datetime(2026, 12, 17, 14, 0, tzinfo=UTC), CHAIR, PCPG)
     await do(world, approve_and_store, ApproveMinutes, CHAIR, meeting=meeting)
     await do(world, release_minutes, ReleaseMinutes, SECRETARY, meeting=meeting)
     (contact,) = (await look(world, meeting, SECRETARY)).around.copying.missing
@@ -238,7 +236,7 @@ async def _adopt_planning_group(world, secretary: str) -> str:
     return accepted(await world.adopt(officers={"secretariat": (secretary,)}, outside=outside, **named, **facts)).body
 
 
-async def _add_confidential_item(world, meeting: str, secrets: Secrets, what: str) -> str:
+async def add_confidential_item(world, meeting: str, secrets: Secrets, what: str) -> str:
     facts = {"title": f"{secrets.word} {what}", "words": f"About {secrets.word}.", "confidential": WHY}
     item = (await do(world, add_item, AddItem, LEAD, meeting=meeting, **facts, if_asked="different")).item
     link = f"https://example.org/{secrets.word}/{what}"
@@ -257,13 +255,13 @@ async def _rule_on_decision(world, decision: str, person: str, nature: str, ruli
     await do(world, rule_on_conflict, RuleOnConflict, LEAD, conflict=declared.conflict, ruling=ruling)
 
 
-async def _begin(world, meeting: str, at: datetime, chair: str, seats) -> None:
+async def begin_with(world, meeting: str, at: datetime, chair: str, seats) -> None:
     world.now = at
     await do(world, begin, Begin, chair, meeting=meeting)
     await do(world, note_others, NoteOthers, chair, meeting=meeting, seats=dict.fromkeys(seats, "present"))
 
 
-async def _carry(world, meeting: str, chair: str, voters, item: str = "", **motion) -> str:
+async def carry(world, meeting: str, chair: str, voters, item: str = "", **motion) -> str:
     """Carry a motion, by default under the public item, and return the item's ID."""
     item = item or next(entry.id for entry in await matters(world, meeting) if entry.title == "Flu clinics")
     decision = accepted(await put(world, meeting, by=chair, item=item, **motion)).decision
