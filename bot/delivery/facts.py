@@ -49,6 +49,8 @@ KINDS_WITH_OWN_READER = frozenset(
     {*REQUEST_KINDS, *PROMPT_KINDS, *ABOUT_CORRECTIONS, RECEIPT, WRITE_UP_REQUEST, proxy_vote_receipts.RECEIPT}
 )
 """The kinds of message that need more than the brief of their decision or meeting."""
+KINDS_WITHOUT_HANDS = frozenset({"meeting-notice", "agenda", "minutes-draft", "minutes-approved"})
+"""Every member gets these, and they do not show how anyone voted. A receipt loads only its reader's votes."""
 
 
 @dataclass(slots=True)
@@ -177,13 +179,16 @@ def _ask_about_meeting(parcel: OutboxMessage, *, owed: bool = True) -> tuple[_Me
     if parcel.kind in ABOUT_CORRECTIONS:
         return read_correcting, _ask_about_corrections(act, parcel, act.person, owed=owed)
     query = MeetingQuery(act=act, meeting=str(parcel.data["meeting"]), reader=act.person or None, owed=owed)
+    query = replace(query, with_hands=parcel.kind not in KINDS_WITHOUT_HANDS)
     return read_write_up_request if parcel.kind == WRITE_UP_REQUEST else meeting_brief, query
 
 
 def _ask_about_receipt(act: Act, parcel: OutboxMessage, *, owed: bool) -> ReceiptQuery:
     meeting, batch = str(parcel.data["meeting"]), str(parcel.data["batch"])
     entries = tuple(str(parcel.data.get("entries", "")).split())
-    return ReceiptQuery(act=act, meeting=meeting, batch=batch, entries=entries, reader=act.person, owed=owed)
+    return ReceiptQuery(
+        act=act, meeting=meeting, batch=batch, entries=entries, reader=act.person, owed=owed, with_hands=False
+    )
 
 
 def _ask_about_proxy(act: Act, parcel: OutboxMessage, *, owed: bool) -> LodgedVotesQuery:

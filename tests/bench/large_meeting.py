@@ -226,7 +226,9 @@ def show() -> None:
         print(f"    {SIZES[1]:>4} members{more_seconds:>8.2f} s{more_statements:>9} statements")
         print(f"    {'ratio':>12}{more_seconds / seconds:>8.1f}  {more_statements / statements:>9.1f}", flush=True)
     print(f"  the wait for a ballot to be stored, with {SIZES[1]} members")
-    for name, waits in zip(("nothing is sent", "the messages go out"), asyncio.run(measure_votes(SIZES[1])), strict=True):
+    for name, waits in zip(
+        ("nothing is sent", "the messages go out"), asyncio.run(measure_votes(SIZES[1])), strict=True
+    ):
         print(f"    while {name}: median {statistics.median(waits) * 1000:.0f} ms, slowest {max(waits) * 1000:.0f} ms")
 
 

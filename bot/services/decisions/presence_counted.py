@@ -208,6 +208,10 @@ def list_ratifying_deputies(tx: Transaction, facts: DecisionFacts, meeting: str,
 
 
 def _list_all(tx: Transaction, facts: DecisionFacts) -> tuple[Counted, ...]:
+    return tx.derive_once(_derive_all, facts.decision.id, facts)
+
+
+def _derive_all(tx: Transaction, facts: DecisionFacts) -> tuple[Counted, ...]:
     answer = facts.ratification
     meeting = tx.meeting(answer.meeting) if answer is not None else None
     ratifiers = _list_ratifiers(tx, facts, meeting, answer) if answer is not None and meeting is not None else ()

@@ -32,6 +32,8 @@ class MeetingQuery:
     reader: str | None = None
     channel: str = ""
     owed: bool = False
+    with_hands: bool = True
+    """Whether to list how each person voted on each motion. Only the minutes show that, and it is slow."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -392,16 +392,17 @@ def _find_casting_refuser(tx: Transaction, decision: Decision, tabled: Tabled, o
     return refusal.person if refusal.person == chair else ""
 
 
-def _load_motion(tx: Transaction, meeting: MeetingFacts, tabled: Tabled, decision: Decision) -> PutBrief:
+def _load_motion(
+    tx: Transaction, meeting: MeetingFacts, tabled: Tabled, decision: Decision, *, with_hands: bool
+) -> PutBrief:
     running, outcome = decision.state is DecisionState.OPEN, ended(tx, decision)
     current = read_outcome(tx, decision)
     reached = read_how_reached(tx, decision, outcome)
     has_names = tx.unnamed_count(decision.id) is None and not reached.was_agreed
     by_show_of_hands = has_names and any(vote.by_show_of_hands for vote in tx.recorded_votes(decision.id))
     is_recorded = bool(meeting.sitting.named_votes) and is_recorded_vote(tx, decision)
-    hands = (
-        _list_hands(tx, decision, tabled, outcome, is_recorded=is_recorded) if by_show_of_hands or is_recorded else ()
-    )
+    lists_hands = with_hands and (by_show_of_hands or is_recorded)
+    hands = _list_hands(tx, decision, tabled, outcome, is_recorded=is_recorded) if lists_hands else ()
     return PutBrief(
         decision=with_cost(tx, decision),
         spending=_find_status(tx, decision, meeting.meeting.id),
@@ -440,14 +441,14 @@ def _load_motion(tx: Transaction, meeting: MeetingFacts, tabled: Tabled, decisio
     )
 
 
-def items_of(tx: Transaction, house: MeetingFacts) -> tuple[ItemBrief, ...]:
+def items_of(tx: Transaction, house: MeetingFacts, *, with_hands: bool = True) -> tuple[ItemBrief, ...]:
     """Return a meeting's agenda items in order, each with the motions put under it."""
     put: dict[str, list[PutBrief]] = {}
     for tabled in tx.tabled_at(house.meeting.id):
         decision = tx.decision(tabled.decision)
         if decision is None:
             continue
-        put.setdefault(tabled.item, []).append(_load_motion(tx, house, tabled, decision))
+        put.setdefault(tabled.item, []).append(_load_motion(tx, house, tabled, decision, with_hands=with_hands))
     received = {sent.item: sent for sent in tx.sent_here(house.body.id) if sent.item}
     guests, declared = tx.invitations(house.meeting.id), omit_corrected(tx, tx.item_conflicts(house.meeting.id))
     # An item that moved or no longer applies is kept only for the messages that were sent about it.

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field, replace
+from functools import cache, partial
 from typing import TYPE_CHECKING
 
 from bot.rules.calendar.notice import check_notice
@@ -54,7 +55,7 @@ from storage.facts import ItemKind, ItemState, PresenceState, SittingState
 from storage.facts.meeting_entries import EntryKind, MeetingEntry
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Mapping
+    from collections.abc import Callable, Iterable, Iterator, Mapping
     from datetime import datetime
 
     from bot.rules.decision.quorum import Quorum
@@ -331,7 +332,7 @@ def meeting_brief(tx: Transaction, query: MeetingQuery) -> MeetingBrief | None:
     facts = meeting_known_to(tx, query.meeting, person, query.channel)
     if facts is None:
         return None
-    whole = told_to(tx, _whole(tx, facts, query.reader), person or query.reader or "")
+    whole = told_to(tx, _whole(tx, facts, query.reader, with_hands=query.with_hands), person or query.reader or "")
     brief = _limit_to_roles(whole, person, seen_at(tx, facts, person, query.channel)) if person else whole
     return with_stored_minutes(tx, brief, person or query.reader or "")
 
@@ -377,9 +378,9 @@ def _limit_to_roles(brief: MeetingBrief, person: str, roles: frozenset[Role]) ->
     return replace(brief, **as_seen(parts, person, frozenset(part for part in Shown if can_see(part, roles))))
 
 
-def _whole(tx: Transaction, house: MeetingFacts, reader: str | None) -> MeetingBrief:
+def _whole(tx: Transaction, house: MeetingFacts, reader: str | None, *, with_hands: bool = True) -> MeetingBrief:
     """Add what depends on the reader to what every reader's brief starts from."""
-    common = tx.derive_once(_load_for_channel if reader is None else _load_for_people, house.meeting.id, house)
+    common = tx.derive_once(_get_loader(has_reader=reader is not None, with_hands=with_hands), house.meeting.id, house)
     details = add_readers_details(tx, house, common.around, reader)
     rights = reader_of(tx, house, reader, common.agenda_waits, agreed_to_stand_down(tx, house)) if reader else None
     return replace(
@@ -392,25 +393,23 @@ def _whole(tx: Transaction, house: MeetingFacts, reader: str | None) -> MeetingB
     )
 
 
-def _load_for_channel(tx: Transaction, meeting: MeetingFacts) -> MeetingBrief:
-    return _load_common(tx, meeting, has_reader=False)
-
-
-def _load_for_people(tx: Transaction, meeting: MeetingFacts) -> MeetingBrief:
-    return _load_common(tx, meeting, has_reader=True)
+@cache
+def _get_loader(*, has_reader: bool, with_hands: bool) -> Callable[[Transaction, MeetingFacts], MeetingBrief]:
+    """Return the same function each time, because `derive_once` remembers its answers by function."""
+    return partial(_load_common, has_reader=has_reader, with_hands=with_hands)
 
 
 def _map_names(tx: Transaction, people: Iterable[str]) -> dict[str, str]:
     return {ident: profile.name for ident, profile in tx.people(people).items()}
 
 
-def _load_common(tx: Transaction, house: MeetingFacts, *, has_reader: bool) -> MeetingBrief:
+def _load_common(tx: Transaction, house: MeetingFacts, *, has_reader: bool, with_hands: bool) -> MeetingBrief:
     """Load the meeting with nothing redacted and no reader, so that several readers can share it."""
     waits = () if house.sitting.state is SittingState.CLOSED else agenda_waits_for(tx, house)
     agreed, then = agreed_to_stand_down(tx, house), as_held(tx, house)
     details = load_details(tx, house, then)
     applied = list_applied(tx, house.sitting)
-    presences, items = presences_held(tx, house), correct_items(items_of(tx, then), applied)
+    presences, items = presences_held(tx, house), correct_items(items_of(tx, then, with_hands=with_hands), applied)
     actions = tuple(action for action in tx.actions(house.body.id) if action.meeting == house.meeting.id)
     corrections, account = tx.corrections(house.meeting.id), _load_minuted(tx, then, has_reader=has_reader)
     named = {*named_there(then, presences, items, details), *named_after(corrections, (*actions, *account.earlier))}

@@ -94,7 +94,8 @@ def _list_recorded(tx: Transaction, facts: DecisionFacts, meeting: str, person: 
         yield from _list_deputy_ratification(tx, facts, meeting, person)
     records = list_counted_at(tx, facts, meeting, person)
     if is_motion and not records and facts.room is not None and person not in facts.room.there.values():
-        records = [member for member in list_unexplained_absences(tx, facts) if member.person == person]
+        absent = tx.derive_once(list_unexplained_absences, decision.id, facts)
+        records = [member for member in absent if member.person == person]
     for counted in records[:1]:
         if counted.by != person and not (is_motion and counted.seat in facts.recused):
             denials = (

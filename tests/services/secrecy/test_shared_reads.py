@@ -6,18 +6,22 @@ from dataclasses import replace
 import pytest
 
 from bot.delivery import facts
-from bot.delivery.facts import load_message_data, share_reads
+from bot.delivery.facts import KINDS_WITHOUT_HANDS, load_message_data, share_reads
 from bot.handlers.core.stored_minutes import send_and_store
 from bot.services.agenda.agenda import AddItem, AgreeAgenda, add_item, agree_agenda
 from bot.services.agenda.invitations import Invite, invite
 from bot.services.bodies.matters import MarkMatter, mark_matter
 from bot.services.common.visibility import WITHHELD
 from bot.services.meetings.running import CloseMeeting, close_meeting
+from bot.services.meetings.show_of_hands import record_show_of_hands
 from bot.services.minutes.minutes import SendMinutes
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import meeting_brief
+from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, RecordHands, find_show_of_hands
+from bot.text import words
+from bot.views.messages import render
 from storage.facts import OutboxMessage
-from tests.support.services.meeting_world import HELD, called
+from tests.support.services.meeting_world import HELD, called, matters, put
 from tests.support.services.secrecy.months import (
     ATTENDEE,
     BARRED,
@@ -80,6 +84,28 @@ async def test_each_reader_gets_what_they_would_have_read_alone(either):
         next(entry.item.title for entry in brief.items if entry.item.id == item) for brief in (lead, channel, barred)
     ]
     assert titles == ["Quince regrading", WITHHELD, WITHHELD]
+
+
+async def test_a_message_that_skips_the_hands_reads_the_same_with_them(world):
+    meeting = await called(world, matters="Flu clinics")
+    await begin_with(world, meeting, HELD, LEAD, VOTERS)
+    item = next(item.id for item in await matters(world, meeting) if item.title == "Flu clinics")
+    motion = (await put(world, meeting, by=LEAD, item=item)).decision
+    listed = await world.ask(find_show_of_hands, HandsQuery, LEAD, decision=motion)
+    entered = HandsEntered(
+        fingerprint=listed.fingerprint, most="for", exceptions={"against": ("gp",)}, names_shown=True
+    )
+    await do(world, record_show_of_hands, RecordHands, LEAD, decision=motion, entered=entered)
+    await do(world, close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True)
+    for kind in sorted(KINDS_WITHOUT_HANDS):
+        (message,) = address(world, meeting, (OWNER,), kind)
+        (about,) = await load_together(world, [message])
+        whole = await world.ask(meeting_brief, MeetingQuery, OWNER, meeting=meeting, reader=OWNER)
+        assert [any(vote.hands for entry in brief.items for vote in entry.put) for brief in (about, whole)] == [
+            False,
+            True,
+        ]
+        assert render(kind, about, message.data, (words(),)) == render(kind, whole, message.data, (words(),))
 
 
 async def test_a_later_claim_reads_the_meeting_again(world):
