@@ -74,6 +74,8 @@ CHANNEL_PACE_SECONDS = 1.0
 """The minimum interval between messages in a channel or DM. 0 turns this off, and the limit on updates too."""
 ERROR_PAUSE_SECONDS = 1.0
 HELD_SECONDS = 0.25
+SHARING_SECONDS = 0.25
+"""The longest that a claim waits for the new messages about a meeting that are being sent."""
 
 
 class _Rendered(NamedTuple):
@@ -109,6 +111,8 @@ class Delivery:
     _files: set[asyncio.Task[None]] = field(default_factory=set, init=False)
     """The tasks that deliver files. One can take minutes, so they take no place from other messages either."""
     _redraws: set[asyncio.Task[None]] = field(default_factory=set, init=False)
+    _sharing: set[asyncio.Task[None]] = field(default_factory=set, init=False)
+    """The tasks of the last claim that send new messages about a meeting."""
     _audiences: Audiences = field(default_factory=Audiences, init=False)
     _sender: Sender = field(init=False)
     _retries: RetryPolicy = field(init=False)
@@ -155,7 +159,10 @@ class Delivery:
                 self._start(await self.store.claim_emails(MAX_IN_FLIGHT, LEASE_SECONDS), 0.0)
             await asyncio.sleep(min(held, HELD_SECONDS))
             return
-        capacity = await self._limiter.capacity(len(self._tasks - self._emails - self._files))
+        sharing, self._sharing = self._sharing - self._emails, set()
+        if len(sharing) > 1:  # Places that come free together can share the next read.
+            await asyncio.wait(sharing, timeout=SHARING_SECONDS)
+        capacity = await self._limiter.capacity(self._count_places_taken())
         until = asyncio.get_running_loop().time() + LEASE_SECONDS / 2  # leave half for the last call
         in_flight = set(self._tasks)  # One that ends during the claim may have kept other messages from being claimed.
         claimed = await self._claim(capacity) if capacity else []
@@ -168,6 +175,10 @@ class Delivery:
         elif not claimed:
             await self._limiter.wait_for_messages()
 
+    def _count_places_taken(self) -> int:
+        sending = self._tasks - self._emails - self._files
+        return len(sending - self._redraws) + min(len(sending & self._redraws), MAX_REDRAWS_IN_FLIGHT)
+
     def _start(self, claimed: list[OutboxMessage], until: float) -> None:
         reads = share_reads(self.store, claimed)
         for parcel in claimed:
@@ -179,6 +190,8 @@ class Delivery:
             if parcel.redraw:
                 self._redraws.add(task)
                 task.add_done_callback(self._redraws.discard)
+            elif parcel.id in reads:
+                self._sharing.add(task)
             if parcel.kind == FILE:
                 self._files.add(task)
                 task.add_done_callback(self._finish_file)
@@ -190,10 +203,9 @@ class Delivery:
     async def _claim(self, limit: int) -> list[OutboxMessage]:
         self._claiming = True
         redraws = len(self._redraws - self._emails)
+        of_meeting = MAX_MEETING_REDRAWS_IN_FLIGHT - redraws if limit > 1 else 0  # A busy app sends one at a time.
         try:
-            return await self.store.claim(
-                limit, None, LEASE_SECONDS, MAX_REDRAWS_IN_FLIGHT - redraws, MAX_MEETING_REDRAWS_IN_FLIGHT - redraws
-            )
+            return await self.store.claim(limit, None, LEASE_SECONDS, MAX_REDRAWS_IN_FLIGHT - redraws, of_meeting)
         finally:
             self._claiming = False
 

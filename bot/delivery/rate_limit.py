@@ -14,8 +14,8 @@ MAX_IN_FLIGHT = 8
 """The maximum number of messages in flight."""
 MAX_REDRAWS_IN_FLIGHT = 2
 """How many of those may be redraws. It is small, because a new message shares the processor with their rendering."""
-MAX_MEETING_REDRAWS_IN_FLIGHT = 6
-"""The same for redraws about one meeting, which share a read. The other places are left for new messages."""
+MAX_MEETING_REDRAWS_IN_FLIGHT = 16
+"""The most redraws about one meeting. They share a read, so take only `MAX_REDRAWS_IN_FLIGHT` places between them."""
 MESSAGES_PER_SECOND, MAX_BURST = 8.0, 60.0
 """The token bucket's rate and size. Slack allows several hundred messages a minute, with bursts."""
 MULTI_TENANT_FACTOR = 8

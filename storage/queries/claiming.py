@@ -167,7 +167,7 @@ def claim(
     """Lease up to `limit` ready messages, oldest first and at most one per recipient.
 
     Redraws take only the places that are left, and no more than `redraws` of them. If the first is about a meeting,
-    others about that meeting can bring the number to `meeting_redraws`, because they are read together.
+    others about that meeting can bring the number to `meeting_redraws`, even past `limit`. They share a read.
     """
     times = {"now": now, "far": now + MAX_DELAY}
     rows = link.rows(_EMAILS if only_emails else _FROM_FRONT, **times, most=limit)
@@ -176,7 +176,7 @@ def claim(
     messages = [_lease(link, row, now, lease) for row in rows]
     room = min(limit - len(messages), limit if redraws is None else redraws)
     if room > 0 and not only_emails:
-        most = max(room, min(limit - len(messages), meeting_redraws))
+        most = max(room, meeting_redraws)
         rows = link.rows(_REDRAWS, **times, most=most * REDRAWS_PER_PLACE)
         messages += [_lease(link, row, now, lease) for row in _choose_redraws(rows, room)[:most]]
     return messages

@@ -293,7 +293,9 @@ async def test_a_new_message_goes_before_any_number_of_redraws(posting):
     assert "U0" not in {parcel.to for parcel in waiting}, "A recipient has one message in flight at a time."
 
 
-@pytest.mark.parametrize(("limit", "expected"), [(50, ["a0", "b1", "a2", "a4", "a6"]), (3, ["a0", "b1", "a2"])])
+@pytest.mark.parametrize(
+    ("limit", "expected"), [(50, ["a0", "b1", "a2", "a4", "a6"]), (1, ["a0", "a2", "a4", "a6", "a8"])]
+)
 async def test_more_redraws_are_claimed_if_they_are_about_the_same_meeting(posting, limit, expected):
     for number, meeting in enumerate("ab" * 5):
         await post(posting, f"{meeting}{number}", to=f"U{number}", data={"meeting": meeting})

@@ -169,9 +169,9 @@ def read_cluster_alone(demo: Demo, read: Any = Demo._read_story) -> dict[str, An
     return {"bodies": story["bodies"][:1], "decision": story["decision"] | {"votes": []}}
 
 
-async def render_unless_edit(delivery: Delivery, parcel: Any, audience: Any, render: Any = Delivery._render) -> Any:
+async def render_unless_edit(delivery: Delivery, parcel: Any, *given: Any, render: Any = Delivery._render) -> Any:
     """Skip redraws in Slack. They are most of the work, and never post a message."""
-    return None if parcel.redraw else await render(delivery, parcel, audience)
+    return None if parcel.redraw else await render(delivery, parcel, *given)
 
 
 async def play_and_count(folder: Path) -> dict[str, Counter[str]]:
