@@ -173,11 +173,11 @@ class Story:
 
 
 @asynccontextmanager
-async def open_story(members: int) -> AsyncIterator[Story]:
+async def open_story(folder: Path, members: int) -> AsyncIterator[Story]:
     """Yield a new committee, with Slack's rate limits off."""
     with ExitStack() as stack:
         clock, execute = Clock(), DbConnection.execute
-        store = open_store(sqlite_url(Path(stack.enter_context(tempfile.TemporaryDirectory()))), lambda: clock.offset)
+        store = open_store(sqlite_url(folder), lambda: clock.offset)
         slack: Any = Slack()
         story = Story(store, clock, outbox.Delivery(store, slack, clock, history=False), members)
 
@@ -197,8 +197,8 @@ async def open_story(members: int) -> AsyncIterator[Story]:
             await store.stop()
 
 
-async def measure(members: int) -> dict[str, tuple[float, int]]:
-    async with open_story(members) as story:
+async def measure(folder: Path, members: int) -> dict[str, tuple[float, int]]:
+    async with open_story(folder, members) as story:
         async with story.step("call a meeting and agree its agenda"):
             await story.call()
         async with story.step("enter the write-up, before delivery"):
@@ -208,17 +208,22 @@ async def measure(members: int) -> dict[str, tuple[float, int]]:
         return story.costs
 
 
-async def measure_votes(members: int) -> tuple[list[float], list[float]]:
-    async with open_story(members) as story:
+async def measure_votes(folder: Path, members: int) -> tuple[list[float], list[float]]:
+    async with open_story(folder, members) as story:
         await story.call()
         await story.write_up()
         return await story.vote_during_closing()
 
 
 def show() -> None:
-    asyncio.run(measure(SIZES[0]))  # The first run also compiles the statements and loads the wording.
+    with tempfile.TemporaryDirectory() as folder:
+        _compare(Path(folder))
+
+
+def _compare(folder: Path) -> None:
+    asyncio.run(measure(folder, SIZES[0]))  # The first run also compiles the statements and loads the wording.
     tune_python()
-    small, large = (asyncio.run(measure(members)) for members in SIZES)
+    small, large = (asyncio.run(measure(folder, members)) for members in SIZES)
     for name, (seconds, statements) in small.items():
         more_seconds, more_statements = large[name]
         print(f"  {name}")
@@ -227,7 +232,7 @@ def show() -> None:
         print(f"    {'ratio':>12}{more_seconds / seconds:>8.1f}  {more_statements / statements:>9.1f}", flush=True)
     print(f"  the wait for a ballot to be stored, with {SIZES[1]} members")
     for name, waits in zip(
-        ("nothing is sent", "the messages go out"), asyncio.run(measure_votes(SIZES[1])), strict=True
+        ("nothing is sent", "the messages go out"), asyncio.run(measure_votes(folder, SIZES[1])), strict=True
     ):
         print(f"    while {name}: median {statistics.median(waits) * 1000:.0f} ms, slowest {max(waits) * 1000:.0f} ms")
 

@@ -20,6 +20,7 @@ from bot.services.votes.ballots import BallotCast
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from storage.database.connection import DbConnection, Prepared
+from tests.bench.large_meeting import open_story
 from tests.support.databases import sqlite_url
 from tests.support.services.alternates.naming import answer, name
 from tests.support.services.participation.deputies import record as record_absence
@@ -142,6 +143,16 @@ async def test_home_runs_no_more_statements_to_offer_a_way_back(world, statement
         statements.clear()
         assert (await world.ask(home_of, HomeQuery, DENTIST, tab_only=True)).absences
         assert 0 < len(statements) <= limit, "\n".join(statements)
+
+
+async def test_closing_a_meeting_and_delivering_its_minutes_runs_no_more_statements(tmp_path):
+    """The limit is loose, because the delivery loop's idle claims depend on timing."""
+    async with open_story(tmp_path, 12) as story:
+        await story.call()
+        await story.write_up()
+        story.statements = 0
+        await story.close()
+        assert 0 < story.statements <= 10_000
 
 
 async def test_a_decisions_facts_are_loaded_once_while_reads_are_batched(world, decision):
