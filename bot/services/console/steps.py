@@ -89,7 +89,7 @@ def find_step(tx: Transaction, meeting: MeetingFacts) -> MeetingStep:
         meeting.meeting.id,
         step.stage.value,
         step.item,
-        step.decision,
+        "" if step.stage is Stage.MOTION else step.decision,  # Its own form can join the item to referred business.
         f"{step.conflict.id}{step.conflict.in_error or ''}" if step.conflict else "",
         len(tx.tabled_at(meeting.meeting.id)),
         (item.motion_text, item.motion_cost) if item and step.stage is Stage.MOTION else None,

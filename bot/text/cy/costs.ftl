@@ -56,6 +56,7 @@ cost-confirmed = Cadarnhawyd y gost gan { $who }
 cost-entry = Y gost a nodwyd: { $cost }
     .none = Nodwyd nad oes gwariant
     .named = { $stated }, er bod sôn am { $named }
+    .earlier = { $stated }, er y soniwyd am { $named } yn gynharach
 action-check-cost = Rhaid i rywun arall gadarnhau’r gost.
 cost-entry-asked = Cadarnhewch y gost
 cost-entry-reason = Pam mae brys: { $reason }

@@ -56,6 +56,7 @@ cost-confirmed = Cost confirmed by { $who }
 cost-entry = Cost entered: { $cost }
     .none = Entered as no spending
     .named = { $stated }, though { $named } is mentioned
+    .earlier = { $stated }, though { $named } was mentioned earlier
 action-check-cost = Someone else must confirm the cost.
 cost-entry-asked = Confirm the cost
 cost-entry-reason = Why it is urgent: { $reason }

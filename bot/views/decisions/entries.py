@@ -5,6 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.parsing.motion_titles import repeats_title
+from bot.services.common.fields import clean_text
+from bot.services.decisions.amounts import pounds_named
 from bot.text import own, own_lines, person, strong
 from bot.views.components.blocks import Block, Message, actions, asking_first, button, paragraph, primary, rich, section
 from bot.views.components.message_data import Data, text_of
@@ -97,17 +99,23 @@ def describe_cost(decision: Decision, words: Words) -> str:
     if decision.cost_confirmed_by is None:
         return words.say("cost-not-stated") if decision.lacks_cost else cost
     stated = words.say("cost-entry", cost=cost) if cost else words.say("cost-entry.none")
-    if decision.named_pence is None:
-        return stated
-    return words.say("cost-entry.named", stated=stated, named=words.money(decision.named_pence))
+    return _add_named_sum(stated, decision, words)
 
 
 def describe_cost_answer(decision: Decision, who: str, words: Words) -> str:
     """Say who answered the question about a decision's cost, and what amount prompted it."""
     stated = words.say("cost-confirmed" if decision.amount_pence else "cost-confirmed.none", who=who)
+    return _add_named_sum(stated, decision, words)
+
+
+def _add_named_sum(stated: str, decision: Decision, words: Words) -> str:
+    """Add the sum that prompted the question. It can come from the agenda item, or from an earlier proposal."""
     if decision.named_pence is None:
         return stated
-    return words.say("cost-entry.named", stated=stated, named=words.money(decision.named_pence))
+    own_words = clean_text(f"{decision.stored_title}\n{decision.text}\n{decision.reason}", lines=True)
+    is_own = decision.named_pence in pounds_named(own_words, words.currency).values()
+    key = "cost-entry.named" if is_own else "cost-entry.earlier"
+    return words.say(key, stated=stated, named=words.money(decision.named_pence))
 
 
 def describe_outside_notice(given_at: datetime | None, zone: str, words: Words) -> str:
