@@ -55,8 +55,12 @@ def record_named(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, seat:
 
 
 def tell_named(tx: Transaction, meeting: MeetingFacts) -> None:
-    """Tell those whom someone else named. This waits for the close, when slips are over and corrections can start."""
+    """Tell those whom someone else named, and a named deputy's member, who has the task of seeking approval.
+
+    This waits for the close, when slips are over and corrections can start.
+    """
     for item in tx.items(meeting.meeting.id):
-        if item.authority_person and item.authority_person != item.authority_recorded_by:
-            person, recorder = item.authority_person, item.authority_recorded_by
-            tell_at(tx, "authority-recorded", meeting, person, item.id, item=item.id, member=person, by=recorder)
+        named, recorder = item.authority_person, item.authority_recorded_by
+        readers = {named, meeting.holders.get(item.authority_seat or "")} - {recorder} if named else set()
+        for person in sorted(filter(None, readers)):
+            tell_at(tx, "authority-recorded", meeting, person, item.id, item=item.id, member=named, by=recorder)

@@ -13,6 +13,8 @@ authority-recorded = Gohiriwyd i gael awdurdod
 authority-recorded-by = Cofnododd { $who } fod angen cymeradwyaeth eich sefydliad arnoch cyn y gallwch gytuno.
 authority-recorded-wrong = Os yw hynny’n anghywir, gofynnwch am gywiriad.
 authority-recorded-over = Ni chofnodir mwyach eich bod heb awdurdod
+authority-recorded-deputy = Cofnododd { $who } na allai eich dirprwy gytuno heb gymeradwyaeth eich sefydliad. Mae angen i chi ei cheisio.
+authority-recorded-deputy-over = Nid yw eich dirprwy wedi’i gofnodi bellach fel un heb awdurdod
 minute-authority-recorded = Cofnodwyd hyn gan { $who }.
 
 ## Actions for the whole committee

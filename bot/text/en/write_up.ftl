@@ -13,6 +13,8 @@ authority-recorded = Deferred for authority
 authority-recorded-by = { $who } recorded that you need your organisation’s approval before you can agree.
 authority-recorded-wrong = If that is wrong, request a correction.
 authority-recorded-over = You are no longer recorded as lacking authority
+authority-recorded-deputy = { $who } recorded that your deputy could not agree without your organisation’s approval. You need to seek it.
+authority-recorded-deputy-over = Your deputy is no longer recorded as lacking authority
 minute-authority-recorded = This was recorded by { $who }.
 
 ## Actions for the whole committee

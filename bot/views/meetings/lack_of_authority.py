@@ -34,11 +34,15 @@ def ask_who_lacks_authority(entry: ItemBrief, brief: MeetingBrief, words: Words,
 def render_authority_recorded(brief: MeetingBrief, data: Data, words: Words) -> Message:
     """Tell someone that they were recorded as lacking authority. A confidential item's title is left out."""
     entry = next((entry for entry in brief.items if entry.item.id == text_of(data, "item")), None)
+    is_about_deputy = brief.reader is not None and brief.reader.person != text_of(data, "member")
     # An email is rendered without confidential fields, so only the message's own data says who was named.
     if entry is None or (entry.item.authority_person != text_of(data, "member") and not entry.is_withheld):
-        return render_message(brief, words, words.say("authority-recorded-over"))
+        return render_message(
+            brief, words, words.say("authority-recorded-deputy-over" if is_about_deputy else "authority-recorded-over")
+        )
     title = item_title(entry, words) if entry.confidential is None else cite_item(entry.item.id, brief, words)
-    lines = [words.say("authority-recorded-by", who=person(entry.item.authority_recorded_by or text_of(data, "by")))]
+    recorder = person(entry.item.authority_recorded_by or text_of(data, "by"))
+    lines = [words.say("authority-recorded-deputy" if is_about_deputy else "authority-recorded-by", who=recorder)]
     buttons = []
     is_correctable = brief.sitting.state == "closed" and not brief.sitting.has_approved_minutes
     if is_correctable and brief.reader is not None and brief.reader.belongs:
