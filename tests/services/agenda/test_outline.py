@@ -181,6 +181,7 @@ async def test_a_figure_that_an_earlier_release_took_as_a_number_stays_one(world
     barn = (await read_items(world, meeting))["Barn"]
     lines = ("3. Planning", "AB/2031/0007 Barn", "4. Hall")
     assert split_notice("\n".join(lines), [barn])[0] == "3. Planning\n4. Hall"
+    assert split_notice("3. Hall\nPART II - CONFIDENTIAL\n4. Barn", [barn]) == ("3. Hall", "4. Barn")
     await paste(world, meeting, *lines)
     again = (await read_items(world, meeting))["Barn"]
     assert (again.id, again.label, again.heading) == (barn.id, "AB/2031/0007", None)
