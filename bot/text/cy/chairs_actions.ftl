@@ -5,6 +5,7 @@ action-check = Penderfynu hyn heb bleidlais?
 action-check-told = Bydd pob aelod yn cael gwybod nawr.
 action-check-held = Rhaid i rywun arall gytuno cyn i’r aelodau gael gwybod.
 action-check-signs = Mae angen llofnod: { $who }.
+action-check-no-signatory = Mae angen llofnod, ac nid oes llofnodwr a all ei roi eto.
 action-check-withdraws = Mae hyn yn tynnu { $ref } yn ôl ac yn ei ddisodli.
 action-mistake = Beth oedd yn anghywir?
     .hint = Bydd pob aelod yn gweld hyn.

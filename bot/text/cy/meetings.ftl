@@ -524,7 +524,7 @@ minutes-released-on = Rhyddhawyd i’r aelodau { MEDDAL($day) }.
 ## Corrections
 
 correct-words = Cywiriad
-    .hint = Dywedwch beth ddylai’r cofnodion ei ddweud. Bydd eich geiriau ar ddiwedd y cofnodion.
+    .hint = Dywedwch beth ddylai’r cofnodion ei ddweud. Bydd eich geiriau ar ddiwedd y drafft, a gallant aros yn y cofnodion cymeradwy.
 correction-done = Mae’r cywiriad wedi’i anfon at yr ysgrifennydd.
 headline-correction = Cywiriad i’r cofnodion drafft
 correction-said = Cais gan { $who }

@@ -5,6 +5,7 @@ action-check = Decide this without a vote?
 action-check-told = All members are told now.
 action-check-held = Someone else must agree before members are told.
 action-check-signs = { $who } must sign.
+action-check-no-signatory = It needs a signature, and there is no signatory who can give it yet.
 action-check-withdraws = This withdraws and replaces { $ref }.
 action-mistake = What was wrong?
     .hint = All members will see this.

@@ -531,7 +531,7 @@ minutes-released-on = Released to the members on { $day }.
 ## Corrections
 
 correct-words = Correction
-    .hint = Say what the minutes should say. Your words will appear at the end of the minutes.
+    .hint = Say what the minutes should say. Your words will appear at the end of the draft, and may stay in the approved minutes.
 correction-done = Correction sent to the secretary.
 headline-correction = Correction to the draft minutes
 correction-said = Requested by { $who }

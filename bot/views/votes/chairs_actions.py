@@ -39,7 +39,7 @@ def render_check(checked: ActionChecked, words: Words, *, about: str, has_back: 
         lines.append(words.say("action-check-rule"))
     if checked.needs_signature:
         names = words.listing((own(name, MAX_NAME) for name in checked.signatories), of_choices=True)
-        lines.append(words.say("action-check-signs", who=names or words.say("step-signatory")))
+        lines.append(words.say("action-check-signs" if checked.signatories else "action-check-no-signatory", who=names))
     blocks = [
         header(words.say("action-check")),
         section(" · ".join(filter(None, (strong(own(checked.title, MAX_TITLE)), cost))), " ".join(lines)),
