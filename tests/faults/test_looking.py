@@ -8,7 +8,7 @@ import aiohttp
 import pytest
 from slack_sdk.errors import SlackApiError
 
-from bot.delivery import sending
+from bot.delivery import outbox, sending
 from bot.delivery.sending import Lease, Sender, TooLateError
 from bot.views.components.blocks import Message
 from tests.faults.outbox_harness import PEOPLE, post_office
@@ -52,6 +52,7 @@ async def owed(request, tmp_path, monkeypatch):
     monkeypatch.setattr(sending, "PAGE", 4)
     monkeypatch.setattr(sending, "PAGES", 2)
     monkeypatch.setattr(sending, "SKEW_SECONDS", 0.5)
+    monkeypatch.setattr(outbox, "CHANNEL_PACE_SECONDS", 0.0)  # Or the vote's own request would delay the next message.
     async with post_office(sqlite_url(tmp_path) if request.param == "sqlite" else postgres_url()) as office:
         await office.close()
         await office.post(("k", PEOPLE[0]))
