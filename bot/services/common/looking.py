@@ -8,7 +8,7 @@ from bot.rules.parsing.references import decision_typed
 from bot.services.common.cover import is_current
 from bot.services.common.roles import Role
 from bot.services.common.visibility import Shown, can_see
-from storage.facts import OfferState
+from storage.facts import OfferState, PresenceState
 
 if TYPE_CHECKING:
     from storage.facts import Body, Decision
@@ -87,7 +87,17 @@ def find_visible_decision(tx: Transaction, named: str, person: str, channel: str
         can_see(Shown.DECISION, get_viewer_roles(tx, body, person, channel) | involved),
         can_see(Shown.ITEM, frozenset(invited)),
     )
-    return decision if any(visible) else None
+    return decision if any(visible) or _has_deputised_on_ratification(tx, decision_id, person) else None
+
+
+def _has_deputised_on_ratification(tx: Transaction, decision: str, person: str) -> bool:
+    """A deputy's cover may end with the meeting, but they can still object to how it recorded them."""
+    answer = tx.ratification(decision)
+    seats = answer.vote.acting if answer and answer.vote else ()
+    entries = tx.comings(answer.meeting if answer else "")
+    return any(
+        (entry.person, entry.state) == (person, PresenceState.ACTING) and entry.seat in seats for entry in entries
+    )
 
 
 def _find_by_typed_reference(tx: Transaction, text: str) -> Decision | None:

@@ -17,6 +17,7 @@ from bot.services.common.write_ups import add_to_batch, find_held_batch, queue_r
 from bot.services.matters.headings import find_scope
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.proxy_instructions import find_motion_vote, map_instructions
+from bot.services.people.stays import map_deputies_at
 from bot.services.people.unconfirmed_alternates import unsent
 from bot.services.record.confirmers import list_awaited_givers
 from bot.services.record.disputes import matters
@@ -36,6 +37,7 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.services.record.facts import DecisionFacts
+    from bot.services.record.ratification_votes import MeetingAsked
     from storage.facts import Decision, LodgedProxy, Meeting, Ratification
     from storage.transaction import Transaction
 
@@ -222,7 +224,7 @@ def _list_ratifiers(tx: Transaction, facts: DecisionFacts, meeting: Meeting, ans
     """Yield the members who were counted on a ratification, and those recorded as having left before it."""
     vote = answer.vote
     asked = asked_at(tx, facts, meeting) if vote is not None else None
-    people = asked.people if asked is not None else {}
+    people = _map_ratifiers(tx, asked, answer) if asked is not None else {}
     covered = {seat: asked.holders.get(seat, "") for seat in vote.acting} if asked and vote else {}
     for seat in vote.counted if vote is not None else ():
         if seat in people:
@@ -251,6 +253,14 @@ def _list_ratifiers(tx: Transaction, facts: DecisionFacts, meeting: Meeting, ans
                 held_at=meeting.held_at.isoformat(),
                 answer=_find_origin(tx, facts.decision, meeting, asked.holders[seat]) or "ratification",
             )
+
+
+def _map_ratifiers(tx: Transaction, asked: MeetingAsked, answer: Ratification) -> dict[str, str]:
+    """Return who was in each seat for the answer. A seat may have passed between a member and a deputy since."""
+    acting = answer.vote.acting if answer.vote else ()
+    members = {seat: asked.holders[seat] for seat in asked.people if seat in asked.holders and seat not in acting}
+    deputies = map_deputies_at(tx, answer.meeting, acting, tx.answer_given_at(answer)) if acting else {}
+    return {**asked.people, **members, **deputies}
 
 
 def _find_origin(tx: Transaction, decision: Decision, meeting: Meeting, member: str) -> str:

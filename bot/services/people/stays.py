@@ -6,7 +6,7 @@ module decides which entries mean that someone was really there.
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
@@ -14,7 +14,7 @@ from bot.services.people.unconfirmed_alternates import not_sent
 from storage.facts import ItemKind, PresenceState
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
+    from collections.abc import Collection, Iterable, Iterator, Mapping
     from datetime import datetime
 
     from storage.facts import Presence
@@ -48,6 +48,12 @@ class Stay:
     def covers(self, moment: datetime) -> bool:
         return (self.since is None or self.since <= moment) and (self.until is None or moment <= self.until)
 
+    def includes(self, other: Stay) -> bool:
+        """Return whether another stay is part of this one."""
+        is_same = (self.seat, self.person) == (other.seat, other.person)
+        has_start = other.since is not None and self.covers(other.since)
+        return is_same and has_start and (self.until is None if other.until is None else self.covers(other.until))
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Attendance:
@@ -56,13 +62,17 @@ class Attendance:
     stays: tuple[Stay, ...]
     apologies: Mapping[str, str]
     """The seat or place of each person."""
+    lending: tuple[Stay, ...] = ()
+    """Each unbroken period at the meeting in which a member made room for a deputy, once or more, under a ruling."""
+
+    def join_swaps(self, stays: Iterable[Stay]) -> list[Stay]:
+        """Return the periods for which these people were at the meeting. Making room for a deputy is not leaving."""
+        return list(dict.fromkeys(next((row for row in self.lending if row.includes(stay)), stay) for stay in stays))
 
     def find_broken_seats(self) -> set[str]:
         """Return the seats that someone left or handed over, other than to a deputy and back under a ruling."""
-        lent = [stay for stay in self.stays if stay.handed_over and self.is_beside_member(stay)]
-        handovers = {(stay.seat, moment) for stay in lent for moment in (stay.since, stay.until)}
-        ended = (stay for stay in self.stays if stay.until is not None)
-        return {stay.seat for stay in ended if not (stay.handed_over and (stay.seat, stay.until) in handovers)}
+        ended = (stay for stay in self.join_swaps(self.stays) if stay.until is not None)
+        return {stay.seat for stay in ended if not self.is_beside_member(stay)}
 
     def is_beside_member(self, stay: Stay) -> bool:
         """Return whether a deputy had the seat only because its member, who had not left, made room under a ruling."""
@@ -103,6 +113,18 @@ def find_attenders(tx: Transaction, meeting: str) -> set[tuple[str, str]]:
     if has_departures(history):
         return {(stay.seat, stay.person) for stay in load_attendance(tx, meeting).stays}
     return {(seat, person) for seat, person, state in history if state in ARRIVED}
+
+
+def map_deputies_at(tx: Transaction, meeting: str, seats: Collection[str], moment: datetime) -> dict[str, str]:
+    """Return the deputy who was counted in each of these seats at a moment, even if they have given it back since."""
+    strangers = not_sent(tx.sendings(meeting)) if seats else ()
+    deputies: dict[str, str] = {}
+    for entry in tx.comings(meeting) if seats else ():
+        is_deputy = entry.state is PresenceState.ACTING and (entry.seat, entry.person) not in strangers
+        # Attendance that is reported with an answer can be stored just after it.
+        if is_deputy and entry.seat in seats and (entry.at <= moment or entry.seat not in deputies):
+            deputies[entry.seat] = entry.person
+    return deputies
 
 
 def was_real_stay(tx: Transaction, arrival: Presence, ending: Presence) -> bool:
@@ -179,7 +201,25 @@ def build_attendance(entries: Iterable[Presence], business: Business) -> Attenda
     # Someone who sent apologies, and was replaced before the meeting, was no longer expected.
     missing = {*members.values(), *deputies} - came
     apologies = {entry.person: entry.seat for entry in excused if entry.person in missing}
-    return Attendance(stays=tuple(stays), apologies=apologies)
+    return Attendance(stays=tuple(stays), apologies=apologies, lending=tuple(_list_lending(entries)))
+
+
+def _list_lending(entries: Iterable[Presence]) -> Iterator[Stay]:
+    """Yield each member's whole stay, from arrival to departure, if their seat passed straight to a deputy in it."""
+    arrivals: dict[str, Presence] = {}
+    lent: set[str] = set()
+    for entry in entries:
+        arrival = arrivals.get(entry.seat)
+        if arrival is not None and entry.state is PresenceState.ACTING:
+            lent.add(arrival.id)
+        elif arrival is not None and (entry.person, entry.state) != (arrival.person, PresenceState.PRESENT):
+            del arrivals[entry.seat]
+            if arrival.id in lent:
+                has_left = (entry.person, entry.state) == (arrival.person, PresenceState.LEFT)
+                yield replace(_make_stay(arrival, entry), handed_over=not has_left)
+        if entry.state is PresenceState.PRESENT:
+            arrivals.setdefault(entry.seat, entry)
+    yield from (_make_stay(arrival) for arrival in arrivals.values() if arrival.id in lent)
 
 
 def _find_confirmed_departures(entries: Iterable[Presence]) -> set[str]:

@@ -201,7 +201,7 @@ def record_attendance(tx: Transaction, meeting: MeetingFacts) -> Minuted:
         denying=denying,
         nominees=meeting.put_there,
         is_quorum_disputed=bool(denying) and _depends_on(tx, meeting, denying.keys()),
-        attendance=Attendance(stays=stays, apologies=apologies),
+        attendance=replace(attendance, stays=stays, apologies=apologies),
         secretaries=secretaries,
         newcomers=find_newcomers(tx, meeting.meeting),
         taken_by=next((who for who in candidates if who in present), ""),

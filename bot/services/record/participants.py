@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Capacity
 from bot.services.people.recusals import list_withdrawn_on
+from bot.services.people.stays import map_deputies_at
 from bot.services.record.ratification_roll import load_as_held
 
 if TYPE_CHECKING:
@@ -94,15 +95,15 @@ def _is_deputy(facts: DecisionFacts, participant: Participant) -> bool:
 def list_ratifiers(tx: Transaction, meeting: Meeting, vote: MeetingVote, at: datetime) -> list[Participant]:
     """Return who took part in the answer on ratification that was entered at this time."""
     held = load_as_held(tx, meeting, at)
-    there = tx.present_seats(meeting.id, until=at)
+    deputies = map_deputies_at(tx, meeting.id, vote.acting, at)
     participants = []
     for seat in vote.counted:
         if seat not in held.terms.voters or seat in vote.not_voting:
             continue
         if member := held.holders.get(seat):
             participants.append(Participant(seat, member, through_deputy=seat in vote.acting))
-        if seat in vote.acting and seat in there:
-            participants.append(Participant(seat, there[seat]))
+        if seat in deputies:
+            participants.append(Participant(seat, deputies[seat]))
     if vote.casting is not None and vote.casting.choice is not None:
         participants.append(Participant(vote.casting.seat, vote.casting.person))
     for proxy in vote.proxies:

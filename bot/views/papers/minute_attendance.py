@@ -144,21 +144,20 @@ def _join_stays(stays: Sequence[Stay]) -> list[Stay]:
 
 def _describe_deputy(stays: Sequence[Stay], brief: MeetingBrief, words: Words) -> str:
     """Give each of a deputy's capacities, with its own times only if they were there for longer."""
-    who, times = stays[0].person, _describe_times(_join_stays(stays), brief, words)
+    who, times = stays[0].person, _describe_times(_join_stays(brief.attendance.join_swaps(stays)), brief, words)
     details = []
     for group in sorted(_group_stays(stays, ()), key=lambda group: group[0].is_deputy):
         roles = _describe_capacity(group[0], brief, words)
         if roles and group[0].is_deputy and (own_times := _describe_times(group, brief, words)) != times:
-            roles[-1] = ", ".join([roles[-1], *(_describe_ruled_items(group, brief, words) or own_times)])
+            is_swap = all(map(brief.attendance.is_beside_member, group))
+            roles[-1] = ", ".join([roles[-1], *(_describe_ruled_items(group, brief, words) if is_swap else own_times)])
         details += roles
     details += [line for stay in stays if stay.is_deputy for line in _describe_represented(stay.seat, brief, words)]
     return _add_details(name_person(who, brief, words), [*dict.fromkeys(details), *times], words)
 
 
 def _describe_ruled_items(stays: Sequence[Stay], brief: MeetingBrief, words: Words) -> list[str]:
-    """Name the items on which a deputy voted instead of a member who was there, unless they also covered an absence."""
-    if not all(map(brief.attendance.is_beside_member, stays)):
-        return []
+    """Name the items on which a deputy voted instead of a member who was there."""
     taken = {moment.number for moment in list_moments(brief) if any(stay.covers(moment.at) for stay in stays)}
     member = brief.holders.get(stays[0].seat)
     numbers = [
@@ -307,15 +306,18 @@ def _add_details(name: str, details: Sequence[str], words: Words) -> str:
 
 def _describe_times(stays: Sequence[Stay], brief: MeetingBrief, words: Words) -> list[str]:
     """Say from which item someone was present, which items they missed, and when they left."""
-    moments = list_moments(brief)
+    stays, moments = brief.attendance.join_swaps(stays), list_moments(brief)
     if moments != sorted(moments):
         stays, moments = _follow_corrected_order(stays, moments)
     since, until, is_timed = stays[0].since, stays[-1].until, not stays[-1].is_corrected
     details = []
     if since is not None and any(moment.at < since and not moment.is_vote_open for moment in moments):
         since = next((moment.at for moment in moments if any(stay.covers(moment.at) for stay in stays)), since)
-        first = next((moment.number for moment in moments if moment.at >= since), None)
         last_missed = next((moment.number for moment in reversed(moments) if moment.at < since), None)
+        # Declarations can be marked as finished by the first motion, after later items have been taken.
+        declarations = (number for number, entry in brief.agenda if entry.item.kind is ItemKind.DECLARATIONS)
+        passed = {number for number in declarations if last_missed and number < last_missed}
+        first = next((moment.number for moment in moments if moment.at >= since and moment.number not in passed), None)
         if not first:
             details.append(_say_with_time("minute-from", since if is_timed else None, brief, words))
         elif last_missed and list_untimed(last_missed, first, brief):
@@ -326,9 +328,6 @@ def _describe_times(stays: Sequence[Stay], brief: MeetingBrief, words: Words) ->
         moment for moment in moments if (since is None or since <= moment.at) and (until is None or moment.at <= until)
     ]
     attended = {moment.number for moment in between if any(stay.covers(moment.at) for stay in stays)}
-    if all(stay.handed_over and not stay.is_deputy for stay in stays[:-1]):
-        # Declarations can be marked as finished by the first motion, when a deputy already has the seat for it.
-        attended.update(number for number, entry in brief.agenda if entry.item.kind is ItemKind.DECLARATIONS)
     if missed := _list_missed(stays, between, attended, brief):
         details.append(words.say("minute-missed-items", items=cite_positions(missed, brief, words)))
     if until is not None:
@@ -439,7 +438,8 @@ def _describe_quorum(brief: MeetingBrief, words: Words) -> str:
     then counts only those who stayed. Otherwise it counts every member who was there or was covered.
     """
     stays = [stay for stay in brief.attendance.stays if stay.seat in brief.terms.seat_ids]
-    throughout = brief.minuted.was_always_quorate or not any(_describe_times([stay], brief, words) for stay in stays)
+    own = (stay for stay in stays if not brief.attendance.is_beside_member(stay))
+    throughout = brief.minuted.was_always_quorate or not any(_describe_times([stay], brief, words) for stay in own)
     quorum, present = brief.quorum, [group for group in _group_present(brief) if not _is_only_attending(group, brief)]
     stayed = sum(any(stay.until is None and stay in stays for stay in group) for group in present)
     if not present or quorum.met is None or counts_partners(quorum):

@@ -122,10 +122,10 @@ async def test_making_room_is_neither_an_absence_nor_a_departure(world, titles, 
 @pytest.mark.parametrize(
     ("titles", "missed", "times"),
     [
-        (("Vans", "Rent"), ("Rent",), "except item 3; left after item 3"),
-        (("Beds", "Vans", "Rent"), ("Rent",), "except item 4; left after item 4"),
+        (("Vans", "Rent"), ("Rent",), "left after item 3"),
+        (("Beds", "Vans", "Rent"), ("Rent",), "left after item 4"),
         (("Beds", "Vans", "Rent"), ("Vans", "Rent"), "left after item 3"),
-        (("Beds", "Rent", "Vans"), ("Beds",), "from item 4; except item 5"),
+        (("Beds", "Rent", "Vans"), ("Beds",), "from item 4"),
     ],
 )
 @pytest.mark.parametrize("is_closed", [False, True])
@@ -153,7 +153,7 @@ async def test_a_departure_can_be_moved_to_after_the_deputys_item(world):
     await apply(world, meeting, attended(items["Vans"], items["Rent"], has_left=True))
     await apply(world, meeting, attended(items["Rent"], has_left=True))
     assert await get_count(world, decision) == ("carried", 2, 0)
-    assert f"{MEMBER}; except item 4; left after item 4)" in await close(world, meeting)
+    assert f"{MEMBER}; left after item 4)" in await close(world, meeting)
 
 
 @pytest.mark.parametrize(("has_left", "occupant"), [(True, COLLEAGUE), (False, COUNCIL)])
@@ -187,7 +187,7 @@ async def test_a_member_is_not_minuted_as_leaving_if_the_meeting_ended_on_the_de
     await close(world, meeting)
     assert (await read(world, meeting)).options.items[-1] == items["Vans"]
     await apply(world, meeting, attended(items["Beds"]))
-    assert f"{MEMBER}; from item 4; except item 5)" in await read_minutes(world, meeting)
+    assert f"{MEMBER}; from item 4)" in await read_minutes(world, meeting)
 
 
 async def test_a_deputys_line_is_about_deputising_and_the_preview_says_what_that_means_for_the_member(world):
@@ -248,7 +248,7 @@ async def test_a_member_who_arrives_during_the_deputys_item_takes_over_after_it(
     assert await get_count(world, decision) == ("carried", 2, 0)
     assert await find_occupant(world, meeting, EXECUTIVE) == COUNCIL
     await finish(world, (await matters(world, meeting))[-1].id)
-    assert f"{MEMBER}; from item 5)" in await close(world, meeting)
+    assert f"{MEMBER}; from item 4)" in await close(world, meeting)
     assert await audit(world, tmp_path) == ""
 
 

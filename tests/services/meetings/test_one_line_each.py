@@ -123,7 +123,7 @@ async def test_a_member_is_minuted_as_present_if_a_deputy_votes_on_the_only_item
     if is_finished:
         await finish(world, item)
     (present,) = (line for line in (await close(world, meeting)).splitlines() if line.startswith("Present:"))
-    assert "(Council Chief Executive; representing City Council; except item 3)" in present
+    assert "(Council Chief Executive; representing City Council)" in present
     assert "(Council s151 Officer; deputy for" in present
     assert await audit(world, tmp_path) == ""
 
