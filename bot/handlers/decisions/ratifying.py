@@ -113,7 +113,9 @@ async def save_outcomes(desk: HandlerContext, tap: Interaction) -> Answer:
     """Record the form's outcomes. If one needs fields that are not shown yet (votes, proxies), add those first."""
     entered, words = tap.all_entered, await desk.words(tap)
     deputies = outcome_form.read_deputies(entered)
-    pending = await desk.read(find_pending, PendingQuery(act=tap.act, about=tap.value, deputies=deputies))
+    present, beside = outcome_form.read_present(entered), outcome_form.read_beside(entered)
+    query = PendingQuery(act=tap.act, about=tap.value, deputies=deputies, present=present, beside=beside)
+    pending = await desk.read(find_pending, query)
     view = await _render_outcome_form(desk, tap, pending, entered)
     fields = [block["block_id"] for block in view["blocks"] if block["type"] == "input"]
     if pending is None:
@@ -128,10 +130,11 @@ async def save_outcomes(desk: HandlerContext, tap: Interaction) -> Answer:
     command = RecordOutcomes(
         act=tap.act,
         meeting=tap.value,
-        present=outcome_form.read_present(entered),
+        present=present,
         outcomes=tuple(_read_outcome(tap, item.decision.id, fields) for item in pending.items),
         declared=tap.entered("declared"),
-        deputies=deputies if outcome_form.read_present(entered) else None,
+        deputies=deputies if present else None,
+        beside=beside,
     )
     result = await desk.run(record_outcomes, command)
     if isinstance(result, Refusal):

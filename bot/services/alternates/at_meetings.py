@@ -38,6 +38,11 @@ if TYPE_CHECKING:
 
 def may_act_here(tx: Transaction, house: MeetingFacts, seat: str, person: str) -> Finding | None:
     """Return why the person cannot deputise in a seat at this meeting, or None if they can."""
+    return check_deputy(tx, house, seat, person) or _check_seat_free(tx, house, seat, person)
+
+
+def check_deputy(tx: Transaction, house: MeetingFacts, seat: str, person: str) -> Finding | None:
+    """Return why the person could not deputise in a seat at this meeting even if it were free, or None."""
     if house.holders.get(seat) is None:
         return not_met(house.terms, "seat-vacant", "membership", seat=seat)
     elsewhere = [other for other, who in house.there.items() if who == person and other != seat]
@@ -62,7 +67,7 @@ def may_act_here(tx: Transaction, house: MeetingFacts, seat: str, person: str) -
     sending = latest(tx.sendings(house.meeting.id)).get((seat, person))
     if sending is not None and sending.sent is False and not _is_named(tx, house, seat, person):
         return not_met(house.terms, "not-sent", "alternates", seat=seat, person=person)
-    return _check_seat_free(tx, house, seat, person)
+    return None
 
 
 def vouch(tx: Transaction, house: MeetingFacts, seat: str, person: str, now: datetime) -> None:

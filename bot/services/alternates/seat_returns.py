@@ -6,15 +6,15 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Ruling
-from bot.services.alternates.at_meetings import may_act_here, named_since
+from bot.services.alternates.at_meetings import check_deputy, may_act_here, named_since
 from bot.services.common.cover import list_item_cover
 from bot.services.matters.headings import find_scope
 from bot.services.matters.shared_interests import (
     list_item_interests,
 )
 from bot.services.people.at_meeting import list_notified_seats, load_meeting, open_at, store_presence
-from bot.services.people.attendance import load_attendance_list
-from bot.services.people.recusals import find_replaced_members, list_declared_at
+from bot.services.people.attendance import AttendanceList, load_attendance_list
+from bot.services.people.recusals import as_conflict, find_replaced_members, list_declared_at, recusals
 from bot.services.record.outcomes import ended
 from bot.services.record.roll import list_mandates
 from bot.services.record.rules_input import load_facts
@@ -23,9 +23,11 @@ from storage.facts import Mandate, MandateKind, PresenceState, SittingState
 
 if TYPE_CHECKING:
     from collections.abc import Collection
+    from datetime import datetime
 
     from bot.services.matters.interests import MatterInterest
     from bot.services.people.meeting_facts import MeetingFacts
+    from storage.facts import AgendaItem
     from storage.transaction import Transaction
 
 
@@ -64,31 +66,66 @@ def is_replaced(tx: Transaction, item_id: str, member: str) -> bool:
     return item is not None and member in find_replaced_members(tx, item)
 
 
+def may_vote_instead(
+    interests: Collection[MatterInterest], member: str, deputy: str, chair: str | None, *, is_called: bool = False
+) -> bool:
+    """Return whether a deputy has no interest and did not give the ruling, and neither person is in the chair.
+
+    If one who `is_called` for the item gave the ruling, it was the member who called them.
+    A member who is in the chair hands it over first, because it would otherwise pass to the deputy with the seat.
+    """
+    rulers = {row.ruled_by for row in interests if (row.declared_by, row.ruling) == (member, Ruling.SEND_ALTERNATE)}
+    has_interest = any(row.declared_by == deputy and row.ruling is not Ruling.TAKE_PART for row in interests)
+    return bool(rulers) and not has_interest and (is_called or deputy not in rulers) and chair not in (member, deputy)
+
+
+def choose_deputies(
+    tx: Transaction, meeting: MeetingFacts, interests: Collection[MatterInterest], present: Collection[str]
+) -> dict[str, str]:
+    """Return, by seat, who votes instead of a member who is there, on the item that `meeting` is taking.
+
+    It is the member's first deputy who is among the people `present` and may do so. One called for the item is first.
+    """
+    seats = recusals(as_conflict(meeting, interest) for interest in interests).for_alternates
+    if not seats or meeting.terms.alternates is None:
+        return {}
+    cover = list_item_cover(tx, meeting.body.id, meeting.meeting.id)
+    called = [mandate for mandate in cover if _is_for(tx, mandate, meeting.sitting.item)]
+    others = sorted(list_mandates(tx, meeting), key=lambda mandate: (mandate.only_when_away, mandate.rank))
+    chosen = {}
+    for mandate in (*called, *others):
+        seat, member, deputy = mandate.seat, mandate.given_by, mandate.person
+        if mandate.kind is not MandateKind.ALTERNATE or seat not in seats or meeting.there.get(seat) != member:
+            continue
+        if (
+            deputy in present
+            and may_vote_instead(interests, member, deputy, meeting.presider, is_called=bool(mandate.item))
+            and seat in list_notified_seats(tx, meeting, deputy)
+            and check_deputy(tx, meeting, seat, deputy) is None
+        ):
+            chosen[seat] = deputy
+            meeting = replace(meeting, there={**meeting.there, seat: deputy})
+    return chosen
+
+
+def map_seat_changes(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, at: datetime | None) -> dict[str, str]:
+    """Return who would have taken each seat, had the meeting moved to an item at a moment. Nothing is stored."""
+    meeting = replace(meeting.at_item(item.id), there=tx.present_seats(meeting.meeting.id, until=at))
+    replaced, displaced = find_replaced_members(tx, item), _list_displaced(tx, meeting, at)
+    returned = {seat: member for seat, member in displaced.items() if member not in replaced}
+    if not replaced:
+        return returned
+    present = AttendanceList(tx.presences(meeting.meeting.id, at)).present.values()
+    meeting = replace(meeting, there={**meeting.there, **returned})
+    return returned | choose_deputies(tx, meeting, list_item_interests(tx, item), set(present))
+
+
 def _seat_deputies(
     tx: Transaction, meeting: MeetingFacts, item: str, interests: Collection[MatterInterest]
 ) -> MeetingFacts:
-    """Seat each replaced member's first deputy who is present, has no interest and did not give the ruling.
-
-    One who was called for an item comes first. If they gave the ruling, it was the member who called them.
-    A member who is in the chair hands it over first, because it would otherwise pass to the deputy with the seat.
-    """
-    rulers = {entry.declared_by: entry.ruled_by for entry in interests if entry.ruling is Ruling.SEND_ALTERNATE}
-    interested = {entry.declared_by for entry in interests if entry.ruling is not Ruling.TAKE_PART}
-    free = set(load_attendance_list(tx, meeting.meeting.id).present.values()) - interested
-    at_item = replace(meeting, sitting=replace(meeting.sitting, item=item))
-    called = [cover for cover in list_item_cover(tx, meeting.body.id, meeting.meeting.id) if _is_for(tx, cover, item)]
-    others = sorted(list_mandates(tx, meeting), key=lambda mandate: (mandate.only_when_away, mandate.rank))
-    for mandate in (*called, *others):
-        seat, member, deputy = mandate.seat, mandate.given_by, mandate.person
-        if mandate.kind is not MandateKind.ALTERNATE or member not in rulers or at_item.there.get(seat) != member:
-            continue
-        if (
-            deputy not in free
-            or (deputy == rulers[member] and not mandate.item)
-            or at_item.presider in (member, deputy)
-        ):
-            continue
-        if seat in list_notified_seats(tx, at_item, deputy) and may_act_here(tx, at_item, seat, deputy) is None:
+    present, at_item = set(load_attendance_list(tx, meeting.meeting.id).present.values()), meeting.at_item(item)
+    for seat, deputy in choose_deputies(tx, at_item, interests, present).items():
+        if may_act_here(tx, at_item, seat, deputy) is None:
             named_since(tx, at_item, seat, deputy, tx.now())
             store_presence(tx, at_item, seat, deputy, PresenceState.ACTING, now=tx.now())
             at_item = replace(at_item, there={**at_item.there, seat: deputy})
@@ -100,10 +137,11 @@ def _is_for(tx: Transaction, cover: Mandate, item_id: str) -> bool:
     return item is not None and cover.item in (item.id, *(heading.id for heading in find_scope(tx, item).headings))
 
 
-def _list_displaced(tx: Transaction, meeting: MeetingFacts) -> dict[str, str]:
+def _list_displaced(tx: Transaction, meeting: MeetingFacts, until: datetime | None = None) -> dict[str, str]:
     """Return the members, by seat, who were last recorded as present but in whose seat a deputy now acts."""
     deputised = {seat for seat, person in meeting.there.items() if meeting.holders.get(seat) not in (None, person)}
-    entries = tx.comings(meeting.meeting.id) if deputised else ()
+    history = tx.comings(meeting.meeting.id) if deputised else ()
+    entries = (entry for entry in history if until is None or entry.at <= until)
     last = {entry.seat: entry for entry in entries if entry.person == meeting.holders.get(entry.seat)}
     return {
         seat: entry.person for seat, entry in last.items() if seat in deputised and entry.state is PresenceState.PRESENT

@@ -13,7 +13,7 @@ from bot.services.agenda.items import AFTER_A_VOTE
 from bot.services.agenda.order import is_listed
 from bot.services.common.currency import get_currency
 from bot.services.common.spending import is_spending
-from bot.services.corrections.attendance import correct_attendance
+from bot.services.corrections.attendance import correct_attendance, store_seat_changes
 from bot.services.corrections.business import Edits, Recount, find_standing, list_closed_motions
 from bot.services.corrections.interests import correct_interest
 from bot.services.corrections.lifted_bars import map_lifting
@@ -91,6 +91,10 @@ def apply_corrections(tx: Transaction, held: Meeting, corrections: Sequence[Reco
     tx.update_record_correction(last, state=CorrectionState.APPLYING)
     edits: defaultdict[str, Edits] = defaultdict(lambda: Edits(author=corrections[-1].author, is_slip=is_slip))
     timeline = load_timeline(tx, meeting)
+    answering = _map_first_answers(questions, corrections)
+    extended = timeline.add_items(
+        {row.item.id: row.at for row in questions if row.item and row.decision.id in answering}
+    )
     put_back = []
     for correction in corrections:
         if isinstance(correction.change, AttendanceChange):
@@ -98,7 +102,11 @@ def apply_corrections(tx: Transaction, held: Meeting, corrections: Sequence[Reco
             continue
         agreed = (correction.author, *corrections[-1].agreed_by.split())
         lifted_by = next((person for person in agreed if person in rulers.get(correction.id, ())), "")
-        _apply_change(tx, meeting, timeline, correction, edits, lifted_by=lifted_by)
+        items = extended if isinstance(correction.change, ChairChange) else timeline
+        _apply_change(tx, meeting, items, correction, edits, lifted_by=lifted_by)
+    for ident, correction in answering.items():  # Each is read again, because the last may have moved a seat.
+        (question,) = (row for row in list_questions(tx, load_as_held(tx, held)) if row.decision.id == ident)
+        put_back += store_seat_changes(tx, meeting, extended, question, correction)
     _mark_recorded_votes(tx, held.id, [correction.change for correction in corrections])
     moved = {c.change.person for c in corrections if isinstance(c.change, AttendanceChange | InterestChange)}
     recounts = {motion.id: recount_motion(tx, motion, polls[motion.id], edits[motion.id], moved) for motion in motions}
@@ -135,6 +143,19 @@ def apply_corrections(tx: Transaction, held: Meeting, corrections: Sequence[Reco
         lifting=tuple(row.id for row in corrections if row.id in rulers and row.author not in rulers[row.id]),
         put_back=_list_put_back(put_back, corrections),
     )
+
+
+def _map_first_answers(
+    questions: Sequence[Question], corrections: Sequence[RecordCorrection]
+) -> dict[str, RecordCorrection]:
+    """Return, by decision, each correction that answers a ratification which is on record as not reached."""
+    unreached = {question.decision.id for question in questions if question.entered is None}
+    return {
+        change.decision: correction
+        for correction in corrections
+        if isinstance(change := correction.change, ResultChange)
+        if change.decision in unreached and change.how is not HowDecided.NOT_PUT
+    }
 
 
 def _list_put_back(

@@ -12,15 +12,16 @@ from bot.services.corrections.timeline import ONWARDS, find_made_room, list_entr
 from bot.services.people.at_meeting import JUST_AFTER
 from bot.services.people.stays import ARRIVED, NOT_THERE, find_attenders, load_attendance
 from storage.facts import Presence, PresenceState
-from storage.facts.record_corrections import CorrectionState
+from storage.facts.record_corrections import AttendanceChange, CorrectionState
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping, Sequence
     from datetime import datetime
 
+    from bot.services.corrections.ratifications import Question
     from bot.services.corrections.timeline import Timeline
     from bot.services.people.meeting_facts import MeetingFacts
-    from storage.facts.record_corrections import AttendanceChange, RecordCorrection
+    from storage.facts.record_corrections import RecordCorrection
     from storage.transaction import Transaction
 
 
@@ -61,6 +62,26 @@ def correct_attendance(
         follow_rulings(tx, meeting.body.id)
     people = dict.fromkeys(entry.person for entry in displaced.values())
     return [*((change.seat, person) for person in people), *((seat, change.person) for seat in regained), *ruled]
+
+
+def store_seat_changes(
+    tx: Transaction, meeting: MeetingFacts, timeline: Timeline, question: Question, correction: RecordCorrection
+) -> list[tuple[str, str]]:
+    """Seat people for a ratification that a correction answers, and return each (seat, deputy) who is seated."""
+    if question.item is None:
+        return []
+    item, seated = question.item.id, []
+    there = tx.present_seats(meeting.meeting.id, until=question.at)
+    for seat, person in question.asked.seat_changes.items():
+        deputy = person if is_cover(meeting, seat, person) else there[seat]
+        covered = timeline.map_attended(list_history(tx, meeting.meeting.id), deputy).get(seat, ())
+        items = [other for other in covered if other != item]
+        if deputy == person:
+            items.append(item)
+            seated.append((seat, deputy))
+        line = AttendanceChange(seat=seat, person=deputy, state=PresenceState.ACTING)
+        _replace_cover(tx, meeting, timeline, line, correction, items=items)
+    return seated
 
 
 def _replace_cover(

@@ -26,6 +26,7 @@ from storage.facts import DecisionState, ItemKind, ItemState, PresenceState
 from storage.facts.record_corrections import (
     AttendanceChange,
     ChairChange,
+    CorrectionState,
     HowDecided,
     InterestChange,
     ItemChange,
@@ -124,7 +125,11 @@ def _has_own_vote(tx: Transaction, vote: Decision, seat: str, person: str | None
 
 
 def _check_chair(tx: Transaction, meeting: MeetingFacts, change: ChairChange) -> _Errors:
-    was_taken = set(change.items) <= set(load_timeline(tx, meeting).items)
+    drafts = tx.record_corrections(meeting.meeting.id, CorrectionState.DRAFT)
+    changes = (row.change for row in drafts if row.author == tx.act.person)
+    answered = {row.decision for row in changes if isinstance(row, ResultChange) and row.how is not HowDecided.NOT_PUT}
+    reached = (item.id for item in tx.items(meeting.meeting.id) if item.decision in answered and is_listed(item))
+    was_taken = set(change.items) <= {*load_timeline(tx, meeting).items, *reached}
     if not was_taken or meeting.holders.get(change.seat) is None or not may_take_chair(meeting.terms, change.seat):
         return _error("seat", "correction-not-listed")
     chairs = {entry.seat for entry in tx.chairings(meeting.meeting.id)} | {meeting.sitting.presiding}

@@ -5,8 +5,7 @@ from __future__ import annotations
 from itertools import pairwise, takewhile
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.record import Ruling
-from bot.services.alternates.seat_returns import is_replaced
+from bot.services.alternates.seat_returns import is_replaced, may_vote_instead
 from bot.services.corrections.timeline import find_chair, list_history
 from bot.services.matters.shared_interests import list_item_interests
 from bot.services.people.recusals import find_replaced_at
@@ -98,16 +97,11 @@ def map_ruled_cover(
 
 
 def _can_vote_instead(tx: Transaction, timeline: Timeline, item_id: str, member: str, deputy: str) -> bool:
-    """The deputy must have no interest and must not have given the ruling. Neither person may be in the chair."""
-    item = tx.item(item_id)
-    if item is None or not is_replaced(tx, item_id, member):
+    if (item := tx.item(item_id)) is None:
         return False
     interests = list_item_interests(tx, item, (item.motion_covers or "").split())
-    barring = [interest for interest in interests if interest.ruling is not Ruling.TAKE_PART]
-    if any(row.declared_by == deputy or (row.declared_by, row.ruled_by) == (member, deputy) for row in barring):
-        return False
     ended_at = max(at for at, other in timeline.moments if other == item_id)
-    return find_chair(tx, item.meeting, item_id, ended_at) not in (member, deputy)
+    return may_vote_instead(interests, member, deputy, find_chair(tx, item.meeting, item_id, ended_at))
 
 
 def _list_items_before(timeline: Timeline, items: Collection[str]) -> list[str]:

@@ -6,12 +6,15 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
 
 from bot.rules.facts.record import Choice
+from bot.services.alternates.seat_returns import map_seat_changes
 from bot.services.corrections.business import Recount
 from bot.services.corrections.early_answers import find_counting_time, map_reported
 from bot.services.corrections.timeline import list_history
 from bot.services.decisions.ratification import drop_undecided, hold_answer, needs_confirming, release_answer
 from bot.services.meetings.ratification import is_awaiting_ratification
 from bot.services.meetings.ratification_hands import list_hands
+from bot.services.people.at_meeting import JUST_AFTER
+from bot.services.people.recusals import find_replaced_members
 from bot.services.record.confirmation_requests import request_confirmations
 from bot.services.record.deputy_doubts import list_awaited_deputies
 from bot.services.record.disputes import disputed
@@ -45,6 +48,7 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 VOIDED = "slack:ratification:voided"
+_ITEM_GAP = 2 * JUST_AFTER
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -125,19 +129,36 @@ def _find_question(
         at = entered or tx.answer_given_at(answer)
     if (undecided := _find_undecided(tx, decision, ident) if answer is None else None) is not None:
         at = undecided.at
+    is_unreached = (answer or undecided) is None and meeting.sitting.closed_at is not None
+    if item is not None and is_unreached and at >= closed:
+        at = _place_before_close(tx, meeting, item, closed)
     is_early = at < (meeting.sitting.began_at or at)
     until = find_counting_time(tx, meeting, decision.id) if is_early else min(at, closed)
     reported = map_reported(list_history(tx, ident), answer or undecided) if is_early else {}
+    changes = map_seat_changes(tx, meeting, item, until) if item is not None and (is_unreached or is_early) else {}
+    if not is_unreached:  # An early answer keeps a deputy whom it counted beside their member, and gains none.
+        acting = given.vote.acting if (given := answer or undecided) and given.vote else ()
+        changes = {seat: person for seat, person in changes.items() if seat in acting}
+    facts = load_facts(tx, decision)
     return Question(
         decision=decision,
         item=item,
         answer=answer,
         at=at,
-        asked=asked_at(tx, load_facts(tx, decision), meeting.meeting, until=until, also_present=reported),
+        asked=asked_at(tx, facts, meeting.meeting, until=until, also_present=reported, seat_changes=changes),
         waiting=waiting,
         is_early=is_early,
         undecided=undecided,
     )
+
+
+def _place_before_close(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, closed: datetime) -> datetime:
+    """Return the time of a ratification that was not reached. If seats change hands by item, each needs its own."""
+    items = tx.items(item.meeting)
+    if not any(find_replaced_members(tx, other) for other in items):
+        return closed
+    at = closed - _ITEM_GAP * (len(items) - [other.id for other in items].index(item.id))
+    return at if at > (meeting.sitting.began_at or closed) else closed
 
 
 def _find_undecided(tx: Transaction, decision: Decision, meeting: str) -> Ratification | None:
@@ -380,7 +401,7 @@ def _update_item(tx: Transaction, meeting: MeetingFacts, question: Question, *, 
         return
     if is_answered or meeting.sitting.closed_at is not None:
         state = ItemState.DONE if is_answered else ItemState.DEFERRED
-        settled_at = None if question.undecided else item.settled_at
+        settled_at = item.settled_at if question.answer else None
         tx.update_item(item.id, state=state, settled_at=settled_at or question.at)
     else:
         tx.update_item(item.id, state=ItemState.ACCEPTED, settled_at=None, first_settled_at=None)

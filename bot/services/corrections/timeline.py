@@ -17,7 +17,7 @@ from storage.facts.around_meetings import Chairing
 from storage.facts.meetings import StandingItem
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Sequence
+    from collections.abc import Collection, Mapping, Sequence
     from datetime import datetime
 
     from bot.services.people.meeting_facts import MeetingFacts
@@ -54,6 +54,12 @@ class Timeline:
         """Return a time that is after the earlier items, and no later than anything under this one."""
         index = next((index for index, (_, other) in enumerate(self.moments) if other == item), 0)
         return min(self.moments[index - 1][0] + JUST_AFTER, self.moments[index][0]) if index else self.began
+
+    def add_items(self, times: Mapping[str, datetime]) -> Timeline:
+        """Return the timeline with these items at these times, and at no others."""
+        others = [(at, item) for at, item in self.moments if item not in times]
+        moments = sorted((*others, *((at, item) for item, at in times.items())), key=lambda moment: moment[0])
+        return replace(self, moments=tuple(moments))
 
     def stop_at(self, moment: datetime) -> Timeline:
         """Return the timeline as it was at a moment during the meeting, followed by the time from then on."""

@@ -19,7 +19,12 @@ from bot.services.decisions.ratification import ask_to_record, hold_answer, need
 from bot.services.matters.interests import list_interests, list_ruled_out
 from bot.services.meetings.hand_over import check_chair_is_free
 from bot.services.meetings.ratification_notices import has_notices_due, send_notices
-from bot.services.meetings.reported_attendance import list_reported_seats, record_reported_attendance
+from bot.services.meetings.reported_attendance import (
+    list_reported_seats,
+    map_ruled_deputies,
+    record_reported_attendance,
+    return_reported_seats,
+)
 from bot.services.people.at_meeting import has_changed_hands, load_meeting
 from bot.services.people.on_decision import ROLE_SECRETARIAT, SECRETARIAT, actors, offices
 from bot.services.people.presiding import in_the_chair
@@ -85,6 +90,8 @@ class Ratify:
     """How each free proxy was cast, by the seat that gave it. One that is not listed follows its holder's own vote."""
     deputies: tuple[tuple[str, str], ...] | None = None
     """Each (seat, deputy) among the seats in `present`. None keeps those that the attendance list already has."""
+    beside: tuple[tuple[str, str], ...] = ()
+    """Each (seat, deputy) who came as well as the member, and so counts only if a ruling lets them vote instead."""
     voted: bool = False
     """A vote was taken. Its count must then agree with `ratified`, and each voter gets a receipt."""
     not_voting: tuple[str, ...] = ()
@@ -258,7 +265,9 @@ def store_answer(tx: Transaction, checked: Checked) -> Ratified:
     decision, meeting, answer = checked.decision, checked.asked.meeting, checked.answer
     if answer.vote is not None:
         everyone = EVERYBODY in checked.reported
-        record_reported_attendance(tx, checked.asked, answer.vote, everyone=everyone, reported=checked.reported)
+        record_reported_attendance(
+            tx, checked.asked, answer.vote, everyone=everyone, reported=checked.reported, at=answer.at
+        )
     held = load_meeting(tx, meeting.id)
     awaits_nomination = held is not None and bool(find_awaited_nominee(tx, decision, held, answer.vote))
     if awaits_nomination and answer.vote is not None:
@@ -270,6 +279,7 @@ def store_answer(tx: Transaction, checked: Checked) -> Ratified:
         hold_answer(tx, decision, held, answer)
     else:
         record_answer(tx, decision, meeting, answer)
+    return_reported_seats(tx, checked.asked, answer.at)
     _end_item(tx, meeting)
     entry = find_entry(tx, meeting, decision.id) if is_unconfirmed else None
     return Ratified(
@@ -386,12 +396,14 @@ def _is_item_chair(tx: Transaction, decision: Decision, meeting: Meeting | None,
 
 def find_as_reported(tx: Transaction, facts: DecisionFacts, meeting: Meeting, said: Ratify) -> MeetingAsked:
     """Return the meeting with its recorded attendance or, if it was not run in Quorate, with the form's."""
-    asked = asked_at(tx, facts, meeting, said.deputies, with_nominee=True)
+    ruled = map_ruled_deputies(tx, facts.decision, meeting, said.present, deputies=said.deputies, beside=said.beside)
+    asked = asked_at(tx, facts, meeting, said.deputies, with_nominee=True, seat_changes=ruled)
     if asked.noted:
         return asked
     seats = said.present or tuple(tx.present_seats(meeting.id))
     if EVERYBODY not in seats and asked.deputies.keys() - set(seats):
-        asked = asked_at(tx, facts, meeting, (deputy for deputy in asked.deputies.items() if deputy[0] in seats))
+        deputies = (deputy for deputy in asked.deputies.items() if deputy[0] in seats)
+        asked = asked_at(tx, facts, meeting, deputies, seat_changes=ruled)
     present = {*said_present(tx, asked, seats), *asked.vote.acting} - asked.unconfirmed
     return replace(asked, vote=replace(asked.vote, present=tuple(seat for seat in asked.holders if seat in present)))
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
+from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import TYPE_CHECKING
 
@@ -25,8 +26,8 @@ from bot.services.meetings.ratification import (
     find_pending_ratifications,
     store_answer,
 )
-from bot.services.meetings.reported_attendance import record_reported_attendance
-from bot.services.people.at_meeting import change, load_meeting
+from bot.services.meetings.reported_attendance import map_ruled_deputies, record_reported_attendance
+from bot.services.people.at_meeting import JUST_AFTER, change, load_meeting
 from bot.services.people.confidence import decision_told
 from bot.services.record.awaited_rulings import unanswered
 from bot.services.record.disputes import disputed
@@ -39,7 +40,7 @@ from storage.facts import Act, ItemKind, ItemState
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Mapping, Sequence
 
     from bot.rules.terms.parts import Terms
     from bot.services.record.ratification_votes import MeetingAsked
@@ -64,7 +65,9 @@ class PendingQuery:
     act: Act
     about: str
     deputies: tuple[tuple[str, str], ...] | None = None
-    """As for `Ratify`: those ticked in the form so far."""
+    """As for `Ratify`: those ticked in the form so far. So are `present` and `beside`."""
+    present: tuple[str, ...] = ()
+    beside: tuple[tuple[str, str], ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -109,7 +112,7 @@ class ItemOutcome:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecordOutcomes:
-    """Command to record a meeting's attendance and ratifications. `declared` and `deputies` are as for `Ratify`."""
+    """Command to record a meeting's attendance and ratifications. The optional fields are as for `Ratify`."""
 
     act: Act
     meeting: str
@@ -117,6 +120,7 @@ class RecordOutcomes:
     outcomes: tuple[ItemOutcome, ...]
     declared: str = ""
     deputies: tuple[tuple[str, str], ...] | None = None
+    beside: tuple[tuple[str, str], ...] = ()
 
 
 @service_result
@@ -181,7 +185,9 @@ def _list_pending(tx: Transaction, query: PendingQuery, meeting: Meeting) -> tup
             tx, facts, meeting, _build_refusal(act, decision)
         ):
             continue
-        asked, can_ratify = asked_at(tx, facts, meeting, query.deputies), disputed(tx, facts, "ratification") is None
+        ruled = map_ruled_deputies(tx, decision, meeting, query.present, deputies=query.deputies, beside=query.beside)
+        asked = asked_at(tx, facts, meeting, query.deputies, seat_changes=ruled)
+        can_ratify = disputed(tx, facts, "ratification") is None
         shown, is_declined = (
             decision_told(tx, decision, act.person),
             bool(facts.signature and not facts.signature.signed),
@@ -217,17 +223,28 @@ def record_outcomes(tx: Transaction, command: RecordOutcomes) -> OutcomesRecorde
     if errors:
         return FieldErrors(errors=errors)
     recorded = []
-    for entry in checked:
+    for entry, at in _place_in_time(checked, tx.now()):
         if isinstance(entry, Checked):
-            stored = store_answer(tx, entry)
+            stored = store_answer(tx, replace(entry, answer=replace(entry.answer, at=at)))
             state = "waits" if stored.waits else "ratified" if stored.ratified else "refused"
             if stored.is_unconfirmed:
                 state = "deputy" if stored.awaits_deputy else "unconfirmed"
             recorded.append((stored.ref, state))
         else:
-            _defer(tx, entry, command)
+            _defer(tx, entry, command, at)
             recorded.append((entry.ref, Answer.NOT_REACHED.value))
     return OutcomesRecorded(outcomes=tuple(sorted(recorded)))
+
+
+def _place_in_time(entries: Sequence[Checked | Decision], now: datetime) -> list[tuple[Checked | Decision, datetime]]:
+    """If a seat changes hands for any outcome, give each its own moment, so that the record shows who had the seat."""
+
+    def has_seat_changes(entry: Checked | Decision) -> bool:
+        return isinstance(entry, Checked) and bool(entry.asked.seat_changes)
+
+    gap = 2 * JUST_AFTER if any(map(has_seat_changes, entries)) else timedelta()
+    in_order = enumerate(sorted(entries, key=has_seat_changes), 1)
+    return [(entry, now - gap * (len(entries) - number)) for number, entry in in_order]
 
 
 def _check_outcome(
@@ -247,7 +264,8 @@ def _check_outcome(
         if finding is None and asked_at(tx, facts, meeting).noted:
             finding = not_met(tx.terms_on(decision), "item-settled", "meeting", title=decision.ref)
         return decision if finding is None else refuse(tx, "ratification", finding, decision)
-    ratify = replace(ratify, ratified=outcome.answer is not Answer.REFUSED, proxy_votes=outcome.proxy_votes)
+    is_ratified = outcome.answer is not Answer.REFUSED
+    ratify = replace(ratify, ratified=is_ratified, proxy_votes=outcome.proxy_votes, beside=command.beside)
     is_counted_refusal = outcome.answer is Answer.REFUSED and (outcome.against or outcome.abstained)
     if outcome.answer is Answer.VOTES or is_counted_refusal:
         ratify = replace(
@@ -261,7 +279,7 @@ def _check_outcome(
     return check_answer(tx, ratify)
 
 
-def _defer(tx: Transaction, decision: Decision, command: RecordOutcomes) -> None:
+def _defer(tx: Transaction, decision: Decision, command: RecordOutcomes, at: datetime) -> None:
     """Note that a meeting did not reach a ratification, which moves it to the next one."""
     facts = load_meeting(tx, command.meeting)
     if facts is None:
@@ -270,7 +288,7 @@ def _defer(tx: Transaction, decision: Decision, command: RecordOutcomes) -> None
         facts = change(tx, facts, called_at=tx.now())
     if command.present:
         asked = find_as_reported(tx, load_facts(tx, decision), facts.meeting, _build_with_attendance(command, decision))
-        record_reported_attendance(tx, asked, asked.vote, everyone=False, reported=command.present)
+        record_reported_attendance(tx, asked, asked.vote, everyone=False, reported=command.present, at=at)
     item = find_ratification_item(tx, decision, facts.meeting) or enter_item(
         tx,
         facts,

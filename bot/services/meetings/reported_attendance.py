@@ -2,18 +2,26 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from bot.services.alternates.seat_returns import choose_deputies
+from bot.services.matters.interests import list_interests
 from bot.services.meetings.attendance import note
-from bot.services.people.at_meeting import change, load_meeting
+from bot.services.people.at_meeting import JUST_AFTER, change, load_meeting
 from bot.services.people.attendance import load_attendance_list
+from bot.services.record.ratification_roll import load_as_held
+from bot.services.record.ratification_votes import find_ratification_item
 from storage.facts import PresenceState
 
 if TYPE_CHECKING:
-    from collections.abc import Collection
+    from collections.abc import Collection, Iterable
+    from datetime import datetime
 
     from bot.rules.facts.record import MeetingVote
+    from bot.services.people.meeting_facts import MeetingFacts
     from bot.services.record.ratification_votes import MeetingAsked
+    from storage.facts import Decision, Meeting
     from storage.transaction import Transaction
 
 
@@ -23,8 +31,37 @@ def list_reported_seats(tx: Transaction, asked: MeetingAsked) -> tuple[str, ...]
     return tuple(seat for seat in asked.people if seat in present)
 
 
+def map_ruled_deputies(
+    tx: Transaction,
+    decision: Decision,
+    meeting: Meeting,
+    present: Collection[str],
+    *,
+    deputies: Iterable[tuple[str, str]] | None,
+    beside: Collection[tuple[str, str]],
+) -> dict[str, str]:
+    """Return, by seat, those of the deputies `beside` their members whom a ruling lets vote on this decision.
+
+    The form doesn't ask who chaired. Unless that is on record, it was the most senior officer present.
+    """
+    held = load_as_held(tx, meeting) if beside else None
+    if held is None or held.sitting.began_at is not None:
+        return {}
+    item = find_ratification_item(tx, decision, meeting)
+    there = {seat: person for seat in present if (person := held.holders.get(seat))} | dict(deputies or ())
+    chair = next((seat for seat in (held.sitting.presiding, *held.officers.values()) if seat in there), "")
+    held = replace(held, there=there, sitting=replace(held.sitting, item=item.id if item else "", presiding=chair))
+    return choose_deputies(tx, held, list_interests(tx, decision.matter), {person for _, person in beside})
+
+
 def record_reported_attendance(
-    tx: Transaction, asked: MeetingAsked, vote: MeetingVote, *, everyone: bool, reported: Collection[str] = ()
+    tx: Transaction,
+    asked: MeetingAsked,
+    vote: MeetingVote,
+    *,
+    everyone: bool,
+    reported: Collection[str] = (),
+    at: datetime | None = None,
 ) -> None:
     """Update the attendance list from the form. Someone who was listed for an earlier item, and is not now, has left.
 
@@ -33,11 +70,13 @@ def record_reported_attendance(
     meeting = None if asked.noted else load_meeting(tx, asked.meeting.id)
     if meeting is None:
         return
-    now = tx.now()
+    now = at or tx.now()
     if not meeting.stored:
         meeting = change(tx, meeting, called_at=now)
     for seat, person in {**asked.people, **asked.deputies}.items():
-        if seat not in vote.present:
+        if seat in asked.seat_changes:
+            _seat_beside_member(tx, meeting, asked.holders[seat], seat, person, now)
+        elif seat not in vote.present:
             if seat in meeting.there:
                 note(tx, meeting, seat, meeting.there[seat], PresenceState.LEFT, now)
         elif meeting.there.get(seat) != person:
@@ -52,5 +91,28 @@ def record_reported_attendance(
     absent = load_attendance_list(tx, meeting.meeting.id, meeting.holders).apologies
     for seat in vote.recused:
         was_present = seat in reported or (everyone and seat not in absent)
-        if was_present and seat not in {*meeting.there, *vote.present} and (holder := meeting.holders.get(seat)):
+        if (
+            was_present
+            and seat not in {*meeting.there, *vote.present, *asked.seat_changes}
+            and (holder := meeting.holders.get(seat))
+        ):
             note(tx, meeting, seat, holder, PresenceState.PRESENT, now)
+
+
+def return_reported_seats(tx: Transaction, asked: MeetingAsked, at: datetime) -> None:
+    """Give members their seats back from the deputies who voted instead of them on the answer given at this time."""
+    if asked.seat_changes and (meeting := load_meeting(tx, asked.meeting.id)) is not None:
+        for seat in asked.seat_changes:
+            note(tx, meeting, seat, asked.holders[seat], PresenceState.PRESENT, at + JUST_AFTER)
+
+
+def _seat_beside_member(  # noqa: PLR0917 - as for `note`
+    tx: Transaction, meeting: MeetingFacts, member: str, seat: str, deputy: str, now: datetime
+) -> None:
+    if meeting.there.get(seat) != member:
+        note(tx, meeting, seat, member, PresenceState.PRESENT, now)
+    listed = load_attendance_list(tx, meeting.meeting.id).present.values()
+    if deputy not in {*listed, *meeting.holders.values()}:
+        place = next((place for place, person in tx.attendees(meeting.body.id).items() if person == deputy), "")
+        note(tx, meeting, place, deputy, PresenceState.ATTENDING, now)
+    note(tx, meeting, seat, deputy, PresenceState.ACTING, now)

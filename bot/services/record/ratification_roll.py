@@ -45,6 +45,7 @@ def asked_at(
     until: datetime | None = None,
     with_nominee: bool = False,
     also_present: Mapping[str, str] | None = None,
+    seat_changes: Mapping[str, str] | None = None,
 ) -> MeetingAsked:
     """Return the meeting that is asked to ratify, as it is now or was when it closed, before anyone has answered.
 
@@ -52,16 +53,19 @@ def asked_at(
     By default they are those on its attendance list. A deputy who counted in the `recorded` answer still counts.
     `until` gives an earlier attendance. `with_nominee` counts an unconfirmed nomination, for an answer that can wait.
     `also_present` has people, by seat, to count where that attendance has no one.
+    `seat_changes` has people, by seat, who take the seat for this item because of the rulings on it.
     """
     held = replace(load_as_held(tx, meeting, until), nominee_answers=(True, None) if with_nominee else (True,))
     decision, noted = facts.decision, held.sitting.began_at is not None
     named = () if noted else list_named_deputies(tx, held)
     if not noted:
-        claimed = tx.present_seats(meeting.id).items() if deputies is None else deputies
+        claimed = tx.present_seats(meeting.id, until=until).items() if deputies is None else deputies
         seats = {person: seat for seat, person in claimed if (seat, person) in named}  # One seat for each person.
         held = replace(held, there={seat: person for person, seat in seats.items()})
     if also_present:
         held = replace(held, there={**also_present, **held.there})
+    if seat_changes:
+        held = replace(held, there={**held.there, **seat_changes})
     held = replace(held, edition=_find_edition(tx, held, decision, recorded))
     item = find_ratification_item(tx, decision, meeting)
     unconfirmed = _find_unconfirmed(tx, held, decision, recorded.acting if recorded else ())
@@ -84,6 +88,7 @@ def asked_at(
         named=named,
         unconfirmed=roll.unconfirmed_seats,
         deputies={} if noted else held.there,
+        seat_changes=seat_changes or {},
     )
 
 

@@ -63,6 +63,8 @@ class MeetingAsked:
     """Each (seat, deputy) that could have attended a meeting that was not run in Quorate."""
     deputies: Mapping[str, str] = field(default_factory=dict)
     """Those of them who did, by seat."""
+    seat_changes: Mapping[str, str] = field(default_factory=dict)
+    """Who takes each seat for this item because of the rulings on it, where the attendance list doesn't say so."""
     unconfirmed: frozenset[str] = frozenset()
     """The seats whose deputy attended but does not count on a confidential decision, for an unconfirmed address."""
 

@@ -70,6 +70,13 @@ def read_deputies(entered: Mapping[str, str]) -> tuple[tuple[str, str], ...]:
     return tuple((seat, person) for seat, _, person in options if person and seat not in ticked)
 
 
+def read_beside(entered: Mapping[str, str]) -> tuple[tuple[str, str], ...]:
+    """Return each ticked (seat, deputy) whose member is ticked too."""
+    ticked = _read_ticked(entered)
+    options = (option.partition(DEPUTY) for option in ticked)
+    return tuple((seat, person) for seat, _, person in options if person and seat in ticked)
+
+
 def _list_recorded(pending: PendingRatifications) -> list[str]:
     deputies = pending.asked.deputies
     return [f"{seat}{DEPUTY}{deputies[seat]}" if seat in deputies else seat for seat in pending.present]

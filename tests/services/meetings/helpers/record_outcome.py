@@ -12,7 +12,7 @@ from tests.support.services.world import MEETING, SEATS
 AFTER = MEETING + timedelta(days=1)
 
 
-async def record(world, *outcomes, present=SEATS, who=LEAD, declared="", deputies=None):
+async def record(world, *outcomes, present=SEATS, who=LEAD, declared="", deputies=None, beside=()):
     meeting = (await world.look(lambda tx: tx.meetings(world.body)))[0]
     return await world.do(
         record_outcomes,
@@ -23,4 +23,5 @@ async def record(world, *outcomes, present=SEATS, who=LEAD, declared="", deputie
         outcomes=outcomes,
         declared=declared,
         deputies=deputies,
+        beside=beside,
     )
