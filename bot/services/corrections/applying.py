@@ -55,7 +55,7 @@ from storage.facts.record_corrections import (
 )
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Sequence
+    from collections.abc import Collection, Mapping, Sequence
 
     from bot.services.corrections.timeline import Timeline
     from bot.services.people.meeting_facts import MeetingFacts
@@ -104,9 +104,7 @@ def apply_corrections(tx: Transaction, held: Meeting, corrections: Sequence[Reco
         lifted_by = next((person for person in agreed if person in rulers.get(correction.id, ())), "")
         items = extended if isinstance(correction.change, ChairChange) else timeline
         _apply_change(tx, meeting, items, correction, edits, lifted_by=lifted_by)
-    for ident, correction in answering.items():  # Each is read again, because the last may have moved a seat.
-        (question,) = (row for row in list_questions(tx, load_as_held(tx, held)) if row.decision.id == ident)
-        put_back += store_seat_changes(tx, meeting, extended, question, correction)
+    put_back += _seat_for_answers(tx, meeting, extended, answering)
     _mark_recorded_votes(tx, held.id, [correction.change for correction in corrections])
     moved = {c.change.person for c in corrections if isinstance(c.change, AttendanceChange | InterestChange)}
     recounts = {motion.id: recount_motion(tx, motion, polls[motion.id], edits[motion.id], moved) for motion in motions}
@@ -156,6 +154,17 @@ def _map_first_answers(
         if isinstance(change := correction.change, ResultChange)
         if change.decision in unreached and change.how is not HowDecided.NOT_PUT
     }
+
+
+def _seat_for_answers(
+    tx: Transaction, meeting: MeetingFacts, timeline: Timeline, answering: Mapping[str, RecordCorrection]
+) -> list[tuple[str, str]]:
+    seated = []
+    for ident, correction in answering.items():  # Each is read again, because the last may have moved a seat.
+        questions = list_questions(tx, load_as_held(tx, meeting.meeting))
+        (question,) = (row for row in questions if row.decision.id == ident)
+        seated += store_seat_changes(tx, meeting, timeline, question, correction)
+    return seated
 
 
 def _list_put_back(

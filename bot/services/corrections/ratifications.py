@@ -127,6 +127,8 @@ def _find_question(
     at = (item and item.settled_at) or closed
     if answer is not None:
         at = entered or tx.answer_given_at(answer)
+        if at > closed and item and item.settled_at:  # A correction entered it, and it had to be confirmed.
+            at = item.settled_at
     if (undecided := _find_undecided(tx, decision, ident) if answer is None else None) is not None:
         at = undecided.at
     is_unreached = (answer or undecided) is None and meeting.sitting.closed_at is not None

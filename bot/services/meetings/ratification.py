@@ -20,10 +20,10 @@ from bot.services.matters.interests import list_interests, list_ruled_out
 from bot.services.meetings.hand_over import check_chair_is_free
 from bot.services.meetings.ratification_notices import has_notices_due, send_notices
 from bot.services.meetings.reported_attendance import (
+    change_seats,
     list_reported_seats,
-    map_ruled_deputies,
+    map_ruled_seats,
     record_reported_attendance,
-    return_reported_seats,
 )
 from bot.services.people.at_meeting import has_changed_hands, load_meeting
 from bot.services.people.on_decision import ROLE_SECRETARIAT, SECRETARIAT, actors, offices
@@ -190,7 +190,7 @@ def find_ratifying_meeting(tx: Transaction, query: AskedToRatify) -> MeetingAske
     if decision is None or meeting is None:
         return None
     facts = load_facts(tx, decision)
-    asked = asked_at(tx, facts, meeting, with_nominee=True)
+    asked = asked_at(tx, facts, meeting, with_nominee=True, seat_changes=map_ruled_seats(tx, decision, meeting))
     if not asked.noted:
         return replace(asked, vote=replace(asked.vote, present=list_reported_seats(tx, asked)))
     return replace(asked, short=too_few(tx, facts, asked))
@@ -268,18 +268,18 @@ def store_answer(tx: Transaction, checked: Checked) -> Ratified:
         record_reported_attendance(
             tx, checked.asked, answer.vote, everyone=everyone, reported=checked.reported, at=answer.at
         )
-    held = load_meeting(tx, meeting.id)
-    awaits_nomination = held is not None and bool(find_awaited_nominee(tx, decision, held, answer.vote))
-    if awaits_nomination and answer.vote is not None:
-        without = replace(answer.vote, stands_in=False)
-        if judged_there(tx, decision, without, ratified=answer.ratified).met:
-            answer, awaits_nomination = replace(answer, vote=without, waits=False), False
-    is_unconfirmed = held is not None and needs_confirming(tx, decision, held, answer)
-    if held is not None and is_unconfirmed:
-        hold_answer(tx, decision, held, answer)
-    else:
-        record_answer(tx, decision, meeting, answer)
-    return_reported_seats(tx, checked.asked, answer.at)
+    with change_seats(tx, checked.asked, answer.at):
+        held = load_meeting(tx, meeting.id)
+        awaits_nomination = held is not None and bool(find_awaited_nominee(tx, decision, held, answer.vote))
+        if awaits_nomination and answer.vote is not None:
+            without = replace(answer.vote, stands_in=False)
+            if judged_there(tx, decision, without, ratified=answer.ratified).met:
+                answer, awaits_nomination = replace(answer, vote=without, waits=False), False
+        is_unconfirmed = held is not None and needs_confirming(tx, decision, held, answer)
+        if held is not None and is_unconfirmed:
+            hold_answer(tx, decision, held, answer)
+        else:
+            record_answer(tx, decision, meeting, answer)
     _end_item(tx, meeting)
     entry = find_entry(tx, meeting, decision.id) if is_unconfirmed else None
     return Ratified(
@@ -396,7 +396,7 @@ def _is_item_chair(tx: Transaction, decision: Decision, meeting: Meeting | None,
 
 def find_as_reported(tx: Transaction, facts: DecisionFacts, meeting: Meeting, said: Ratify) -> MeetingAsked:
     """Return the meeting with its recorded attendance or, if it was not run in Quorate, with the form's."""
-    ruled = map_ruled_deputies(tx, facts.decision, meeting, said.present, deputies=said.deputies, beside=said.beside)
+    ruled = map_ruled_seats(tx, facts.decision, meeting, said.present, deputies=said.deputies, beside=said.beside)
     asked = asked_at(tx, facts, meeting, said.deputies, with_nominee=True, seat_changes=ruled)
     if asked.noted:
         return asked

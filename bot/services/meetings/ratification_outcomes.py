@@ -26,7 +26,7 @@ from bot.services.meetings.ratification import (
     find_pending_ratifications,
     store_answer,
 )
-from bot.services.meetings.reported_attendance import map_ruled_deputies, record_reported_attendance
+from bot.services.meetings.reported_attendance import map_ruled_seats, record_reported_attendance
 from bot.services.people.at_meeting import JUST_AFTER, change, load_meeting
 from bot.services.people.confidence import decision_told
 from bot.services.record.awaited_rulings import unanswered
@@ -185,7 +185,7 @@ def _list_pending(tx: Transaction, query: PendingQuery, meeting: Meeting) -> tup
             tx, facts, meeting, _build_refusal(act, decision)
         ):
             continue
-        ruled = map_ruled_deputies(tx, decision, meeting, query.present, deputies=query.deputies, beside=query.beside)
+        ruled = map_ruled_seats(tx, decision, meeting, query.present, deputies=query.deputies, beside=query.beside)
         asked = asked_at(tx, facts, meeting, query.deputies, seat_changes=ruled)
         can_ratify = disputed(tx, facts, "ratification") is None
         shown, is_declined = (

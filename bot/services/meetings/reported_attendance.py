@@ -2,20 +2,22 @@
 
 from __future__ import annotations
 
+from contextlib import contextmanager
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from bot.services.alternates.seat_returns import choose_deputies
+from bot.services.alternates.seat_returns import choose_deputies, map_seat_changes
 from bot.services.matters.interests import list_interests
 from bot.services.meetings.attendance import note
-from bot.services.people.at_meeting import JUST_AFTER, change, load_meeting
+from bot.services.people.at_meeting import JUST_AFTER, change, load_meeting, open_at
 from bot.services.people.attendance import load_attendance_list
+from bot.services.people.recusals import list_deputy_rulings
 from bot.services.record.ratification_roll import load_as_held
 from bot.services.record.ratification_votes import find_ratification_item
-from storage.facts import PresenceState
+from storage.facts import PresenceState, SittingState
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable
+    from collections.abc import Collection, Iterable, Iterator, Mapping
     from datetime import datetime
 
     from bot.rules.facts.record import MeetingVote
@@ -31,27 +33,58 @@ def list_reported_seats(tx: Transaction, asked: MeetingAsked) -> tuple[str, ...]
     return tuple(seat for seat in asked.people if seat in present)
 
 
-def map_ruled_deputies(
+def map_ruled_seats(
     tx: Transaction,
     decision: Decision,
     meeting: Meeting,
-    present: Collection[str],
+    present: Collection[str] = (),
     *,
-    deputies: Iterable[tuple[str, str]] | None,
-    beside: Collection[tuple[str, str]],
+    deputies: Iterable[tuple[str, str]] | None = None,
+    beside: Collection[tuple[str, str]] = (),
 ) -> dict[str, str]:
-    """Return, by seat, those of the deputies `beside` their members whom a ruling lets vote on this decision.
+    """Return who takes each seat because of the rulings on a ratification, if the meeting has not moved to its item.
 
-    The form doesn't ask who chaired. Unless that is on record, it was the most senior officer present.
+    The form's attendance, which is as for `Ratify`, is used if the meeting was not run in Quorate. The form doesn't
+    ask who chaired, so unless that is on record, it was the most senior officer present.
     """
-    held = load_as_held(tx, meeting) if beside else None
-    if held is None or held.sitting.began_at is not None:
+    sitting = tx.sitting(meeting.id)
+    if sitting is not None and sitting.began_at is not None:
+        item = find_ratification_item(tx, decision, meeting) if sitting.state is SittingState.SITTING else None
+        if (
+            item is None
+            or item.id == sitting.item
+            or not list_deputy_rulings(tx, meeting.id)
+            or open_at(tx, meeting.id)
+        ):
+            return {}
+        return map_seat_changes(tx, load_as_held(tx, meeting), item, None)
+    if not beside:
         return {}
-    item = find_ratification_item(tx, decision, meeting)
+    held, item = load_as_held(tx, meeting), find_ratification_item(tx, decision, meeting)
     there = {seat: person for seat in present if (person := held.holders.get(seat))} | dict(deputies or ())
     chair = next((seat for seat in (held.sitting.presiding, *held.officers.values()) if seat in there), "")
     held = replace(held, there=there, sitting=replace(held.sitting, item=item.id if item else "", presiding=chair))
     return choose_deputies(tx, held, list_interests(tx, decision.matter), {person for _, person in beside})
+
+
+@contextmanager
+def change_seats(tx: Transaction, asked: MeetingAsked, at: datetime) -> Iterator[None]:
+    """Put people in the seats that they take for the answer given at this time, and then put the others back."""
+    meeting = load_meeting(tx, asked.meeting.id) if asked.seat_changes else None
+    if meeting is None:
+        yield
+        return
+    there = tx.present_seats(asked.meeting.id, until=at)
+    changes = {seat: person for seat, person in asked.seat_changes.items() if there.get(seat, person) != person}
+    _seat_people(tx, meeting, changes, at)
+    yield
+    _seat_people(tx, meeting, {seat: there[seat] for seat in changes}, at + JUST_AFTER)
+
+
+def _seat_people(tx: Transaction, meeting: MeetingFacts, people: Mapping[str, str], at: datetime) -> None:
+    for seat, person in people.items():
+        state = PresenceState.PRESENT if meeting.holders.get(seat) == person else PresenceState.ACTING
+        note(tx, meeting, seat, person, state, at)
 
 
 def record_reported_attendance(
@@ -75,7 +108,7 @@ def record_reported_attendance(
         meeting = change(tx, meeting, called_at=now)
     for seat, person in {**asked.people, **asked.deputies}.items():
         if seat in asked.seat_changes:
-            _seat_beside_member(tx, meeting, asked.holders[seat], seat, person, now)
+            _record_member_and_deputy(tx, meeting, asked.holders[seat], seat, person, now)
         elif seat not in vote.present:
             if seat in meeting.there:
                 note(tx, meeting, seat, meeting.there[seat], PresenceState.LEFT, now)
@@ -99,14 +132,7 @@ def record_reported_attendance(
             note(tx, meeting, seat, holder, PresenceState.PRESENT, now)
 
 
-def return_reported_seats(tx: Transaction, asked: MeetingAsked, at: datetime) -> None:
-    """Give members their seats back from the deputies who voted instead of them on the answer given at this time."""
-    if asked.seat_changes and (meeting := load_meeting(tx, asked.meeting.id)) is not None:
-        for seat in asked.seat_changes:
-            note(tx, meeting, seat, asked.holders[seat], PresenceState.PRESENT, at + JUST_AFTER)
-
-
-def _seat_beside_member(  # noqa: PLR0917 - as for `note`
+def _record_member_and_deputy(  # noqa: PLR0917 - as for `note`
     tx: Transaction, meeting: MeetingFacts, member: str, seat: str, deputy: str, now: datetime
 ) -> None:
     if meeting.there.get(seat) != member:
@@ -115,4 +141,3 @@ def _seat_beside_member(  # noqa: PLR0917 - as for `note`
     if deputy not in {*listed, *meeting.holders.values()}:
         place = next((place for place, person in tx.attendees(meeting.body.id).items() if person == deputy), "")
         note(tx, meeting, place, deputy, PresenceState.ATTENDING, now)
-    note(tx, meeting, seat, deputy, PresenceState.ACTING, now)

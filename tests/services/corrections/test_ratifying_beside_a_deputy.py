@@ -19,14 +19,15 @@ from bot.services.record.participants import list_ratifiers
 from bot.text import words
 from bot.views.votes.outcome_form import read_beside, render_form
 from storage.facts.record_corrections import ChairChange, HowDecided, ResultChange
-from tests.services.meetings.helpers.one_line_each import close, read_minutes
+from tests.services.meetings.helpers.one_line_each import close
 from tests.services.meetings.helpers.record_outcome import AFTER, record
+from tests.support.services.alternates.naming import answer, name
 from tests.support.services.alternates.naming import meeting as next_meeting
 from tests.support.services.corrections.correcting import LEAD, confirm, correct, draft, never_there, read, voted
 from tests.support.services.meetings.roll import assert_verifies, rule_out
 from tests.support.services.participation.deputies import register
 from tests.support.services.secrecy.months import accepted
-from tests.support.services.world import COLLEAGUE, MEETING, PEOPLE, SEATS, SECRETARY
+from tests.support.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SEATS, SECRETARY
 from tests.support.services.write_up_world import audit, get_result
 
 MEMBER, AGAINST, BESIDE = PEOPLE["dental"], tuple(SEATS[-3:]), (("dental", COLLEAGUE),)
@@ -159,3 +160,51 @@ async def test_record_outcome_seats_no_deputy_whom_the_meeting_would_not(world, 
     outcome = ItemOutcome(decision=ruled, answer=Answer.VOTES, against=AGAINST)
     beside = (("dental", SECRETARY),) if why == "unnamed" else BESIDE
     assert list((await record(world, outcome, deputies=(), beside=beside)).errors) == [f"against.{ruled}"]
+
+
+@pytest.mark.parametrize("is_on_item", [False, True])
+async def test_record_outcome_follows_each_ruling_at_a_meeting_that_was_left_open(world, is_on_item):
+    ruled, plain, meeting = await carry_two(world)
+    await start(world, meeting)
+    if is_on_item:
+        accepted(await world.do(take_item, TakeItem, SECRETARY, item=await find_item(world, meeting, ruled)))
+    world.now = AFTER
+    pending = await world.ask(find_pending, PendingQuery, LEAD, about=meeting)
+    assert {item.decision.id: item.asked.people["dental"] for item in pending.items} == {
+        ruled: COLLEAGUE,
+        plain: MEMBER,
+    }
+    outcomes = (ItemOutcome(decision=ident, answer=Answer.VOTES, against=AGAINST) for ident in (ruled, plain))
+    accepted(await record(world, *outcomes, present=(), declared="Asked at the start."))
+    assert await get_result(world, ruled) == await get_result(world, plain) == RATIFIED
+    assert COLLEAGUE in await list_counted(world, meeting, ruled)
+    assert COLLEAGUE not in await list_counted(world, meeting, plain)
+    assert (await world.look(lambda tx: tx.present_seats(meeting)))["dental"] == MEMBER
+
+
+async def rule_on_lead(world):
+    """Return a decision on which a deputy may vote instead of the Lead, and its meeting."""
+    _, plain, meeting = await carry_two(world, Ruling.WITHDRAW)
+    await answer(world, await name(world, OTHER, by="lead", scope="named"), OTHER)
+    await rule_out(world, await find_item(world, meeting, plain), LEAD, Ruling.SEND_ALTERNATE)
+    return plain, meeting
+
+
+async def test_record_outcome_does_not_pass_the_chair_to_a_deputy(world):
+    decision, meeting = await rule_on_lead(world)
+    world.now = AFTER
+    ticked = {"present": SEATS, "beside": (("lead", OTHER),)}
+    pending = await world.ask(find_pending, PendingQuery, SECRETARY, about=decision, **ticked)
+    assert (("lead", OTHER) in pending.asked.named, pending.meeting.id) == (True, meeting)
+    assert not any(item.asked.deputies for item in pending.items)
+
+
+async def test_a_correction_seats_the_chairs_deputy_once_someone_else_chairs(world):
+    decision, meeting = await rule_on_lead(world)
+    await start(world, meeting, f"lead:{OTHER}")
+    await end(world, meeting)
+    assert "lead" not in await list_hands(world, meeting, decision)
+    chair = ChairChange(seat="gp", items=(await find_item(world, meeting, decision),))
+    assert await correct(world, meeting, ResultChange(decision=decision, how=HowDecided.AGREED), chair)
+    accepted(await confirm(world, meeting, (await read(world, meeting)).waiting.confirmers[0]))
+    assert OTHER in await list_counted(world, meeting, decision)
