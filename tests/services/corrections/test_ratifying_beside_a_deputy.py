@@ -10,9 +10,11 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Ruling
+from bot.services.alternates.seat_returns import may_vote_instead
 from bot.services.common.fields import FieldErrors
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
 from bot.services.console.starting import StartMeeting, start_meeting
+from bot.services.matters.interests import list_interests
 from bot.services.meetings.ratification_outcomes import Answer, ItemOutcome, PendingQuery, find_pending
 from bot.services.meetings.running import TakeItem, take_item
 from bot.services.record.participants import list_ratifiers
@@ -208,3 +210,11 @@ async def test_a_correction_seats_the_chairs_deputy_once_someone_else_chairs(wor
     assert await correct(world, meeting, ResultChange(decision=decision, how=HowDecided.AGREED), chair)
     accepted(await confirm(world, meeting, (await read(world, meeting)).waiting.confirmers[0]))
     assert OTHER in await list_counted(world, meeting, decision)
+
+
+async def test_whoever_gave_the_ruling_votes_instead_only_if_the_member_called_them(world):
+    ruled, _, _ = await carry_two(world)
+    interests = await world.look(lambda tx: list_interests(tx, tx.decision(ruled).matter))
+    assert may_vote_instead(interests, MEMBER, COLLEAGUE, PEOPLE["gp"])
+    assert not may_vote_instead(interests, MEMBER, LEAD, PEOPLE["gp"])
+    assert may_vote_instead(interests, MEMBER, LEAD, PEOPLE["gp"], is_called=True)
