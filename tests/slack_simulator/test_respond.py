@@ -54,7 +54,9 @@ async def test_an_address_that_was_never_given_is_expired(r):
 
 
 async def test_the_sdks_webhook_client_can_answer_the_whole_channel(r, pressed):
-    answer = await AsyncWebhookClient(pressed[1]).send(text="for all", response_type="in_channel", replace_original=False)
+    answer = await AsyncWebhookClient(pressed[1]).send(
+        text="for all", response_type="in_channel", replace_original=False
+    )
     assert answer.status_code == 200
     assert texts(r, "U0BEN") == ["hello", "card", "for all"]
 
