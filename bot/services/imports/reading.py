@@ -565,7 +565,7 @@ class _Reader:
         self._add_entry(entry, answer, at, outside)
 
     def _find_within(self, text: str) -> tuple[str, ...]:
-        """Return whoever is named in a cell such as "Ann Lee (job share)", unless it starts with another name."""
+        """Return who is named in a cell such as "Ann Lee (job share)", unless it starts with another name."""
         names = find_names(text, self.has_name)
         if len(names) != 1 or (text.partition(names[0])[0].rstrip().endswith(("(", ":")) and "(" in text):
             return ()
