@@ -36,7 +36,8 @@ def render_authority_recorded(brief: MeetingBrief, data: Data, words: Words) -> 
     entry = next((entry for entry in brief.items if entry.item.id == text_of(data, "item")), None)
     is_about_deputy = brief.reader is not None and brief.reader.person != text_of(data, "member")
     # An email is rendered without confidential fields, so only the message's own data says who was named.
-    if entry is None or (entry.item.authority_person != text_of(data, "member") and not entry.is_withheld):
+    is_unreadable = entry is not None and entry.is_withheld and entry.item.state == "deferred"
+    if entry is None or (entry.item.authority_person != text_of(data, "member") and not is_unreadable):
         return render_message(
             brief, words, words.say("authority-recorded-deputy-over" if is_about_deputy else "authority-recorded-over")
         )
