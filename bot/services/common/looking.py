@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.parsing.references import decision_typed
 from bot.services.common.cover import is_current
 from bot.services.common.roles import Role
 from bot.services.common.visibility import Shown, can_see
-from storage.facts import OfferState, PresenceState
+from storage.facts import OfferState
 
 if TYPE_CHECKING:
     from storage.facts import Body, Decision
@@ -93,11 +94,12 @@ def find_visible_decision(tx: Transaction, named: str, person: str, channel: str
 def _has_deputised_on_ratification(tx: Transaction, decision: str, person: str) -> bool:
     """A deputy's cover may end with the meeting, but they can still object to how it recorded them."""
     answer = tx.ratification(decision)
-    seats = answer.vote.acting if answer and answer.vote else ()
-    entries = tx.comings(answer.meeting if answer else "")
-    return any(
-        (entry.person, entry.state) == (person, PresenceState.ACTING) and entry.seat in seats for entry in entries
-    )
+    if answer is None or answer.vote is None or not answer.vote.acting:
+        return False
+    given_at = tx.answer_given_at(answer)
+    # Attendance that is reported with an answer can be stored just after it.
+    lists = (tx.present_seats(answer.meeting, until=moment) for moment in (given_at, given_at + timedelta(seconds=1)))
+    return any(present.get(seat) == person for present in lists for seat in answer.vote.acting)
 
 
 def _find_by_typed_reference(tx: Transaction, text: str) -> Decision | None:

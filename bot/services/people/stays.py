@@ -115,6 +115,12 @@ def find_attenders(tx: Transaction, meeting: str) -> set[tuple[str, str]]:
     return {(seat, person) for seat, person, state in history if state in ARRIVED}
 
 
+def map_members_at(tx: Transaction, meeting: str, moment: datetime) -> dict[str, str]:
+    """Return the person who was in each seat or place at a moment, leaving out any that a deputy had."""
+    entries = tx.presences(meeting, until=moment)
+    return {entry.seat: entry.person for entry in entries if entry.state is PresenceState.PRESENT}
+
+
 def map_deputies_at(tx: Transaction, meeting: str, seats: Collection[str], moment: datetime) -> dict[str, str]:
     """Return the deputy who was counted in each of these seats at a moment, even if they have given it back since."""
     strangers = not_sent(tx.sendings(meeting)) if seats else ()

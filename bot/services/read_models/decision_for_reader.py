@@ -25,7 +25,7 @@ from bot.services.people.confidence import to_everybody
 from bot.services.people.meeting_dates import date_decision, date_ratification
 from bot.services.people.presiding import Presider, presider, presiding_over
 from bot.services.people.seats import map_successors
-from bot.services.people.stays import map_deputies_at
+from bot.services.people.stays import map_deputies_at, map_members_at
 from bot.services.read_models.comments import describe_comments
 from bot.services.read_models.decision import ConflictBrief, DecisionBrief, Replaced, SeatBrief
 from bot.services.read_models.readers import ReaderBrief, add_correcting, add_extending, add_register_matches, reader_on
@@ -76,7 +76,7 @@ from bot.services.record.totals import EVERYONE
 from bot.services.record.unchecked_rules import list_held_results, map_rule_confirmers
 from bot.services.record.urgency import is_urgent
 from bot.services.record.withdrawn_actions import describe_withdrawal
-from storage.facts import DecisionState, ItemState, OfferState, PresenceState
+from storage.facts import DecisionState, ItemState, OfferState
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -366,8 +366,7 @@ def _describe_entry(tx: Transaction, facts: DecisionFacts, reader: str | None) -
 
 
 def _name_ratifiers(tx: Transaction, answer: Ratification) -> dict[str, str]:
-    entries = tx.presences(answer.meeting, until=answer.at + timedelta(seconds=1))  # The list is stored with it.
-    present = {entry.seat: entry.person for entry in entries if entry.state is PresenceState.PRESENT}
+    present = map_members_at(tx, answer.meeting, answer.at + timedelta(seconds=1))  # The list is stored with it.
     if answer.vote is not None and answer.vote.acting:
         present |= map_deputies_at(tx, answer.meeting, answer.vote.acting, tx.answer_given_at(answer))
     names = tx.names_at(tx.people(present.values()).values(), answer.at)
