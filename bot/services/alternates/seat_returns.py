@@ -39,6 +39,18 @@ def follow_rulings(tx: Transaction, body: str) -> None:
         return_seats(tx, meeting, meeting.sitting.item, (item.motion_covers or "").split() if item else ())
 
 
+def return_vacated_seats(tx: Transaction, meeting: MeetingFacts) -> MeetingFacts:
+    """Seat again each member who made room for a deputy who has since left, unless a vote is open."""
+    if meeting.sitting.state is not SittingState.SITTING or meeting.terms.alternates is None:
+        return meeting
+    vacated = {seat: member for seat, member in _list_displaced(tx, meeting).items() if seat not in meeting.there}
+    if not vacated or open_at(tx, meeting.meeting.id):
+        return meeting
+    for seat, member in vacated.items():
+        store_presence(tx, meeting, seat, member, PresenceState.PRESENT, now=tx.now())
+    return replace(meeting, there=tx.present_seats(meeting.meeting.id))
+
+
 def return_seats(tx: Transaction, meeting: MeetingFacts, item: str, covers: Collection[str] = ()) -> MeetingFacts:
     """Seat again each member who made room for a deputy, as the meeting moves to `item` (an ID, or "" for none).
 
@@ -54,7 +66,7 @@ def return_seats(tx: Transaction, meeting: MeetingFacts, item: str, covers: Coll
     interests = list_item_interests(tx, following, covers) if following else ()
     replaced = {interest.declared_by for interest in interests if interest.ruling is Ruling.SEND_ALTERNATE}
     for seat, member in displaced.items():
-        if member not in replaced and not _has_casting_vote(tx, meeting, seat):
+        if seat not in meeting.there or not (member in replaced or _has_casting_vote(tx, meeting, seat)):
             store_presence(tx, meeting, seat, member, PresenceState.PRESENT, now=tx.now())
     meeting = replace(meeting, there=tx.present_seats(meeting.meeting.id))
     return _seat_deputies(tx, meeting, item, interests) if replaced else meeting
@@ -138,14 +150,11 @@ def _is_for(tx: Transaction, cover: Mandate, item_id: str) -> bool:
 
 
 def _list_displaced(tx: Transaction, meeting: MeetingFacts, until: datetime | None = None) -> dict[str, str]:
-    """Return the members, by seat, who were last recorded as present but in whose seat a deputy now acts."""
-    deputised = {seat for seat, person in meeting.there.items() if meeting.holders.get(seat) not in (None, person)}
-    history = tx.comings(meeting.meeting.id) if deputised else ()
-    entries = (entry for entry in history if until is None or entry.at <= until)
+    """Return the members, by seat, who were last recorded as present but whose seat a deputy has taken since."""
+    entries = (entry for entry in tx.comings(meeting.meeting.id) if until is None or entry.at <= until)
     last = {entry.seat: entry for entry in entries if entry.person == meeting.holders.get(entry.seat)}
-    return {
-        seat: entry.person for seat, entry in last.items() if seat in deputised and entry.state is PresenceState.PRESENT
-    }
+    present = {seat: entry.person for seat, entry in last.items() if entry.state is PresenceState.PRESENT}
+    return {seat: member for seat, member in present.items() if meeting.there.get(seat) != member}
 
 
 def _has_casting_vote(tx: Transaction, meeting: MeetingFacts, seat: str) -> bool:

@@ -14,7 +14,7 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.terms.counting_seats import map_second_seats
 from bot.services.alternates.absence_messages import set_apologies_sent
 from bot.services.alternates.at_meetings import gives_way, may_act_here, named_since, put_out, take_seat, vouch
-from bot.services.alternates.seat_returns import follow_rulings, is_replaced
+from bot.services.alternates.seat_returns import follow_rulings, is_replaced, return_vacated_seats
 from bot.services.alternates.settling_cover import settle_cover
 from bot.services.common.cover import list_meeting_cover
 from bot.services.common.messages import refresh_card
@@ -448,7 +448,7 @@ def _is_member_and_deputy(meeting: MeetingFacts, person: str) -> bool:
 
 def noted(tx: Transaction, house: MeetingFacts, *, is_attendance_taken: bool = False) -> Noted:
     """Post the panel, review open votes and ties after attendance changes, and return the new attendance summary."""
-    house = replace(house, there=tx.present_seats(house.meeting.id))
+    house = return_vacated_seats(tx, replace(house, there=tx.present_seats(house.meeting.id)))
     if house.sitting.state is SittingState.SITTING:
         refresh_panel(tx, house)
     for decision in open_at(tx, house.meeting.id):

@@ -14,7 +14,7 @@ from bot.services.people.unconfirmed_alternates import not_sent
 from storage.facts import ItemKind, PresenceState
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Iterator, Mapping
+    from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
     from datetime import datetime
 
     from storage.facts import Presence
@@ -210,12 +210,19 @@ def build_attendance(entries: Iterable[Presence], business: Business) -> Attenda
     return Attendance(stays=tuple(stays), apologies=apologies, lending=tuple(_list_lending(entries)))
 
 
-def _list_lending(entries: Iterable[Presence]) -> Iterator[Stay]:
-    """Yield each member's whole stay, from arrival to departure, if their seat passed straight to a deputy in it."""
+def _list_lending(entries: Sequence[Presence]) -> Iterator[Stay]:
+    """Yield each member's whole stay, from arrival to departure, if their seat passed straight to a deputy in it.
+
+    The deputy's departure does not end that stay, unless the seat was left empty for the rest of the meeting.
+    """
     arrivals: dict[str, Presence] = {}
     lent: set[str] = set()
+    last = {entry.seat: entry for entry in entries}
     for entry in entries:
         arrival = arrivals.get(entry.seat)
+        has_deputy_left = arrival is not None and entry.state is PresenceState.LEFT and entry.person != arrival.person
+        if has_deputy_left and entry is not last[entry.seat]:
+            continue
         if arrival is not None and entry.state is PresenceState.ACTING:
             lent.add(arrival.id)
         elif arrival is not None and (entry.person, entry.state) != (arrival.person, PresenceState.PRESENT):

@@ -17,6 +17,7 @@ from bot.services.corrections.mistaken_ticks import save_attendance
 from bot.services.meetings.attendance import NoteOthers, guest_key
 from bot.services.meetings.everybody import NobodyDeclares, nobody_declares
 from bot.services.meetings.running import TakeItem, take_item
+from bot.services.people import stays
 from bot.services.people.confidence import decision_told, is_item_hidden
 from storage.facts import ItemState, PresenceState
 from storage.facts.record_corrections import AttendanceChange, SeatVote
@@ -188,9 +189,91 @@ async def test_a_deputy_who_arrives_during_her_item_counts_at_once_and_not_after
     assert await find_occupant(world, meeting, EXECUTIVE) == COLLEAGUE
     accepted(await here(world, meeting, COLLEAGUE, PresenceState.LEFT))
     await take(world, beds)
-    accepted(await here(world, meeting, COUNCIL))
     await take(world, vans)
     assert await find_occupant(world, meeting, EXECUTIVE) == COUNCIL
+
+
+async def record_leaving(world, meeting, *lines):
+    world.now += timedelta(minutes=5)
+    seats = dict.fromkeys(lines, "left")
+    accepted(await world.do(save_attendance, NoteOthers, SECRETARY, meeting=meeting, seats=seats, departed=lines))
+
+
+async def open_her_motion(world, *, days_late=0):
+    meeting, (beds, vans, rent) = await prepare(world, is_arranged=not days_late)
+    world.now = HELD + timedelta(days=days_late)
+    await start(world, meeting, *OTHERS, EXECUTIVE, DEPUTY)
+    accepted(await world.do(nobody_declares, NobodyDeclares, SECRETARY, meeting=meeting))
+    await take(world, beds)
+    await finish(world, beds)
+    await take(world, vans)
+    return meeting, (beds, vans, rent), (await put(world, meeting, SECRETARY, vans)).decision
+
+
+@pytest.mark.parametrize(("route", "days_late"), [("form", 0), ("form", 3), ("herself", 0), ("during the vote", 0)])
+async def test_the_member_votes_again_if_the_deputy_leaves_before_her_item_ends(world, tmp_path, route, days_late):
+    meeting, (beds, vans, rent), hers = await open_her_motion(world, days_late=days_late)
+    if route == "during the vote":
+        accepted(await world.vote(hers, COLLEAGUE))
+        accepted(await here(world, meeting, COLLEAGUE, PresenceState.LEFT))
+        assert EXECUTIVE not in await world.look(lambda tx: tx.present_seats(meeting))
+        accepted(await world.vote(hers, FINANCE))
+        await close_vote(world, hers, CHIEF)
+    else:
+        await carry_by_hands(world, hers)
+    if route == "form":
+        await record_leaving(world, meeting, EXECUTIVE, guest_key(COLLEAGUE))
+    elif route == "herself":
+        accepted(await here(world, meeting, COLLEAGUE, PresenceState.LEFT))
+    await finish(world, vans)
+    await take(world, rent)
+    wording = {"title": "Rent", "text": "That we renew the lease.", "if_asked": "different"}
+    following = accepted(await put(world, meeting, SECRETARY, rent, **wording)).decision
+    await carry_by_hands(world, following)
+    await finish(world, rent)
+    minutes = await close(world, meeting)
+    assert [await get_count(world, motion) for motion in (hers, following)] == [("carried", 2, 0)] * 2
+    assert "(Council Chief Executive; representing City Council)" in get_line(minutes, "Present:")
+    assert ", for item 4; representing City Council; left " in get_line(minutes, "In attendance:")
+    assert "The meeting was quorate (2 partners present, 2 required)." in minutes
+
+    late = AttendanceChange(seat=EXECUTIVE, person=COUNCIL, state=PresenceState.PRESENT, missed=(beds,))
+    if await correct(world, meeting, late):
+        accepted(await confirm(world, meeting, CHIEF))
+    assert [await get_count(world, motion) for motion in (hers, following)] == [("carried", 2, 0)] * 2
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_a_member_who_leaves_with_the_deputy_can_be_unticked_and_does_not_come_back(world):
+    meeting, (_, vans, rent), hers = await open_her_motion(world)
+    await carry_by_hands(world, hers)
+    await record_leaving(world, meeting, EXECUTIVE, guest_key(COLLEAGUE))
+    assert await find_occupant(world, meeting, EXECUTIVE) == COUNCIL
+    await record_leaving(world, meeting, EXECUTIVE)
+    await finish(world, vans)
+    await take(world, rent)
+    assert (await open_form(world, meeting)).step.stage is Stage.NOT_QUORATE
+    assert await get_count(world, hers) == ("carried", 2, 0)
+
+
+async def test_a_seat_that_an_earlier_release_left_empty_is_not_minuted_as_filled(world):
+    meeting, _, hers = await open_her_motion(world)
+    await carry_by_hands(world, hers)
+    await record_leaving(world, meeting, EXECUTIVE, guest_key(COLLEAGUE))
+    *earlier, returned = await world.look(lambda tx: tx.comings(meeting))
+    assert (returned.person, returned.state) == (COUNCIL, PresenceState.PRESENT)
+    assert EXECUTIVE not in stays.build_attendance([*earlier, returned], stays.Business()).find_broken_seats()
+    assert EXECUTIVE in stays.build_attendance(earlier, stays.Business()).find_broken_seats()
+
+
+async def test_a_member_whose_seat_came_back_early_is_still_barred_from_that_item(world):
+    meeting, (_, vans, _), hers = await open_her_motion(world)
+    await carry_by_hands(world, hers)
+    await record_leaving(world, meeting, EXECUTIVE, guest_key(COLLEAGUE))
+    accepted(await world.do(open_item, OpenItem, SECRETARY, item=vans, to_decide=True))
+    assert (await open_form(world, meeting)).step.stage is Stage.NOT_QUORATE
+    accepted(await here(world, meeting, COLLEAGUE))
+    assert await find_occupant(world, meeting, EXECUTIVE) == COLLEAGUE
 
 
 async def hold_without_the_deputy(world, *, is_interested=False):
