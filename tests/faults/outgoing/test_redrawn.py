@@ -4,16 +4,22 @@ from __future__ import annotations
 
 import asyncio
 import secrets
+from datetime import timedelta
 
 import pytest
 
 from bot.delivery import outbox
+from bot.delivery.facts import SharedRead
 from bot.rules.facts.record import Choice
 from bot.services.bodies.channels import ChannelBack, channel_back
+from bot.services.meetings.calling import CallMeeting, call_meeting
+from bot.services.meetings.moving import MoveMeeting, move_meeting
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from storage.facts import Act
 from tests.faults.outbox_harness import CHANNEL, PEOPLE, post_office
-from tests.support.holding import hold_calls
+from tests.support.clock import read_now
+from tests.support.holding import hold, hold_calls
+from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import Query
 
 
@@ -58,6 +64,30 @@ async def test_a_message_on_its_way_is_drawn_again_by_whatever_it_is_asked(datab
         calls = office.slack.ledger.find("chat.*", channel=posted.channel, since=since)
         drawn = [entry.method for entry in calls if entry.ts == posted.ts]  # The vote's requests may be redrawn too.
         assert drawn == ["chat.postMessage", "chat.update"]
+
+
+async def test_a_change_that_a_shared_read_missed_still_reaches_its_messages(database_url, monkeypatch):
+    monkeypatch.setattr(outbox, "CHANNEL_PACE_SECONDS", 0.0)
+    async with post_office(database_url, programs=1 if database_url.startswith("sqlite") else 2) as office:
+        act = Act(team=office.slack.world.team_id, person="U0LEAD")
+        day = (read_now() + timedelta(days=30)).date().isoformat()
+        details = {"kind": "additional", "date": day, "time": "14:00", "place": "Town hall", "matters": "Parking"}
+        with hold(SharedRead, "take", lambda read, message: message in read.messages[1:]) as held:
+            called = await office.store.run(call_meeting, CallMeeting(act=act, body=office.body, **details))
+            ((read, late),) = await office.until(lambda: held, "a message that shares a read")
+            await office.until(lambda: office.came()[read.messages[0].id], "the message that made the read")
+            other = next((store for store in office.stores if store is not read.store), read.store)
+            accepted(await other.run(move_meeting, MoveMeeting(act=act, meeting=called.meeting, place="Library")))
+        await office.idle()
+        (posted,) = await office.owed("sent_channel", "sent_ts", id=late.id)
+        calls = office.slack.ledger.find("chat.*", channel=posted["sent_channel"])
+        assert [call.method for call in calls if call.ts == posted["sent_ts"]] == ["chat.postMessage", "chat.update"]
+        for notice in await office.owed("to", "sent_channel", "sent_ts", kind="meeting-notice"):
+            messages = office.slack.messages(
+                notice["sent_channel"], "U0LEAD" if notice["to"] == CHANNEL else notice["to"]
+            )
+            (shown,) = (message for message in messages if message["ts"] == notice["sent_ts"])
+            assert "Venue: Library" in str(shown["blocks"])
 
 
 async def test_a_reminder_that_is_redrawn_while_its_answer_is_lost_is_found_and_not_posted_again(database_url):
