@@ -108,6 +108,14 @@ async def test_a_message_that_skips_the_hands_reads_the_same_with_them(world):
         assert render(kind, about, message.data, (words(),)) == render(kind, whole, message.data, (words(),))
 
 
+async def test_a_person_gets_the_full_attendance_even_if_the_channel_is_read_first(world):
+    meeting = await called(world, matters="Flu clinics")
+    await begin_with(world, meeting, HELD, LEAD, VOTERS)
+    channel, lead = await load_together(world, address(world, meeting, (CHANNEL, LEAD)))
+    assert channel.minuted.attendance is None
+    assert {stay.seat for stay in lead.minuted.attendance.stays} >= set(VOTERS)
+
+
 async def test_a_later_claim_reads_the_meeting_again(world):
     meeting = await called(world, matters="Flu clinics")
     messages = address(world, meeting, (LEAD, OWNER))
