@@ -97,7 +97,7 @@ def list_expected(tx: Transaction, meeting: MeetingFacts, reader: str) -> tuple[
     recorded = attendance.find_people(*THERE).items()
     mandates = list(_list_deputies(tx, meeting, away, reader))
     deputies = dict.fromkeys((mandate.seat, mandate.person) for mandate in mandates)
-    covering = {(mandate.seat, mandate.person) for mandate in mandates if not mandate.only_when_away}
+    covering = {(mandate.seat, mandate.person) for mandate in mandates if _is_covering(mandate, away, reader)}
     deputised = {seat for seat, person in covering if person != reader}
     on_leave = find_away(tx, meeting.body.id, meeting.meeting)
     rows: list[tuple[str, str, str, bool]] = []
@@ -191,6 +191,13 @@ def _list_arrived(meeting: MeetingFacts, expected: Sequence[Expected], command: 
     return list({entry.key: by_key.get(entry.key, entry) for entry in arrived}.values())
 
 
+def _is_covering(mandate: Mandate, away: Collection[str], reader: str) -> bool:
+    """Return whether a deputy is expected to take their member's place for the whole meeting."""
+    if mandate.is_standing:
+        return mandate.seat in away or mandate.person == reader
+    return not mandate.only_when_away
+
+
 def _list_deputies(tx: Transaction, meeting: MeetingFacts, away: set[str], reader: str) -> Iterator[Mandate]:
     """Yield who can be ticked.
 
@@ -198,8 +205,7 @@ def _list_deputies(tx: Transaction, meeting: MeetingFacts, away: set[str], reade
     """
     replaced = find_replaced_at(tx, meeting.meeting.id)
     for mandate in list_mandates(tx, meeting):
-        is_needed = mandate.seat in away or mandate.given_by in replaced
-        is_sent = not mandate.is_standing or is_needed or mandate.person == reader
+        is_sent = mandate.only_when_away or _is_covering(mandate, away, reader) or mandate.given_by in replaced
         if (
             mandate.kind is MandateKind.ALTERNATE
             and is_sent
