@@ -124,7 +124,9 @@ async def note_attendance(desk: HandlerContext, tap: Interaction) -> Answer:
         states |= dict.fromkeys(away - was_away, PresenceState.APOLOGIES)
         states |= dict.fromkeys(present - was_present, PresenceState.PRESENT)
         return await _correct_lists(desk, tap, meeting, states, staying.values())
-    seats = {seat.removeprefix(DEPUTY): "left" for seat in was_present - present}
+    members_left = gone.intersection(meeting.displaced)
+    gone -= members_left
+    seats = {seat.removeprefix(DEPUTY): "left" for seat in was_present - present - members_left}
     seats |= {seat.removeprefix(DEPUTY): "expected" for seat in excused}
     seats |= dict.fromkeys(was_away - away, "expected") | dict.fromkeys(away - was_away, "apologies")
     arriving = {value for value in present if value.startswith(ARRIVING)}
@@ -133,9 +135,10 @@ async def note_attendance(desk: HandlerContext, tap: Interaction) -> Answer:
     _, never_there = _read_ticked(tap, NEVER_THERE)
     seats |= {seat.removeprefix(DEPUTY): "expected" for seat in never_there - away}
     departed = tuple(seat.removeprefix(DEPUTY) for seat in sorted(gone) if tap.entered(views.WHY) == views.HAS_MOVED)
-    return await _save_lists(
-        desk, tap, NoteOthers(act=tap.act, meeting=tap.value, seats=seats, departed=departed), arriving
+    changes = NoteOthers(
+        act=tap.act, meeting=tap.value, seats=seats, departed=departed, members_left=tuple(sorted(members_left))
     )
+    return await _save_lists(desk, tap, changes, arriving)
 
 
 async def _save_lists(desk: HandlerContext, tap: Interaction, changes: NoteOthers, arriving: set[str]) -> Answer:
@@ -150,7 +153,7 @@ async def _save_lists(desk: HandlerContext, tap: Interaction, changes: NoteOther
         seat, _, person = value.removeprefix(ARRIVING).partition(":")
         act = replace(tap.act, request=f"{tap.act.request}:{seat}")
         result = await desk.run(note_acting, NoteActing(act=act, meeting=tap.value, seat=seat, person=person))
-        if isinstance(result, Refusal) and (changes.seats or number):
+        if isinstance(result, Refusal) and (changes.seats or changes.members_left or number):
             text = await explain_partial_save(desk, tap, result, "attendance-done.partly")
             await refresh_parent_modal(desk, tap, text)
             return {"response_action": "update", "view": pages.page(await desk.words(tap), "attendance", [text])}

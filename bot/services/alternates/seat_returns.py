@@ -43,7 +43,7 @@ def return_vacated_seats(tx: Transaction, meeting: MeetingFacts) -> MeetingFacts
     """Seat again each member who made room for a deputy who has since left, unless a vote is open."""
     if meeting.sitting.state is not SittingState.SITTING or meeting.terms.alternates is None:
         return meeting
-    vacated = {seat: member for seat, member in _list_displaced(tx, meeting).items() if seat not in meeting.there}
+    vacated = {seat: member for seat, member in map_displaced_members(tx, meeting).items() if seat not in meeting.there}
     if not vacated or open_at(tx, meeting.meeting.id):
         return meeting
     for seat, member in vacated.items():
@@ -59,7 +59,7 @@ def return_seats(tx: Transaction, meeting: MeetingFacts, item: str, covers: Coll
     """
     if meeting.sitting.state is not SittingState.SITTING or meeting.terms.alternates is None:
         return meeting
-    displaced = _list_displaced(tx, meeting)
+    displaced = map_displaced_members(tx, meeting)
     if not (displaced or list_declared_at(tx, meeting.meeting.id)) or open_at(tx, meeting.meeting.id):
         return meeting
     following = tx.item(item) if item else None
@@ -123,7 +123,7 @@ def choose_deputies(
 def map_seat_changes(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, at: datetime | None) -> dict[str, str]:
     """Return who would have taken each seat, had the meeting moved to an item at a moment. Nothing is stored."""
     meeting = replace(meeting.at_item(item.id), there=tx.present_seats(meeting.meeting.id, until=at))
-    replaced, displaced = find_replaced_members(tx, item), _list_displaced(tx, meeting, at)
+    replaced, displaced = find_replaced_members(tx, item), map_displaced_members(tx, meeting, at)
     returned = {seat: member for seat, member in displaced.items() if member not in replaced}
     if not replaced:
         return returned
@@ -149,7 +149,7 @@ def _is_for(tx: Transaction, cover: Mandate, item_id: str) -> bool:
     return item is not None and cover.item in (item.id, *(heading.id for heading in find_scope(tx, item).headings))
 
 
-def _list_displaced(tx: Transaction, meeting: MeetingFacts, until: datetime | None = None) -> dict[str, str]:
+def map_displaced_members(tx: Transaction, meeting: MeetingFacts, until: datetime | None = None) -> dict[str, str]:
     """Return the members, by seat, who were last recorded as present but whose seat a deputy has taken since."""
     entries = (entry for entry in tx.comings(meeting.meeting.id) if until is None or entry.at <= until)
     last = {entry.seat: entry for entry in entries if entry.person == meeting.holders.get(entry.seat)}

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
@@ -14,7 +14,12 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.terms.counting_seats import map_second_seats
 from bot.services.alternates.absence_messages import set_apologies_sent
 from bot.services.alternates.at_meetings import gives_way, may_act_here, named_since, put_out, take_seat, vouch
-from bot.services.alternates.seat_returns import follow_rulings, is_replaced, return_vacated_seats
+from bot.services.alternates.seat_returns import (
+    follow_rulings,
+    is_replaced,
+    map_displaced_members,
+    return_vacated_seats,
+)
 from bot.services.alternates.settling_cover import settle_cover
 from bot.services.common.cover import list_meeting_cover
 from bot.services.common.messages import refresh_card
@@ -94,6 +99,8 @@ class NoteOthers:
     seats: Mapping[str, str] = field(default_factory=dict)
     departed: tuple[str, ...] = ()
     """The seats or guests, such as those in `Noted.doubts`, who are confirmed to have been there and left."""
+    members_left: tuple[str, ...] = ()
+    """The seats whose member has left since making room for a deputy. In `seats`, leaving applies to the deputy."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -128,11 +135,15 @@ def note_self(tx: Transaction, command: NoteSelf, *, is_for_period: bool = False
         return refuse_unknown("no-such-meeting-here")
     person = command.act.person
     seat, state = own_place(tx, meeting, person, command.state)
-    finding = _check_own_reply(tx, meeting, command, seat, state)
+    has_made_room = state is PresenceState.LEFT and map_displaced_members(tx, meeting).get(seat) == person
+    finding = _check_own_reply(tx, meeting, command, seat, state, has_made_room=has_made_room)
     if finding is not None:
         return refuse_at(tx, "presence", finding, meeting)
 
     now = tx.now()
+    if has_made_room:
+        _note_members_left(tx, meeting, (seat,))
+        return noted(tx, meeting)
     is_back = command.state is PresenceState.EXPECTED and sent_apologies(tx, meeting, person)
     is_repeat = command.state is PresenceState.APOLOGIES and sent_apologies(tx, meeting, person)
     was_away = state is PresenceState.EXPECTED and person in find_absentees(tx, meeting)
@@ -164,7 +175,7 @@ def _record_attending(tx: Transaction, meeting: MeetingFacts, member: str) -> No
 
 
 def _check_own_reply(
-    tx: Transaction, meeting: MeetingFacts, command: NoteSelf, seat: str, state: PresenceState
+    tx: Transaction, meeting: MeetingFacts, command: NoteSelf, seat: str, state: PresenceState, *, has_made_room: bool
 ) -> Finding | None:
     person = command.act.person
     finding = unfit_at(tx, "presence", meeting, person)
@@ -172,7 +183,8 @@ def _check_own_reply(
         finding = out_of_phase(meeting, Phase.AHEAD)
     elif finding is None and command.state is not PresenceState.APOLOGIES:
         finding = _check_timing(meeting, tx.now())
-    finding = finding or _check_seat_free(meeting, seat, person)
+    if finding is None and not has_made_room:
+        finding = _check_seat_free(meeting, seat, person)
     if finding is None and command.state is PresenceState.PRESENT:
         covered = _find_seat_to_cover(tx, meeting, person) if state is PresenceState.PRESENT else ""
         finding = _check_other_role(tx, meeting, covered or seat, person)
@@ -315,8 +327,19 @@ def note_others(tx: Transaction, command: NoteOthers) -> Noted | Refusal:
     stays = {stay.seat or guest_key(stay.person): stay for stay in doubtful}
     for stay in (stays[seat] for seat in command.departed if seat in stays):
         note(tx, meeting, stay.seat, stay.person, PresenceState.LEFT, now)
+    _note_members_left(tx, meeting, command.members_left)
     doubts = tuple(seat for seat in removed if seat in stays)
     return replace(noted(tx, meeting, is_attendance_taken=True), doubts=doubts)
+
+
+def _note_members_left(tx: Transaction, meeting: MeetingFacts, seats: Collection[str]) -> None:
+    """Record that members who made room for a deputy have left. A deputy who is still there keeps the seat."""
+    for seat in seats:
+        if (member := meeting.holders.get(seat)) is not None:
+            occupant = tx.present_seats(meeting.meeting.id).get(seat, member)
+            note(tx, meeting, seat, member, PresenceState.LEFT, tx.now())
+            if occupant != member:
+                note(tx, meeting, seat, occupant, PresenceState.ACTING, tx.now())
 
 
 def _note_seat(

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
+from bot.services.alternates.seat_returns import map_displaced_members
 from bot.services.common.cover import list_meeting_cover
 from bot.services.common.looking import list_visible_bodies
 from bot.services.common.visibility import Readers, Shown
@@ -58,6 +59,8 @@ class NamedMeeting:
     """The cover that is possible in those empty seats, including that of deputies who are only named."""
     secretaries: tuple[str, ...] = ()
     """The secretaries of a meeting in progress who have no other role."""
+    displaced: tuple[str, ...] = ()
+    """The seats whose member is still there, but has made room for a deputy under a ruling."""
 
 
 LISTED = 6
@@ -201,6 +204,7 @@ def named_meeting(tx: Transaction, query: MeetingQuery) -> NamedMeeting | None:
         deputies_so_far=acted,
         covers=covers,
         secretaries=secretaries,
+        displaced=tuple(map_displaced_members(tx, meeting)) if meeting else (),
     )
 
 

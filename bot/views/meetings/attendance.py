@@ -53,9 +53,10 @@ def attendance(call: NamedMeeting, words: Words) -> Block:
     states = {presence.seat or guest_key(presence.person): presence.state.value for presence in call.brief.presences}
     acting = {seat for seat, state in states.items() if state == "acting"}
     present = {f"{DEPUTY}{seat}" if seat in acting else seat for seat, state in states.items() if state in THERE}
+    present |= set(call.displaced)
     apologies = {seat for seat, state in states.items() if state == "apologies"}
     members = [*_list_members(call, words), *_list_guests(call)]
-    hint = words.say("attendance-takes-over", **body_words(call.brief.terms)) if acting else ""
+    hint = words.say("attendance-takes-over", **body_words(call.brief.terms)) if acting - present else ""
     present_field = Field(name=HERE, label=words.say("attendance-present"), hint=hint, optional=True)
     apologies_field = Field(name=APOLOGIES, label=words.say("column-apologies"), optional=True)
     absent = [choice for choice in members if choice[0] not in acting]

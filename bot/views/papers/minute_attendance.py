@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 from bot.papers import Para
 from bot.rules.terms.counting_seats import list_own_seats, map_second_seats
 from bot.rules.terms.offices import is_named_after_office, map_attached_offices
+from bot.services.people.at_meeting import JUST_AFTER
 from bot.services.people.meeting_times import was_during
 from bot.services.people.places import list_ordinary_seats
 from bot.text import body_words, person, title_of
@@ -149,8 +150,13 @@ def _describe_deputy(stays: Sequence[Stay], brief: MeetingBrief, words: Words) -
     for group in sorted(_group_stays(stays, ()), key=lambda group: group[0].is_deputy):
         roles = _describe_capacity(group[0], brief, words)
         if roles and group[0].is_deputy and (own_times := _describe_times(group, brief, words)) != times:
-            is_swap = all(map(brief.attendance.is_beside_member, group))
-            roles[-1] = ", ".join([roles[-1], *(_describe_ruled_items(group, brief, words) if is_swap else own_times)])
+            if all(map(brief.attendance.is_beside_member, group)):
+                own_times = _describe_ruled_items(group, brief, words)
+            elif brief.attendance.is_beside_member(first := group[0]) and first.since:
+                # The member then left. The seat passed at the moment that the item before ended.
+                seated = [replace(first, since=first.since + JUST_AFTER), *group[1:]]
+                own_times = [time for time in _describe_times(seated, brief, words) if time not in times]
+            roles[-1] = ", ".join([roles[-1], *own_times])
         details += roles
     details += [line for stay in stays if stay.is_deputy for line in _describe_represented(stay.seat, brief, words)]
     return _add_details(name_person(who, brief, words), [*dict.fromkeys(details), *times], words)

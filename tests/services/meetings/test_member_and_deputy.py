@@ -256,6 +256,43 @@ async def test_a_member_who_leaves_with_the_deputy_can_be_unticked_and_does_not_
     assert await get_count(world, hers) == ("carried", 2, 0)
 
 
+@pytest.mark.parametrize("is_vote_open", [True, False])
+@pytest.mark.parametrize("by", [COUNCIL, SECRETARY])
+@pytest.mark.parametrize("deputy_stays", [True, False])
+async def test_a_member_who_leaves_during_her_deputys_item_is_not_counted_again(
+    world, tmp_path, deputy_stays, by, is_vote_open
+):
+    meeting, (_, vans, rent), hers = await open_her_motion(world)
+    accepted(await world.vote(hers, COLLEAGUE))
+    if not is_vote_open:
+        accepted(await world.vote(hers, FINANCE))
+        await close_vote(world, hers, CHIEF)
+    world.now += timedelta(minutes=1)
+    if by == COUNCIL:
+        accepted(await here(world, meeting, COUNCIL, PresenceState.LEFT))
+    else:
+        accepted(await world.do(save_attendance, NoteOthers, by, meeting=meeting, members_left=(EXECUTIVE,)))
+    assert await find_occupant(world, meeting, EXECUTIVE) == COLLEAGUE
+    if is_vote_open:
+        accepted(await world.vote(hers, FINANCE))
+        await close_vote(world, hers, CHIEF)
+    if not deputy_stays:
+        await record_leaving(world, meeting, EXECUTIVE, guest_key(COLLEAGUE))
+    await finish(world, vans)
+    await take(world, rent)
+    assert (await world.look(lambda tx: tx.present_seats(meeting))).get(EXECUTIVE) == (
+        COLLEAGUE if deputy_stays else None
+    )
+    await finish(world, rent)
+    minutes = await close(world, meeting)
+    assert await get_count(world, hers) == ("carried", 2, 0)
+    when = "during" if is_vote_open else "after"
+    assert f"(Council Chief Executive; representing City Council; left at 2:21pm, {when} item 4)" in minutes
+    departure = "" if deputy_stays else "; left at 2:26pm, after item 4"
+    assert f"(deputy for that person, from item 4; representing City Council{departure})" in minutes
+    assert await audit(world, tmp_path) == ""
+
+
 async def test_a_seat_that_an_earlier_release_left_empty_is_not_minuted_as_filled(world):
     meeting, _, hers = await open_her_motion(world)
     await carry_by_hands(world, hers)
