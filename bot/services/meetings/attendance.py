@@ -14,12 +14,7 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.terms.counting_seats import map_second_seats
 from bot.services.alternates.absence_messages import set_apologies_sent
 from bot.services.alternates.at_meetings import gives_way, may_act_here, named_since, put_out, take_seat, vouch
-from bot.services.alternates.seat_returns import (
-    follow_rulings,
-    is_replaced,
-    map_displaced_members,
-    return_vacated_seats,
-)
+from bot.services.alternates.seat_returns import follow_rulings, is_replaced, return_vacated_seats
 from bot.services.alternates.settling_cover import settle_cover
 from bot.services.common.cover import list_meeting_cover
 from bot.services.common.messages import refresh_card
@@ -135,15 +130,11 @@ def note_self(tx: Transaction, command: NoteSelf, *, is_for_period: bool = False
         return refuse_unknown("no-such-meeting-here")
     person = command.act.person
     seat, state = own_place(tx, meeting, person, command.state)
-    has_made_room = state is PresenceState.LEFT and map_displaced_members(tx, meeting).get(seat) == person
-    finding = _check_own_reply(tx, meeting, command, seat, state, has_made_room=has_made_room)
+    finding = _check_own_reply(tx, meeting, command, seat, state)
     if finding is not None:
         return refuse_at(tx, "presence", finding, meeting)
 
     now = tx.now()
-    if has_made_room:
-        _note_members_left(tx, meeting, (seat,))
-        return noted(tx, meeting)
     is_back = command.state is PresenceState.EXPECTED and sent_apologies(tx, meeting, person)
     is_repeat = command.state is PresenceState.APOLOGIES and sent_apologies(tx, meeting, person)
     was_away = state is PresenceState.EXPECTED and person in find_absentees(tx, meeting)
@@ -175,7 +166,7 @@ def _record_attending(tx: Transaction, meeting: MeetingFacts, member: str) -> No
 
 
 def _check_own_reply(
-    tx: Transaction, meeting: MeetingFacts, command: NoteSelf, seat: str, state: PresenceState, *, has_made_room: bool
+    tx: Transaction, meeting: MeetingFacts, command: NoteSelf, seat: str, state: PresenceState
 ) -> Finding | None:
     person = command.act.person
     finding = unfit_at(tx, "presence", meeting, person)
@@ -183,8 +174,7 @@ def _check_own_reply(
         finding = out_of_phase(meeting, Phase.AHEAD)
     elif finding is None and command.state is not PresenceState.APOLOGIES:
         finding = _check_timing(meeting, tx.now())
-    if finding is None and not has_made_room:
-        finding = _check_seat_free(meeting, seat, person)
+    finding = finding or _check_seat_free(meeting, seat, person)
     if finding is None and command.state is PresenceState.PRESENT:
         covered = _find_seat_to_cover(tx, meeting, person) if state is PresenceState.PRESENT else ""
         finding = _check_other_role(tx, meeting, covered or seat, person)

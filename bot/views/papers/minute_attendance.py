@@ -155,8 +155,8 @@ def _describe_deputy(stays: Sequence[Stay], brief: MeetingBrief, words: Words) -
             elif brief.attendance.is_beside_member(first := group[0]) and first.since:
                 # The member then left. The seat passed at the moment that the item before ended.
                 seated = [replace(first, since=first.since + JUST_AFTER), *group[1:]]
-                own_times = [time for time in _describe_times(seated, brief, words) if time not in times]
-            roles[-1] = ", ".join([roles[-1], *own_times])
+                own_times = _describe_times(seated, brief, words)
+            roles[-1] = ", ".join([roles[-1], *(time for time in own_times if time not in times)])
         details += roles
     details += [line for stay in stays if stay.is_deputy for line in _describe_represented(stay.seat, brief, words)]
     return _add_details(name_person(who, brief, words), [*dict.fromkeys(details), *times], words)

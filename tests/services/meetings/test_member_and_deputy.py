@@ -257,10 +257,9 @@ async def test_a_member_who_leaves_with_the_deputy_can_be_unticked_and_does_not_
 
 
 @pytest.mark.parametrize("is_vote_open", [True, False])
-@pytest.mark.parametrize("by", [COUNCIL, SECRETARY])
 @pytest.mark.parametrize("deputy_stays", [True, False])
 async def test_a_member_who_leaves_during_her_deputys_item_is_not_counted_again(
-    world, tmp_path, deputy_stays, by, is_vote_open
+    world, tmp_path, deputy_stays, is_vote_open
 ):
     meeting, (_, vans, rent), hers = await open_her_motion(world)
     accepted(await world.vote(hers, COLLEAGUE))
@@ -268,10 +267,7 @@ async def test_a_member_who_leaves_during_her_deputys_item_is_not_counted_again(
         accepted(await world.vote(hers, FINANCE))
         await close_vote(world, hers, CHIEF)
     world.now += timedelta(minutes=1)
-    if by == COUNCIL:
-        accepted(await here(world, meeting, COUNCIL, PresenceState.LEFT))
-    else:
-        accepted(await world.do(save_attendance, NoteOthers, by, meeting=meeting, members_left=(EXECUTIVE,)))
+    accepted(await world.do(save_attendance, NoteOthers, SECRETARY, meeting=meeting, members_left=(EXECUTIVE,)))
     assert await find_occupant(world, meeting, EXECUTIVE) == COLLEAGUE
     if is_vote_open:
         accepted(await world.vote(hers, FINANCE))
@@ -291,6 +287,15 @@ async def test_a_member_who_leaves_during_her_deputys_item_is_not_counted_again(
     departure = "" if deputy_stays else "; left at 2:26pm, after item 4"
     assert f"(deputy for that person, from item 4; representing City Council{departure})" in minutes
     assert await audit(world, tmp_path) == ""
+
+
+async def test_a_member_who_taps_to_leave_the_room_does_not_give_her_deputy_the_next_item(world):
+    meeting, (_, vans, rent), hers = await open_her_motion(world)
+    assert isinstance(await here(world, meeting, COUNCIL, PresenceState.LEFT), Refusal)
+    await carry_by_hands(world, hers)
+    await finish(world, vans)
+    await take(world, rent)
+    assert await find_occupant(world, meeting, EXECUTIVE) == COUNCIL
 
 
 async def test_a_seat_that_an_earlier_release_left_empty_is_not_minuted_as_filled(world):
