@@ -262,6 +262,9 @@ class Model:
         """
         offices = [seat for seat in (self.committee.chair, self.committee.vice_chair) if seat]
         chairs = offices if self.committee is PMG else offices[:1]  # The partnership group has two alternate Chairs.
+        if self.committee is PMG and self.meetings:  # They are equals, and rulings follow whichever presided last.
+            last = self.meetings[-1]
+            offices.sort(key=lambda seat: last.attendance.get(seat) != last.presiding)
         order = [self.get_holder(seat) for seat in offices]
         order += [self.get_deputy(seat) for seat in chairs if meeting or self.get_holder(seat) in self.away]
         if meeting:

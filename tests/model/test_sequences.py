@@ -32,6 +32,13 @@ def test_quorate_agrees_with_the_model_on_more_sequences(seed):
     assert not report.failures, f"\n{shrink(report.failures[0])}"
 
 
+def test_between_meetings_the_alternate_chair_who_presided_last_rules():
+    member = "ccg-chief-finance-officer"
+    steps = [["open_meeting", ["chief-operating-officer"], [], []], ["close_meeting"], ["add_item", "Flu clinics"]]
+    steps += [["declare", "Flu clinics", member], ["rule", "Flu clinics", member, "no-part"]]
+    assert replay("pmg", steps).steps == steps
+
+
 def test_a_printed_sequence_can_be_replayed():
     steps = [["start_vote", "d1", "Dental van", "financial", 6000, False], ["vote", "for", ["lead"]], ["close_vote"]]
     life = replay(*parse(str(Failure("cluster", steps, "topic", "message"))))
