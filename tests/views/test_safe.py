@@ -41,6 +41,10 @@ def test_any_words_do_no_harm(own):
     _holds(own)
 
 
+def test_typed_words_that_look_like_an_id_mention_no_one():
+    _holds("U0")
+
+
 def test_a_long_title_is_cut_and_its_buttons_stay():
     for name, message in every.messages("long " * 2_000):
         if name == "card (open)":

@@ -88,7 +88,8 @@ def data(own: str) -> dict[str, dict[str, object]]:
     yearly = {"body": own, "body_id": "B0", "due_on": "2027-11-24", "clause": "3"}
     item = {"conflict": "X1", "title": own, "held_at": "2026-12-10T14:00:00+00:00", "zone": "Europe/London", "person": "U0AHP",
             "seat": own, "kind": "personal", "nature": own, "clause": "3.2.7"}  # fmt: skip
-    finding = {"code": "already-a-member", "clause": "3.2.2", "met": False, "facts": {"person": own, "seat": "gp"}}
+    facts = {"person": f"{own} ", "seat": "gp"}  # This field holds an ID. The space keeps random text from being one.
+    finding = {"code": "already-a-member", "clause": "3.2.2", "met": False, "facts": facts}
     return {
         "receipt": {"ballot": "7Q3F-2K", "seat": "dental", "capacity": "self", "choice": "for", "replaced": "against"},
         "refusal": {"finding": finding, "act": "nomination"},
