@@ -24,13 +24,13 @@ def read_objects(lines):
     return [{key: type(value) if key in FOR_PEOPLE else value for key, value in item.items()} for item in objects]
 
 
-@pytest.mark.parametrize("release", ["066c955", "0.1", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0"])
+@pytest.mark.parametrize("release", ["066c955", "0.1", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"])
 def test_exit_statuses_are_unchanged(today, release):
     released = read_samples(release, "commands")
     assert {line: today[line][0] for line in released} == {line: lines[0] for line, lines in released.items()}
 
 
-@pytest.mark.parametrize("release", ["0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0"])
+@pytest.mark.parametrize("release", ["0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"])
 def test_json_is_that_of_the_releases_since_0_2_0(today, release):
     for line, lines in read_samples(release, "commands").items():
         assert read_objects(today[line]) == read_objects(lines), line

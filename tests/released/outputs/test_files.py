@@ -129,13 +129,13 @@ def test_commands_write_the_files_of_the_release(database, tmp_path, release):
 
 def test_the_vocabulary_is_exactly_that_of_the_releases_since_0_4_0(briefs):
     today = record_vocabulary(briefs)
-    for version in ("0.4.0", "0.5.0", "0.6.0"):
+    for version in ("0.4.0", "0.5.0", "0.6.0", "0.7.0"):
         assert today == read_samples(version, "vocabulary"), version
 
 
 def test_the_files_are_exactly_those_of_the_releases_since_0_4_0(database, tmp_path):
     today = record_files(tmp_path, database)
-    for version in ("0.4.0", "0.5.0", "0.6.0"):
+    for version in ("0.4.0", "0.5.0", "0.6.0", "0.7.0"):
         assert today == read_samples(version, "files"), version
 
 
