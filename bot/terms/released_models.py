@@ -15,6 +15,7 @@ RELEASED_MODELS = frozenset(
         "16b47d0f57ca",  # 0.3.0
         *("7dc4a8399144", "e0f37071a677"),  # 0.4.0
         *("bfbbbf042ce3", "40496fbad3b5", "b32e3c20067a"),  # 0.5.0 and 0.6.0
+        *("ebdba84ac120", "1327f6396676", "43561d90fbd4"),  # 0.7.0
     }
 )
 """The hash of each model in `SHIPPED`, beside the release that first had it. A test names any that is missing."""

@@ -43,6 +43,7 @@ INSTALL_SECTIONS = {
     "963f4e5f": (GUIDE, "Install"),
     "59b114e9": (GUIDE, "Install"),
     "1d05de31": (GUIDE, "Install"),
+    "3b56f7c4": (GUIDE, "Install"),
 }
 POSTGRES_SETUPS = ("one role", "two roles")
 LEAVE_BUILD_FOLDER = {FIRST_RELEASE, "fab34837", "f93654ed"}

@@ -51,7 +51,7 @@ def empty_tables(url):
 
 
 def test_the_database_of_each_release_is_kept():
-    assert {"0025", "0062", "0085", "0110", "0130", "0139", "0144"} <= set(RELEASES)
+    assert {"0025", "0062", "0085", "0110", "0130", "0139", "0144", "0147"} <= set(RELEASES)
 
 
 @pytest.mark.parametrize(("release", "kind"), EACH)
@@ -81,7 +81,7 @@ def test_verify_finds_nothing_wrong(kept, capsys):
     bodies, decisions = count(kept, "bodies"), count(kept, "decisions")
     ((events,),) = execute(kept, "SELECT sum(size) FROM heads WHERE body IS NOT NULL")
     summary, *notes = output.out.splitlines()
-    assert (summary, output.err) == (f"{bodies} committees, {events} events, {decisions} decisions checked.", "")
+    assert (summary, output.err) == (f"{bodies} committees, {events:,} events, {decisions} decisions checked.", "")
     expected = ["not recounted"] if count(kept, "earlierdecisions") else []
     if revision < "0085":  # Earlier releases wrote no fingerprints.
         expected.append("predate the upgrade and were not checked")

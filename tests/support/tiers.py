@@ -85,8 +85,8 @@ RELEASE_REPEATS = (
     "tests/storage/test_released_matters.py",
     "tests/storage/test_released_messages.py",
 )
-REPEATED_RELEASES = ("0085", "0110", "0130", "0139")
-LATEST_RELEASE = "0144"
+REPEATED_RELEASES = ("0085", "0110", "0130", "0139", "0144")
+LATEST_RELEASE = "0147"
 """There a test that CI runs on the latest release's database leaves these, which hold less, to the long tier."""
 
 SLOWEST = (

@@ -108,7 +108,9 @@ async def test_migrate_stores_the_minutes_of_a_released_database(kept, tmp_path)
         reconstructed = [content for content in minutes if "reconstructed" in content]
         assert ["The hall is free." in content for content in reconstructed] == ([True] if kept[0] >= "0062" else [])
         stored_by_release = [content for content in minutes if content not in reconstructed]
-        assert [fen.CORRECTION in content for content in stored_by_release] == ([True] if kept[0] >= "0144" else [])
+        # Only 0.6.0 listed a correction that the secretary could accept alone.
+        lists_correction = [kept[0] == "0144"] if kept[0] >= "0144" else []
+        assert [fen.CORRECTION in content for content in stored_by_release] == lists_correction
     finally:
         await world.store.stop()
     assert await asyncio.to_thread(main, ["verify", "--database", url]) == 0

@@ -1,4 +1,4 @@
-"""Ten days of twelve bodies. The story fills every table and ends with unfinished business."""
+"""Ten days of thirteen bodies. The story fills every table and ends with unfinished business."""
 
 from __future__ import annotations
 
@@ -20,6 +20,7 @@ from tests.storage.released import (
     founding,
     hall,
     harbour,
+    heath,
     meeting,
     moor,
     papers,
@@ -88,6 +89,7 @@ async def play(world):
     election = await council.begin(world)
     coast_business = await coast.begin(world)
     fen_business = await fen.begin(world)
+    heath_business = await heath.begin(world)
 
     await play_second_day(world)
     await world.goes_to(meeting.PARTNERS_MET)
@@ -103,9 +105,7 @@ async def play(world):
         await valley.hold_first_meeting(world, first)
 
     await hold_cluster_meeting(world, held, room, clinic)
-    with world.within(await hall.adopt(world)):
-        await hall.add_paper(world, await hall.call_meeting(world))
-    await hall.use_web_pages(world)
+    await play_hall(world)
     with world.within(harbour_body):
         await harbour.write_up_meeting(world, ramp)
         await harbour.prepare_meeting(world)
@@ -113,6 +113,7 @@ async def play(world):
     await council.finish(world, *election)
     await coast.finish(world, *coast_business)
     await fen.finish(world, *fen_business)
+    await heath.finish(world, *heath_business)
 
     with world.within(valley_body):
         await world.goes_to(valley.SECOND_MEETING)
@@ -121,6 +122,7 @@ async def play(world):
         # No message is delivered from here on.
         await valley.amend_vote(world)
         await valley.remind_voters(world, put_again)
+    await heath.leave_votes_open(world, heath_business[0])
     await meeting.group_sits(world, group)
     await stop(world)
     world.can_ask = True
@@ -150,6 +152,12 @@ async def hold_cluster_meeting(world, held, room, clinic):
     await meeting.decide(world, held, room)
     await meeting.minute(world, held)
     await papers.issue_documents(world, held, clinic)
+
+
+async def play_hall(world):
+    with world.within(await hall.adopt(world)):
+        await hall.add_paper(world, await hall.call_meeting(world))
+    await hall.use_web_pages(world)
 
 
 async def stop(world):
