@@ -3,7 +3,3 @@
 Start with `store`, which runs each service in one transaction, and `transaction`, which is all that a service sees of
 the database. SQL belongs in this package only.
 """
-
-from bot.moved import add_old_names
-
-add_old_names(__name__)

@@ -93,9 +93,7 @@ def to_fields(given: Mapping[str, str], members: str, words: Words) -> dict[str,
             problems.append(Problem((name,), _explain_chair(answer, [role.title for role in roles], words)))
         else:
             answers = ", ".join((*_CHOICES[name], *_EXAMPLES.get(name, ())))
-            problems.append(
-                Problem((name,), words.say("finding-asked-answer-unreadable", answer=answer, answers=answers))
-            )
+            problems.append(Problem((name,), words.say("asked-answer-unreadable", answer=answer, answers=answers)))
     _settle_other_majorities(fields)
     if optional_rules.FIELD in fields and (in_use := optional_rules.list_in_use(fields)):
         # A rule that is spelt out must not be lost because the list leaves it out.
@@ -149,8 +147,8 @@ def _explain_chair(answer: str, titles: list[str], words: Words) -> str:
     names = (" ".join(name.split()) for name in answer.replace("\n", ",").split(","))
     unknown = next((name for name in names if name and name.casefold() not in known), None)
     if unknown is None or not titles:
-        return words.say("finding-asked-chair-unreadable")
-    return words.say("finding-asked-chair-unknown", name=unknown, near=known.get(near(unknown, known), titles[0]))
+        return words.say("asked-chair-unreadable")
+    return words.say("asked-chair-unknown", name=unknown, near=known.get(near(unknown, known), titles[0]))
 
 
 def list_defaults(members: str, known: Mapping[str, str], words: Words) -> dict[str, str]:

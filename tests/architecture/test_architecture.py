@@ -174,8 +174,6 @@ def test_only_a_few_files_name_a_message_to_redraw():
         "bot/services/alternates/deputy_votes.py",
         "bot/services/decisions/quorum_warnings.py",
         "bot/services/record/displaced_votes.py",
-        "bot/compat/conflicts.py",
-        "bot/compat/redraws.py",
     }, "Messages follow their subject. If nothing is stored or logged about it, call tx.changed."
 
 

@@ -123,10 +123,10 @@ async def test_a_database_that_somebody_holds_keeps_it_no_longer_and_the_waiting
 
 HANGING = """
 import asyncio, time
-from bot.running import Told
+from bot.shutdown import ShutdownSignal
 
 async def main():
-    told = Told(0.3)
+    told = ShutdownSignal(0.3)
     print("up", flush=True)
     await told.wait()
     time.sleep(600)

@@ -5,8 +5,6 @@ from __future__ import annotations
 import ast
 import asyncio
 import json
-from datetime import timedelta
-from importlib import import_module
 from types import SimpleNamespace
 from unittest.mock import AsyncMock
 from urllib.parse import urlencode
@@ -28,7 +26,6 @@ from storage.linked_accounts import LinkedAccounts
 from tests import bench
 from tests.support.commands import ROOT
 from tests.support.faults.slack_requests import form, signed, tap
-from tests.support.waiting import until
 
 COMMAND = {"command": "/quorate", "text": "probe", "user_id": "U0GP", "team_id": bench.TEAM, "trigger_id": "1"}
 EVENT = {"type": "event_callback", "team_id": bench.TEAM, "event_id": "Ev1", "event": {"type": "probe"}}
@@ -158,39 +155,3 @@ def test_no_private_part_of_bolt_is_imported_or_overridden():
                 assert not [alias.name for alias in node.names if alias.name.startswith("_")], path
             assert getattr(node, "name", None) not in private, path
             assert getattr(node, "attr", None) not in private, path
-
-
-@pytest.mark.filterwarnings("ignore::DeprecationWarning")
-class TestReleasedCalls:
-    """Programs that assembled the app from its released parts."""
-
-    @pytest.mark.parametrize("table", PAYLOADS)
-    @pytest.mark.parametrize("with_desk", [True, False], ids=["066c955", "fab34837"])
-    async def test_an_app_built_from_reception_and_bind_routes_everything(self, desk, seen, table, with_desk):
-        app = import_module("bot.delivery.slack_client").bolt_app(desk.client, handlers.reception(desk))
-        handlers.bind(app, *([desk] if with_desk else []))
-        assert (await dispatch(app, PAYLOADS[table])).status == 200
-        assert seen == [(table, bench.TEAM, "")]
-
-    async def test_the_front_door_sends_buttons_to_tapped(self, desk, seen):
-        async def tapped(body, received):
-            return await handlers.tapped(desk, body, received)
-
-        door = import_module("bot.site.slack_http").FrontDoor(bench.SECRET, None, tapped=tapped)
-        assert await post(door, *signed(PAYLOADS["ACTIONS"])) == 200
-        assert seen == [("ACTIONS", bench.TEAM, "")]
-
-    async def test_an_alarm_runs_its_round_until_it_is_silenced(self):
-        cooldowns = []
-
-        async def run(cooldown):
-            cooldowns.append(cooldown)
-
-        alarm = import_module("bot.sweep").Alarm(run, 0.02)
-        created_at = alarm.round_at
-        await until(lambda: len(cooldowns) > 1, "two rounds")
-        await alarm.silence(1)
-        assert (cooldowns[0], alarm.round_at > created_at) == (timedelta(seconds=0.04), True)
-
-    async def test_health_needs_no_rounds(self):
-        assert (await import_module("bot.site").Health(None, lambda: True).alive(None)).status == 200

@@ -2,8 +2,6 @@
 from __future__ import annotations
 
 from datetime import datetime, timedelta
-from importlib import import_module
-from unittest.mock import AsyncMock
 
 import pytest
 
@@ -87,14 +85,4 @@ async def test_the_daily_job_clears_every_batch_in_one_run(posting, url):
     await answer(posting, "first")
     execute(url, f"UPDATE inbox SET day = {today() - ANSWERS_KEPT - 1}")
     await clean_up(posting)
-    assert await answer(posting, "again") == "again"
-
-
-@pytest.mark.filterwarnings("ignore::DeprecationWarning")
-async def test_the_released_sweep_still_cleans_up(posting, url, monkeypatch):
-    monkeypatch.setattr("bot.jobs.sweep", check_committees := AsyncMock())
-    await answer(posting, "first")
-    execute(url, f"UPDATE inbox SET day = {today() - ANSWERS_KEPT - 1}")
-    await import_module("bot.sweep").sweep(posting)
-    check_committees.assert_awaited_once()
     assert await answer(posting, "again") == "again"

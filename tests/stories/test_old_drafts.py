@@ -4,24 +4,19 @@ from __future__ import annotations
 
 import pytest
 
-from bot.compat.asked.first_terms import first_terms
-from bot.compat.asked.questions import understood
-from bot.compat.setup import questions
 from bot.handlers.bodies import founding
 from bot.rules.editing.edit import list_unset
-from bot.services.read_models.drafts import DraftQuery, draft_brief
 from bot.services.setup.drafts import ASKED, digest_of
-from bot.terms.strict_yaml import read_yaml
 from bot.views.components import form
 from bot.views.components.blocks import actions, button, section
 from tests.support.interview import secretary
-from tests.support.interview.secretary import DOCUMENT, EN, PLAIN
+from tests.support.interview.secretary import DOCUMENT, PLAIN
 from tests.support.services.bodies.interviewed import hall
 from tests.support.stories.body_set_up import GENERAL, send_for_activation, workspace
 from tests.support.stories.forms import list_fields, read_page, submit
-from tests.support.stories.hall import make_runner
 from tests.support.stories.interviews import USER, add_old_draft, name_people, resume
 from tests.support.stories.your_rules import CHAIR, change_rule, get_form, open_rule, read_draft, read_terms
+from tests.support.ten_questions import read_committee
 
 __all__ = ["workspace"]
 
@@ -95,11 +90,13 @@ async def test_every_old_button_and_form_leads_to_your_rules(workspace):
 @pytest.mark.parametrize("is_left_open", [False, True])
 async def test_the_ten_questions_keep_their_answers_but_not_what_they_assumed(workspace, is_left_open):
     answers = {"members": MEMBERS, "quorum": "2", "vote": "two-thirds-members", "tie": "lost"}
-    written = first_terms(understood({"name": "Hall Committee", **answers}, {}), EN)
-    draft = await add_old_draft(workspace, source=ASKED, terms=None if is_left_open else read_yaml(written, "t").data)
+    answers |= {"chair": "", "money": "same", "between": "7", "notice": "7", "conflicts": "away"}
+    draft = await add_old_draft(workspace, source=ASKED, terms=None if is_left_open else read_committee("trustees"))
     if is_left_open:
-        brief = await make_runner(workspace)(draft_brief, DraftQuery, USER, draft=draft)
-        await leave_open(workspace, questions(brief, EN))
+        fields = [
+            form.typed(form.Field(name=f"asked.{name}", label=name, optional=True), lines=True) for name in answers
+        ]
+        await leave_open(workspace, render_old("setup.questions", draft, *fields))
         await workspace.slack.submit(USER, {f"asked.{name}": value for name, value in answers.items()})
     else:
         await resume(workspace)

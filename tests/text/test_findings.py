@@ -90,8 +90,7 @@ def test_every_refusal_says_what_can_be_done_instead():
     unhelpful = {
         code
         for code in SERVICES
-        if not code.startswith("asked-")
-        and not (".next =" in written[code] or STARTS_WITH_THE_FIX.search(written[code]))
+        if not (".next =" in written[code] or STARTS_WITH_THE_FIX.search(written[code]))
         and not NOTHING_TO_DO.search(written[code])
     }
     assert unhelpful - NO_NEXT_STEP == set()

@@ -72,7 +72,7 @@ def test_the_body_calls_its_chair_by_its_own_word_in_every_sentence():
     meant |= {"lint-tie-unsettled", "members-vice-chair", "members-alternate-chair"}
     meant |= {"terms-part-offices", "terms-part-stand_in", "publish-not-yet", "help-officers"}
     found = set()
-    before_there_is_a_body = ("asked-", "finding-asked-", "interview-")
+    before_there_is_a_body = ("asked-", "interview-")
     for entry in re.split(r"^(?=[a-z])", source("en"), flags=re.MULTILINE):
         said = re.sub(
             r"\{[^{}]*\}|\(chair\)|[Vv]ice-[Cc]hairs?|(takes?|took|[Ii]n|[Hh]and(ed)? over) the chair|[Cc]hair’s action"

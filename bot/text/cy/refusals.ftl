@@ -139,8 +139,6 @@ finding-decision-withdrawn = Mae’r cynnig hwn wedi’i dynnu’n ôl
     .next = Os oes angen penderfyniad o hyd, dechreuwch bleidlais newydd.
 finding-decision-still-open = Mae’r bleidlais ar agor o hyd
     .next = Rhowch gynnig arall arni ar ôl iddi gau.
-finding-never-extended = Ni allwch newid y dyddiad cau ar ôl i’r bleidlais ddechrau
-    .next = Tynnwch y cynnig yn ôl neu gadewch iddo gau, yna dechreuwch bleidlais newydd.
 finding-not-the-opener = Dim ond { Y($chair) } neu’r person a ddechreuodd y bleidlais all wneud hyn
     .next = Daw’r hawl honno i ben pan fyddant yn gadael eu rôl.
 finding-ruled-out-of-withdrawing = Ni allwch dynnu hwn yn ôl, ei newid na’i ailddechrau, am eich bod wedi’ch eithrio a bod eraill wedi pleidleisio
@@ -725,8 +723,6 @@ finding-meeting-over = { $state ->
  }
     .next = Teipiwch /quorate meetings i weld yr un nesaf.
     .next-away = Ar yr Hafan, agorwch eich pwyllgor a dewiswch Cyfarfodydd.
-finding-meeting-long-past = Mae’r cyfarfod yn rhy bell yn ôl i wneud penderfyniadau: { $held_at }
-    .next = Symudwch ef i ddyddiad newydd, gyda hysbysiad newydd. Fel arall, canslwch ef, neu caewch ef os dechreuodd.
 finding-meeting-dispersed = Mae’r cyfarfod hwn drosodd: { $held_at }
     .next = Mae’r pleidleisiau a fwriwyd yn dal i gyfrif. Gall y cadeirydd gau’r bleidlais, a bydd gweddill yr eitemau’n symud i’r agenda nesaf.
 finding-another-meeting = Mae cyfarfod arall ar y gweill o hyd: { $held_at }

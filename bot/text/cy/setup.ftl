@@ -111,13 +111,9 @@ asked-notice = Sawl diwrnod clir o rybudd sydd ei angen cyn cyfarfod?
 asked-conflicts = A yw aelod sy’n methu pleidleisio oherwydd buddiant yn cyfrif tuag at y cworwm?
     .away = Nac ydy, nid yw’r aelod yn cyfrif
     .counted = Ydy, mae’r aelod yn dal i gyfrif
-finding-asked-members-missing = Rhowch o leiaf 2 rôl sydd â phleidlais
-finding-asked-members-too-long = Rhowch hyd at { $most } rôl. Ar gyfer pwyllgor mwy, gludwch ffeil
-finding-asked-answer-too-long = Cwtogwch hyn i { $most } o nodau neu lai
-finding-asked-answer-unreadable = Dewiswch un o’r rhain yn lle “{ $answer }”: { $answers }
-finding-asked-chair-unknown = Rhowch rôl o’ch rhestr, er enghraifft “{ $near }”. Nid yw “{ $name }” arni
-finding-asked-chair-unreadable = Rhowch un rôl ar gyfer y Cadeirydd ac un wahanol ar gyfer yr Is-gadeirydd
-finding-asked-quorum-unreadable = Dewiswch gworwm rhwng 1 a { $members }, sef nifer yr aelodau sydd â phleidlais
+asked-answer-unreadable = Dewiswch un o’r rhain yn lle “{ $answer }”: { $answers }
+asked-chair-unknown = Rhowch rôl o’ch rhestr, er enghraifft “{ $near }”. Nid yw “{ $name }” arni
+asked-chair-unreadable = Rhowch un rôl ar gyfer y Cadeirydd ac un wahanol ar gyfer yr Is-gadeirydd
 
 ## The files written from the ten questions
 

@@ -141,6 +141,7 @@ button-need-approval = Angen cymeradwyaeth o hyd
 button-petition-stop = Gofyn am atal y bleidlais
 button-again = Dechrau pleidlais newydd
 button-next-agenda = Ychwanegu at yr agenda
+button-alternate = Anfon { $alternate }
 button-proxy-revoke = Canslo’r procsi
 
 ## Requests to vote

@@ -134,8 +134,6 @@ finding-decision-withdrawn = This proposal has been withdrawn
     .next = If it still needs a decision, start a new vote.
 finding-decision-still-open = Voting is still open
     .next = Try again after it closes.
-finding-never-extended = The deadline can’t be changed once voting has started
-    .next = Withdraw the proposal or let it close, then start a new vote.
 finding-not-the-opener = Only the { $chair } or the person who started the vote can do this
     .next = That right ends when they leave their role.
 finding-ruled-out-of-withdrawing = You can’t withdraw, change or restart this, because you are ruled out and others have voted
@@ -798,8 +796,6 @@ finding-meeting-over = The meeting on { $held_at } { $state ->
  }
     .next = Type /quorate meetings to see the next one.
     .next-away = On Home, open your committee and choose Meetings.
-finding-meeting-long-past = The meeting on { $held_at } is too long ago to make decisions
-    .next = Move it to a new date, which sends a new notice. Otherwise cancel it, or close it if it started.
 finding-meeting-dispersed = The meeting on { $held_at } is over
     .next = Votes already cast still count. The person in the chair can close the vote, and remaining items move to the next agenda.
 finding-another-meeting = The meeting on { $held_at } is still in progress

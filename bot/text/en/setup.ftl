@@ -111,13 +111,9 @@ asked-notice = How many clear days’ notice does a meeting need?
 asked-conflicts = Does a member barred by an interest count towards the quorum?
     .away = No, the member does not count
     .counted = Yes, the member still counts
-finding-asked-members-missing = Enter at least 2 voting roles
-finding-asked-members-too-long = Enter up to { $most } roles. For a larger committee, paste a file
-finding-asked-answer-too-long = Shorten this to { $most } characters or fewer
-finding-asked-answer-unreadable = Choose one of these instead of “{ $answer }”: { $answers }
-finding-asked-chair-unknown = Enter a role from your list, such as “{ $near }”. “{ $name }” is not on it
-finding-asked-chair-unreadable = Enter one role for the Chair and a different one for the Vice-Chair
-finding-asked-quorum-unreadable = Choose a quorum from 1 to { $members }, the number of voting members
+asked-answer-unreadable = Choose one of these instead of “{ $answer }”: { $answers }
+asked-chair-unknown = Enter a role from your list, such as “{ $near }”. “{ $name }” is not on it
+asked-chair-unreadable = Enter one role for the Chair and a different one for the Vice-Chair
 
 ## The files written from the ten questions
 

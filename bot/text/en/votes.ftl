@@ -162,6 +162,7 @@ button-need-approval = Approval still needed
 button-petition-stop = Ask to stop this vote
 button-again = Start a new vote
 button-next-agenda = Add to agenda
+button-alternate = Send { A($alternate) }
 button-proxy-revoke = Cancel proxy
 
 ## Requests to vote

@@ -6,14 +6,12 @@ from datetime import timedelta
 
 import pytest
 
-from bot.compat import agenda as old_calls
 from bot.jobs import sweep
 from bot.rules.facts.record import Channel, Choice, Ruling
 from bot.services.conflicts.items_ahead import ItemsQuery, items_to_declare_on
 from bot.services.decisions.amounts import NONE
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.services.meetings.standing_down import StandDown, stand_down
-from bot.services.people.at_meeting import load_meeting
 from bot.text import words
 from bot.views.decisions.wording import following
 from bot.views.meetings import pages
@@ -26,7 +24,7 @@ from tests.support.services.conflicts.conflicts import declare, rule
 from tests.support.services.meeting_world import LEAD, SEVEN, add, called, look
 from tests.support.services.meetings.following import carried, ratifies
 from tests.support.services.meetings.moving import move
-from tests.support.services.world import DEADLINE, MEETING, PEOPLE, SEATS, Query
+from tests.support.services.world import DEADLINE, MEETING, PEOPLE, SEATS
 from tests.support.views.reading import read
 
 LATER = MEETING + timedelta(days=63)
@@ -146,19 +144,3 @@ async def test_if_no_later_meeting_is_called_the_lead_is_asked_to_call_one(world
     await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True)
     assert len(named(await owed(world, LATER), "ratifying-meeting")) == 1
     assert await list_decisions(world, await called(world, date="2027-01-14")) == [decision]
-
-
-@pytest.mark.parametrize(
-    "call",
-    [
-        lambda tx, house: old_calls.take_leftovers(tx, house, tx.now(), first=True),
-        lambda tx, house: old_calls.carry_over(tx, house, house.meeting, tx.now()),
-        lambda tx, house: old_calls.enter_disputed(tx, house, tx.now()),
-    ],
-)
-async def test_the_old_calls_still_fill_an_agenda(world, call):
-    await add(world, await get_first_meeting(world), title="Respite beds")
-    later = await meet(world, LATER)
-    world.now = MEETING + timedelta(days=2)
-    await world.do(lambda tx, _: call(tx, load_meeting(tx, later)), Query, LEAD)
-    assert [item.title for item in await list_items(world, later, ItemKind.MATTER)] == ["Respite beds"]

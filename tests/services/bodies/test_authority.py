@@ -221,14 +221,7 @@ def test_the_page_prints_the_table_as_it_is():
 
 def test_every_code_that_a_service_gives_is_listed_with_its_meaning_and_no_other():
     services = Path(bot.services.__file__).parent
-    files = (
-        *services.rglob("*.py"),
-        *(services.parent / "compat/asked").glob("*.py"),
-        services.parent / "imports/earlier.py",
-        services.parent / "compat/meeting_hours.py",
-        services.parent / "compat/services.py",
-        services.parent / "compat/extension.py",
-    )
+    files = (*services.rglob("*.py"), services.parent / "imports/earlier.py")
     sources = [path.read_text() for path in files if path.stem != "codes"]
     trees = [ast.parse(source) for source in sources]
     given = {code for tree in trees for code in _list_codes(tree)}

@@ -6,7 +6,6 @@ from types import SimpleNamespace
 
 import pytest
 
-from bot.compat.extension import ExtendQuery, extend
 from bot.handlers.core.context import HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.decisions import looking_up as reading
@@ -55,8 +54,6 @@ async def known(world, person, decision, channel=""):
         found.append(
             await world.ask(brief, BriefQuery, person, decision=named, reader=person, channel=channel) is not None
         )
-        refusal = await world.ask(extend, ExtendQuery, person, decision=named, channel=channel)
-        found.append(refusal.finding.code != "no-such-decision")
         if not channel:
             found.append(await world.ask(explain, ExplainQuery, person, ref_or_id=named, reader=person) is not None)
     assert len(set(found)) == 1, (person, found)

@@ -8,7 +8,6 @@ from datetime import timedelta
 
 import pytest
 
-from bot.compat.roll import ruled_out_there
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import THIRD_EDITION, Alternate, Choice, MeetingVote, Proxy, Ruling
 from bot.services.bodies.appointments import Appoint, appoint
@@ -172,10 +171,6 @@ async def test_a_member_who_was_ruled_out_is_the_sixth_only_once_replaced_or_cle
         (conflict,) = await world.look(lambda tx: tx.conflicts(decision))
         await world.do(change_ruling, ChangeRuling, LEAD, conflict=conflict.id, ruling=Ruling.TAKE_PART, reason="Sold.")
     assert isinstance(await records(world, decision), FieldErrors if change == "none" else Ratified)
-    released = await world.look(
-        lambda tx: ruled_out_there(tx, tx.decision(decision), tx.meeting(meeting), MeetingVote(present=()), PEOPLE)
-    )
-    assert released.recused == (("dental",) if change == "none" else ())
 
 
 async def test_the_member_who_takes_over_from_a_ruled_out_lead_records_the_ratification(world):

@@ -6,7 +6,6 @@ import json
 
 import pytest
 
-from bot.compat import roll as old
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.conflicts.changed_rulings import ChangeRuling, change_ruling
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
@@ -14,7 +13,6 @@ from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.closing_checks import still_to_ask
 from bot.services.meetings.running import CloseMeeting, SettleItem, TakeItem, close_meeting, settle_item, take_item
-from bot.services.people.at_meeting import load_meeting
 from bot.services.people.meeting_facts import ItemQuery
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from bot.text import plainly
@@ -278,25 +276,6 @@ async def test_closing_asks_an_organisations_lead_whose_vote_would_replace_a_col
         await world.vote(decision, GROUP[seat])
     assert refused(await close(world, decision, CHAIR, asked=False), "not-all-voted").facts["seats"] == (lead,)
     assert "Yet to vote" in card(await world.brief(decision), EN).text
-
-
-async def test_the_released_counts_read_the_roll(world):
-    meeting = await called(world)
-    await gives_proxy(world, meeting, Choice.AGAINST)
-    await sits(world, meeting)
-    item = await reach_item(world, meeting)
-    await rule_out(world, item, "dental")
-    decision = (await put(world, meeting)).decision
-    await world.votes(decision, ("lead", "gp", "pharmacy", "optometry", "nursing"))
-
-    def count(tx):
-        facts = load_meeting(tx, meeting, lock=False)
-        record = old.record_here(facts, "financial", old.recused_on(tx, facts, item), 2)
-        return record, old.proxy_against(tx, facts).facts["seats"], old.unheard(tx, facts, tx.decision(decision))
-
-    record, against, unheard = await world.look(count)
-    assert (record.present, record.recused, record.attempt) == ({"lead", *SEVEN}, {"dental"}, 2)
-    assert (against, unheard) == (("medicines",), ("ahp",))
 
 
 @pytest.mark.parametrize("by", ["gp", SECRETARY])

@@ -4,7 +4,6 @@ from datetime import timedelta
 
 import pytest
 
-from bot.compat.extension import ExtendQuery, extend
 from bot.services.votes.my_votes import MeantQuery, meant
 from bot.services.votes.typed_votes import Nudged, TypedWords, find_signature, is_like_a_vote, nudge
 from tests.support.services.world import ATTENDING, CHANNEL, PEOPLE, SECRETARY, STRANGER, refused
@@ -162,14 +161,6 @@ async def test_what_names_no_decision_is_said_with_the_nearest_that_the_person_m
     ):
         answer = await world.ask(meant, MeantQuery, PEOPLE.get(by, STRANGER), typed=typed, channel=CHANNEL)
         assert refused(answer, "no-such-reference").facts == {"typed": typed, "near": near}
-
-
-async def test_no_deadline_is_ever_moved_and_the_refusal_names_the_clause(world):
-    decision = await world.opened()
-    for by in (decision, "cluster-2026-1"):
-        finding = refused(await world.ask(extend, ExtendQuery, PEOPLE["lead"], decision=by), "never-extended", "3.2.6")
-        assert finding.facts["ref"] == "cluster-2026-1"
-    refused(await world.ask(extend, ExtendQuery, PEOPLE["lead"], decision="cluster-2026-9"), "no-such-decision")
 
 
 async def test_in_the_channel_itself_whoever_has_not_voted_is_shown_the_buttons_of_what_is_open(either):

@@ -6,7 +6,6 @@ import dataclasses
 
 import pytest
 
-from bot.compat.setup import submitted
 from bot.services.read_models.drafts import remarks_on
 from bot.views.bodies.review import is_looking, review
 from bot.views.messages import RENDER
@@ -108,10 +107,6 @@ def test_a_request_queued_without_the_rules_still_shows_its_answers_and_buttons(
     answered = request(state="activated", answered_by="U0LEAD")
     assert read(answered.blocks) == ["@U0LEAD approved the rules for Blaenau."]
     assert buttons(answered.blocks) == []
-
-
-def test_the_released_confirmation_page_names_the_approver():
-    assert "You’ll get a message when @U0LEAD responds." in read(submitted(["U0LEAD"], SAY)["blocks"])
 
 
 def test_the_review_names_everyone_who_could_not_do_their_job():

@@ -7,22 +7,19 @@ from pathlib import Path
 
 import pytest
 
-from bot.compat.asked.first_terms import first_terms
-from bot.compat.asked.questions import CHOICES, understood
 from bot.rules.editing.edit import Written, list_questions
 from bot.rules.terms.reading import read_terms
 from bot.terms.reading import load_terms
-from bot.terms.strict_yaml import read_yaml
 from bot.terms.ten_answers import recover_answers
 from bot.text import words
 from bot.views.bodies.rule_forms import render_form
 from bot.views.bodies.rule_topics import compare_topics
 from bot.views.bodies.rules import list_rules
 from tests.support.services.world import FILL, terms_data
+from tests.support.ten_questions import ANSWERS, read_answered, read_committee
 
 RULES = Path(__file__).parents[2] / "rules"
 PUBLISHED = sorted(path for path in (RULES / "published").glob("*.yaml") if not path.stem.endswith("-cases"))
-USUAL = {"name": "Hall", "members": "Chair, Vice-Chair, Secretary, Treasurer, Member x3"}
 
 
 def rules_of(terms, **options):
@@ -30,7 +27,7 @@ def rules_of(terms, **options):
 
 
 def answered(**answers):
-    return read_terms(read_yaml(first_terms(understood(answers, USUAL), words()), "terms").data)
+    return read_terms(read_answered(**answers))
 
 
 def with_majority(rule, **changes):
@@ -110,10 +107,7 @@ def test_the_ten_questions_mark_presets_and_spending_needs_no_larger_majority():
     }
 
 
-@pytest.mark.parametrize(
-    ("question", "answer"),
-    [(question, answer) for question, answers in CHOICES.items() for answer in answers] + [("quorum", "3")],
-)
+@pytest.mark.parametrize(("question", "answer"), ANSWERS)
 def test_every_answer_can_be_recovered_and_only_a_preset_is_marked(question, answer):
     terms = answered(**{question: answer})
     assert recover_answers(terms)[question] == answer
@@ -163,9 +157,7 @@ def test_published_terms_get_a_rule_for_each_type_of_decision_in_both_languages(
     ],
 )
 def test_a_quorum_names_numbered_roles_once_if_they_all_count(growers, needed, phrase):
-    data = read_yaml(
-        first_terms(understood({}, USUAL | {"members": "Chair, Treasurer, Grower x3"}), words()), "terms"
-    ).data
+    data = read_committee("growers")
     roles = [seat.id for seat in read_terms(data).seats[1 : 2 + growers]]
     data["quorum"]["to_meet"]["rule"] = {"count": "present", "at_least": needed, "who": {"seats": roles}}
     assert f"{phrase} (clause 4)" in rules_of(read_terms(data)).values()

@@ -1,1 +1,0 @@
-"""The generator of terms from ten questions, for programs that call it. Quorate itself uses `bot.interview`."""
