@@ -31,7 +31,7 @@ from bot.services.bodies.holders import (
     settle_places,
     today,
 )
-from bot.services.bodies.moving import map_current_posts
+from bot.services.bodies.moving import Reseated, map_current_posts
 from bot.services.bodies.new_officers import follow_appointment
 from bot.services.bodies.newcomers import what_waits
 from bot.services.bodies.office_moves import OFFICE_PLACES, choose_office, forecast_move
@@ -225,9 +225,16 @@ def is_unchanged_office(tx: Transaction, command: Appoint, succession: Successio
 
 def _change_offices(tx: Transaction, body: Body) -> tuple[Appointment, ...]:
     """Apply and announce the changes of office that are due, and return the appointments that were made."""
-    terms, members = tx.terms(body.terms), set(tx.holders(body.id).values())
-    changes, day = apply_elections(tx, body), today(tx.now(), terms)
-    elected = changes.elected
+    members = set(tx.holders(body.id).values())
+    changes = apply_elections(tx, body)
+    _announce_offices(tx, body, changes, members)
+    return (*changes.elected, *_move_offices(tx, body))
+
+
+def _announce_offices(tx: Transaction, body: Body, changes: Reseated, members: Collection[str | None]) -> None:
+    """Announce who has left or taken an office. `members` are those from before the changes."""
+    terms, elected = tx.terms(body.terms), changes.elected
+    day = today(tx.now(), terms)
     for post in changes.ended:
         if post.moved_to is None:
             tell_ended(tx, body, terms, post, day)
@@ -237,7 +244,6 @@ def _change_offices(tx: Transaction, body: Body) -> tuple[Appointment, ...]:
     for post in elected:
         tell_appointed(tx, body, terms, post, began=True, is_newcomer=post.person not in members)
         follow_chair(tx, body, post)
-    return (*elected, *_move_offices(tx, body))
 
 
 def _move_offices(tx: Transaction, body: Body) -> list[Appointment]:
@@ -540,7 +546,10 @@ def settle(tx: Transaction, command: SettlePlaces) -> int:
     for appointment in begun:
         tell_appointed(tx, body, tx.terms(body.terms), appointment, began=True)
         follow_chair(tx, body, replace(appointment, state=AppointmentState.CURRENT))
-    cancel_fallen(tx, body)
+    members = set(tx.holders(body.id).values())
+    undone = cancel_fallen(tx, body)
+    body = tx.body(body.id) or body
+    _announce_offices(tx, body, undone, members)
     elected = _change_offices(tx, body)
     ask_anew(tx, body)
     return len(begun) + len(elected)

@@ -11,11 +11,14 @@ from storage.transaction import Transaction
 _FALLEN = REJECTED | NO_DECISION | SUPERSEDED | {State.WITHDRAWN, State.DECLINED, State.CHAIRS_ACTION_NOT_FINAL}
 
 
-def has_fallen(tx: Transaction, decision: str | None) -> bool:
-    """Return whether the motion behind an appointment was not carried after all, or has been replaced."""
+def has_fallen(tx: Transaction, decision: str | None, *, is_in_office: bool = False) -> bool:
+    """Return whether the motion behind an appointment was not carried after all, or has been replaced.
+
+    Someone who is in office stays there when a later motion replaces theirs, until its own appointment is made.
+    """
     motion = tx.decision(decision) if decision else None
     status = read_status(tx, motion) if motion else None
-    return status is not None and status.state in _FALLEN
+    return status is not None and status.state in _FALLEN and not (is_in_office and status.state is State.REPLACED)
 
 
 def list_requests_beside(tx: Transaction, body: str, decision: str | None) -> list[Handover]:

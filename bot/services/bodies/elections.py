@@ -1,7 +1,8 @@
-"""Put elections into effect when they are due, cancel those that have fallen, and end offices that have run out."""
+"""Put elections into effect when they are due, undo those that have fallen, and end offices that have run out."""
 
 from __future__ import annotations
 
+import json
 from dataclasses import replace
 from zoneinfo import ZoneInfo
 
@@ -21,6 +22,8 @@ from bot.services.bodies.holders import (
     tell_not_appointed,
 )
 from bot.services.bodies.moving import Reseated, get_membership_end, map_current_posts, reseat
+from bot.services.bodies.office_moves import is_office_move
+from bot.services.bodies.office_versions import undo_office_move
 from bot.services.bodies.seating import Election, find_free_seat, find_promised, seat_elected
 from bot.services.bodies.secretary_role import map_secretary_seats
 from bot.services.people.came import get_first_day
@@ -31,19 +34,17 @@ from storage.facts.bodies import HandoverState
 from storage.transaction import Transaction
 
 
-def cancel_fallen(tx: Transaction, body: Body) -> None:
-    """Cancel the elections, agreed or not, whose motions no longer stand. The caller must lock the body.
-
-    Someone who has already taken office may have acted in it, so they stay until a second person agrees a change.
-    """
-    for post in list_fallen(tx, body):
+def cancel_fallen(tx: Transaction, body: Body) -> Reseated:
+    """Cancel or undo the elections whose motions no longer stand. The caller must lock the body."""
+    ended, restored = list[Appointment](), list[Appointment]()
+    while post := next(iter(list_fallen(tx, body)), None):
         if post.state is AppointmentState.COMING:
             cancel(tx, post)
             tell_not_appointed(tx, body, post, "fell")
         else:
-            tx.update_appointment(post.id, decision=None)
-            tx.log(body.id, "sweep:appointment:questioned", {"appointment": post.id, "motion": post.decision})
-            tell_not_appointed(tx, body, post, "in-office")
+            changes = _undo_election(tx, tx.body(body.id) or body, post)
+            ended += (other for other in changes.ended if other.moved_to is None)
+            restored += changes.elected
     for handover in tx.handovers(body.id):
         if has_fallen(tx, handover.decision):
             data, asked = describe_request(tx, body, handover) | {"state": "fell"}, seconders(tx, handover)
@@ -52,6 +53,66 @@ def cancel_fallen(tx: Transaction, body: Body) -> None:
             for person in asked:
                 queue_request(tx, body, person, data)
             tell_not_appointed(tx, body, handover, "fell")
+    return Reseated(ended=tuple(ended), elected=tuple(restored))
+
+
+def _undo_election(tx: Transaction, body: Body, post: Appointment) -> Reseated:
+    """Take back an office from now on. What was done in it meanwhile stands."""
+    motion, changes, is_undone = tx.decision(post.decision or ""), Reseated(), True
+    tx.update_appointment(post.id, decision=None)
+    tx.log(body.id, "sweep:appointment:questioned", {"appointment": post.id, "motion": post.decision})
+    if motion is not None and is_office_move(post):
+        is_undone = undo_office_move(tx, body, post, tx.terms(motion.terms))
+    elif motion is not None and post.entered_at < motion.opened_at:
+        _renew(tx, tx.terms(body.terms), post, replace(post, until=_find_earlier_end(tx, post), decision=None))
+    else:
+        changes = _unseat(tx, body, post)
+    tell_not_appointed(tx, body, post, "undone" if is_undone else "in-office")
+    return changes
+
+
+def _find_earlier_end(tx: Transaction, post: Appointment) -> str:
+    """Return the last day that an officer had before their re-election, which only the audit log keeps."""
+    events = (event for kind in ("made", "renewed") for event in tx.entries_of(post.body, f"slack:appointment:{kind}"))
+    entries = (json.loads(event.bytes)["data"] for event in events)
+    days = [data.get("until", "") for data in entries if data["appointment"] == post.id]
+    return next((day for day in reversed(days) if day != post.until), "")
+
+
+def _unseat(tx: Transaction, body: Body, post: Appointment) -> Reseated:
+    """Put an officer back in their earlier place, and their predecessor back in office if they are still a member."""
+    terms, posts, seats = tx.terms(body.terms), tx.appointments(body.id), map_current_posts(tx, body.id)
+    moves = [move for move in reversed(posts) if move.moved_to and move.ended_at == post.began_at]
+    stayed = (move for move in moves if move.moved_to in seats and seats[move.moved_to].person == move.person)
+    former = next((move for move in stayed if move.place == post.place), None)
+    taken = seats[str(former.moved_to)] if former else None
+    if taken is not None and taken.began_at != post.began_at:
+        taken = None  # They had that role already, and keep it.
+    own = next((move.place for move in moves if move.person == post.person), None)
+    after = {**tx.holders(body.id), post.place: None}
+
+    def find_place() -> str | None:
+        free = find_free_seat(terms, after, find_promised(terms, posts), after=post.place)
+        return own if own in after and not after[own] else free
+
+    # Someone who won another office keeps it, unless the officer would otherwise have no place.
+    has_won_other = taken is not None and bool(taken.decision) and not has_fallen(tx, taken.decision)
+    restored = []
+    if former is not None and not (has_won_other and (own is None or find_place())):
+        after |= {post.place: former.person} | ({taken.place: None} if taken else {})
+        place = Place(body=body.id, kind=post.kind, name=post.place)
+        term = Term(since=former.since, until=former.until, agreed=former.agreed)
+        restored.append(enrol(tx, place, former.person, term, coming=True))
+    if own is not None and (seat := find_place() or (taken.place if taken and restored else None)):
+        after[seat] = post.person
+    secretaries = map_secretary_seats(tx, body.id, terms)
+    left = () if post.person in after.values() else (post,)
+    if left:
+        leave(tx, post, "term-over")
+    changes = reseat(tx, body, after, restored)
+    if restored and post.place in secretaries:
+        _pass_secretariat(tx, post.person, changes.elected[0])
+    return replace(changes, ended=(*left, *changes.ended))
 
 
 def apply_elections(tx: Transaction, body: Body) -> Reseated:

@@ -217,11 +217,13 @@ def places_due(tx: Transaction, query: SettlePlaces) -> bool:
 
 
 def list_fallen(tx: Transaction, body: Body) -> list[Appointment]:
-    """Return the current and coming appointments whose motions no longer stand."""
+    """Return the current and coming appointments whose motions no longer stand. No office ends during a meeting."""
     posts = tx.appointments(body.id)
     latest = {post.place: post for post in posts if is_office_move(post) and post.ended_why == "moved"}
     standing = (post for post in posts if post.state is not AppointmentState.ENDED or post in latest.values())
-    return [post for post in standing if has_fallen(tx, post.decision)]
+    coming = AppointmentState.COMING
+    fallen = [post for post in standing if has_fallen(tx, post.decision, is_in_office=post.state is not coming)]
+    return [post for post in fallen if post.state is coming or not is_meeting_under_way(tx, body)]
 
 
 def list_due_elections(tx: Transaction, body: Body) -> list[Appointment]:

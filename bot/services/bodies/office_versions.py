@@ -12,7 +12,17 @@ from bot.rules.days.local_times import begins
 from bot.rules.terms.offices import map_offices
 from bot.rules.terms.parts import Terms
 from bot.rules.terms.reading import TermsError, read_terms
-from bot.services.bodies.holders import cancel, leave, list_due_moves, pass_on_requests, tell_not_appointed, today
+from bot.services.bodies.holders import (
+    Place,
+    Term,
+    cancel,
+    enrol,
+    leave,
+    list_due_moves,
+    pass_on_requests,
+    tell_not_appointed,
+    today,
+)
 from bot.services.bodies.moving import map_current_posts
 from bot.services.bodies.office_moves import OFFICE_PLACES, build_terms, find_own_seat, move_office
 from bot.services.bodies.seating import LEAVES
@@ -46,6 +56,23 @@ def apply_office_moves(tx: Transaction, body: Body) -> tuple[list[Appointment], 
         pass_on_requests(tx, seats[own])
         elected.append(replace(post, state=AppointmentState.CURRENT, since=today(tx.now(), terms)))
     return elected, left
+
+
+def undo_office_move(tx: Transaction, body: Body, post: Appointment, before: Terms) -> bool:
+    """Return an office to the seat that had it `before` an election. Return False if today's terms rule that out."""
+    terms, holders = tx.terms(body.terms), tx.holders(body.id)
+    offices, seat = map_offices(terms), map_offices(before).get(post.place, "")
+    if offices.get(post.place, seat) == seat:
+        return True
+    if (written := build_terms(tx, body, terms, move_office(offices, post.place, seat))) is None:
+        return False
+    if person := holders.get(seat):
+        term = Term(since=today(tx.now(), terms), agreed=post.agreed, outgoing="")
+        move = enrol(tx, Place(body=body.id, kind=post.kind, name=post.place), person, term, coming=True)
+        tx.update_appointment(move.id, entered_by=post.entered_by)
+    else:
+        _add_versions(tx, body, post, tx.put_terms(*written))
+    return True
 
 
 def _add_versions(tx: Transaction, body: Body, post: Appointment, sha: str) -> Body:

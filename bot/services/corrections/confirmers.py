@@ -13,7 +13,8 @@ from storage.facts.record_corrections import CorrectionState, InterestChange
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from storage.facts import Decision, Meeting
+    from storage.facts import Appointment, Decision, Meeting
+    from storage.facts.bodies import Handover
     from storage.facts.record_corrections import Preview, RecordCorrection
     from storage.transaction import Transaction
 
@@ -21,7 +22,7 @@ if TYPE_CHECKING:
 def list_confirmers(
     tx: Transaction, meeting: Meeting, corrections: Sequence[RecordCorrection], preview: Preview
 ) -> tuple[str, ...]:
-    """Return who is asked. It is never an author, an objector, or someone with an interest in what would change."""
+    """Return who is asked. It is never an author, an objector, a candidate or someone with an interest in it."""
     sitting = tx.sitting(meeting.id)
     if not preview.needs_second_person or sitting is None:
         return ()
@@ -29,6 +30,9 @@ def list_confirmers(
     decisions = list(filter(None, (tx.decision(effect.decision) for effect in preview.effects)))
     concerned = {row.change.person for row in corrections if isinstance(row.change, InterestChange)}
     concerned |= {vote.person for decision in decisions for vote in tx.recorded_votes(decision.id) if vote.disowned}
+    elections = {decision.id for decision in decisions}
+    chosen: tuple[Appointment | Handover, ...] = (*tx.appointments(meeting.body), *tx.handovers(meeting.body))
+    concerned |= {change.person for change in chosen if change.decision in elections}
 
     def is_free(person: str) -> bool:
         return person not in concerned and not any(

@@ -47,6 +47,8 @@ not-appointed = Ni fydd { $who } yn cymryd y rôl hon ({ $body }): { $place }
 check-office = Bydd { $who } yn cymryd y rôl hon: { $place }.
     .title = Newid swyddog?
     .submit = Newid y swyddog
+election-undone = Ni chafodd { $who } ei ethol i’r rôl hon ({ $body }): { $place }
+    .undone = Nid yw’r cynnig yn sefyll mwyach, felly mae’r penodiad a wnaed drwyddo wedi’i ddadwneud.
 election-fell = Gwiriwch pwy sydd yn y rôl hon ({ $body }): { $place }
     .in-office = Nid yw’r cynnig a etholodd { $who } yn sefyll mwyach, ond mae eisoes yn y swydd. Gall yr ysgrifennydd benodi rhywun arall.
 

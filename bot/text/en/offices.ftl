@@ -47,6 +47,8 @@ not-appointed = { $who } will not become { $place } of { $body }
 check-office = { $who } becomes { $place }.
     .title = Change officer?
     .submit = Change officer
+election-undone = { $who } was not elected { $place } of { $body }
+    .undone = The motion no longer stands, so the appointment that it made has been undone.
 election-fell = Check who is { $place } of { $body }
     .in-office = The motion that elected { $who } no longer stands, but they have already taken office. The secretary can appoint someone else.
 

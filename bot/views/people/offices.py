@@ -56,7 +56,7 @@ def render_office_over(_brief: DecisionBrief | None, data: Data, words: Words) -
 def render_not_appointed(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     facts = {"who": person(text_of(data, "person")), "place": _get_office(data, words)}
     facts["body"] = own(text_of(data, "body_name"), 100)
-    key = "election-fell" if text_of(data, "why") == "in-office" else "not-appointed"
+    key = {"in-office": "election-fell", "undone": "election-undone"}.get(text_of(data, "why"), "not-appointed")
     return note([words.say(key, **facts), words.say(f"{key}.{text_of(data, 'why')}", **facts)])
 
 

@@ -244,12 +244,9 @@ async def test_an_election_that_is_corrected_to_not_carried(world, tmp_path, sta
     assert await audit(world, tmp_path) == ""
     approvers = () if stage == "asked" else (BOB,)
     told = [(message["to"], message["data"]["why"]) for message in await world.parcels("not-appointed")]
-    assert told == [(person, stage if stage == "in-office" else "fell") for person in (*approvers, CAT, SECRETARY)]
-    if stage == "in-office":
-        await elect(world, ANN)
-    else:
-        late = await world.do(answer_handover, AnswerHandover, BOB, handover=request.handover, agree=True)
-        refused(late, "already-answered")
+    assert told == [(person, "undone" if stage == "in-office" else "fell") for person in (*approvers, CAT, SECRETARY)]
+    late = await world.do(answer_handover, AnswerHandover, BOB, handover=request.handover, agree=True)
+    refused(late, "already-answered")
     assert await read_seats(world) == FIVE
 
 

@@ -86,7 +86,7 @@ def told(own):
     yield "members-changed", {**body, **place, "ended": False}
     yield "office-over", {**body, **place, "stays_as": own}
     yield "check-members", {**body, "body_id": "B0"}
-    yield from (("not-appointed", {**body, **place, "why": why}) for why in ("fell", "no-place", "in-office"))
+    yield from (("not-appointed", {**body, **place, "why": why}) for why in ("fell", "no-place", "in-office", "undone"))
     told = [["reading", "3.1.1", own], ["part", "", "tie"], ["question", "2.2", own]]
     balances = [["cluster-2026-1", name, cause.value] for cause in Cause for name in (own, "")]
     yield "balances-changed", {**body, "changes": balances}
