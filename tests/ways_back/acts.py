@@ -85,7 +85,7 @@ _UNDONE = {
     "enter_again > enter_again": "tests/write_ups/test_changed_decisions.py::test_the_minutes_are_the_same_as_without_the_slips",
     "remove_motion go_back_to_motion > put_or_note": "tests/write_ups/test_changed_decisions.py::test_the_minutes_are_the_same_as_without_the_slips",
     "correct_ticks > correct_ticks": "corrections/test_own_entries.py::test_two_names_are_swapped_without_losing_the_quorum",
-    "save_attendance > save_attendance": "corrections/test_own_entries.py::test_a_tick_is_undone_by_giving_apologies",
+    "save_attendance > correct_ticks": "corrections/test_own_entries.py::test_a_tick_is_undone_by_saying_that_the_list_was_wrong",
     "change_recorded_interest > record_interest": "corrections/test_own_entries.py::test_an_interest_that_was_removed_can_be_recorded_again",
     "backdate_arrivals > save_corrections": "corrections/test_late_entries.py::test_a_member_who_was_left_out_was_there_for_the_declarations",
     "note_self > save_corrections": "test_undoing.py::test_attendance_is_corrected_however_it_was_entered[self]",

@@ -9,11 +9,12 @@ from unittest.mock import AsyncMock, patch
 from bot.delivery import outbox
 from bot.handlers.meetings import own_minutes
 from bot.services.read_models.documents import Document
+from bot.services.record.outcomes import ended
 from bot.terms.reading import read_terms_data
 from tests.support.databases import sqlite_url
 from tests.support.stories.workspace import open_workspace
 from tests.support.writers.uploaded import make_word
-from tests.write_ups.meetings.committees import fill_seats
+from tests.write_ups.meetings.committees import ANN, CLUSTER, CLUSTER_FILL, CLUSTER_SEATS, fill_seats
 from tests.write_ups.meetings.playing import DELAY, ZONE, Committee, Story
 from tests.write_ups.meetings.record import Record
 from tests.write_ups.meetings.secretary import Secretary
@@ -26,13 +27,24 @@ SEATS = {
 }
 
 
-@asynccontextmanager
-async def open_write_up(folder, agenda, model="council", delay=DELAY, fill=None, **details):
+def open_write_up(folder, agenda, model="council", delay=DELAY, fill=None, **details):
     """Yield the committee, and the secretary's screen before she has opened it. `details` are fields of `Story`."""
     terms = read_terms_data(model)
     defaults = {blank["name"]: blank["answers"][0]["name"] for blank in terms["blanks"]}
     about = {"name": "Sampleton", "terms": terms, "fill": defaults | (fill or {}), "seats": fill_seats(SEATS[model])}
     story = Story(**about, starts=STARTS, agenda=tuple(agenda), enter=AsyncMock(), events=(), **details)
+    return _open(folder, story, delay)
+
+
+def open_cluster_write_up(folder, agenda, delay=DELAY):
+    """Like `open_write_up`, for a cluster of 12 members."""
+    about = {"name": "Sampleton", "terms": CLUSTER, "fill": CLUSTER_FILL, "seats": fill_seats(CLUSTER_SEATS)}
+    about |= {"caller": ANN, "has_signatory": True}
+    return _open(folder, Story(**about, starts=STARTS, agenda=tuple(agenda), enter=AsyncMock(), events=()), delay)
+
+
+@asynccontextmanager
+async def _open(folder, story, delay):
     begins = (STARTS - timedelta(weeks=4)).astimezone(UTC)
     with patch.object(outbox.Delivery, "run", AsyncMock()), patch("bot.app.list_jobs", return_value=[]):
         async with open_workspace(sqlite_url(folder), story=False, begins=begins) as workspace:
@@ -74,3 +86,14 @@ async def read_states(committee: Committee) -> dict[str, str]:
     """Return the state of each item, by its title or, if it has none, its type."""
     items = await committee.read(lambda tx: tx.items(committee.meeting))
     return {item.title or item.standing or item.kind.value: item.state.value for item in items}
+
+
+async def read_results(committee: Committee) -> dict[str, tuple[str, int, int]]:
+    """Return the result, the votes in favour and the number present for each item's motion, by the item's title."""
+
+    def read(tx):
+        outcomes = {tx.item(row.item).title: ended(tx, tx.decision(row.decision)) for row in tx.tabled_at(meeting)}
+        return {title: (row.result.value, row.votes_for, row.present) for title, row in outcomes.items() if row}
+
+    meeting = committee.meeting
+    return await committee.read(read)

@@ -24,7 +24,7 @@ async def test_someone_who_was_ticked_by_mistake_was_never_there(tmp_path, route
             await screen.choose("mistake", CAT)
             await screen.submit(state="sent apologies")
         else:
-            await screen.submit(apologies=[CAT])
+            await screen.submit(apologies=[CAT], why="wrong")
         assert screen.taps - before <= MAX_TAPS
         await close(screen, untouched="Dealt with")
         minutes = (await read_record(council)).part_one

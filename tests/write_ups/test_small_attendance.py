@@ -2,27 +2,15 @@
 
 from __future__ import annotations
 
-from datetime import UTC, timedelta
-from unittest.mock import AsyncMock, patch
-
 import pytest
 
-from bot.delivery import outbox
-from tests.support.databases import sqlite_url
-from tests.support.stories.workspace import open_workspace
 from tests.write_ups.meetings.committees import (
-    ANN,
-    CLUSTER,
-    CLUSTER_FILL,
-    CLUSTER_SEATS,
     DAN,
     EVE,
     FAY,
     GUS,
-    fill_seats,
 )
-from tests.write_ups.meetings.playing import DELAY, Committee, Story
-from tests.write_ups.models import STARTS, close, read_record
+from tests.write_ups.models import close, open_cluster_write_up, read_record
 
 pytestmark = pytest.mark.e2e
 SIX = ("lead", "gp", "pharmacy", "dental", "optometry", "development-manager")
@@ -31,24 +19,14 @@ SIX = ("lead", "gp", "pharmacy", "dental", "optometry", "development-manager")
 @pytest.fixture
 async def write_up(tmp_path):
     """The dentist has left the room for Rooms, which leaves a bare quorum. No one else declared an interest."""
-    about = {"name": "Sampleton", "terms": CLUSTER, "fill": CLUSTER_FILL, "seats": fill_seats(CLUSTER_SEATS)}
-    about |= {"caller": ANN, "has_signatory": True}
-    story = Story(**about, starts=STARTS, agenda=("Rooms", "Rota"), enter=AsyncMock(), events=())
-    begins = (STARTS - timedelta(weeks=4)).astimezone(UTC)
-    with patch.object(outbox.Delivery, "run", AsyncMock()), patch("bot.app.list_jobs", return_value=[]):
-        async with open_workspace(sqlite_url(tmp_path), story=False, begins=begins) as workspace:
-            cluster = Committee(workspace, story)
-            await cluster.prepare(is_late=True)
-            await cluster.move_to(STARTS + DELAY)
-            screen = cluster.open_screen()
-            screen.uses_agenda = True
-            await screen.start(*SIX, "ahp")
-            await screen.tap_row("Rooms", "Record interest")
-            await screen.submit(member=DAN, kind="Personal", nature="Works there", ruling="Left the room")
-            await screen.add_decision("Rooms", "That the clinic move upstairs.")
-            await screen.submit(interests="none")
-            await screen.submit()
-            yield cluster, screen
+    async with open_cluster_write_up(tmp_path, ("Rooms", "Rota")) as (cluster, screen):
+        await screen.start(*SIX, "ahp")
+        await screen.tap_row("Rooms", "Record interest")
+        await screen.submit(member=DAN, kind="Personal", nature="Works there", ruling="Left the room")
+        await screen.add_decision("Rooms", "That the clinic move upstairs.")
+        await screen.submit(interests="none")
+        await screen.submit()
+        yield cluster, screen
 
 
 async def test_swapping_two_names_leaves_no_trace(write_up):

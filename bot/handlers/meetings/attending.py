@@ -103,8 +103,8 @@ async def note_attendance(desk: HandlerContext, tap: Interaction) -> Answer:
         return await _settle_departures(desk, tap)
     (was_present, present), (was_away, away) = (_read_ticked(tap, name) for name in (HERE, APOLOGIES))
     _, from_start = _read_ticked(tap, FROM_START)
-    present |= from_start
-    gone = was_present - present - away
+    present = (present | from_start) - (was_present & (away - was_away))
+    gone = was_present - present
     if errors := _check_changes(tap, (present - was_present) & (away - was_away), gone, await desk.words(tap)):
         return {"response_action": "errors", "errors": errors}
     meeting = await desk.read(named_meeting, MeetingQuery(act=tap.act, meeting=tap.value, reader=tap.act.person))
@@ -115,9 +115,8 @@ async def note_attendance(desk: HandlerContext, tap: Interaction) -> Answer:
         text = (await desk.words(tap)).say("attendance-cover.needed")
         return {"response_action": "errors", "errors": dict.fromkeys(unanswered, text)}
     present = (present & was_present) | added
-    excused = _add_other_capacities(meeting, tap, (was_present - present) & away)
     gone = _add_other_capacities(meeting, tap, gone)
-    was_present |= gone | excused
+    was_present |= gone
     staying = _map_staying_deputies(meeting, present, added)
     if tap.entered(views.WHY) == views.WAS_WRONG:
         states = dict.fromkeys((was_present - present) | (was_away - away), PresenceState.EXPECTED)
@@ -127,8 +126,8 @@ async def note_attendance(desk: HandlerContext, tap: Interaction) -> Answer:
     members_left = gone.intersection(meeting.displaced)
     gone -= members_left
     seats = {seat.removeprefix(DEPUTY): "left" for seat in was_present - present - members_left}
-    seats |= {seat.removeprefix(DEPUTY): "expected" for seat in excused}
-    seats |= dict.fromkeys(was_away - away, "expected") | dict.fromkeys(away - was_away, "apologies")
+    still_away = {row.seat or guest_key(row.person) for row in meeting.brief.presences if row.state == "apologies"}
+    seats |= dict.fromkeys((was_away - away) & still_away, "expected") | dict.fromkeys(away - was_away, "apologies")
     arriving = {value for value in present if value.startswith(ARRIVING)}
     seats |= dict.fromkeys(present - was_present - arriving, "present")
     seats |= {guest_key(who): "present" for seat, who in staying.items() if (seat, who) in meeting.ruled_deputies}
@@ -174,7 +173,7 @@ async def _save_lists(desk: HandlerContext, tap: Interaction, changes: NoteOther
 
 
 def _check_changes(tap: Interaction, both: set[str], gone: set[str], words: Words) -> dict[str, str]:
-    """Return the form's errors. `both` were added to both lists, and `gone` were present and are now on neither."""
+    """Return the form's errors. `both` were added to both lists, and `gone` were removed from Present."""
     if both:
         names = [option["text"]["text"] for option in _find_element(tap, HERE)["options"] if option["value"] in both]
         return {APOLOGIES: words.say("attendance-both", names=words.listing(names))}

@@ -44,6 +44,7 @@ from bot.services.petitions.meeting_requests import AskingQuery, MeetingAsked, w
 from bot.services.petitions.single_requests import RequestQuery, find_request
 from bot.services.read_models.meeting import MeetingBrief
 from bot.services.read_models.meetings import MeetingsQuery, meetings_listed
+from bot.text import Words
 from bot.views.components import pages
 from bot.views.components.blocks import Message
 from bot.views.meetings import forms as meeting_forms
@@ -234,8 +235,12 @@ async def note_me(desk: HandlerContext, tap: Interaction) -> Answer:
         return None
     is_shown = state in AHEAD and await _will_show_reply(desk, tap)
     if not (is_shown or isinstance(result, Refusal)):
-        await desk.send_ephemeral(tap, (await desk.words(tap)).say(f"noted-{state.value}"))
+        await desk.send_ephemeral(tap, _describe_reply(state, result, await desk.words(tap)))
     return None
+
+
+def _describe_reply(state: PresenceState, result: Noted, words: Words) -> str:
+    return words.say("noted-left" if result.has_left else f"noted-{state.value}")
 
 
 async def _will_show_reply(desk: HandlerContext, tap: Interaction) -> bool:
@@ -281,7 +286,9 @@ async def type_me(desk: HandlerContext, tap: Interaction) -> Answer:
         return brief
     words = await desk.words(tap)
     result = await desk.run(note_self, NoteSelf(act=tap.act, meeting=brief.meeting.id, state=state))
-    return None if isinstance(result, Refusal) else append_meeting_name(brief, words.say(f"noted-{state.value}"), words)
+    if isinstance(result, Refusal):
+        return None
+    return append_meeting_name(brief, _describe_reply(state, result, words), words)
 
 
 async def start(desk: HandlerContext, tap: Interaction) -> Answer:

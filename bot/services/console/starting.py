@@ -250,9 +250,10 @@ def start_meeting(tx: Transaction, command: StartMeeting) -> Noted | Refusal | F
     if any(entry.is_recorded for entry in expected):
         correct_opening_list(tx, meeting.meeting, _list_differences(meeting, expected, arrived))
     wrongly_recorded = (entry for entry in expected if entry.is_recorded and entry not in arrived)
-    seats = {entry.seat or entry.key: PresenceState.EXPECTED.value for entry in wrongly_recorded}
+    if never_there := {entry.seat or entry.key: PresenceState.EXPECTED.value for entry in wrongly_recorded}:
+        note_others(tx, NoteOthers(act=act, meeting=command.meeting, seats=never_there))
     excused = (entry for entry in expected if entry.key in command.apologies and not entry.is_deputy)
-    seats |= {entry.key: PresenceState.APOLOGIES.value for entry in excused if entry not in arrived}
+    seats = {entry.key: PresenceState.APOLOGIES.value for entry in excused if entry not in arrived}
     present = tx.present_seats(command.meeting)
     if not lists_secretaries and not any(entry in arrived for entry in own):
         seats = _mark_absent_secretary(tx, meeting, own) | seats

@@ -14,7 +14,12 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.terms.counting_seats import map_second_seats
 from bot.services.alternates.absence_messages import set_apologies_sent
 from bot.services.alternates.at_meetings import gives_way, may_act_here, named_since, put_out, take_seat, vouch
-from bot.services.alternates.seat_returns import follow_rulings, is_replaced, return_vacated_seats
+from bot.services.alternates.seat_returns import (
+    follow_rulings,
+    is_replaced,
+    map_displaced_members,
+    return_vacated_seats,
+)
 from bot.services.alternates.settling_cover import settle_cover
 from bot.services.common.cover import list_meeting_cover
 from bot.services.common.messages import refresh_card
@@ -86,7 +91,8 @@ class NoteSelf:
 class NoteOthers:
     """Other people's attendance. `seats` maps a seat or place to its new state; an empty state changes nothing.
 
-    For someone who was marked present, `apologies` and `expected` mean that they were never there, unlike `left`.
+    For someone who was marked present, `apologies` means that they have left. Only `expected` says that they were
+    never there, so it must come from an explicit answer.
     """
 
     act: Act
@@ -118,11 +124,14 @@ class Noted:
     presiding: str
     doubts: tuple[str, ...] = ()
     """The seats or guests just removed, who may have left or may have been marked present by mistake."""
+    has_left: bool = False
+    """The acting user recorded their own departure, perhaps by sending apologies."""
 
 
 def note_self(tx: Transaction, command: NoteSelf, *, is_for_period: bool = False) -> Noted | Refusal:
     """Record that the acting user is present or has left, or, before the meeting, will attend or sends apologies.
 
+    Apologies from someone who has been there mean that they have left.
     `is_for_period` means that this is part of starting or ending an absence, which has its own confirmation.
     """
     meeting = load_meeting(tx, command.meeting)
@@ -130,6 +139,8 @@ def note_self(tx: Transaction, command: NoteSelf, *, is_for_period: bool = False
         return refuse_unknown("no-such-meeting-here")
     person = command.act.person
     seat, state = own_place(tx, meeting, person, command.state)
+    if state is PresenceState.APOLOGIES and has_attended(tx, meeting, person):
+        state = PresenceState.LEFT
     finding = _check_own_reply(tx, meeting, command, seat, state)
     if finding is not None:
         return refuse_at(tx, "presence", finding, meeting)
@@ -154,7 +165,12 @@ def note_self(tx: Transaction, command: NoteSelf, *, is_for_period: bool = False
     _start_deputising(tx, meeting, seat, state, now)
     if state is PresenceState.EXPECTED and not was_away:
         limit_to_own_messages(tx, meeting, person)
-    return noted(tx, meeting)
+    return replace(noted(tx, meeting), has_left=state is PresenceState.LEFT)
+
+
+def has_attended(tx: Transaction, meeting: MeetingFacts, person: str) -> bool:
+    """Return whether someone has been at a meeting. Their apologies then say nothing about what it has done so far."""
+    return any(who == person for _, who in find_attenders(tx, meeting.meeting.id))
 
 
 def _record_attending(tx: Transaction, meeting: MeetingFacts, member: str) -> None:
@@ -174,6 +190,8 @@ def _check_own_reply(
         finding = out_of_phase(meeting, Phase.AHEAD)
     elif finding is None and command.state is not PresenceState.APOLOGIES:
         finding = _check_timing(meeting, tx.now())
+    elif finding is None and state is PresenceState.LEFT:
+        finding = dispersed(meeting.terms, meeting.meeting, tx.now())
     finding = finding or _check_seat_free(meeting, seat, person)
     if finding is None and command.state is PresenceState.PRESENT:
         covered = _find_seat_to_cover(tx, meeting, person) if state is PresenceState.PRESENT else ""
@@ -284,6 +302,7 @@ def note_others(tx: Transaction, command: NoteOthers) -> Noted | Refusal:
         return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "attendance", meeting, command.act.person)
     changes = _merge_second_seats(meeting, {seat: state for seat, state in command.seats.items() if state})
+    changes, excused = _read_apologies(tx, meeting, changes)
     if finding is None:
         finding = next(
             (
@@ -307,8 +326,7 @@ def note_others(tx: Transaction, command: NoteOthers) -> Noted | Refusal:
             note(tx, meeting, place, places[seat], PresenceState.ATTENDING if is_present else state, now)
         elif (holder := meeting.holders.get(seat)) is not None:
             occupant = meeting.there.get(seat, holder)
-            is_mistake = state is PresenceState.EXPECTED or (occupant == holder and state in NOT_THERE)
-            if is_mistake and (seat, occupant) in attenders:
+            if state is PresenceState.EXPECTED and (seat, occupant) in attenders:
                 dispute_attendance(tx, meeting.meeting.id, seat, occupant)
             with _offer_freed_places(tx, meeting):
                 _note_seat(tx, meeting, seat, state, now, has_occupant_left=seat in command.departed)
@@ -317,9 +335,33 @@ def note_others(tx: Transaction, command: NoteOthers) -> Noted | Refusal:
     stays = {stay.seat or guest_key(stay.person): stay for stay in doubtful}
     for stay in (stays[seat] for seat in command.departed if seat in stays):
         note(tx, meeting, stay.seat, stay.person, PresenceState.LEFT, now)
-    _note_members_left(tx, meeting, command.members_left)
+    _note_members_left(tx, meeting, sorted({*command.members_left, *excused}))
     doubts = tuple(seat for seat in removed if seat in stays)
     return replace(noted(tx, meeting, is_attendance_taken=True), doubts=doubts)
+
+
+def _read_apologies(
+    tx: Transaction, meeting: MeetingFacts, changes: Mapping[str, str]
+) -> tuple[dict[str, str], set[str]]:
+    """Turn the apologies of anyone who is there into a departure, and drop those of anyone who has already left.
+
+    A member's apologies say nothing about a deputy in their seat. Any such member who is there is returned separately.
+    """
+    excused = {key for key, state in changes.items() if state == PresenceState.APOLOGIES}
+    if not excused:
+        return dict(changes), set()
+    people = {**_find_places(tx, meeting), **meeting.holders}
+    present = load_attendance_list(tx, meeting.meeting.id).present
+    result = dict(changes)
+    for key in excused:
+        if (person := people.get(key)) is None:
+            continue
+        occupant = present.get(person if key.startswith(GUEST) else key)
+        if occupant == person:
+            result[key] = PresenceState.LEFT
+        elif occupant is not None or has_attended(tx, meeting, person):
+            del result[key]
+    return result, excused.intersection(map_displaced_members(tx, meeting))
 
 
 def _note_members_left(tx: Transaction, meeting: MeetingFacts, seats: Collection[str]) -> None:

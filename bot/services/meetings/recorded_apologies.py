@@ -11,7 +11,7 @@ from bot.services.common.fields import FieldErrors
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.meetings.apologies import ask_absent, sent_apologies
-from bot.services.meetings.attendance import Noted, note_reply, noted, own_place
+from bot.services.meetings.attendance import Noted, has_attended, note_reply, noted, own_place
 from bot.services.people.at_meeting import change, load_meeting, refuse_at, tell_at, unfit_at
 from bot.services.people.attendance import load_attendance_list
 from storage.facts import Act, MandateKind, PresenceState, SittingState
@@ -81,7 +81,7 @@ def record_apologies(tx: Transaction, command: RecordApologies) -> Noted | Refus
         note_reply(tx, meeting, seat, person, state, tx.now())
         tell_at(tx, "absent-asked", meeting, person, tx.new_id(), seat=seat)
     for person in dict.fromkeys(command.people):
-        if not sent_apologies(tx, meeting, person):
+        if not (sent_apologies(tx, meeting, person) or has_attended(tx, meeting, person)):
             _record(tx, meeting, person)
     return noted(tx, meeting)
 

@@ -24,7 +24,7 @@ from bot.services.decisions.presence_counted import list_counted_at
 from bot.services.decisions.presence_denied import Deny, deny
 from bot.services.matters.headings import find_motion_scope, find_scope
 from bot.services.meetings.apologies import sent_apologies
-from bot.services.meetings.attendance import note, noted
+from bot.services.meetings.attendance import has_attended, note, noted
 from bot.services.meetings.proxy_votes import (
     ITEM_FIELD,
     ProxyVotesLodged,
@@ -138,7 +138,7 @@ def _lodge(  # noqa: PLR0917 - the parts of one checked form
     if stored.is_removed:
         _remove_proxy(tx, meeting, mandate)
         return ProxyVotesLodged(count=0, is_removed=True, mandate=mandate.id)
-    if not sent_apologies(tx, meeting, command.member):
+    if not (sent_apologies(tx, meeting, command.member) or has_attended(tx, meeting, command.member)):
         meeting = meeting if meeting.stored else change(tx, meeting, called_at=tx.now())
         note(tx, meeting, mandate.seat, command.member, PresenceState.APOLOGIES, _date_reply(tx, meeting))
     if not has_begun(tx, meeting):

@@ -91,11 +91,12 @@ async def test_a_correction_that_waited_keeps_a_later_departure(world):
     assert SEAT not in await world.look(lambda tx: tx.present_seats(meeting))
 
 
-async def test_a_tick_is_undone_by_giving_apologies(world):
+async def test_a_tick_is_undone_by_saying_that_the_list_was_wrong(world):
     meeting, item, _ = await begin(world, 8)
     accepted(await world.do(save_attendance, NoteOthers, SECRETARY, meeting=meeting, seats={"dental": "present"}))
     motion = await count_hands(world, meeting, item, is_in_slack=False)
-    accepted(await world.do(save_attendance, NoteOthers, SECRETARY, meeting=meeting, seats={"dental": "apologies"}))
+    ticks = (("dental", PEOPLE["dental"], PresenceState.APOLOGIES),)
+    assert accepted(await world.do(correct_ticks, CorrectTicks, SECRETARY, meeting=meeting, ticks=ticks)).is_saved
     assert await get_count(world, motion) == ("lost", 8, 0)
 
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
+
 import pytest
 
 from bot.rules.facts.findings import Refusal
@@ -14,10 +16,13 @@ from bot.services.read_models.explanation import VerifyQuery, verify
 from storage.facts import PresenceState
 from tests.services.conflicts.denying import hands
 from tests.services.meetings.helpers.everybody_heard import gives_proxy, sits
+from tests.services.meetings.helpers.one_line_each import finish
 from tests.support.services.alternates.acting_here import acts
 from tests.support.services.alternates.alternate_confirmations import named
 from tests.support.services.inbox import Inbox
 from tests.support.services.meeting_world import HELD, LEAD, called, close, gathered, here, look, matters, put
+from tests.support.services.meetings.proxy_world import lodge, plan
+from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
 
 TENTH = SEATS[9]
@@ -45,7 +50,7 @@ async def list_attenders(world, meeting):
     return {stay.person for stay in (await world.look(lambda tx: load_attendance(tx, meeting))).stays}
 
 
-@pytest.mark.parametrize("states", [["apologies"], ["expected"], ["left", "apologies"], ["left", "expected"]], ids=str)
+@pytest.mark.parametrize("states", [["expected"], ["left", "expected"], ["apologies", "expected"]], ids=str)
 async def test_the_hand_of_someone_who_was_never_there_does_not_count(world, states):
     meeting = await gathered(world, SEATS[1:10])
     decision = await put_spending(world, meeting)
@@ -57,15 +62,43 @@ async def test_the_hand_of_someone_who_was_never_there_does_not_count(world, sta
     assert [notice["to"] for notice in await world.parcels("ballot-void")] == [PEOPLE[TENTH]]
 
 
-async def test_the_member_can_make_the_correction_by_sending_apologies(world):
+async def test_a_member_who_sends_apologies_during_a_vote_has_left_and_keeps_their_hand(world):
     meeting = await gathered(world, SEATS[1:10])
     decision = await put_spending(world, meeting)
     await hands(world, decision)
-    await here(world, meeting, TENTH, PresenceState.APOLOGIES)
-    assert await count(world, decision) == ("lost", 8)
+    assert (await here(world, meeting, TENTH, PresenceState.APOLOGIES)).has_left
+    assert TENTH not in await world.look(lambda tx: tx.present_seats(meeting))
+    assert await count(world, decision) == ("carried", 9)
 
 
-@pytest.mark.parametrize(("is_personal", "state"), [(False, "left"), (True, "apologies"), (True, "expected")])
+async def test_apologies_that_are_sent_during_a_later_write_up_are_refused(world):
+    meeting = await gathered(world, SEATS[1:10])
+    world.now += timedelta(days=2)
+    refused(await here(world, meeting, TENTH, PresenceState.APOLOGIES), "meeting-dispersed")
+    assert not (await here(world, meeting, SEATS[10], PresenceState.APOLOGIES)).has_left
+    assert TENTH in await world.look(lambda tx: tx.present_seats(meeting))
+
+
+async def test_a_members_apologies_do_not_remove_their_deputy(world):
+    meeting = await gathered(world, SEATS[1:9])
+    await named(world, meeting, TENTH)
+    await acts(world, meeting, TENTH)
+    await mark(world, meeting, TENTH, "apologies")
+    assert (await world.look(lambda tx: tx.present_seats(meeting)))[TENTH] == COLLEAGUE
+
+
+async def test_proxy_votes_from_a_member_who_has_left_do_not_turn_their_attendance_into_apologies(world):
+    meeting, first, second = await plan(world)
+    await sits(world, meeting, LEAD, SEATS[1:10])
+    await finish(world, first)
+    await mark(world, meeting, "dental", "left")
+    accepted(await lodge(world, meeting, {second: "for"}))
+    assert PEOPLE["dental"] in await list_attenders(world, meeting)
+
+
+@pytest.mark.parametrize(
+    ("is_personal", "state"), [(False, "left"), (False, "apologies"), (True, "apologies"), (True, "expected")]
+)
 async def test_a_personal_vote_and_the_hand_of_someone_who_left_still_count(world, is_personal, state):
     meeting = await gathered(world, SEATS[1:10])
     decision = await put_spending(world, meeting)
@@ -80,7 +113,7 @@ async def test_the_hand_can_be_recorded_again_if_the_correction_was_the_mistake(
     meeting = await gathered(world, SEATS[1:10])
     decision = await put_spending(world, meeting)
     await hands(world, decision)
-    await mark(world, meeting, TENTH, "apologies")
+    await mark(world, meeting, TENTH, "expected")
     await mark(world, meeting, TENTH, "present")
     await hands(world, decision)
     assert await count(world, decision) == ("carried", 9)
@@ -88,7 +121,7 @@ async def test_the_hand_can_be_recorded_again_if_the_correction_was_the_mistake(
 
 @pytest.mark.parametrize(
     ("present", "state", "is_disputed"),
-    [(10, "expected", True), (10, "apologies", True), (10, "left", False), (11, "expected", False)],
+    [(10, "expected", True), (10, "apologies", False), (10, "left", False), (11, "expected", False)],
 )
 async def test_a_closed_vote_keeps_its_hands_but_is_disputed_if_they_decided_it(world, present, state, is_disputed):
     meeting = await gathered(world, SEATS[1:present])
@@ -125,7 +158,7 @@ async def test_a_hand_raised_for_a_proxy_goes_with_its_holder(world):
     await sits(world, meeting, LEAD, SEATS[1:10])
     decision = await put_spending(world, meeting)
     await hands(world, decision)
-    await mark(world, meeting, "gp", "apologies")
+    await mark(world, meeting, "gp", "expected")
     assert await count(world, decision) == ("lost", 8)
 
 
@@ -144,13 +177,13 @@ async def test_a_deputy_who_was_never_there_can_be_removed_unless_they_voted_per
     assert (COLLEAGUE in await list_attenders(world, meeting)) is is_personal
 
 
-@pytest.mark.parametrize("state", ["left", "apologies", "expected"])
-async def test_the_secretary_can_be_removed_with_other_changes(world, state):
+@pytest.mark.parametrize(("state", "stored"), [("left", "left"), ("apologies", "left"), ("expected", "expected")])
+async def test_the_secretary_can_be_removed_with_other_changes(world, state, stored):
     meeting = await called(world)
     world.now = HELD
     await world.do(begin, Begin, SECRETARY, meeting=meeting)
     seats = {guest_key(SECRETARY): state, "gp": "present"}
     await world.do(note_others, NoteOthers, SECRETARY, meeting=meeting, seats=seats)
     brief = await look(world, meeting, SECRETARY)
-    assert {entry.person: entry.state for entry in brief.presences} == {SECRETARY: state, PEOPLE["gp"]: "present"}
-    assert (SECRETARY in {stay.person for stay in brief.attendance.stays}) is (state == "left")
+    assert {entry.person: entry.state for entry in brief.presences} == {SECRETARY: stored, PEOPLE["gp"]: "present"}
+    assert (SECRETARY in {stay.person for stay in brief.attendance.stays}) is (stored == "left")

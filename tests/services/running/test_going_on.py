@@ -105,7 +105,7 @@ async def test_a_meeting_that_never_had_its_quorum_does_not(world):
 async def test_nor_does_one_at_which_people_were_noted_by_mistake(world):
     await with_quorum(world, to_go_on=THREE)
     meeting = await gathered(world)
-    await world.do(note_others, NoteOthers, LEAD, meeting=meeting, seats=dict.fromkeys(SEVEN[2:], "apologies"))
+    await world.do(note_others, NoteOthers, LEAD, meeting=meeting, seats=dict.fromkeys(SEVEN[2:], "expected"))
     assert isinstance(await put(world, meeting), Refusal)
 
 

@@ -145,6 +145,13 @@ class Secretary(Console):
         await self.tap_row(title, "Decision")
         await self.submit(next="agreed", text=motion, **cost)
 
+    async def add_vote(self, title: str, motion: str, **cost: str) -> None:
+        """From the agenda, record a show of hands with names, in which everyone is in favour."""
+        await self.tap_row(title, "Decision")
+        await self.move(title, motion, "hands", **cost)
+        await self.name_voters("for")
+        await self.submit()
+
     async def add_deferral(self, title: str, **until: str) -> None:
         await self.tap_row(title, "Defer")
         await self.submit(**until)
