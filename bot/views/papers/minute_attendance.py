@@ -313,6 +313,7 @@ def _add_details(name: str, details: Sequence[str], words: Words) -> str:
 def _describe_times(stays: Sequence[Stay], brief: MeetingBrief, words: Words) -> list[str]:
     """Say from which item someone was present, which items they missed, and when they left."""
     stays, moments = brief.attendance.join_swaps(stays), list_moments(brief)
+    stays_on = _is_still_in_room(stays, moments, brief)
     if moments != sorted(moments):
         stays, moments = _follow_corrected_order(stays, moments)
     since, until, is_timed = stays[0].since, stays[-1].until, not stays[-1].is_corrected
@@ -337,7 +338,7 @@ def _describe_times(stays: Sequence[Stay], brief: MeetingBrief, words: Words) ->
     if missed := _list_missed(stays, between, attended, brief):
         details.append(words.say("minute-missed-items", items=cite_positions(missed, brief, words)))
     if until is not None:
-        key = "minute-until" if stays[-1].handed_over else "minute-left"
+        key = "minute-until" if stays[-1].handed_over or stays_on else "minute-left"
         if between:
             following = next((moment.number for moment in moments if moment.at > until), None)
             when, facts = _place_departure(between[-1].number, following, brief, words)
@@ -345,6 +346,16 @@ def _describe_times(stays: Sequence[Stay], brief: MeetingBrief, words: Words) ->
         else:
             details.append(_say_with_time(key, until if is_timed else None, brief, words))
     return details
+
+
+def _is_still_in_room(stays: Sequence[Stay], moments: Sequence[Moment], brief: MeetingBrief) -> bool:
+    """Return whether someone only gave up a seat or place when these stays ended, and remained in another capacity."""
+    own = brief.attendance.join_swaps(stay for stay in brief.attendance.stays if stay.person == stays[0].person)
+    ends = [stay.until for stay in stays if stay.until is not None]
+    if moments != sorted(moments):  # The stay that ended last is the one at the latest item, whenever it was entered.
+        last = next((stay for moment in reversed(moments) for stay in stays if stay.covers(moment.at)), stays[-1])
+        ends = [last.until] if last.until else []
+    return bool(ends) and any(stay.covers(ends[-1] + JUST_AFTER) for stay in own)
 
 
 def _list_missed(
