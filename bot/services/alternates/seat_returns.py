@@ -56,11 +56,12 @@ def return_seats(tx: Transaction, meeting: MeetingFacts, item: str, covers: Coll
 
     A deputy stays if they may vote instead on that item too, or still have a casting vote to give. One who is already
     in the room takes the seat of a member whom a ruling on that item replaces. No seat changes hands during a vote.
+    If the member has said meanwhile that they are leaving, the seat is left empty.
     """
     if meeting.sitting.state is not SittingState.SITTING or meeting.terms.alternates is None:
         return meeting
-    displaced = map_displaced_members(tx, meeting)
-    if not (displaced or list_declared_at(tx, meeting.meeting.id)) or open_at(tx, meeting.meeting.id):
+    displaced, departed = map_displaced_members(tx, meeting), map_departed_members(tx, meeting)
+    if not (displaced or departed or list_declared_at(tx, meeting.meeting.id)) or open_at(tx, meeting.meeting.id):
         return meeting
     following = tx.item(item) if item else None
     interests = list_item_interests(tx, following, covers) if following else ()
@@ -68,8 +69,20 @@ def return_seats(tx: Transaction, meeting: MeetingFacts, item: str, covers: Coll
     for seat, member in displaced.items():
         if seat not in meeting.there or not (member in replaced or _has_casting_vote(tx, meeting, seat)):
             store_presence(tx, meeting, seat, member, PresenceState.PRESENT, now=tx.now())
+    for seat, member in departed.items():
+        if not (member in replaced or _has_casting_vote(tx, meeting, seat)):
+            unseat_deputy(tx, meeting, seat, tx.now())
     meeting = replace(meeting, there=tx.present_seats(meeting.meeting.id))
     return _seat_deputies(tx, meeting, item, interests) if replaced else meeting
+
+
+def unseat_deputy(tx: Transaction, meeting: MeetingFacts, seat: str, now: datetime) -> None:
+    """Empty a seat. Its deputy has not left, and so stays in attendance."""
+    deputy = meeting.there[seat]
+    store_presence(tx, meeting, seat, deputy, PresenceState.LEFT, now=now)
+    if deputy not in load_attendance_list(tx, meeting.meeting.id).present.values():
+        place = next((place for place, person in tx.attendees(meeting.body.id).items() if person == deputy), "")
+        store_presence(tx, meeting, place, deputy, PresenceState.ATTENDING, now=now)
 
 
 def is_replaced(tx: Transaction, item_id: str, member: str) -> bool:
@@ -155,6 +168,29 @@ def map_displaced_members(tx: Transaction, meeting: MeetingFacts, until: datetim
     last = {entry.seat: entry for entry in entries if entry.person == meeting.holders.get(entry.seat)}
     present = {seat: entry.person for seat, entry in last.items() if entry.state is PresenceState.PRESENT}
     return {seat: member for seat, member in present.items() if meeting.there.get(seat) != member}
+
+
+def map_departed_members(tx: Transaction, meeting: MeetingFacts, until: datetime | None = None) -> dict[str, str]:
+    """Return the members, by seat, who said that they were leaving while the deputy who has their seat had it.
+
+    They may have meant only the room, so that gives the deputy no other item. Nor does the deputy's own "here".
+    """
+    covered = {seat: who for seat, who in meeting.there.items() if meeting.holders.get(seat) not in (None, who)}
+    entries = [row for row in tx.comings(meeting.meeting.id) if until is None or row.at <= until] if covered else []
+    departed = {}
+    for seat, deputy in covered.items():
+        member = meeting.holders[seat] or ""
+        rows = [(row.person, row.state, row.recorded_by) for row in entries if row.seat == seat]
+        rows = [row for row in rows if row != (deputy, PresenceState.ACTING, deputy)]
+        if rows[-2:] == [(member, PresenceState.LEFT, member), (deputy, PresenceState.ACTING, member)]:
+            departed[seat] = member
+    return departed
+
+
+def list_emptied_seats(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> list[str]:
+    """List the seats that would be left empty if the meeting moved to an item. Nothing is stored."""
+    departed = map_departed_members(tx, meeting)
+    return [seat for seat, member in departed.items() if member not in find_replaced_members(tx, item)]
 
 
 def _has_casting_vote(tx: Transaction, meeting: MeetingFacts, seat: str) -> bool:

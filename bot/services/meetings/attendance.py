@@ -141,13 +141,25 @@ def note_self(tx: Transaction, command: NoteSelf, *, is_for_period: bool = False
     seat, state = own_place(tx, meeting, person, command.state)
     if state is PresenceState.APOLOGIES and has_attended(tx, meeting, person):
         state = PresenceState.LEFT
-    finding = _check_own_reply(tx, meeting, command, seat, state)
+    displaced = map_displaced_members(tx, meeting) if state is PresenceState.LEFT else {}
+    lent = [own for own, member in displaced.items() if member == person]
+    finding = _check_own_reply(tx, meeting, command, "" if seat in lent else seat, state)
     if finding is not None:
         return refuse_at(tx, "presence", finding, meeting)
 
+    _note_members_left(tx, meeting, lent)
+    if seat not in lent:
+        meeting = _store_own_reply(tx, meeting, seat, state, is_for_period=is_for_period)
+    return replace(noted(tx, meeting), has_left=state is PresenceState.LEFT)
+
+
+def _store_own_reply(
+    tx: Transaction, meeting: MeetingFacts, seat: str, state: PresenceState, *, is_for_period: bool
+) -> MeetingFacts:
+    person = tx.act.person
     now = tx.now()
-    is_back = command.state is PresenceState.EXPECTED and sent_apologies(tx, meeting, person)
-    is_repeat = command.state is PresenceState.APOLOGIES and sent_apologies(tx, meeting, person)
+    is_back = state is PresenceState.EXPECTED and sent_apologies(tx, meeting, person)
+    is_repeat = state is PresenceState.APOLOGIES and sent_apologies(tx, meeting, person)
     was_away = state is PresenceState.EXPECTED and person in find_absentees(tx, meeting)
     if not meeting.stored:
         meeting = change(tx, meeting, called_at=now)
@@ -165,7 +177,7 @@ def note_self(tx: Transaction, command: NoteSelf, *, is_for_period: bool = False
     _start_deputising(tx, meeting, seat, state, now)
     if state is PresenceState.EXPECTED and not was_away:
         limit_to_own_messages(tx, meeting, person)
-    return replace(noted(tx, meeting), has_left=state is PresenceState.LEFT)
+    return meeting
 
 
 def has_attended(tx: Transaction, meeting: MeetingFacts, person: str) -> bool:
@@ -365,7 +377,10 @@ def _read_apologies(
 
 
 def _note_members_left(tx: Transaction, meeting: MeetingFacts, seats: Collection[str]) -> None:
-    """Record that members who made room for a deputy have left. A deputy who is still there keeps the seat."""
+    """Record that members who made room for a deputy have left. A deputy who is still there keeps the seat.
+
+    If the member says so themselves, `return_seats` empties the seat when the deputy's item ends.
+    """
     for seat in seats:
         if (member := meeting.holders.get(seat)) is not None:
             occupant = tx.present_seats(meeting.meeting.id).get(seat, member)

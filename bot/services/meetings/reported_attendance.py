@@ -6,7 +6,7 @@ from contextlib import contextmanager
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from bot.services.alternates.seat_returns import choose_deputies, map_seat_changes
+from bot.services.alternates.seat_returns import choose_deputies, list_emptied_seats, map_seat_changes, unseat_deputy
 from bot.services.matters.interests import list_interests
 from bot.services.meetings.attendance import note
 from bot.services.people.at_meeting import JUST_AFTER, change, load_meeting, open_at
@@ -44,6 +44,7 @@ def map_ruled_seats(
 ) -> dict[str, str]:
     """Return who takes each seat because of the rulings on a ratification, if the meeting has not moved to its item.
 
+    A seat that is left empty has "".
     The form's attendance, which is as for `Ratify`, is used if the meeting was not run in Quorate. The form doesn't
     ask who chaired, so unless that is on record, it was the most senior officer present.
     """
@@ -57,7 +58,8 @@ def map_ruled_seats(
             or open_at(tx, meeting.id)
         ):
             return {}
-        return map_seat_changes(tx, load_as_held(tx, meeting), item, None)
+        held = load_as_held(tx, meeting)
+        return map_seat_changes(tx, held, item, None) | dict.fromkeys(list_emptied_seats(tx, held, item), "")
     if not beside:
         return {}
     held, item = load_as_held(tx, meeting), find_ratification_item(tx, decision, meeting)
@@ -69,13 +71,19 @@ def map_ruled_seats(
 
 @contextmanager
 def change_seats(tx: Transaction, asked: MeetingAsked, at: datetime) -> Iterator[None]:
-    """Put people in the seats that they take for the answer given at this time, and then put the others back."""
+    """Put people in the seats that they take for the answer given at this time, and then put the others back.
+
+    A seat that is emptied stays empty, because the item that its deputy was finishing is over.
+    """
     meeting = load_meeting(tx, asked.meeting.id) if asked.seat_changes else None
     if meeting is None:
         yield
         return
     there = tx.present_seats(asked.meeting.id, until=at)
     changes = {seat: person for seat, person in asked.seat_changes.items() if there.get(seat, person) != person}
+    for seat in [seat for seat, person in changes.items() if not person]:
+        unseat_deputy(tx, meeting, seat, at)
+        del changes[seat]
     _seat_people(tx, meeting, changes, at)
     yield
     _seat_people(tx, meeting, {seat: there[seat] for seat in changes}, at + JUST_AFTER)

@@ -53,7 +53,7 @@ def asked_at(
     By default they are those on its attendance list. A deputy who counted in the `recorded` answer still counts.
     `until` gives an earlier attendance. `with_nominee` counts an unconfirmed nomination, for an answer that can wait.
     `also_present` has people, by seat, to count where that attendance has no one.
-    `seat_changes` has people, by seat, who take the seat for this item because of the rulings on it.
+    `seat_changes` has people, by seat, who take the seat for this item because of the rulings on it, or "" for no one.
     """
     held = replace(load_as_held(tx, meeting, until), nominee_answers=(True, None) if with_nominee else (True,))
     decision, noted = facts.decision, held.sitting.began_at is not None
@@ -65,7 +65,7 @@ def asked_at(
     if also_present:
         held = replace(held, there={**also_present, **held.there})
     if seat_changes:
-        held = replace(held, there={**held.there, **seat_changes})
+        held = replace(held, there={seat: who for seat, who in {**held.there, **seat_changes}.items() if who})
     held = replace(held, edition=_find_edition(tx, held, decision, recorded))
     item = find_ratification_item(tx, decision, meeting)
     unconfirmed = _find_unconfirmed(tx, held, decision, recorded.acting if recorded else ())

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import timedelta
 
 import pytest
@@ -16,6 +17,7 @@ from bot.services.corrections.drafts import DraftVotes, draft_votes
 from bot.services.corrections.mistaken_ticks import save_attendance
 from bot.services.meetings.attendance import NoteOthers, guest_key
 from bot.services.meetings.everybody import NobodyDeclares, nobody_declares
+from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.meetings.running import TakeItem, take_item
 from bot.services.people import stays
 from bot.services.people.confidence import decision_told, is_item_hidden
@@ -289,13 +291,100 @@ async def test_a_member_who_leaves_during_her_deputys_item_is_not_counted_again(
     assert await audit(world, tmp_path) == ""
 
 
-async def test_a_member_who_taps_to_leave_the_room_does_not_give_her_deputy_the_next_item(world):
+@pytest.mark.parametrize("is_vote_open", [True, False])
+@pytest.mark.parametrize("state", [PresenceState.LEFT, PresenceState.APOLOGIES])
+async def test_after_a_members_own_leaving_neither_she_nor_her_deputy_counts_on_a_later_item(
+    world, tmp_path, state, is_vote_open
+):
     meeting, (_, vans, rent), hers = await open_her_motion(world)
-    assert isinstance(await here(world, meeting, COUNCIL, PresenceState.LEFT), Refusal)
-    await carry_by_hands(world, hers)
+    if not is_vote_open:
+        await carry_by_hands(world, hers)
+    world.now += timedelta(minutes=1)
+    assert accepted(await here(world, meeting, COUNCIL, state)).has_left
+    accepted(await here(world, meeting, COLLEAGUE))
+    assert await find_occupant(world, meeting, EXECUTIVE) == COLLEAGUE
+    if is_vote_open:
+        await carry_by_hands(world, hers)
     await finish(world, vans)
     await take(world, rent)
-    assert await find_occupant(world, meeting, EXECUTIVE) == COUNCIL
+    assert await find_occupant(world, meeting, EXECUTIVE) is None
+    assert (await open_form(world, meeting)).step.stage is Stage.NOT_QUORATE
+    minutes = await close(world, meeting)
+    assert await get_count(world, hers) == ("carried", 2, 0)
+    assert re.search(r"representing City Council; left at \S+ (during|after) item 4", get_line(minutes, "Present:"))
+    (deputy,) = re.findall(r"\(deputy for [^)]*\)", minutes)
+    assert "item 4" in deputy
+    assert "left" not in deputy
+    assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize("route", ["herself", "her line", "her deputy"])
+async def test_a_member_who_only_left_the_room_gives_away_nothing_and_her_seat_can_be_filled_again(world, route):
+    meeting, (_, vans, rent) = await prepare(world, confidential="Commercial")
+    await start(world, meeting, *OTHERS, EXECUTIVE, DEPUTY)
+    await take(world, vans)
+    accepted(await here(world, meeting, COUNCIL, PresenceState.LEFT))
+    await take(world, rent)
+    assert rent not in await list_readable(world, [rent])
+    if route == "herself":
+        accepted(await here(world, meeting, COUNCIL))
+    elif route == "her line":
+        accepted(await world.do(save_attendance, NoteOthers, SECRETARY, meeting=meeting, seats={EXECUTIVE: "present"}))
+    else:
+        accepted(await acts(world, meeting, EXECUTIVE, by=SECRETARY))
+    await finish(world, rent)
+    assert await find_occupant(world, meeting, EXECUTIVE) == (COLLEAGUE if route == "her deputy" else COUNCIL)
+
+
+async def test_the_deputy_of_a_member_who_left_keeps_the_seat_while_the_same_ruling_applies(world):
+    meeting, (beds, vans, rent) = await prepare(world)
+    await world.store.run(lambda tx, _: set_heading(tx, tx.item(rent), tx.item(vans)), Query(act=world.act(CHIEF, "")))
+    await start(world, meeting, *OTHERS, EXECUTIVE, DEPUTY)
+    await take(world, vans)
+    accepted(await here(world, meeting, COUNCIL, PresenceState.LEFT))
+    await take(world, rent)
+    assert await find_occupant(world, meeting, EXECUTIVE) == COLLEAGUE
+    await take(world, beds)
+    assert await find_occupant(world, meeting, EXECUTIVE) is None
+
+
+@pytest.mark.parametrize("others", [5, 6])
+async def test_nor_does_her_deputy_count_on_a_ratification_that_is_recorded_from_its_prompt(world, tmp_path, others):
+    """The cluster's quorum is six (clause 3.1.1)."""
+    await naming.answer(world, await naming.name(world))
+    item = await carry(world)
+    hers = (await add(world, item.meeting, "lead", title="Dental chairs")).item
+    business = Business(world, hers, is_vote=False)
+    assert await business.rule(await business.declare(PEOPLE["dental"]), LEAD, Ruling.SEND_ALTERNATE)
+    world.now = MEETING
+    seats = [seat for seat in SEATS if seat != "dental"][:others]
+    await start(world, item.meeting, *seats, "dental", f"dental:{COLLEAGUE}")
+    accepted(await world.do(nobody_declares, NobodyDeclares, SECRETARY, meeting=item.meeting))
+    await take(world, hers)
+    accepted(await here(world, item.meeting, PEOPLE["dental"], PresenceState.LEFT))
+    world.now += timedelta(minutes=5)
+    await world.do(ratify, Ratify, LEAD, decision=item.decision, ratified=True)
+    answer = await world.look(lambda tx: tx.ratification(item.decision))
+    assert (answer and set(answer.vote.present)) == (set(seats) if others == 6 else None)
+    assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize("has_deputy_left", [False, True])
+async def test_a_deputy_is_minuted_as_leaving_only_if_she_left_the_room(world, has_deputy_left):
+    meeting, (_, vans, rent), hers = await open_her_motion(world, days_late=3)
+    await carry_by_hands(world, hers)
+    await finish(world, vans)
+    if has_deputy_left:
+        await record_leaving(world, meeting, guest_key(COLLEAGUE))
+    await take(world, rent)
+    await finish(world, rent)
+    await close(world, meeting)
+    missed = AttendanceChange(seat=EXECUTIVE, person=COUNCIL, state=PresenceState.PRESENT, missed=(vans, rent))
+    if await correct(world, meeting, missed):
+        accepted(await confirm(world, meeting, CHIEF))
+    (deputy,) = re.findall(r"\(deputy for [^)]*\)", await read_minutes(world, meeting))
+    assert "until the end of item 4" in deputy
+    assert ("left" in deputy) is has_deputy_left
 
 
 async def test_a_seat_that_an_earlier_release_left_empty_is_not_minuted_as_filled(world):
