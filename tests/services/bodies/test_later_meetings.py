@@ -304,5 +304,5 @@ async def test_an_appointment_whose_motion_fell_is_not_minuted_as_an_election(wo
     ):
         accepted(await confirm(world, meeting, (await read(world, meeting)).waiting.confirmers[0]))
     await sweep(world, days=8)
-    assert (await read_seats(world))["chair"] == CAT
+    assert (await read_seats(world))["chair"] == ANN
     assert (await read_roles(world, meeting))[CAT] == []
