@@ -189,7 +189,7 @@ class Decision:
     was_asked: bool | None = None
     """True if it continues only what `again_of` names. Otherwise it continues every referral on its matter.
 
-    It is None before 0.5.0, and from a Python caller who had no form to be asked in and gave no answer.
+    Only rows from earlier releases, and motions that were entered without a form, have None.
     """
     has_changed_papers: bool | None = None
     """Someone changed its papers after someone else had voted, so it runs to its deadline."""

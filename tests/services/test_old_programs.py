@@ -27,10 +27,9 @@ def get_question(response):
 
 
 @pytest.mark.parametrize(("mode", "was_asked"), [({}, True), ({"can_ask": False}, None)])
-async def test_a_vote_and_a_motion_record_whether_they_came_from_a_form(world, mode, was_asked):
-    vote = await world.opened(**BID, **mode)
+async def test_a_motion_records_whether_it_came_from_a_form(world, mode, was_asked):
     motion = accepted(await m.put(world, await m.gathered(world), **mode)).decision
-    assert [(await read(world, decision)).was_asked for decision in (vote, motion)] == [was_asked] * 2
+    assert (await read(world, motion)).was_asked is was_asked
 
 
 async def test_an_item_with_the_title_of_a_vote_is_a_separate_matter(world):

@@ -170,7 +170,7 @@ def ready_to_open(tx: Transaction, command: OpenDecision, *, corrects: str = "")
     if obstacle is not None:
         return refuse_in(tx, "decision", obstacle, body=body.id)
     before = sorted((decision for matter in urgent_matters for decision in tx.matter_decisions(matter)), key=get_start)
-    draft = replace(draft, matter=command.matter, was_asked=command.can_ask or None)
+    draft = replace(draft, matter=command.matter, was_asked=True)
     ready = Ready(body=body, draft=draft, before=tuple(before[::-1]), links=links, after=command.after)
     return questions or (_check_correction(tx, command, ready) if command.withdraws else ready)
 
