@@ -95,16 +95,17 @@ async def sweep(store: Store, rest: timedelta = NO_COOLDOWN, context: JobContext
     not checked again until `rest` has passed.
     """
     checks: Counter[tuple[str, str]] = Counter()
+    context = context or JobContext()
     while True:
         # After downtime, no one must be reminded of a vote that is already over.
-        now = await _close_due_votes(store, context or JobContext())
+        now = await _close_due_votes(store, context)
         due = await store.bodies_to_check(now, rest=rest, most=BATCH_SIZE)
         bodies = [body for body in due if checks[body] < MAX_CHECKS]
         if not bodies:
             return
         for body in bodies:
             checks[body] += 1
-            await _check_body(store, *body)
+            await _check_body(store, context, *body)
 
 
 async def record_heartbeat(store: Store, context: JobContext | None = None) -> None:
@@ -201,7 +202,7 @@ async def _close_due_votes(store: Store, context: JobContext) -> datetime:
         return now
 
 
-async def _check_body(store: Store, team: str, body: str) -> None:
+async def _check_body(store: Store, context: JobContext, team: str, body: str) -> None:
     """Find what is due, do it, and record when to check next. If any of it fails, the whole check is retried."""
     query = LookAt(act=_system_act(team), body=body)
     try:
@@ -212,6 +213,8 @@ async def _check_body(store: Store, team: str, body: str) -> None:
         return
     if work is None:
         return
+    if work.unopposed:  # A veto period must know of the downtime since the last heartbeat.
+        await record_heartbeat(store, context)
     if await _do_due_work(store, query.act, work):
         await _run_step(store, record_check, Looked(act=query.act, look=work))
     else:

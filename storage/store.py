@@ -26,6 +26,7 @@ from storage.queries import everywhere, inbox, next_check, outbox
 from storage.queries.channels import PRACTICES_OVER
 from storage.queries.claiming import backlog, claim, find_message, list_retried_emails, next_message_at
 from storage.queries.decisions import DECISIONS
+from storage.queries.deliveries import is_timed_delivery, record_delivery
 from storage.queries.feeds import feed_of
 from storage.queries.heartbeat import record_heartbeat
 from storage.queries.log import lock_head
@@ -280,8 +281,8 @@ class Store:
         locked: set[str] = set()
 
         def work(link: DbConnection) -> bool:
-            if sent_ts and parcel.kind in outbox.TIMED_KINDS:
-                outbox.record_delivery(link, parcel.team, parcel.key, self._clock(link))
+            if is_timed_delivery(parcel, sent_ts):
+                record_delivery(link, parcel.team, parcel.key, self._clock(link))
             is_marked = outbox.mark_sent(link, parcel, sent_channel, sent_ts, rest_until)
             if is_marked and parcel.kind == "card" and parcel.decision and sent_ts not in ("", parcel.sent_ts):
                 mark_linked(link, parcel.team, parcel.decision)

@@ -17,6 +17,7 @@ from storage.queries.addresses import AddressQueries
 from storage.queries.budgets import BudgetQueries
 from storage.queries.channels import ChannelQueries
 from storage.queries.decision_search import DecisionSearchQueries
+from storage.queries.deliveries import DeliveryQueries
 from storage.queries.digests import DigestQueries
 from storage.queries.disclosures import DisclosureQueries
 from storage.queries.duties import DutyQueries
@@ -37,6 +38,7 @@ from storage.queries.uploads import UploadQueries
 class Transaction(
     FeedQueries,
     NoteDraftQueries,
+    DeliveryQueries,
     DisclosureQueries,
     MatterQuestionQueries,
     StatementQueries,

@@ -20,6 +20,11 @@ OVERDUE = Prepared(
     )
 )
 OPEN = Prepared(_open.order_by(_decision.closes_at, _decision.team, _decision.id))
+AWAITING_VETO = Prepared(
+    select(*DECISIONS.select().selected_columns)
+    .where(text("unsettled"), _decision.veto_until.is_not(None), _decision.unopposed_at.is_(None))
+    .order_by(_decision.team, _decision.id)
+)
 BODIES = Prepared(select(*people.BODIES.columns).order_by(people.BODIES.table.c.team, people.BODIES.table.c.key))
 _office = t.table_of(t.Offices).c
 BUSY_OFFICERS = Prepared(

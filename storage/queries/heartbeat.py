@@ -1,4 +1,4 @@
-"""Detect downtime from heartbeats, and add it to the votes that were open, in every tenant.
+"""Detect downtime from heartbeats, and add it to every tenant's open votes, and to the requests that await an answer.
 
 Downtime is a gap between heartbeats, or an unbroken run of heartbeats from servers that cannot hear Slack.
 """
@@ -14,6 +14,7 @@ from storage.database.connection import DbConnection, Prepared
 from storage.facts import PersonKind
 from storage.queries import everywhere
 from storage.queries.decisions import DECISIONS
+from storage.queries.deliveries import add_downtime
 
 MIN_DOWNTIME = timedelta(minutes=5)
 """Anything shorter is a restart, a reconnection or a busy server."""
@@ -43,11 +44,15 @@ def record_heartbeat(link: DbConnection, now: datetime, offset: timedelta, *, ca
         slack_down_from = previous if is_partly_counted else disconnected_at
     if slack_down_from >= now:
         return
+    outage = {"slack_from": slack_down_from + offset, "web_from": web_down_from + offset}
+    for decision in DECISIONS.all(link, everywhere.AWAITING_VETO):
+        add_downtime(link, decision, **outage, until=now + offset)
     for decision in DECISIONS.all(link, everywhere.OPEN):
         kinds = {kind for (kind,) in link.rows(_SELECT_ELECTOR_KINDS, team=decision.team, decision=decision.id)}
         down_from = web_down_from if kinds == {PersonKind.OUTSIDE} else slack_down_from
         start = max(down_from + offset, decision.votes_from or decision.opened_at)
         end = min(now + offset, decision.closes_at or start)
+        add_downtime(link, decision, **outage, until=end)
         if start < end:
             seconds = (decision.downtime_seconds or 0) + round((end - start).total_seconds())
             DECISIONS.update(link, decision.team, decision.id, {"downtime_seconds": seconds})

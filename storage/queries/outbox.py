@@ -24,8 +24,6 @@ TABLE: Table = t.table_of(t.Outbox)
 _INSERT_COLUMNS = ("team", "id", "key", "kind", "body", "to", "decision", "meeting", "data", "reminder", "ready_at")
 PENDING: Any = literal_column("'pending'")
 """A literal, not a bind parameter, because the partial index on pending rows is only used if the SQL matches it."""
-TIMED_KINDS = frozenset({"publication-notice"})
-"""The kinds of message whose time of delivery is recorded, because a period of notice starts then."""
 _ZERO: Any = literal_column("0")
 _EMPTY: Any = literal_column("''")
 _has_no_content_hash = TABLE.c.sent_hash.in_([_EMPTY, literal_column(f"'{WITHHELD}'")])
@@ -175,12 +173,6 @@ _GIVE_UP = Prepared(
     update(TABLE)
     .where(*_holds_lease, _same_recipient)
     .values(leased_until=None, sent_hash=FORGOTTEN_HASH, why=bindparam("why"), state="buried")
-)
-_RECORD_DELIVERY = Prepared(
-    update(TABLE)
-    .where(TABLE.c.team == bindparam("by_team"), TABLE.c.key == bindparam("by_key"))
-    .where(TABLE.c.delivered_at.is_(None))
-    .values(delivered_at=_now)
 )
 _SAVE_DATA = Prepared(update(TABLE).where(*_holds_lease).values(data=bindparam("data")))
 _RENEW = Prepared(update(TABLE).where(*_holds_lease).values(leased_until=bindparam("until")))
@@ -379,11 +371,6 @@ def mark_sent(
     """
     sent = {"sent_channel": sent_channel, "sent_ts": sent_ts, "by_version": parcel.version, "rest_until": rest_until}
     return link.change(_MARK_SENT, **_lease_params(parcel), **sent, sent_hash=parcel.sent_hash, by_to=parcel.to) == 1
-
-
-def record_delivery(link: DbConnection, team: str, key: str, now: datetime) -> None:
-    """Record when a message first reached its recipient. Later edits of the message do not change that time."""
-    link.change(_RECORD_DELIVERY, by_team=team, by_key=key, now=now)
 
 
 def postpone(

@@ -10,8 +10,9 @@ from sqlalchemy import bindparam, delete, insert, select, union_all, update
 
 from storage import tables as t
 from storage.database.connection import Prepared
+from storage.queries.deliveries import record_delivery
 from storage.queries.log import AuditLogQueries
-from storage.queries.outbox import FORGOTTEN_HASH, PENDING, record_delivery
+from storage.queries.outbox import FORGOTTEN_HASH, PENDING
 from storage.queries.outbox import TABLE as OUTBOX
 from storage.tables import METADATA
 

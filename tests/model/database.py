@@ -17,6 +17,7 @@ from storage.facts import Act
 from storage.store import open_store
 from storage.transaction import Transaction
 from tests.support.databases import copy_of, empty_template
+from tests.support.deliveries import AT_DEADLINE, assume_delivered
 from tests.support.form_mode import build_command
 
 TEAM = "T1"
@@ -59,6 +60,8 @@ class Database:
 
     def _write(self, service, command):
         connection = GroupCommitConnection(self._connection, self._dialect, self._known, self._cache)
+        if service in AT_DEADLINE:
+            assume_delivered(connection)
         tx = Transaction(connection, command.act, lambda _: self.now, writing=True)
         response = service(tx, command)
         tx.finish(response)

@@ -37,7 +37,7 @@ from bot.services.record.missed_told import tell_missed
 from bot.services.record.outcomes import ended
 from bot.services.record.rules_input import build_record, load_facts, serialize_record
 from bot.services.record.ties import is_waiting_tie
-from bot.services.votes.calling import apply_current_counting, call_vote_if_opposed
+from bot.services.votes.calling import apply_current_counting, call_vote_if_opposed, call_vote_if_unseen
 from storage.facts import Act, Decision, DecisionState
 from storage.queries.inbox import service_result
 
@@ -100,7 +100,7 @@ def close_decision(tx: Transaction, command: CloseDecision) -> Closed | NotDue:
         return NotDue(
             decision=decision.id, state=decision.state.value, closes_at=closes_at.isoformat() if closes_at else ""
         )
-    if (deadline := call_vote_if_opposed(tx, decision)) is not None:
+    if (deadline := call_vote_if_opposed(tx, decision) or call_vote_if_unseen(tx, decision)) is not None:
         return NotDue(decision=decision.id, state=decision.state.value, closes_at=deadline.isoformat())
     return close_and_announce(tx, apply_current_counting(tx, decision), now)
 

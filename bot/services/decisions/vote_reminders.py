@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.days.hours import by_day
 from bot.services.common.crowds import is_crowd
-from bot.services.common.messages import get_body
+from bot.services.common.messages import get_body, notify
 from bot.services.common.outside_copies import select_outside
 from bot.services.people.at_meeting import days_off
 from bot.services.people.clocks import when_awake
@@ -17,6 +17,7 @@ from bot.services.people.presiding import list_vote_rulers
 from bot.services.record.awaited_rulings import missing_rulings
 from bot.services.record.owing_votes import list_other_deputies, owing, reminder_key, unused_proxies
 from bot.services.record.rules_input import load_facts
+from bot.services.record.silence import can_pass_in_silence, list_silent
 from bot.services.record.urgency import TIME_TO_ACT, compute_last_call, is_short, is_urgent
 from storage.facts import Act, DecisionState
 from storage.queries.inbox import service_result
@@ -87,13 +88,26 @@ def ask_to_vote(tx: Transaction, decision: Decision) -> None:
     """Queue a request to vote, with its buttons, for everyone who may vote. Called when the vote opens.
 
     Alternates are left out, because the message that appoints them has the same buttons. So are the members for a
-    confidential decision, who get a copy of the card.
+    confidential decision, who get a copy of the card. If silence could carry it, those who can't see the card are
+    all told, and at once.
     """
     requests = list_opening_requests(tx, decision)
     can_wait = not is_urgent(tx.terms_on(decision), decision)
+    by_email = _map_silent_by_email(tx, decision)
     for request in select_direct(tx, requests):
-        send_at = choose_send_time(tx, decision, request.person) if can_wait else tx.now()
+        is_held = can_wait and request.person not in by_email
+        send_at = choose_send_time(tx, decision, request.person) if is_held else tx.now()
         queue_vote_reminder(tx, decision, request, OPENED, send_at)
+    for person in sorted(by_email.keys() - {request.person for request in requests}):
+        notify(tx, "vote-asked", decision, person, decision.id, data={"seat": by_email[person], "is_new": True})
+
+
+def _map_silent_by_email(tx: Transaction, decision: Decision) -> dict[str, str]:
+    """Return the seat of each person who takes part by email, and whose silence could carry a public proposal."""
+    if decision.confidential is not None or not can_pass_in_silence(tx, decision):
+        return {}
+    seats = {person: seat for seat, person in list_silent(tx.terms_on(decision), load_facts(tx, decision))}
+    return {person: seats[person] for person in select_outside(tx, seats)}
 
 
 def repeat_requests(tx: Transaction, body: str, person: str, occasion: str) -> None:

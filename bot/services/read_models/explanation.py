@@ -25,6 +25,7 @@ from bot.services.record.ratification_log import read_logged_vote
 from bot.services.record.ratification_votes import judged_there, on_record
 from bot.services.record.restored import DEADLINE_MOVED
 from bot.services.record.rules_input import load_facts
+from bot.services.record.silence import TIME_GIVEN
 from bot.services.record.unnamed_counts import COUNT_RECORDED, describe_count
 from bot.services.record.withdrawn_actions import WITHDRAWN
 from storage.facts import Act, DecisionState, StepKind
@@ -245,7 +246,7 @@ def _list_money_entries(events: list[Mapping[str, Any]]) -> list[Mapping[str, An
     for event in events:
         if event["type"] in MONEY:
             entries.append(event["data"])
-        elif entries and event["type"] in (DEADLINE_MOVED, EXTENDED) and "closes_at" in event["data"]:
+        elif entries and event["type"] in (DEADLINE_MOVED, EXTENDED, TIME_GIVEN) and "closes_at" in event["data"]:
             entries[-1] = {**entries[-1], "closes_at": event["data"]["closes_at"]}
     return entries
 

@@ -69,7 +69,7 @@ EXCUSED = {
         "message:undelivered",
         "person:unreachable",
     ),
-    "It is worked out from other events, which are reported.": ("mandates:carried",),
+    "It is worked out from other events, which are reported.": ("decision:time-given", "mandates:carried"),
 }
 """The events that no one is told of, by the reason. Each is named in full, so that no new event is excused unseen."""
 VOTES = "votes"

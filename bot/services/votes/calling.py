@@ -1,4 +1,4 @@
-"""Turn a proposal that the plan already agreed into a full vote, when a member asks for one or votes against."""
+"""Turn a proposal that could pass in silence into a full vote, if a member asks, votes against or had no time."""
 
 from __future__ import annotations
 
@@ -9,7 +9,8 @@ from bot.rules.conduct.periods import open_for, put_off
 from bot.rules.conduct.votes import may_cast
 from bot.rules.decision.franchise import build_roll
 from bot.rules.decision.without_a_vote import is_opposed
-from bot.rules.facts.findings import Finding, Refusal
+from bot.rules.engine.decide import decide
+from bot.rules.facts.findings import Finding, Refusal, Result
 from bot.rules.facts.record import FOURTH_EDITION, THIRD_EDITION, Capacity, Channel
 from bot.services.common.crowds import is_crowd
 from bot.services.common.messages import announce, notify, send_confidential_copies
@@ -23,16 +24,19 @@ from bot.services.people.missed import vote_lost
 from bot.services.people.on_decision import Right, check_alternate_authority, right_to_vote
 from bot.services.people.recusals import recusals_on
 from bot.services.record.called_votes import can_call_vote, can_skip_vote, is_planned
+from bot.services.record.consensus_sought import at_consensus
 from bot.services.record.matter_questions import list_possible_matters
 from bot.services.record.owing_votes import owing, unused_proxies
 from bot.services.record.ratification_meetings import passed_by
 from bot.services.record.rules_input import build_record, load_facts
+from bot.services.record.silence import TIME_GIVEN, can_pass_in_silence, find_shortfall, list_silent
 from bot.services.record.similar_matters import has_conflict, has_failed
 from bot.terms.bank_holidays import bank_holidays
 from storage.facts import Act, DecisionState, Step, StepKind
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
+    from collections.abc import Mapping
     from datetime import datetime
 
     from bot.rules.terms.parts import Terms
@@ -111,6 +115,45 @@ def call_vote_if_opposed(tx: Transaction, decision: Decision) -> datetime | None
     return _start_vote(tx, locked) if locked is not None and needs_vote_called(tx, locked) else None
 
 
+def call_vote_if_unseen(tx: Transaction, decision: Decision) -> datetime | None:
+    """Keep a due proposal from passing on the silence of members who had too little time. Return the new deadline.
+
+    Planned spending and a search for consensus go to a vote. Where silence is assent even then, the period restarts.
+    """
+    if decision.closes_at is None or not can_pass_in_silence(tx, decision):
+        return None
+    terms, facts = tx.terms_on(decision), load_facts(tx, replace(decision, closed_at=decision.closes_at))
+    if (shortfall := find_shortfall(tx, facts)) is None:
+        return None
+    outcome = decide(terms, build_record(facts, at_close=True), at=decision.closes_at)
+    if outcome.result not in (Result.CARRIED, Result.UNDETERMINED):
+        return None
+    reason = {"unseen": shortfall.value}
+    if facts.needs_no_vote or at_consensus(tx, terms, decision):
+        deadline = _start_vote(tx, decision, reason=reason)
+    else:
+        deadline = _restart_period(tx, decision, reason)
+    entry = {"ref": decision.ref, "closes_at": deadline.isoformat(), **reason}
+    tx.log(decision.body, TIME_GIVEN, entry, decision=decision.id)
+    return deadline
+
+
+def _restart_period(tx: Transaction, decision: Decision, reason: Mapping[str, str]) -> datetime:
+    """Give a vote its shortest period again, and ask those who have not responded. Return the new deadline."""
+    terms, now = tx.terms_on(decision), tx.now()
+    period = open_for(terms, terms.classes[decision.judged_as], decision.channel)
+    holidays = bank_holidays(terms.holidays, now.year)
+    deadline = put_off(terms, period, decision.closes_at or now, now, zone=decision.zone, holidays=holidays)
+    tx.update_decision(decision.id, closes_at=deadline)
+    extended, about = replace(decision, closes_at=deadline), f"{decision.id}:{deadline.isoformat()}"
+    data = {**reason, "is_extended": True}
+    announce(tx, "vote-opened", extended, {**data, **passed_by(tx, terms, decision, extended)}, about=about)
+    for seat, person in _select_asked(tx, set(list_silent(terms, load_facts(tx, extended)))):
+        notify(tx, "vote-asked", extended, person, f"{about}:{seat}", data={"seat": seat, **data})
+    send_confidential_copies(tx, extended)
+    return deadline
+
+
 def call_due_vote(tx: Transaction, command: CallVote) -> bool:
     """Call the vote for a proxy or ballot that began to count later, such as a proxy for a period."""
     decision = tx.lock_decision(command.decision, exclusive=True)
@@ -183,43 +226,52 @@ def apply_current_counting(tx: Transaction, decision: Decision) -> Decision:
     return replace(decision, edition=FOURTH_EDITION)
 
 
-def _start_vote(tx: Transaction, decision: Decision, *, seat: str = "", person: str = "") -> datetime:
+def _start_vote(
+    tx: Transaction, decision: Decision, *, seat: str = "", person: str = "", reason: Mapping[str, str] | None = None
+) -> datetime:
     """Move the deadline, record the call and ask everyone to vote. Return the new deadline."""
-    terms = tx.terms_on(decision)
+    terms, reason = tx.terms_on(decision), reason or {}
     deadline = _compute_fresh_deadline(terms, decision, tx.now())
     called = replace(apply_current_counting(tx, decision), closes_at=deadline)
     tx.update_decision(decision.id, closes_at=deadline)
     _record_call(tx, called, seat=seat, person=person)
 
-    announce(tx, "vote-opened", called, {"by": person, **passed_by(tx, terms, decision, called)})
-    _ask_everyone(tx, terms, called)
+    announce(tx, "vote-opened", called, {"by": person, **reason, **passed_by(tx, terms, decision, called)})
+    _ask_everyone(tx, terms, called, reason)
     send_confidential_copies(tx, called)
     suggest_to_contractors(tx, called, tx.now())
     return deadline
 
 
-def _ask_everyone(tx: Transaction, terms: Terms, decision: Decision) -> None:
-    """Ask each voter, including those who have already voted. A very large electorate uses the channel."""
+def _ask_everyone(tx: Transaction, terms: Terms, decision: Decision, reason: Mapping[str, str]) -> None:
+    """Ask each voter, including those who have already voted."""
     facts = load_facts(tx, decision)
     voters = {*owing(terms, facts), *((ballot.seat, ballot.cast_by) for ballot in facts.ballots)}
     voters |= {
         (proxy.grantor, proxy.lodged_by) for proxy in facts.proxies_in_force if proxy.grantor not in facts.recused
     }
-    if is_crowd(voters):
-        outside = select_outside(tx, (address.person for address in tx.addresses()))
-        voters = {(seat, person) for seat, person in voters if person in outside}
-    for seat, person in () if facts.discussing else sorted(voters):
-        notify(tx, "vote-asked", decision, person, f"{decision.id}:{seat}", data={"seat": seat})
+    for seat, person in () if facts.discussing else _select_asked(tx, voters):
+        notify(tx, "vote-asked", decision, person, f"{decision.id}:{seat}", data={"seat": seat, **reason})
     for proxy in unused_proxies(facts):
         notify(tx, "proxy-reminder", decision, proxy.holder_person, f"{proxy.id}:called", data={"proxy": proxy.id})
+
+
+def _select_asked(tx: Transaction, voters: set[tuple[str, str]]) -> list[tuple[str, str]]:
+    """Return those who get their own request. A very large electorate uses the channel, if it can read it."""
+    if not is_crowd(voters):
+        return sorted(voters)
+    outside = select_outside(tx, (address.person for address in tx.addresses()))
+    return sorted((seat, person) for seat, person in voters if person in outside)
 
 
 def _record_call(tx: Transaction, decision: Decision, *, seat: str, person: str) -> None:
     tx.add_step(
         Step(team=decision.team, decision=decision.id, kind=StepKind.VOTE, seat=seat, person=person, at=tx.now())
     )
-    closes_at = decision.closes_at.isoformat() if decision.closes_at else None
-    tx.log(decision.body, "slack:vote:opened", {"seat": seat, "closes_at": closes_at}, decision=decision.id)
+    entry: dict[str, str | None] = {"seat": seat}
+    if can_skip_vote(tx.terms_on(decision), decision):  # The deadline tells an auditor that it was planned spending.
+        entry["closes_at"] = decision.closes_at.isoformat() if decision.closes_at else None
+    tx.log(decision.body, "slack:vote:opened", entry, decision=decision.id)
 
 
 def _compute_fresh_deadline(terms: Terms, decision: Decision, now: datetime) -> datetime:

@@ -727,6 +727,11 @@ vote-opened-by = Mae { $who } wedi symud i bleidlais.
 vote-asked-fresh = Nid yw ymatebion cynharach yn cyfrif fel pleidleisiau.
 vote-called-by = Mae { $who } wedi galw pleidlais ar y cynnig hwn o’r cynllun y cytunwyd arno.
 vote-called-why = Mae angen pleidlais nawr ar y cynnig hwn o’r cynllun y cytunwyd arno.
+vote-unseen = { $why ->
+    [undelivered] Ni chyrhaeddodd y cynnig bob aelod mewn pryd.
+   *[downtime] Ni chafodd yr aelodau ddigon o amser i ymateb, gan nad oedd Quorate ar gael.
+ }
+vote-unseen-extended = Mae’r dyddiad cau wedi’i ymestyn.
 money-told-rule = Y math nawr: { $class }.
 money-back-rule = Y math unwaith eto: { $class }. Gall aelod arall ddweud o hyd fod gwariant.
 money-told-over = Mae hyn wedi newid ers hynny. Gweler y neges ddiweddarach.

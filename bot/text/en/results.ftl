@@ -758,6 +758,11 @@ vote-opened-by = { $who } has moved to a vote.
 vote-asked-fresh = Earlier responses do not count as votes.
 vote-called-by = { $who } has called a vote on this proposal from the agreed plan.
 vote-called-why = This proposal from the agreed plan now needs a vote.
+vote-unseen = { $why ->
+    [undelivered] The proposal did not reach every member in time.
+   *[downtime] Members had too little time to respond, because Quorate was unavailable.
+ }
+vote-unseen-extended = The deadline has been extended.
 money-told-rule = New type: { $class }.
 money-back-rule = Its type is { $class } again. Another member can still say it involves spending.
 money-told-over = This has since changed. See the newer message.

@@ -82,16 +82,23 @@ def _warn_if_not_covered(brief: DecisionBrief, seat: str, words: Words) -> list[
 
 
 def vote_asked(brief: DecisionBrief, data: Data, words: Words) -> Message:
-    """Ask for the vote that follows the consensus stage or a restore, or that was called on planned spending."""
+    """Ask for the vote that follows the consensus stage or a restore, or that was called on planned spending.
+
+    It also tells members by email of a new proposal that their silence could carry.
+    """
     if not running(brief):
         return spent(brief, {}, words)
+    if data.get("is_new"):
+        return render_request(brief, words)
     has_voted = brief.reader is not None and brief.reader.my_ballot is not None
     if data.get("restored"):
         return render_request(brief, words, words.say("restore-check-vote" if has_voted else "restore-answer-again"))
     had_consensus_stage = is_consensus_first(brief.terms, brief.channel)
     is_planned = brief.terms.classes[brief.opened_as or brief.decision_class].ratification_only
     why = "request-called" if is_planned and not had_consensus_stage else "request-after-consensus"
-    return render_request(brief, words, words.say(why), words.say("request-earlier-vote") if has_voted else "")
+    notes = [words.say("vote-unseen", why=text_of(data, "unseen"))] if "unseen" in data else []
+    notes.append(words.say("vote-unseen-extended" if data.get("is_extended") else why))
+    return render_request(brief, words, *notes, words.say("request-earlier-vote") if has_voted else "")
 
 
 def nudge(brief: DecisionBrief, _data: Data, words: Words) -> Message | None:

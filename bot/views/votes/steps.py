@@ -85,6 +85,11 @@ def concern_raised(brief: DecisionBrief, data: Data, words: Words) -> Message | 
 def vote_opened(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell the channel that a proposal has gone to a vote."""
     by, lead = text_of(data, "by"), words.say("vote-opened", moment=until(brief, words))
+    if "unseen" in data:
+        effect = "vote-called-why" if _is_planned(brief) else "request-after-consensus"
+        effect = "vote-unseen-extended" if data.get("is_extended") else effect
+        cause = words.say("vote-unseen", why=text_of(data, "unseen"))
+        return compose_about(brief, words, lead, cause, words.say(effect), *passed(brief, data, words))
     if not _is_planned(brief):
         moved = words.say("vote-opened-by", who=by_name(brief, by))
         return compose_about(brief, words, lead, moved, words.say("vote-asked-fresh"))

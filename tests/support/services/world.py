@@ -27,6 +27,7 @@ from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts import Act, Meeting, Person, PersonKind
 from storage.store import Store, open_store
+from tests.support.deliveries import AT_DEADLINE, assume_delivered
 from tests.support.form_mode import build_command, choose_answers
 from tests.support.neighbour import NEIGHBOUR
 
@@ -101,6 +102,8 @@ class World:
     requests: Any = field(default_factory=lambda: count(1))
     can_ask: bool = True
     """Commands are sent as the forms send them. Turn this off only to test old programs or old records."""
+    is_delivered_at_once: bool = True
+    """No sender runs here, so at a deadline each request counts as delivered when its decision opened."""
 
     @classmethod
     async def start(cls, url: str) -> World:
@@ -108,6 +111,13 @@ class World:
         world = cls(store)
         store._clock = lambda _link: world.now  # tests control the clock
         await store.start()
+
+        async def run_after_delivery(service: Any, command: Any, *more: Any, **options: Any) -> Any:
+            if world.is_delivered_at_once and service in AT_DEADLINE:
+                await store._write(assume_delivered, repeatable=True)
+            return await Store.run(store, service, command, *more, **options)
+
+        store.run = run_after_delivery
         return world
 
     def act(self, person: str, request: str | None = None, action_ts: str = "", team: str = TEAM) -> Act:
