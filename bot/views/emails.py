@@ -57,7 +57,7 @@ IN_FULL = frozenset({
     "withdrawn", "result-notice", "rule-changed", "money-said", "urgent-decided", "unsigned", "signature-request",
     "signature-given", "signatory-missing", "casting-request", "confirmation-request", "committed-request",
     "ratification-prompt", "ratification-notice", "not-ratified", "restore-deadline", "conflict-ruling",
-    "conflict-ruled", "ruling-given", "ruled-after-close", "interest-after-decision",
+    "conflict-ruled", "ruling-given", "ruled-after-close", "interest-after-decision", "vote-restored",
     "alternate-offer", "alternate-answered", "alternate-ended",
     "proxy-offer", "proxy-answered", "proxy-void", "proxy-ballot", "proxy-reminder", "cover-requested",
     "proxy-votes", "proxy-votes-disowned", "proxy-holder-away", "deputy-away", "proxy-at-risk", "proxy-period-at-risk",

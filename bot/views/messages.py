@@ -220,6 +220,7 @@ RENDER: Mapping[str, Render] = {
     "vote-stand-in": _require_decision(stand_ins.render_named),
     "proxy-offer": _require_decision(cover_requests.proxy_offer),
     "proxy-answered": _require_decision(answers.proxy_answered),
+    "vote-restored": _require_decision(ended.vote_restored),
     "proxy-void": _require_decision(ended.proxy_void),
     "reminder": _require_decision(requests.reminder),
     "quorum-warning": _require_decision(quorum_warnings.render_warning),

@@ -38,6 +38,12 @@ _END_BALLOT = Prepared(
     .where(_table.c.id == bindparam("by_id"), _live)
     .values(live=False, ended=bindparam("ended"))
 )
+_MARK_BALLOT = Prepared(
+    update(_table)
+    .where(_table.c.team == bindparam("by_team"), _table.c.decision == bindparam("by_decision"))
+    .where(_table.c.id == bindparam("by_id"))
+    .values(live=bindparam("live"), ended=bindparam("ended"))
+)
 
 
 def parse_action_ts(action_ts: str) -> tuple[int, int]:
@@ -120,6 +126,12 @@ class BallotQueries(DecisionQueries):
             return ()
         self._end_ballot(ballot, why)
         return (replace(ballot, live=False, ended=why),)
+
+    def mark_ballot(self, ballot: CastBallotFact, ended: str) -> None:
+        """Store why a ballot is set aside or, with "", make it live. The database refuses if it has ended for good."""
+        row = {"by_team": self.team, "by_decision": ballot.decision, "by_id": ballot.id}
+        self._link.change(_MARK_BALLOT, **row, live=not ended, ended=ended)
+        self._live.pop((ballot.decision, ballot.seat), None)
 
     def _end_ballot(self, ballot: CastBallotFact, why: str) -> None:
         self._link.change(_END_BALLOT, by_team=self.team, by_decision=ballot.decision, by_id=ballot.id, ended=why)

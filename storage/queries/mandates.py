@@ -37,11 +37,17 @@ _LOCK_BODY = Prepared(
 _SELECT_LIVE_VOTES = Prepared(
     PROXY_VOTES.select().where(_v.decision == bindparam("decision"), text("live")).order_by(_v.number)
 )
+_SELECT_ALL_VOTES = Prepared(PROXY_VOTES.select().where(_v.decision == bindparam("decision")).order_by(_v.number))
 _SELECT_INSTRUCTIONS = Prepared(INSTRUCTIONS.select().where(_i.meeting == bindparam("meeting")).order_by(_i.number))
 _END_VOTES = Prepared(
     update(PROXY_VOTES.table)
     .where(_v.team == bindparam("by_team"), _v.proxy == bindparam("by_proxy"), text("live"))
     .values(live=False, ended=bindparam("why"))
+)
+_MARK_VOTE = Prepared(
+    update(PROXY_VOTES.table)
+    .where(_v.team == bindparam("by_team"), _v.decision == bindparam("by_decision"), _v.id == bindparam("by_id"))
+    .values(live=bindparam("live"), ended=bindparam("ended"))
 )
 
 
@@ -107,6 +113,15 @@ class MandateQueries(OfferQueries):
     def proxy_votes(self, decision: str) -> tuple[ProxyVote, ...]:
         """Return the live votes of free proxies on a decision, in the order they were cast."""
         return self._all(PROXY_VOTES, _SELECT_LIVE_VOTES, decision=decision)
+
+    def proxy_votes_ever(self, decision: str) -> tuple[ProxyVote, ...]:
+        """Return the same with those that were replaced or set aside."""
+        return self._all(PROXY_VOTES, _SELECT_ALL_VOTES, decision=decision)
+
+    def mark_proxy_vote(self, vote: ProxyVote, ended: str) -> None:
+        """Store why a free proxy's vote is set aside or, with "", make it live."""
+        row = {"by_team": self.team, "by_decision": vote.decision, "by_id": vote.id}
+        self._link.change(_MARK_VOTE, **row, live=not ended, ended=ended)
 
     def proxy_vote(self, vote: str) -> ProxyVote | None:
         """Return a free proxy's vote by its reference, even if it has ended."""

@@ -171,7 +171,7 @@ def test_only_a_few_files_name_a_message_to_redraw():
         "bot/services/restore/sent_messages.py",
         "storage/proof/erasing.py",
         # A ballot redraws only the messages of the people who are named.
-        "bot/services/alternates/deputy_votes.py",
+        "bot/services/record/deputy_votes.py",
         "bot/services/decisions/quorum_warnings.py",
         "bot/services/record/displaced_votes.py",
     }, "Messages follow their subject. If nothing is stored or logged about it, call tx.changed."
@@ -192,7 +192,7 @@ INTEREST_READERS = {
     *("matters/interests", "people/recusals", "record/rules_input", "people/confidence"),
     # They store entries and rulings, or keep the requests up to date.
     *("conflicts/subjects", "matters/entries", "agenda/item_interests", "people/ruling_requests"),
-    *("decisions/matter_interests", "decisions/ruling_effects", "decisions/successors", "decisions/urgent"),
+    *("decisions/matter_interests", "decisions/successors", "decisions/urgent"),
     *("corrections/interests", "people/item_rulings", "agenda/separating", "record/ruling_notices"),
     *("corrections/interest_changes", "corrections/own_entries", "corrections/slips", "meetings/joined_matters"),
     # They show or prefetch the record.

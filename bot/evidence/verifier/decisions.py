@@ -21,6 +21,7 @@ from bot.evidence.verifier.unnamed import FIGURES
 from bot.evidence.verifier.write_ups import WriteUps
 
 CAST = ("slack:ballot:cast", "slack:ballot:recorded")
+RESTORED = "slack:vote:restored"
 CASTING_ENDS = {
     "slack:casting:declined": "declined",
     "clock:casting:lapsed": "lapsed",
@@ -77,6 +78,7 @@ class Decisions:
         self.follow_count(kind, ident, data)
         self.follow_report(kind, ident, data)
         self.follow_stand_in(kind, ident, data)
+        self.follow_restoring(kind, self.open.get(ident), data)
         self.follow_withdrawal(kind, ident)
         self.follow_signature(kind, ident)
         self.problems += self.write_ups.add(
@@ -95,7 +97,7 @@ class Decisions:
             if known and known["opened"].get("channel") == "remote":
                 cast = [known["ballots"].get(ballot, {}) for ballot in data["ballots"]]
                 self.absences.voted({vote.get("seat", vote.get("of_seat")) for vote in cast})
-        elif kind in (*CAST, RECOUNTED, STRUCK_OUT, "slack:decision:withdrawn") and ident in self.closed:
+        elif kind in (*CAST, RESTORED, RECOUNTED, STRUCK_OUT, "slack:decision:withdrawn") and ident in self.closed:
             self.problems.append(f"{self.closed[ident]['ref']}: something was entered after it had closed.")
         elif kind == "slack:casting:given":
             self.cast(ident)
@@ -103,6 +105,15 @@ class Decisions:
             self.end_tie(self.closed[ident], CASTING_ENDS[kind], data)
         elif kind == "slack:ratification:recorded" and ident in self.closed:
             self.ratify(self.closed[ident], data)
+
+    def follow_restoring(self, kind: str, known: Any, data: Any) -> None:
+        """Make a ballot that counts again its seat's latest, unless its voter has changed it since."""
+        if kind != RESTORED or known is None:
+            return
+        ballots = known["ballots"]
+        last = {entry.get("of"): ballot for ballot, entry in ballots.items() if entry.get("stands") is not False}
+        if data["vote"] in last.values():
+            ballots[data["vote"]] = ballots.pop(data["vote"])
 
     def terms(self, mark: str) -> Terms:
         """Return the terms with this hash. Raises KeyError if they are not in the bundle."""
@@ -139,6 +150,9 @@ class Decisions:
             self.check_correction(closed, changes_result=is_changed, set_aside=set(), changes_own_votes=False)
         elif known and kind == "slack:ballot:recorded" and data.get("received") == "show-of-hands":
             known["ballots"][data["ballot"]] = data
+            return True
+        elif known and kind == RESTORED:
+            self.follow_restoring(kind, known, data)
             return True
         elif kind == "slack:entry:confirmed":
             self.check_correction(closed, changes_result=True, set_aside=set(), changes_own_votes=False)

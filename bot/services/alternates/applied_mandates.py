@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-import json
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import are_deputies_voteless
 from bot.rules.conduct.votes import find_barring_seat, may_give_proxy
-from bot.rules.facts.record import Channel
-from bot.services.alternates.offers import end_nomination, end_proxies, nominations_for
+from bot.rules.facts.record import Capacity, Channel
+from bot.services.alternates.offers import end_nomination, end_proxies, map_endings, nominations_for
 from bot.services.common.cover import (
     MEETING_LENGTH,
     NOT_NEEDED,
@@ -137,7 +136,10 @@ def call_named_deputies(tx: Transaction, decision: Decision) -> list[Mandate]:
 
 def _release_named_deputies(tx: Transaction, decision: Decision, seats: frozenset[str]) -> None:
     """Take a vote back from the named deputies of these seats, unless they have cast it. Other cover then applies."""
-    for seat in sorted(seat for seat in seats if tx.live_ballot(decision.id, seat) is None):
+    for seat in sorted(seats):
+        ballot = tx.live_ballot(decision.id, seat)
+        if ballot is not None and ballot.capacity is Capacity.ALTERNATE:
+            continue
         named = {
             mandate.id for mandate in _reseat(tx, decision, list_register(tx, decision.body)) if mandate.seat == seat
         }
@@ -228,13 +230,8 @@ def list_ended_by_rulings(tx: Transaction, decision: Decision) -> frozenset[str]
 
 
 def list_ended_for(tx: Transaction, decision: Decision, *reasons: str) -> frozenset[str]:
-    """Return the IDs of the nominations and proxies that ended for these reasons, which only the audit log keeps."""
-    events = (
-        (key, json.loads(event.bytes)["data"])
-        for kind, key in (("alternate", "nomination"), ("proxy", "proxy"))
-        for event in tx.entries_of(decision.body, f"slack:{kind}:ended")
-    )
-    return frozenset(data[key] for key, data in events if data.get("why") in reasons)
+    """Return the IDs of the nominations and proxies that last ended for one of these reasons."""
+    return frozenset(offer for offer, data in map_endings(tx, decision).items() if data.get("why") in reasons)
 
 
 def begin_mandates(tx: Transaction, command: BeginMandates) -> bool:

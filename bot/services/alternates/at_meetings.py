@@ -9,7 +9,7 @@ from bot.rules.conduct.votes import find_barring_seat, may_nominate_alternate
 from bot.services.alternates.offers import end_nomination, nominations_for
 from bot.services.common.cover import list_cover_at, list_meeting_cover, list_register
 from bot.services.common.looking import LIVE_OFFER_STATES
-from bot.services.common.messages import notify
+from bot.services.common.messages import notify, notify_each_time
 from bot.services.common.permissions import not_met
 from bot.services.common.write_ups import has_card
 from bot.services.people.at_meeting import after_votes, list_notified_seats, load_meeting, open_at, tell_at
@@ -23,6 +23,7 @@ from bot.services.people.seats import judged_as_of
 from bot.services.people.unconfirmed_alternates import latest, unsent
 from bot.services.record.confirmation_requests import request_confirmations
 from bot.services.record.meeting_entries import is_waiting, list_entries
+from bot.services.record.set_aside_votes import end_set_aside, restore_members_vote
 from storage.facts import DecisionState, MandateKind, Nomination, OfferState
 from storage.facts.around_meetings import Sending
 
@@ -218,7 +219,7 @@ def only_to_attend(tx: Transaction, house: MeetingFacts, seat: str, person: str)
         ballot = _void_ballot(tx, decision, seat, person, "attends")
         if ballot is not None:
             data = {"ballot": ballot.id, "seat": seat, "why": "attends"}
-            notify(tx, "ballot-void", decision, person, f"{decision.id}:{ballot.id}", data=data)
+            notify_each_time(tx, "ballot-void", decision, person, f"{decision.id}:{ballot.id}", data=data)
 
 
 def _lock_open_votes(tx: Transaction, meeting: MeetingFacts) -> Iterator[Decision]:
@@ -232,8 +233,11 @@ def _void_ballot(tx: Transaction, decision: Decision, seat: str, person: str, wh
     """Void the person's ballot in a seat and return it, or return None if they had not cast one."""
     cast = tx.live_ballot(decision.id, seat)
     if cast is None or cast.cast_by != person:
+        earlier = (ballot for ballot in tx.ballots(decision.id, live_only=False) if ballot.seat == seat)
+        end_set_aside(tx, decision, {ballot.id for ballot in earlier if ballot.cast_by == person}, why)
         return None
     tx.void_ballots(decision.id, seat, why)
+    restore_members_vote(tx, decision, seat)
     return cast
 
 

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+import json
+from typing import TYPE_CHECKING, Any
 
 from bot.services.common.cover import MEMBER_LEFT
 from bot.services.common.looking import LIVE_OFFER_STATES
-from bot.services.common.messages import notify
+from bot.services.common.messages import notify_each_time
 from bot.services.record.displaced_votes import ask_freed_deputies
 from storage.facts import OfferState
 
@@ -34,6 +35,16 @@ def list_cover_parties(tx: Transaction, decision: Decision, seat: str) -> set[st
     return {person for pair in (*deputies, *proxies) for person in pair}
 
 
+def map_endings(tx: Transaction, decision: Decision) -> dict[str, dict[str, Any]]:
+    """Return, by its ID, what was logged when each nomination or proxy last ended. Only the audit log keeps why."""
+    events = (
+        (key, json.loads(event.bytes)["data"])
+        for kind, key in (("alternate", "nomination"), ("proxy", "proxy"))
+        for event in tx.entries_of(decision.body, f"slack:{kind}:ended")
+    )
+    return {data[key]: data for key, data in events if key in data}
+
+
 def end_nomination(
     tx: Transaction, decision: Decision, nomination: Nomination, why: str, *, is_silent: bool = False
 ) -> None:
@@ -43,11 +54,11 @@ def end_nomination(
     if ballot is not None and ballot.cast_by == nomination.person:
         tx.mark_nomination_voted(nomination.id)
     data = {"nomination": nomination.id, "why": why}
-    on_record = {**data, "of_seat": nomination.seat}
+    on_record = {**data, "of_seat": nomination.seat, "was": nomination.state.value}
     tx.log(decision.body, "slack:alternate:ended", on_record, decision=decision.id)
     if not is_silent:
         message_data = {**data, "seat": nomination.seat, "was": nomination.state.value}
-        notify(tx, "alternate-ended", decision, nomination.person, nomination.id, data=message_data)
+        notify_each_time(tx, "alternate-ended", decision, nomination.person, nomination.id, data=message_data)
     ask_freed_deputies(tx, decision)
 
 
@@ -82,11 +93,12 @@ def end_proxy(tx: Transaction, decision: Decision, proxy: LodgedProxy, why: str)
     if proxy.instruction is None:
         tx.end_proxy_votes(proxy.id, why)
     data = {"proxy": proxy.id, "why": why}
-    tx.log(decision.body, "slack:proxy:ended", {**data, "grantor": proxy.grantor}, decision=decision.id)
+    on_record = {**data, "grantor": proxy.grantor, "was": proxy.state.value}
+    tx.log(decision.body, "slack:proxy:ended", on_record, decision=decision.id)
     message_data = {**data, "seat": proxy.grantor, "was": proxy.state.value}
     holder = (
         () if proxy.state is OfferState.OFFERED else (proxy.holder_person,)
     )  # An unanswered request is updated instead.
     giver = () if why == MEMBER_LEFT else (proxy.lodged_by,)
     for person in sorted({*holder, *giver} - {tx.act.person}):
-        notify(tx, "proxy-void", decision, person, proxy.id, data=message_data)
+        notify_each_time(tx, "proxy-void", decision, person, proxy.id, data=message_data)

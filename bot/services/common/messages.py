@@ -20,7 +20,7 @@ from bot.services.common.write_ups import (
     has_card,
 )
 from storage.facts import MandateKind, OfferState
-from storage.message_keys import make_key
+from storage.message_keys import make_key, name_repeat
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping
@@ -146,6 +146,14 @@ def notify(
         not_before=not_before,
         share=anew,
     )
+
+
+def notify_each_time(
+    tx: Transaction, kind: str, decision: Decision, person: str, about: str, *, data: Mapping[str, object]
+) -> None:
+    """Queue a new message about something that can happen again, such as a restored vote being set aside once more."""
+    is_repeat = tx.has_message(make_key(kind, about, person))
+    notify(tx, kind, decision, person, name_repeat(about, tx.new_id()) if is_repeat else about, data=data)
 
 
 def refresh_notification(

@@ -67,7 +67,7 @@ class RuleOnConflict:
 @service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ConflictRuled:
-    """`voided` is the number of ballots that the ruling voided."""
+    """`voided` is the number of ballots that the ruling set aside."""
 
     conflict: str
     decision: str
@@ -111,5 +111,5 @@ def rule_on_conflict(tx: Transaction, command: RuleOnConflict) -> ConflictRuled 
         ref=vote.record.ref,
         seat=entry.seat,
         ruling=command.ruling,
-        voided=len(result.ballots),
+        voided=len(result.voided),
     )

@@ -10,32 +10,52 @@ from bot.services.alternates.seat_returns import follow_rulings
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.roles import Role
 from bot.services.conflicts.standing_rulings import check_reason
-from bot.services.conflicts.subjects import Entry, Subject, Voided
+from bot.services.conflicts.subjects import Entry, Subject
 from bot.services.decisions.matter_interests import record_ruling
+from bot.services.decisions.ruling_effects import RulingEffect
 from bot.services.people.presiding import choose_ruler, list_rulers
 from storage.facts import Conflict, InError, ItemConflict
 from storage.transaction import Transaction
 
 
-def rule(tx: Transaction, subject: Subject[Entry], entry_id: str, ruling: Ruling, reason: str) -> Voided | Refusal:
-    """Record the actor's ruling. One that bars the vote voids the member's ballot, and tells them so.
+def rule(
+    tx: Transaction, subject: Subject[Entry], entry_id: str, ruling: Ruling, reason: str
+) -> RulingEffect | Refusal:
+    """Record the actor's ruling. One that bars the vote sets the member's aside, and one that lifts a bar restores it.
 
-    It can be changed until the vote or item is over. `take-part` does not restore a ballot, but lets the member vote
-    again. After a vote has closed, only a ruling that the result is waiting for is allowed.
+    It can be changed until the vote or item is over. After a vote has closed, only a ruling that the result is waiting
+    for is allowed.
     """
     entry = next(entry for entry in subject.list_entries() if entry.id == entry_id)
     terms, matter = subject.terms, subject.record.matter
     finding = check_can_rule(tx, subject, entry) or check_reason(tx, terms, matter, entry, ruling=ruling, reason=reason)
     if finding is not None:
         return subject.refuse("ruling", finding)
-    voided = subject.apply_ruling(entry, ruling)
-    subject.tell_member(entry, ruling, voided)
+    effect = subject.apply_ruling(entry, ruling)
     if entry.raised_by is not None and not ruling.recuses:
         subject.tell_abstention(entry, over=True)
-    record_ruling(tx, subject.record, entry, ruling, reason)
+    record_and_tell(tx, subject, entry, ruling, effect, reason=reason)
     if Ruling.SEND_ALTERNATE in (ruling, entry.ruling):
         follow_rulings(tx, subject.record.body)
-    return voided
+    return effect
+
+
+def record_and_tell(
+    tx: Transaction,
+    subject: Subject[Any],
+    entry: Conflict | ItemConflict,
+    ruling: Ruling,
+    effect: RulingEffect,
+    *,
+    reason: str = "",
+) -> None:
+    """Apply a ruling to the whole matter, and tell the member. An item's reaches its open motion only in this way."""
+    if isinstance(entry, Conflict):
+        subject.tell_member(entry, ruling, effect)
+        record_ruling(tx, subject.record, entry, ruling, reason)
+    else:
+        restored = record_ruling(tx, subject.record, entry, ruling, reason, told=entry.declared_by)
+        subject.tell_member(entry, ruling, RulingEffect(restored=restored))
 
 
 def check_can_rule(tx: Transaction, subject: Subject[Any], entry: Conflict | ItemConflict) -> Finding | None:

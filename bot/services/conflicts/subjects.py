@@ -22,7 +22,13 @@ from bot.services.conflicts.abstention_told import called, called_item, tell_abs
 from bot.services.conflicts.items_ahead import check_open_to_interests
 from bot.services.decisions.late_interests import warn_of_decisive_votes
 from bot.services.decisions.matter_interests import store_declaration
-from bot.services.decisions.ruling_effects import carry_out_ruling, rule_after_close, too_late_to_rule
+from bot.services.decisions.ruling_effects import (
+    NO_EFFECT,
+    RulingEffect,
+    carry_out_ruling,
+    rule_after_close,
+    too_late_to_rule,
+)
 from bot.services.decisions.successors import can_bar_seat
 from bot.services.matters.headings import list_governed_motions
 from bot.services.people.at_meeting import load_meeting, refuse_at
@@ -38,17 +44,6 @@ from storage.message_keys import make_key, name_repeat
 from storage.transaction import Transaction
 
 Entry = TypeVar("Entry", Conflict, ItemConflict)
-
-
-@dataclass(frozen=True, slots=True)
-class Voided:
-    """The IDs of the ballots that a ruling voided, and of the one among them that the member cast."""
-
-    ballots: tuple[str, ...] = ()
-    own: str = ""
-
-
-NOTHING_VOIDED = Voided()
 
 
 class Subject(Protocol[Entry]):
@@ -83,10 +78,10 @@ class Subject(Protocol[Entry]):
     def store(self, entry: Entry, ruler: Presiding) -> None:
         """Store and log a new entry."""
 
-    def apply_ruling(self, entry: Entry, ruling: Ruling) -> Voided:
-        """Store and log the actor's ruling on this occasion, and return the ballots that it voided."""
+    def apply_ruling(self, entry: Entry, ruling: Ruling) -> RulingEffect:
+        """Store and log the actor's ruling on this occasion, and return what it did to the votes."""
 
-    def tell_member(self, entry: Entry, ruling: Ruling | None, voided: Voided = NOTHING_VOIDED, /) -> None:
+    def tell_member(self, entry: Entry, ruling: Ruling | None, effect: RulingEffect = NO_EFFECT, /) -> None:
         """Tell the member of a ruling or, with None, that their interest is not withdrawn."""
 
     def tell_abstention(self, entry: Entry, *, over: bool = False) -> None: ...
@@ -140,20 +135,19 @@ class VoteSubject:
         else:
             self.tx.add_conflict(replace(entry, asked=ruler.person))
 
-    def apply_ruling(self, entry: Conflict, ruling: Ruling) -> Voided:
+    def apply_ruling(self, entry: Conflict, ruling: Ruling) -> RulingEffect:
         tx = self.tx
         if self.record.state is DecisionState.CLOSED:
             rule_after_close(tx, self.record, entry, ruling, tx.now())
-            return NOTHING_VOIDED
-        own = {ballot.id for ballot in tx.ballots(self.record.id) if ballot.cast_by == entry.declared_by}
-        voided = carry_out_ruling(tx, self.record, entry, ruling, by=tx.act.person, at=tx.now(), told=entry.declared_by)
-        return Voided(voided, next(iter(own.intersection(voided)), ""))
+            return NO_EFFECT
+        return carry_out_ruling(tx, self.record, entry, ruling, by=tx.act.person, at=tx.now(), told=entry.declared_by)
 
-    def tell_member(self, entry: Conflict, ruling: Ruling | None, voided: Voided = NOTHING_VOIDED) -> None:
+    def tell_member(self, entry: Conflict, ruling: Ruling | None, effect: RulingEffect = NO_EFFECT) -> None:
         if ruling is not None and self.record.state is DecisionState.CLOSED:
             return  # A ruling after the close has its own message, with the result.
         key, answer = _describe_answer(self.tx, entry, ruling)
-        data = {"conflict": entry.id, "seat": entry.seat, "voided": list(voided.ballots), "ballot": voided.own}
+        data = {"conflict": entry.id, "seat": entry.seat, "voided": list(effect.voided), "ballot": effect.own}
+        data |= {"restored": list(effect.restored)} if effect.restored else {}
         notify(self.tx, "conflict-ruled", self.record, entry.declared_by, key, data=data | answer)
 
     def tell_abstention(self, entry: Conflict, *, over: bool = False) -> None:
@@ -213,17 +207,18 @@ class ItemSubject:
             for matter in dict.fromkeys((self.record.matter, *governed)):
                 warn_of_decisive_votes(self.tx, matter, entry.declared_by)
 
-    def apply_ruling(self, entry: ItemConflict, ruling: Ruling, by: str = "") -> Voided:
+    def apply_ruling(self, entry: ItemConflict, ruling: Ruling, by: str = "") -> RulingEffect:
         """`by` gave the ruling in the room, if the actor is only recording it."""
         self.tx.rule_item_conflict(entry.id, ruling, by or self.tx.act.person, self.tx.now())
         data = {"conflict": entry.id, "of_seat": entry.seat, "ruling": ruling.value}
         self.log("ruled", data | ({"by": by} if by else {}))
-        return NOTHING_VOIDED
+        return NO_EFFECT
 
-    def tell_member(self, entry: ItemConflict, ruling: Ruling | None, _voided: Voided = NOTHING_VOIDED) -> None:
+    def tell_member(self, entry: ItemConflict, ruling: Ruling | None, effect: RulingEffect = NO_EFFECT) -> None:
         key, answer = _describe_answer(self.tx, entry, ruling)
         data = describe_interest(self.meeting, self.record, entry) | answer | {"title": called_item(self.record)}
         data |= {"parts": len(parts)} if (parts := list_part_entries(self.tx, entry)) else {}
+        data |= {"restored": list(effect.restored)} if effect.restored else {}
         notify_about_body(self.tx, "item-ruled", self.meeting.body, entry.declared_by, key, data=data)
 
     def tell_recorded(self, entry: ItemConflict, not_before: datetime | None = None) -> None:

@@ -9,9 +9,9 @@ from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Ruling
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
-from bot.services.conflicts.ruling import check_can_rule
+from bot.services.conflicts.ruling import check_can_rule, record_and_tell
 from bot.services.conflicts.subjects import Subject, load_subject
-from bot.services.decisions.matter_interests import record_ruling, request_rulings
+from bot.services.decisions.matter_interests import request_rulings
 from bot.services.matters.interests import find_entry, find_interest, get_interest_id, list_entries
 from bot.services.matters.shared_interests import (
     list_part_matters,
@@ -128,14 +128,13 @@ def find_open_entry(tx: Transaction, entry: Conflict | ItemConflict) -> Conflict
 
 def _withdraw(tx: Transaction, subject: Subject[Any], entry: Conflict | ItemConflict) -> InterestWithdrawal:
     entry = _mark(tx, subject, entry, InError.AGREED)
-    subject.apply_ruling(entry, Ruling.TAKE_PART)
-    subject.tell_member(entry, Ruling.TAKE_PART)
+    effect = subject.apply_ruling(entry, Ruling.TAKE_PART)
     interest = get_interest_id(entry)
     for matter in list_part_matters(tx, subject.record.matter):
         for shared in list_entries(tx, matter, interest):
             if load_subject(tx, shared, lock=False).check_open(shared) is None:
                 tx.mark_in_error(shared, InError.AGREED)
-    record_ruling(tx, subject.record, entry, Ruling.TAKE_PART)
+    record_and_tell(tx, subject, entry, Ruling.TAKE_PART, effect)
     return InterestWithdrawal(state=InError.AGREED)
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from dataclasses import dataclass, replace
 from functools import partial
 from typing import TYPE_CHECKING, Any
@@ -24,6 +25,7 @@ from bot.services.record.named_votes import was_agreed_without_count
 from bot.services.record.objection_endings import CORRECTED
 from bot.services.record.proxy_doubts import list_awaited_on_motion
 from bot.services.record.rules_input import build_record, load_facts, serialize_record
+from bot.services.record.set_aside_votes import SET_ASIDE, list_last_cast, list_stakes, restore_vote, tell_restored
 from bot.services.record.ties import find_casting_voter, is_tied_as_recorded, is_waiting_tie
 from bot.services.record.unnamed_counts import store_count
 from bot.services.votes.show_of_hands import store_hand
@@ -100,7 +102,8 @@ def recount_motion(tx: Transaction, stored: Decision, before: Poll, edits: Edits
             after = poll()
         edits = _add_agreeing(before, after, edits)
     set_aside = _end_lost_votes(tx, before, after, edits, moved)
-    missing = _record_votes(tx, before, poll() if set_aside else after, edits)
+    has_votes_back = not is_reworded(stored, motion) and _restore_own_votes(tx, before, after)
+    missing = _record_votes(tx, before, poll() if set_aside or has_votes_back else after, edits)
     facts = load_facts(tx, after.facts.decision)
     casting = facts.casting
     if casting is not None and is_casting_vote_disowned(facts) and not is_casting_vote_disowned(before.facts):
@@ -157,7 +160,7 @@ def _apply_edits(motion: Decision, edits: Edits, before: Poll) -> Decision:
 
 
 def _restore_proxies(tx: Transaction, motion: Decision, moved: Collection[str]) -> None:
-    """Lodge again each proxy that was ended by a ruling which the correction has lifted."""
+    """Put back each proxy that was ended by a ruling which the correction has lifted."""
     proxies = tx.proxies(motion.id)
     live = {proxy.grantor for proxy in proxies if proxy.state is OfferState.ACCEPTED}
     ended = [row for row in proxies if row.grantor not in live and {row.lodged_by, row.holder_person} & set(moved)]
@@ -165,7 +168,7 @@ def _restore_proxies(tx: Transaction, motion: Decision, moved: Collection[str]) 
     for proxy in {proxy.grantor: proxy for proxy in ended if proxy.id in by_rulings}.values():
         is_holder_barred = proxy.instruction is None and proxy.holder_person in ruled.people
         if not is_holder_barred and proxy.grantor not in ruled.barred({proxy.grantor: proxy.lodged_by}):
-            tx.add_proxy(replace(proxy, id=tx.new_id(), state=OfferState.ACCEPTED, answered_at=proxy.lodged_at))
+            tx.answer_proxy(proxy.id, OfferState.ACCEPTED, proxy.lodged_at)
 
 
 def _admit_deputies(tx: Transaction, before: Poll, after: Poll) -> bool:
@@ -201,6 +204,38 @@ def _end_lost_votes(tx: Transaction, before: Poll, after: Poll, edits: Edits, mo
         else:
             tx.void_ballots(vote.decision, vote.seat, CORRECTED)
     return set_aside
+
+
+def _restore_own_votes(tx: Transaction, before: Poll, after: Poll) -> bool:
+    """Count again the vote that each person who can now vote had cast personally. Return whether there are any."""
+    motion, returning = after.facts.decision, after.able - before.able
+    if not returning or is_consensus(after.facts):
+        return False
+    hands = {vote.ballot for vote in tx.recorded_votes(motion.id) if vote.by_show_of_hands}
+    ballots, choices = tx.ballots(motion.id, live_only=False), tx.proxy_votes_ever(motion.id)
+    proxies = {proxy.id for proxy in after.facts.proxies_in_force}
+    cast: list[CastBallotFact | ProxyVote] = [*list_last_cast(ballots)]
+    cast += (choice for choice in list_last_cast(choices) if choice.proxy in proxies)
+    voted = {ballot.seat for ballot in ballots if ballot.live}
+    votes = [
+        vote
+        for vote in cast
+        if (vote.seat, vote.cast_by) in returning and vote.ended in SET_ASIDE | {CORRECTED}
+        if vote.id not in hands and vote.seat not in voted
+    ]
+    if not votes or _was_reworded(tx, motion):
+        return False
+    stakes = list_stakes(tx, motion)
+    for vote in votes:
+        restore_vote(tx, motion, vote)
+    tell_restored(tx, motion, list_stakes(tx, motion) - stakes)
+    return True
+
+
+def _was_reworded(tx: Transaction, motion: Decision) -> bool:
+    """Return whether a correction has changed the words or cost, so that an earlier vote was on something else."""
+    recounts = (json.loads(event.bytes)["data"] for event in tx.entries_of(motion.body, RECOUNTED))
+    return any(data["decision"] == motion.id and "text_sha" in data for data in recounts)
 
 
 def _record_votes(tx: Transaction, before: Poll, after: Poll, edits: Edits) -> tuple[MissingVote, ...]:

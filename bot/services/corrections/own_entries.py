@@ -17,10 +17,11 @@ from bot.services.matters.interests import get_interest_id, has_interest
 from bot.services.matters.interests import list_entries as list_copies
 from bot.services.matters.shared_interests import list_ruled_matters
 from bot.services.meetings.attendance import noted
-from bot.services.meetings.mistaken_hands import NEVER_THERE, has_voted_personally, set_aside_hands
+from bot.services.meetings.mistaken_hands import has_voted_personally, restore_hands, set_aside_hands
 from bot.services.people.at_meeting import load_meeting, open_at
 from bot.services.people.stays import ARRIVED, NOT_THERE, find_attenders
 from bot.services.record.restored import was_restored_since
+from bot.services.record.set_aside_votes import NEVER_THERE
 from storage.facts import InError, ItemState, SittingState
 from storage.facts.around_meetings import NothingDeclared
 from storage.facts.record_corrections import AttendanceChange, InterestChange
@@ -75,6 +76,7 @@ def follow_entries(tx: Transaction, meeting_id: str, changes: Sequence[Change], 
         occupied = (seat for seat, person in meeting.there.items() if person == change.person)
         for seat in sorted({change.seat, *occupied}.intersection(meeting.holders)):
             _update_open_votes(tx, meeting, seat)
+        restore_hands(tx, meeting_id, change.person)
     on_time = {change.person for change in entries if isinstance(change, InterestChange) or not change.missed}
     _include_in_declarations(tx, meeting, on_time)
     noted(tx, meeting)

@@ -6,7 +6,6 @@ from typing import TYPE_CHECKING
 
 from bot.services.agenda.coming import update_agendas
 from bot.services.agenda.deferred_parts import pass_on_deferral
-from bot.services.alternates.deputy_votes import find_member_covered
 from bot.services.common.messages import notify, refresh_card, send_confidential_copies
 from bot.services.common.write_ups import HELD_WITHOUT_CARD, find_held_batch, queue_receipts, remove_from_batch
 from bot.services.corrections.ratification_slips import follow_answer_slip
@@ -18,6 +17,7 @@ from bot.services.decisions.reopening import redraw_earlier
 from bot.services.decisions.signature import ask_signatories
 from bot.services.meetings.joined_matters import separate_item
 from bot.services.record.confirmation_requests import request_confirmations
+from bot.services.record.deputy_votes import find_member_covered
 from bot.services.record.matter_questions import withdraw_questions
 from bot.services.record.outcomes import list_motions
 from bot.services.record.rules_input import load_facts

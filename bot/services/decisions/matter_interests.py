@@ -52,10 +52,12 @@ def record_ruling(
     *,
     by: str = "",
     lifted: Mapping[str, Ruling] | None = None,
-) -> None:
+    told: str = "",
+) -> tuple[str, ...]:
     """Store a ruling, by default the actor's, and apply it wherever the matter is open or waits for it.
 
     With `by`, the actor only records what happened. `lifted` has the bars that this lifts on their word, by matter.
+    `told` is a member whose message about an item's ruling will say what counts again on its motion. Return that.
     """
     interest = get_interest_id(entry)
     matters = list_ruled_matters(tx, occasion.matter, interest)
@@ -77,7 +79,8 @@ def record_ruling(
     if reason:
         data = {"conflict": entry.id, "interest": interest, "ruling": ruling.value, "reason": tx.text(reason)}
         tx.log(occasion.body, "slack:conflict:ruling-changed", data)
-    related = _apply_to_related(tx, occasion.matter)
+    related = _list_related(tx, occasion.matter)
+    restored = _apply_to_matters(tx, related, "" if ruling.recuses else told)
     for matter in matters:
         _apply_to_closed_votes(tx, matter, entry, ruling)
     for matter in related:
@@ -87,6 +90,7 @@ def record_ruling(
     if ruling is Ruling.SEND_ALTERNATE:
         record_choice(tx, occasion.body, entry.declared_by, interest, CoverAnswer.AWAY)
     settle_cover(tx, occasion.body)
+    return restored
 
 
 def _apply_to_closed_votes(tx: Transaction, matter: str, entry: Conflict | ItemConflict, ruling: Ruling) -> None:
@@ -110,19 +114,22 @@ def join_matters(tx: Transaction, source: str, target: str) -> None:
 
 def apply_interests(tx: Transaction, matter: str) -> None:
     """Bring every vote and agenda item of a matter that is not over up to date with its interests."""
-    for related in _apply_to_related(tx, matter):
+    matters = _list_related(tx, matter)
+    _apply_to_matters(tx, matters, "")
+    for related in matters:
         request_rulings(tx, related)
 
 
-def _apply_to_related(tx: Transaction, matter: str) -> list[str]:
-    """Update and return a matter, its parts and its headings. Items go first, because a motion reads its parts."""
-    matters = [matter, *list_part_matters(tx, matter), *list_heading_matters(tx, matter)]
-    for related in matters:
-        for item in tx.matter_items(related):
+def _list_related(tx: Transaction, matter: str) -> list[str]:
+    return [matter, *list_part_matters(tx, matter), *list_heading_matters(tx, matter)]
+
+
+def _apply_to_matters(tx: Transaction, matters: list[str], told: str) -> tuple[str, ...]:
+    """Items go first, because a motion reads its parts. Return what counts again on a motion for the person `told`."""
+    for matter in matters:
+        for item in tx.matter_items(matter):
             apply_to_item(tx, item, announce=False)
-    for related in matters:
-        _apply_to_open_votes(tx, related)
-    return matters
+    return tuple(sorted({what for matter in matters for what in _apply_to_open_votes(tx, matter, told)}))
 
 
 def request_rulings(tx: Transaction, matter: str) -> None:
@@ -133,13 +140,15 @@ def request_rulings(tx: Transaction, matter: str) -> None:
         forward_awaited(tx, decisions)
 
 
-def _apply_to_open_votes(tx: Transaction, matter: str) -> None:
+def _apply_to_open_votes(tx: Transaction, matter: str, told: str) -> list[str]:
+    restored: list[str] = []
     for decision in _lock_decisions(tx, matter, DecisionState.OPEN):
         if decision.closes_at is None or tx.now() < decision.closes_at:
-            apply_to_decision(tx, decision)
+            restored += apply_to_decision(tx, decision, told=told if decision.channel is Channel.MEETING else "")
             call_vote_if_opposed(tx, decision)
             if decision.channel is Channel.MEETING:
                 start_as_vote_if_contested(tx, decision)
+    return restored
 
 
 def _lock_decisions(tx: Transaction, matter: str, state: DecisionState) -> list[Decision]:
@@ -148,11 +157,14 @@ def _lock_decisions(tx: Transaction, matter: str, state: DecisionState) -> list[
     return [decision for decision in locked if decision is not None and decision.state is state]
 
 
-def apply_to_decision(tx: Transaction, decision: Decision) -> None:
-    """Give an open decision an entry for each interest in its matter, with the ruling that applies now."""
+def apply_to_decision(tx: Transaction, decision: Decision, *, told: str = "") -> list[str]:
+    """Give an open decision an entry for each interest in its matter, with the ruling that applies now.
+
+    Return what counts again for the person `told`, who gets no separate notice of it.
+    """
     interests = [_as_applied(tx, decision, interest) for interest in list_decision_interests(tx, decision)]
     entries = {get_interest_id(conflict): conflict for conflict in tx.conflicts(decision.id)} if interests else {}
-    added = []
+    added, restored = [], list[str]()
     # Rulings go first, because they affect who can rule on the other interests.
     for interest in sorted(interests, key=lambda interest: interest.ruling is None):
         conflict = entries.get(interest.id)
@@ -167,13 +179,15 @@ def apply_to_decision(tx: Transaction, decision: Decision) -> None:
         ):
             if conflict.in_error is not interest.in_error:
                 tx.mark_in_error(conflict, interest.in_error)
-            carry_out_ruling(tx, decision, conflict, interest.ruling, by=interest.ruled_by, at=interest.ruled_at)
+            ruling, by, at = interest.ruling, interest.ruled_by, interest.ruled_at
+            restored += carry_out_ruling(tx, decision, conflict, ruling, by=by, at=at, told=told).restored
     if added:
         forward_requests(tx, decision.matter)
     if added and decision.channel is Channel.REMOTE and tx.now() < (decision.closes_at or tx.now()):
         for conflict in tx.conflicts(decision.id):
             if conflict.id in added:
                 announce_earlier_ruling(tx, decision, conflict)
+    return restored
 
 
 def _as_applied(tx: Transaction, decision: Decision, interest: MatterInterest) -> MatterInterest:

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.rules.facts.record import Choice
+from bot.rules.facts.record import Capacity, Choice
 from bot.services.agenda.coming import update_agendas
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.messages import announce, is_new_post, notify, refresh_notification, refresh_result
@@ -22,6 +22,7 @@ from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.presiding import presider
 from bot.services.record.disputes import check_withdrawable, dispute_of, is_stopped
 from bot.services.record.rules_input import load_facts
+from bot.services.record.set_aside_votes import end_set_aside, restore_members_vote
 from bot.services.votes.ballots import BallotCast, CastBallot, cast_ballot
 from bot.services.votes.proxy_votes import CastForProxy, ProxyVoteCast, cast_for_proxy
 from storage.facts import Act, DecisionState
@@ -159,6 +160,7 @@ def _list_disputable(tx: Transaction, decision: Decision, ballot: str) -> list[R
 
 def void_recorded_vote(tx: Transaction, decision: Decision, vote: RecordedVote, why: str) -> bool:
     """Stop a recorded vote from counting. Return False if it had already been replaced or had ended."""
+    end_set_aside(tx, decision, {vote.ballot}, why)
     if vote.proxy is not None:
         if all(live.id != vote.ballot for live in tx.proxy_votes(decision.id)):
             return False
@@ -169,6 +171,8 @@ def void_recorded_vote(tx: Transaction, decision: Decision, vote: RecordedVote, 
     if standing is None or standing.id != vote.ballot:
         return False
     tx.void_ballots(decision.id, vote.seat, why)
+    if standing.capacity is Capacity.ALTERNATE:
+        restore_members_vote(tx, decision, vote.seat)
     reseat_interests(tx, decision)
     return True
 

@@ -1,109 +1,136 @@
-"""Apply a ruling on a declared interest. Before the close it voids votes, and afterwards it changes the outcome."""
+"""Apply a ruling on a declared interest. It sets votes aside or restores them, or changes a closed outcome."""
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.record import Capacity, Channel
+from bot.rules.facts.record import Channel, Ruling
 from bot.services.agenda.coming import update_agendas
 from bot.services.alternates.applied_mandates import restore_mandates
 from bot.services.alternates.at_meetings import restore_deputies
 from bot.services.alternates.offers import end_nomination, end_proxy
+from bot.services.alternates.restored_offers import find_proxy_bar, restore_nominations, restore_proxies
 from bot.services.alternates.vote_stand_ins import ask_for_stand_in
 from bot.services.common.looking import LIVE_OFFER_STATES
-from bot.services.common.messages import announce, notify, refresh_result
+from bot.services.common.messages import announce, notify, notify_each_time, refresh_result
 from bot.services.common.permissions import check_timing
 from bot.services.decisions.casting_vote import ask_presider
 from bot.services.decisions.ratification import settle_answer
 from bot.services.decisions.reopening import redraw_earlier
 from bot.services.decisions.signature import ask_signatories
 from bot.services.decisions.successors import reseat_interests
-from bot.services.people.recusals import Recusals, find_stopped_deputies, recusals_on
+from bot.services.people.recusals import NOBODY, Recusals, recusals_on
 from bot.services.record.awaited_rulings import awaited
 from bot.services.record.outcomes import outcome_now, overtaken
 from bot.services.record.rules_input import load_facts
-from storage.facts import DecisionState, OfferState
-from storage.facts.stating import CONSENSUS_ANSWERS
+from bot.services.record.set_aside_votes import (
+    RECUSED,
+    is_ruled_out,
+    list_stakes,
+    restore_cover_votes,
+    restore_own_votes,
+    tell_restored,
+)
+from storage.facts import DecisionState
 
 if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.rules.facts.findings import Finding
-    from bot.rules.facts.record import Ruling
-    from storage.facts import Conflict, Decision, LodgedProxy
+    from storage.facts import CastBallotFact, Conflict, Decision
     from storage.transaction import Transaction
 
 _MOMENT = timedelta(microseconds=1)
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RulingEffect:
+    """What a ruling did to the votes on an open decision."""
+
+    voided: tuple[str, ...] = ()
+    """The IDs of the ballots that it set aside."""
+    own: str = ""
+    """The one among them that the member cast."""
+    restored: tuple[str, ...] = ()
+    """What counts again for the member who is told of the ruling, as values of `Counting`."""
+
+
+NO_EFFECT = RulingEffect()
+
+
 def carry_out_ruling(
     tx: Transaction, decision: Decision, conflict: Conflict, ruling: Ruling, *, by: str, at: datetime, told: str = ""
-) -> tuple[str, ...]:
-    """Record a ruling on an open decision, apply its effects, and return the IDs of the ballots that it voided.
+) -> RulingEffect:
+    """Record a ruling on an open decision, set aside what it bars, and restore what is no longer barred.
 
-    `told` is passed to `withhold`.
+    `told` is a person who needs no separate notice about their own vote, because the ruling's message includes it.
     """
     earlier = recusals_on(tx, decision.id)
+    can_restore = earlier != NOBODY or ruling is Ruling.SEND_ALTERNATE
+    stakes = list_stakes(tx, decision) if can_restore else None
     tx.rule_conflict(conflict.id, ruling, by, at)
-    voided = withhold(tx, decision, told) if ruling.recuses else ()
-    restore_deputies(tx, decision)
+    voided = _withhold(tx, decision, told) if ruling.recuses else ()
+    if stakes is not None:
+        _restore(tx, decision, _list_seats_concerned(tx, decision, conflict))
     restore_mandates(tx, decision, earlier)
-    data = {"conflict": conflict.id, "ruling": ruling.value, "voided": list(voided), "of_seat": conflict.seat}
+    restored = frozenset() if stakes is None else list_stakes(tx, decision) - stakes
+    tell_restored(tx, decision, (stake for stake in restored if stake.person != told))
+    ids = tuple(ballot.id for ballot in voided)
+    data = {"conflict": conflict.id, "ruling": ruling.value, "voided": list(ids), "of_seat": conflict.seat}
     tx.log(decision.body, "slack:conflict:ruled", data, decision=decision.id)
     ask_for_stand_in(tx, decision)
-    return voided
+    return RulingEffect(
+        voided=ids,
+        own=next((ballot.id for ballot in voided if ballot.cast_by == told), ""),
+        restored=tuple(sorted({stake.what.value for stake in restored if stake.person == told})),
+    )
 
 
-def withhold(tx: Transaction, decision: Decision, told: str = "") -> tuple[str, ...]:
-    """End the ballots, responses, proxies and nominations that rulings bar. Return the voided ballots' IDs.
+def _list_seats_concerned(tx: Transaction, decision: Decision, conflict: Conflict) -> set[str]:
+    """Return the seats in which the person with this interest has voted, or has given or held cover."""
+    person, proxies = conflict.declared_by, tx.proxies(decision.id)
+    return {
+        conflict.seat,
+        *(ballot.seat for ballot in tx.ballots(decision.id, live_only=False) if ballot.cast_by == person),
+        *(answer.seat for answer in tx.statements(decision.id, standing_only=False) if answer.person == person),
+        *(n.seat for n in tx.nominations(decision=decision.id) if person in (n.person, n.nominated_by)),
+        *(proxy.grantor for proxy in proxies if person in (proxy.holder_person, proxy.lodged_by)),
+    }
 
-    `told` is a person who needs no separate notice of their voided ballot, because the ruling's message includes it.
-    """
-    ruled = recusals_on(tx, decision.id)
-    voided = _void_barred_ballots(tx, decision, ruled, told)
-    for statement in tx.statements(decision.id):
-        if (
-            statement.kind in CONSENSUS_ANSWERS
-            and statement.person in ruled.people
-            and statement.seat not in ruled.seats
-        ):
-            tx.end_statement(statement.id, "recused")
-    for proxy in tx.proxies(decision.id):
-        if proxy.state in LIVE_OFFER_STATES and (why := _find_proxy_bar(proxy, ruled)):
+
+def _restore(tx: Transaction, decision: Decision, seats: set[str]) -> None:
+    """A seat has one vote, so the member's own comes back first, then their proxy, and then a deputy's."""
+    restore_own_votes(tx, decision, seats)
+    restore_proxies(tx, decision, seats)
+    restore_nominations(tx, decision, seats)
+    restore_deputies(tx, decision)
+    restore_cover_votes(tx, decision, seats)
+    if decision.channel is Channel.REMOTE:
+        reseat_interests(tx, decision)
+
+
+def _withhold(tx: Transaction, decision: Decision, told: str) -> tuple[CastBallotFact, ...]:
+    """Set aside the ballots, responses, proxies and nominations that rulings bar, and return those ballots."""
+    facts = load_facts(tx, decision)
+    ruled, voided = facts.ruled, tuple(ballot for ballot in facts.ballots if is_ruled_out(facts, ballot))
+    for ballot in voided:
+        tx.mark_ballot(ballot, RECUSED)
+        if ballot.cast_by != told:
+            data = {"ballot": ballot.id, "seat": ballot.seat, "why": RECUSED}
+            notify_each_time(tx, "ballot-void", decision, ballot.cast_by, f"{decision.id}:{ballot.id}", data=data)
+    # The count leaves out a response in a barred seat. It has to make way only if someone else can respond there.
+    for answer in facts.consensus.values():
+        if answer.person in ruled.people and answer.seat not in ruled.seats - ruled.for_alternates:
+            tx.end_statement(answer.id, RECUSED)
+    for proxy in facts.proxies:
+        if proxy.state in LIVE_OFFER_STATES and (why := find_proxy_bar(proxy, ruled, proxy.state)):
             end_proxy(tx, decision, proxy, why)
     if decision.channel is Channel.REMOTE:
         reseat_interests(tx, decision)
     _end_barred_alternates(tx, decision, recusals_on(tx, decision.id))
     return voided
-
-
-def _void_barred_ballots(tx: Transaction, decision: Decision, recusals: Recusals, informed: str) -> tuple[str, ...]:
-    voided = []
-    nominations = tx.nominations(decision=decision.id) if decision.channel is Channel.REMOTE else ()
-    stopped = find_stopped_deputies(tx.conflicts(decision.id), nominations)
-    for ballot in tx.ballots(decision.id):
-        acting = ballot.capacity is Capacity.ALTERNATE
-        is_stopped = acting and (ballot.seat, ballot.cast_by) in stopped
-        if not is_stopped and ballot.seat not in recusals.barred({ballot.seat: ballot.cast_by}, acting=acting):
-            continue
-        tx.void_ballots(decision.id, ballot.seat, "recused")
-        if ballot.cast_by != informed:
-            data = {"ballot": ballot.id, "seat": ballot.seat, "why": "recused"}
-            notify(tx, "ballot-void", decision, ballot.cast_by, f"{decision.id}:{ballot.id}", data=data)
-        voided.append(ballot.id)
-    return tuple(voided)
-
-
-def _find_proxy_bar(proxy: LodgedProxy, recusals: Recusals) -> str:
-    """Return the reason why rulings end a proxy, or "" if they do not.
-
-    It ends if its grantor is barred. It also ends if its holder is barred, unless it is instructed and accepted.
-    """
-    if proxy.grantor in recusals.seats or proxy.lodged_by in recusals.people:
-        return "recused"
-    instructed = proxy.instruction is not None and proxy.state is OfferState.ACCEPTED
-    return "holder-recused" if proxy.holder_person in recusals.people and not instructed else ""
 
 
 def _end_barred_alternates(tx: Transaction, decision: Decision, recusals: Recusals) -> None:
@@ -116,13 +143,13 @@ def _end_barred_alternates(tx: Transaction, decision: Decision, recusals: Recusa
     for offer in tx.nominations(decision=decision.id):
         if offer.state not in LIVE_OFFER_STATES or not (offer.seat in barred or offer.person in recusals.people):
             continue
-        end_nomination(tx, decision, offer, "recused", is_silent=is_at_meeting)
+        end_nomination(tx, decision, offer, RECUSED, is_silent=is_at_meeting)
         if is_at_meeting:
             continue
         member = holders.get(offer.seat)
         if offer.seat not in barred and member is not None and tx.live_ballot(decision.id, offer.seat) is None:
-            data = {"nomination": offer.id, "why": "recused", "seat": offer.seat}
-            notify(tx, "alternate-ended", decision, member, offer.id, data=data)
+            data = {"nomination": offer.id, "why": RECUSED, "seat": offer.seat}
+            notify_each_time(tx, "alternate-ended", decision, member, offer.id, data=data)
 
 
 def too_late_to_rule(tx: Transaction, decision: Decision, conflict: Conflict, now: datetime) -> Finding | None:

@@ -31,7 +31,7 @@ from bot.services.decisions.casting_vote import review_ties
 from bot.services.decisions.meeting_denials import list_business
 from bot.services.decisions.presence_denied import dispute_attendance
 from bot.services.meetings.apologies import ask_absent, sent_apologies, welcome_back
-from bot.services.meetings.mistaken_hands import NEVER_THERE, has_voted_personally, set_aside_hands
+from bot.services.meetings.mistaken_hands import has_voted_personally, set_aside_hands
 from bot.services.meetings.vote_requests import ask_members_present
 from bot.services.people.address_checks import request_address_checks
 from bot.services.people.at_meeting import (
@@ -62,6 +62,7 @@ from bot.services.record.displaced_votes import ask_freed_deputies, void_displac
 from bot.services.record.roll import list_mandates
 from bot.services.record.rules_input import load_facts
 from bot.services.record.second_votes import would_displace_vote
+from bot.services.record.set_aside_votes import NEVER_THERE
 from bot.services.record.voteless import find_seats_over_limit
 from storage.facts import Act, MandateKind, PresenceState, SittingState
 from storage.facts.absences import CoverAnswer

@@ -8,12 +8,13 @@ from typing import TYPE_CHECKING
 
 from bot.rules.decision.franchise import build_roll
 from bot.rules.facts.record import Choice
-from bot.services.common.messages import notify
+from bot.services.common.messages import notify_each_time
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.write_ups import find_held_batch
 from bot.services.decisions.objections import void_recorded_vote
 from bot.services.people.at_meeting import load_meeting, open_at, unfit_at
 from bot.services.record.rules_input import build_record, load_facts
+from bot.services.record.set_aside_votes import NEVER_THERE, restore_votes
 from bot.services.record.unnamed_counts import store_count
 from bot.services.votes.show_of_hands import check_recorder
 from storage.facts import Act, DecisionState
@@ -22,11 +23,11 @@ from storage.queries.inbox import service_result
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Refusal
     from bot.services.people.meeting_facts import MeetingFacts
-    from storage.facts import Decision, RecordedVote
+    from storage.facts import CastBallotFact, Decision, ProxyVote, RecordedVote
     from storage.transaction import Transaction
 
-NEVER_THERE, MISCOUNTED = "absent", "miscounted"
-"""The reasons that are stored with a hand that was set aside."""
+MISCOUNTED = "miscounted"
+"""The reason that is stored with each hand of a count that is entered again."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -51,13 +52,26 @@ def set_aside_hands(tx: Transaction, meeting: str, person: str) -> None:
             _set_aside(tx, decision, vote, NEVER_THERE, is_told=True)
 
 
+def restore_hands(tx: Transaction, meeting: str, person: str) -> None:
+    """Count again the votes on open motions that were set aside while a person was recorded as never there."""
+    for motion in open_at(tx, meeting):
+        cast: list[CastBallotFact | ProxyVote] = [
+            *tx.ballots(motion.id, live_only=False),
+            *tx.proxy_votes_ever(motion.id),
+        ]
+        seats = {vote.seat for vote in cast if vote.cast_by == person and vote.ended == NEVER_THERE}
+        decision = tx.lock_decision(motion.id, exclusive=True) if seats else None
+        if decision is not None and decision.state is DecisionState.OPEN:
+            restore_votes(tx, decision, seats)
+
+
 def _set_aside(tx: Transaction, decision: Decision, vote: RecordedVote, why: str, *, is_told: bool) -> None:
     if not void_recorded_vote(tx, decision, vote, why):
         return
     data = {"ballot": vote.ballot, "why": why}
     tx.log(decision.body, "slack:hands:set-aside", {**data, "of_seat": vote.seat}, decision=decision.id)
     if is_told:
-        notify(tx, "ballot-void", decision, vote.person, f"{decision.id}:{vote.ballot}", data=data)
+        notify_each_time(tx, "ballot-void", decision, vote.person, f"{decision.id}:{vote.ballot}", data=data)
 
 
 def count_hands(tx: Transaction, meeting: MeetingFacts, decision: Decision) -> Counter[Choice] | None:

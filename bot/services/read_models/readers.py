@@ -9,7 +9,6 @@ from bot.rules.conduct.acting import are_deputies_voteless, may_act
 from bot.rules.conduct.meetings import stands_down
 from bot.rules.facts.record import Capacity
 from bot.services.agenda.agenda import check_may_agree
-from bot.services.alternates.deputy_votes import can_replace_deputy_vote, find_member_covered
 from bot.services.common.looking import get_viewer_roles
 from bot.services.common.permissions import PERMISSIONS
 from bot.services.common.roles import Role
@@ -31,6 +30,7 @@ from bot.services.people.on_decision import (
     check_voteless_deputy,
     offices,
 )
+from bot.services.record.deputy_votes import can_replace_deputy_vote, find_member_covered
 from bot.services.record.owing_votes import list_asked, unused_proxies
 from bot.services.record.voteless import explain_deputy_limit, find_seats_over_limit
 from bot.services.record.withdrawals import check_free_to_end, check_withdrawal

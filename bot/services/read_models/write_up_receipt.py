@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
-from bot.services.alternates.deputy_votes import find_member_covered
 from bot.services.common.batch_reads import read_decisions, read_votes
 from bot.services.common.write_ups import list_batches
 from bot.services.decisions.presence_counted import list_counted_at, list_ratifying_deputies, list_unexplained_absences
@@ -15,6 +14,7 @@ from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.people.proxy_instructions import map_instructions
 from bot.services.read_models.meeting import OwnEntry, meeting_brief
 from bot.services.read_models.own_proxy_votes import list_own_votes
+from bot.services.record.deputy_votes import find_member_covered
 from bot.services.record.objection_endings import read_endings
 from bot.services.record.rules_input import load_facts
 

@@ -5,9 +5,10 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import get_deputy_limit
-from bot.services.common.messages import notify
+from bot.services.common.messages import notify, notify_each_time
 from bot.services.record.owing_votes import list_asked, owing
 from bot.services.record.rules_input import load_facts
+from bot.services.record.set_aside_votes import OVER_LIMIT, restore_votes
 from bot.services.record.voteless import find_seats_over_limit
 from storage.facts import DecisionState, OfferState
 from storage.message_keys import make_key, name_over_limit
@@ -18,8 +19,6 @@ if TYPE_CHECKING:
     from bot.services.record.facts import DecisionFacts
     from storage.facts import Decision
     from storage.transaction import Transaction
-
-OVER_LIMIT = "over-limit"
 
 
 def apply_deputy_limit(tx: Transaction, decision: Decision) -> frozenset[str]:
@@ -49,7 +48,7 @@ def _ask_members(tx: Transaction, decision: Decision) -> frozenset[str]:
 
 
 def void_displaced_votes(tx: Transaction, decision: Decision) -> None:
-    """Void each vote or response that the limit on deputies now excludes, and tell its deputy and their member."""
+    """Set aside each vote or response that the limit on deputies now excludes, and tell its deputy and their member."""
     terms = tx.terms_on(decision)
     if get_deputy_limit(terms) is None:
         return
@@ -66,7 +65,7 @@ def void_displaced_votes(tx: Transaction, decision: Decision) -> None:
         tx.log(decision.body, "slack:alternate:displaced", {"of_seat": seat, "vote": vote}, decision=decision.id)
         data = {"ballot": vote, "seat": seat, "why": OVER_LIMIT, "deputy": deputy}
         for person in filter(None, (deputy, facts.holders.get(seat))):
-            notify(tx, "ballot-void", decision, person, f"{decision.id}:{vote}", data=data)
+            notify_each_time(tx, "ballot-void", decision, person, f"{decision.id}:{vote}", data=data)
 
 
 def _list_displaced(tx: Transaction, facts: DecisionFacts) -> list[tuple[str, str]]:
@@ -87,7 +86,7 @@ def find_displaced_seats(tx: Transaction, facts: DecisionFacts) -> frozenset[str
 
 
 def ask_freed_deputies(tx: Transaction, decision: Decision, *, was_over: Collection[str] = ()) -> None:
-    """Ask each deputy who had no place, and now has one, for their vote.
+    """Restore the vote of each deputy who had no place and now has one, or else ask them for it.
 
     They had no place if their member was asked instead, their vote was set aside, or their seat is in `was_over`.
     They are asked once, and once more for each vote of theirs that is set aside.
@@ -107,4 +106,6 @@ def ask_freed_deputies(tx: Transaction, decision: Decision, *, was_over: Collect
         if had_no_place and tx.parcel(make_key("reminder", about, offer.person)) is None:
             for person in filter(None, (offer.person, member)):
                 tx.redraw(decision=decision.id, to=person)
-            notify(tx, "reminder", decision, offer.person, about, data={"seat": offer.seat, "place_free": True})
+            restore_votes(tx, decision, {offer.seat})
+            if offer.seat not in load_facts(tx, decision).responded:
+                notify(tx, "reminder", decision, offer.person, about, data={"seat": offer.seat, "place_free": True})

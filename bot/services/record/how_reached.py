@@ -22,6 +22,7 @@ from bot.services.record.called_votes import can_call_vote
 from bot.services.record.changed_papers import ChangedPaper, list_changed_papers
 from bot.services.record.named_votes import was_agreed_without_count
 from bot.services.record.rules_input import load_facts
+from bot.services.record.set_aside_votes import MEMBER_RESTORED
 from storage.facts import DecisionState, OfferState, StepKind
 
 if TYPE_CHECKING:
@@ -139,7 +140,7 @@ def _find_set_aside(
             set_aside.setdefault(seat, SetAside.INTEREST)
     set_aside = {seat: why for seat, why in set_aside.items() if seat not in standing}
     for (seat, voter), ballot in {(ballot.seat, ballot.cast_by): ballot for ballot in ballots}.items():
-        if standing.get(seat) == voter or ballot.ended == "superseded":
+        if standing.get(seat) == voter or ballot.ended in ("superseded", MEMBER_RESTORED):
             continue
         is_own = ballot.id not in recorded  # A recorded vote that was taken back was never given.
         if ballot.ended == _RECUSED or (is_own and seat in ruled_at):

@@ -87,7 +87,7 @@ TABLE: tuple[Told, ...] = (
             *("office-over", "not-appointed", "check-members"),
             *("invitation-ended", "earlier-ruling", "rules-left", "proxy-at-risk", "proxy-period-at-risk"),
             *("proxy-votes", "proxy-votes-disowned", "cover-changed", "cover-held"),
-            "invitation-recorded",
+            *("invitation-recorded", "vote-restored"),
         ),
     ),
     Told(

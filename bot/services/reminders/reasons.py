@@ -54,7 +54,9 @@ KINDS: Mapping[str, tuple[str, str]] = {
     "proposal-sent": (ACTED, "opening"),
     "proposal-answered": (ACTED, "opening"),
     **dict.fromkeys(("ruling-given", "ruled-after-close", "interest-after-decision"), (ACTED, "conflicts")),
-    **dict.fromkeys(("conflict-ruled", "ballot-void", "item-ruled", "interest-suggestion"), (ACTED, "conflicts")),
+    **dict.fromkeys(
+        ("conflict-ruled", "ballot-void", "vote-restored", "item-ruled", "interest-suggestion"), (ACTED, "conflicts")
+    ),
     **dict.fromkeys(
         ("alternate-offer", "mandate-offer", "return-asked", "alternate-noted", "cover-held"), (OWED, "alternates")
     ),

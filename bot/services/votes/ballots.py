@@ -9,12 +9,12 @@ from bot.rules.conduct.votes import may_cast
 from bot.rules.decision.rights import needs_reason
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Channel, Choice
-from bot.services.alternates.deputy_votes import can_replace_deputy_vote, tell_member_covered
 from bot.services.alternates.offers import end_proxies_by, list_cover_parties
 from bot.services.common.crowds import is_crowd
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.messages import (
     notify,
+    notify_each_time,
     refresh_card,
 )
 from bot.services.common.permissions import check_timing, not_met
@@ -24,6 +24,7 @@ from bot.services.people.on_decision import Right, check_alternate_authority, ri
 from bot.services.people.recusals import recusals_on
 from bot.services.people.room import check_voter_present
 from bot.services.record.consensus_sought import at_consensus
+from bot.services.record.deputy_votes import can_replace_deputy_vote, tell_member_covered
 from bot.services.record.displaced_votes import apply_deputy_limit, ask_freed_deputies
 from bot.services.record.periods import still_discussed
 from bot.services.record.voteless import check_deputy_limit, check_second_vote
@@ -217,7 +218,7 @@ def _log_and_notify(
         tell_member_covered(tx, decision, ballot)
     if previous is not None and ballot.live and previous.cast_by != ballot.cast_by:
         data = {"ballot": previous.id, "seat": previous.seat, "why": "member-voted"}
-        notify(tx, "ballot-void", decision, previous.cast_by, f"{decision.id}:{previous.id}", data=data)
+        notify_each_time(tx, "ballot-void", decision, previous.cast_by, f"{decision.id}:{previous.id}", data=data)
     closes_at = (call_vote_if_opposed(tx, decision) if ballot.choice is Choice.AGAINST else None) or decision.closes_at
     return BallotCast(
         decision=decision.id,

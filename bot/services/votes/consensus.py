@@ -10,7 +10,6 @@ from bot.rules.conduct.votes import may_cast
 from bot.rules.decision.stages import can_block
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity
-from bot.services.alternates.deputy_votes import can_replace_deputy_vote, tell_member_covered
 from bot.services.alternates.offers import list_cover_parties
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.messages import announce, notify, refresh_card, refresh_notification
@@ -22,6 +21,7 @@ from bot.services.people.on_decision import Right, check_alternate_authority, ri
 from bot.services.people.presiding import presider
 from bot.services.people.recusals import recusals_on
 from bot.services.record.consensus_sought import at_consensus
+from bot.services.record.deputy_votes import can_replace_deputy_vote, tell_member_covered
 from bot.services.record.displaced_votes import apply_deputy_limit
 from bot.services.record.owing_votes import list_asked
 from bot.services.record.periods import still_discussed

@@ -16,7 +16,6 @@ from bot.rules.decision.franchise import build_roll
 from bot.rules.decision.rights import NOT_THE_LEAD, ORGANISATION_SPLIT
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Choice, Record
-from bot.services.alternates.deputy_votes import find_member_covered, tell_member_covered
 from bot.services.common.fields import FieldErrors
 from bot.services.common.messages import refresh_notification
 from bot.services.common.permissions import check_timing, not_met
@@ -24,6 +23,7 @@ from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.write_ups import Batch, hold_motion, queue_receipts
 from bot.services.matters.shared_interests import list_decision_interests
 from bot.services.people.at_meeting import load_meeting, unfit_at
+from bot.services.record.deputy_votes import find_member_covered, tell_member_covered
 from bot.services.record.hands_allowed import check_hands_allowed
 from bot.services.record.named_votes import mark_recorded_vote
 from bot.services.record.owing_votes import list_outstanding_votes, list_uncast_proxies

@@ -582,6 +582,7 @@ votes-as-deputy = { $choice }, ar ran { $seat }
 votes-by-proxy = { $choice }, drwy brocsi ({ $who })
 votes-ended-superseded = Mae pleidlais ddiweddarach wedi cymryd ei lle.
 votes-ended-recused = Nid yw’n cyfrif, oherwydd buddiant.
+votes-ended-member-restored = Nid yw’n cyfrif: pleidlais yr aelod ei hun sy’n cyfrif yn ei lle.
 votes-ended-withdrawn = Mae’r cynnig wedi’i dynnu’n ôl.
 votes-ended-not-sent = Nid yw’n cyfrif: mae’r aelod yn dweud nad yw wedi eich anfon.
 votes-ended-named-came = Nid yw’n cyfrif: y dirprwy a enwodd yr aelod sy’n pleidleisio.

@@ -620,6 +620,7 @@ votes-as-deputy = { $choice }, on behalf of { $seat }
 votes-by-proxy = { $choice }, by proxy through { $who }
 votes-ended-superseded = Replaced by a later vote.
 votes-ended-recused = Does not count, because of an interest.
+votes-ended-member-restored = Does not count: the member’s own vote counts instead.
 votes-ended-withdrawn = The proposal was withdrawn.
 votes-ended-not-sent = Does not count: the member says they did not send you.
 votes-ended-named-came = Does not count: the member’s named deputy votes instead.

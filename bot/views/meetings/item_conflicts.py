@@ -12,6 +12,7 @@ from bot.views.components.blocks import Message, actions, button, message, quote
 from bot.views.components.message_data import text_of
 from bot.views.components.rulers import name_directors
 from bot.views.decisions.in_error import describe_withdrawal, render_ask_button
+from bot.views.votes.ended import list_restored
 from bot.views.votes.ruling_request import Request, render_request
 
 Data = Mapping[str, object]
@@ -92,10 +93,11 @@ def ruled(_brief: object, data: Data, words: Words) -> Message | None:
     else:
         return None
     title, footer = own(text_of(data, "title"), TITLE), _name_meeting(data, words)
-    blocks = [section(strong(outcome), title, effect, *([] if withdrawal else _describe_parts(data, words)))]
+    restored = list_restored(data, words)
+    blocks = [section(strong(outcome), title, effect, *restored, *([] if withdrawal else _describe_parts(data, words)))]
     if data.get("can_withdraw"):
         blocks.append(actions("in-error", render_ask_button(text_of(data, "conflict"), words)))
-    return message([outcome, title, footer, effect], blocks, footer=footer)
+    return message([outcome, title, footer, effect, *restored], blocks, footer=footer)
 
 
 def _render_receipt(data: Data, words: Words) -> Message:

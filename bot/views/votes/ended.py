@@ -1,4 +1,4 @@
-"""Notices that a vote, a proxy or a deputy's appointment no longer counts, with what the member can do instead."""
+"""Notices that a vote, a proxy or a deputy's appointment no longer counts, or that it counts again."""
 
 from __future__ import annotations
 
@@ -6,8 +6,9 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from bot.text import Words, body_words
-from bot.views.components.blocks import Message
+from bot.views.components.blocks import Message, actions
 from bot.views.components.message_data import text_of
+from bot.views.decisions import buttons
 from bot.views.decisions.consensus import to_answer
 from bot.views.decisions.layout import Part, compose_about
 from bot.views.decisions.readers import can_vote
@@ -38,6 +39,18 @@ def ballot_void(brief: DecisionBrief, data: Data, words: Words) -> Message:
         _explain_reason(f"void-{text_of(data, 'why')}", brief, words),
         words.say("void-kept"),
     )
+
+
+def vote_restored(brief: DecisionBrief, data: Data, words: Words) -> Message:
+    """Tell someone that a vote of theirs which was set aside counts again."""
+    lead, *others = list_restored(data, words) or [words.say("restored-vote")]
+    return compose_about(brief, words, lead, *others, actions("restored", buttons.needed(brief, words)))
+
+
+def list_restored(data: Data, words: Words) -> list[str]:
+    """Return a sentence for each thing that a message says counts again."""
+    restored = data.get("restored")
+    return [words.say(f"restored-{what}") for what in restored] if isinstance(restored, list | tuple) else []
 
 
 def alternate_ended(brief: DecisionBrief, data: Data, words: Words) -> Message:

@@ -16,6 +16,7 @@ from bot.views.decisions.layout import Part, compose_about
 from bot.views.decisions.status import get_headline
 from bot.views.decisions.titles import by_names, presiding
 from bot.views.decisions.wording import running, until, what_follows
+from bot.views.votes.ended import list_restored
 from bot.views.votes.recorded_interests import render_receipt
 from storage.facts import InError
 
@@ -83,33 +84,44 @@ def conflict_ruled(brief: DecisionBrief, data: Data, words: Words) -> Message:
     ]
     if text_of(data, "ballot"):
         parts.append(words.say("ruled-void"))
-    if ruling == "send-alternate":
+    parts += list_restored(data, words)
+    if ruling == "send-alternate" and _has_restored_seat(data):
+        parts.append(actions("in-error", *in_error) if in_error else "")
+    elif ruling == "send-alternate":
         send = buttons.about(brief, "alternate.send", words.say("button-alternate", **body_words(brief.terms)), words)
         parts += [words.say("ruled-no-count-yet"), *([actions("send", send, *in_error)] if running(brief) else [])]
     elif ruling != "take-part":
         parts += [words.say("ruled-no-count"), actions("in-error", *in_error) if in_error else ""]
     elif running(brief) and not brief.is_being_recorded:
-        parts += _ask_to_vote_again(brief, words, in_error)
+        parts += _offer_vote(brief, data, words, in_error)
     return compose_about(brief, words, words.say(f"ruled-{ruling}", **facts), *parts)
 
 
 def _render_withdrawal(brief: DecisionBrief, data: Data, words: Words) -> Message:
     answer = text_of(data, "withdrawal")
     lead, detail = describe_withdrawal(answer, by_names(brief, [text_of(data, "by")], words), words)
-    parts: list[Part] = [detail]
+    parts: list[Part] = [detail, *list_restored(data, words)]
     if answer == InError.AGREED and _is_barred_by_another(brief, text_of(data, "conflict")):
         parts.append(words.say("ruled-still-barred"))
     elif answer == InError.AGREED and running(brief) and not brief.is_being_recorded:
-        parts += _ask_to_vote_again(brief, words, [])
+        parts += _offer_vote(brief, data, words, [])
     return compose_about(brief, words, lead, *parts)
 
 
-def _ask_to_vote_again(brief: DecisionBrief, words: Words, in_error: list[Block]) -> list[Part]:
-    """Offer the vote, unless the member's vote still stands or a live request asks for it."""
-    others = actions("in-error", buttons.needed(brief, words), menu(*in_error))
-    if brief.reader is not None and brief.reader.my_ballot is not None:
+def _has_restored_seat(data: Data) -> bool:
+    """Return whether the member's seat has its vote back. A proxy that they hold is another seat's."""
+    restored = data.get("restored")
+    return isinstance(restored, list | tuple) and any(what != "held" for what in restored)
+
+
+def _offer_vote(brief: DecisionBrief, data: Data, words: Words, in_error: list[Block]) -> list[Part]:
+    """Offer the vote, unless the seat's vote stands or a live request asks for it."""
+    others, reader = actions("in-error", buttons.needed(brief, words), menu(*in_error)), brief.reader
+    if _has_restored_seat(data) or (reader is not None and reader.my_ballot is not None):
         return [others]
-    deadline = words.say("ruled-take-part-again", moment=until(brief, words))
+    if reader is not None and reader.deputy_vote is not None and not reader.deputy_vote.can_replace:
+        return [words.say("you-voted-by", who=by_names(brief, [reader.deputy_vote.person], words)), others]
+    deadline = words.say("ruled-take-part-by", moment=until(brief, words))
     if is_asked_elsewhere(brief):
         return [deadline, words.say("request-elsewhere"), others]
     return [deadline, buttons.voting(brief, words, *filter(None, [menu(*in_error)]))]

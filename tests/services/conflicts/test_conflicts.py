@@ -30,17 +30,13 @@ async def test_a_cleared_member_who_never_voted_is_asked_to_vote(world):
     assert "Vote by Tue 1 Dec, 5pm." in told.text
 
 
-async def test_a_member_is_asked_to_vote_again_only_while_they_have_no_vote(world):
-    decision, inbox = await world.opened(), Inbox(world, "conflict-ruled")
+async def test_a_cleared_member_whose_vote_was_never_set_aside_is_neither_asked_nor_told_of_it(world):
+    decision = await world.opened()
     await world.vote(decision, "pharmacy")
-    interest = await declare(world, decision)
-    await rule(world, interest, Ruling.TAKE_PART)
-    assert "vote again" not in (await inbox.texts(PEOPLE["pharmacy"]))[-1]
-    await rule(world, interest)
-    await rule(world, interest, Ruling.TAKE_PART)
-    assert "vote again" in (await inbox.texts(PEOPLE["pharmacy"]))[-1]
-    await world.vote(decision, "pharmacy")
-    assert "vote again" not in (await inbox.texts(PEOPLE["pharmacy"]))[-1]
+    await rule(world, await declare(world, decision), Ruling.TAKE_PART)
+    (told,) = await Inbox(world, "conflict-ruled").texts(PEOPLE["pharmacy"])
+    assert "Vote by" not in told
+    assert "counts again" not in told
 
 
 async def test_a_declared_conflict_bars_nothing_yet_and_the_lead_is_asked(world):
@@ -103,18 +99,17 @@ async def test_the_ruling_that_bars_more_than_a_third_warns_whoever_gave_it(worl
     assert warned == [False, False, False, False, True]
 
 
-async def test_to_take_part_brings_no_ballot_back_but_lets_the_member_vote_again(world):
+async def test_a_vote_that_counts_again_can_still_be_changed(world):
     decision = await world.opened()
     await world.vote(decision, "pharmacy", Choice.AGAINST)
     conflict = await declare(world, decision)
     await rule(world, conflict, Ruling.WITHDRAW)
     await rule(world, conflict, Ruling.TAKE_PART)
-    assert await world.look(lambda tx: tx.ballots(decision)) == ()
     answer = await world.vote(decision, "pharmacy", Choice.FOR)
-    assert answer.replaced is None
+    assert answer.replaced is Choice.AGAINST
     assert len(await world.parcels("conflict-ruled")) == 2
     kept = await world.look(lambda tx: tx.ballots(decision, live_only=False))
-    assert [(b.live, b.ended) for b in kept] == [(False, "recused"), (True, "")]
+    assert [(b.live, b.ended) for b in kept] == [(False, "superseded"), (True, "")]
 
 
 async def test_nobody_rules_on_their_own_conflict_and_the_secretariat_steps_in(world):

@@ -24,6 +24,7 @@ from tests.support.services.corrections.correcting import (
     never_there,
     read,
     voted,
+    was_there,
 )
 from tests.support.services.meeting_world import close, gathered, matters, put
 from tests.support.services.secrecy.months import accepted
@@ -149,6 +150,37 @@ async def test_setting_aside_a_members_own_vote_needs_their_agreement(world, tmp
                 entry["type"] = "slack:correction:opposed"
 
     assert "own vote was set aside without their agreement" in await audit(world, tmp_path, forget_agreement)
+
+
+async def test_undoing_a_correction_restores_the_vote_that_a_member_cast_personally(either, tmp_path):
+    meeting, motion = await hold_vote_in_slack(either)
+    cast = await either.look(lambda tx: tx.live_ballot(motion, "medicines"))
+    assert await correct(either, meeting, never_there("medicines"))
+    accepted(await confirm(either, meeting))
+    accepted(await confirm(either, meeting, MEDICINES))
+    assert await correct(either, meeting, was_there("medicines"))
+    assert await list_told(either, "vote-restored") == [], "It waits for a second person."
+    accepted(await confirm(either, meeting))
+    assert await get_count(either, motion) == ("carried", 9, 1)
+    assert await either.look(lambda tx: tx.live_ballot(motion, "medicines")) == cast
+    assert await list_told(either, "vote-restored") == [MEDICINES]
+    assert await audit(either, tmp_path) == ""
+
+
+async def test_the_auditor_finds_a_changed_vote_that_was_passed_off_as_restored(world, tmp_path):
+    await world.adopt(meetings=())
+    decision = await world.opened()
+    first = await world.vote(decision, "gp", Choice.AGAINST)
+    await world.vote(decision, "gp")
+    await world.vote(decision, "dental")
+    await world.close(decision)
+
+    def forge(log):
+        last = [entry for entry in log if entry["type"] == "slack:ballot:cast"][-1]
+        last |= {"type": "slack:vote:restored", "data": {"decision": decision, "vote": first.ballot}}
+        next(entry for entry in log if entry["type"] == "clock:decision:closed")["data"]["ballots"] = [first.ballot]
+
+    assert "a vote was counted that its member had changed" in await audit(world, tmp_path, forge)
 
 
 @pytest.mark.parametrize(

@@ -55,6 +55,28 @@ async def test_an_interest_that_someone_else_knows_of_needs_a_reason(world, why)
     assert (await world.look(lambda tx: tx.item_conflict(conflict))).ruling is Ruling.WITHDRAW
 
 
+@pytest.mark.parametrize(("was_there_all_along", "votes"), [(True, 10), (False, 9)])
+async def test_a_hand_counts_again_if_its_member_was_there_after_all_but_not_if_they_arrive(
+    world, tmp_path, was_there_all_along, votes
+):
+    meeting, item, _ = await begin(world)
+    motion = accepted(await put(world, meeting, SECRETARY, item)).decision
+    accepted(await hands(world, motion))
+
+    async def tick(state):
+        ticks = ((SEAT, PEOPLE[SEAT], state),)
+        if not accepted(await world.do(correct_ticks, CorrectTicks, SECRETARY, meeting=meeting, ticks=ticks)).is_saved:
+            await correct(world, meeting)
+
+    await tick(PresenceState.APOLOGIES)
+    assert await world.look(lambda tx: tx.live_ballot(motion, SEAT)) is None
+    await (tick(PresenceState.PRESENT) if was_there_all_along else here(world, meeting, SEAT))
+    accepted(await close(world, motion))
+    assert (await world.brief(motion)).outcome.votes_for == votes
+    assert len(await world.parcels("vote-restored")) == was_there_all_along
+    assert not await audit(world, tmp_path)
+
+
 async def test_closing_the_meeting_sends_the_receipts_for_an_interest(world):
     meeting, item, _ = await begin(world)
     await record(world, item)

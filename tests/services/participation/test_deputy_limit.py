@@ -275,11 +275,12 @@ async def test_a_deputy_is_asked_when_the_one_before_them_declines(limited):
     assert len(await list_requests(limited, decision, OTHER)) == 1
 
 
-async def test_a_deputy_whose_vote_was_set_aside_is_asked_again_and_their_new_vote_counts(limited):
+async def test_a_deputys_vote_that_was_set_aside_counts_again_when_a_place_is_free(limited):
     decision = await displace(limited)
     await limited.vote(decision, FIRST)
-    assert len(await list_requests(limited, decision, OTHER)) == 1
-    assert (await limited.vote(decision, OTHER)).stands
+    assert not await list_requests(limited, decision, OTHER)
+    assert {parcel["to"] for parcel in await limited.parcels("vote-restored")} == {OTHER, PEOPLE[SECOND]}
+    assert (await limited.look(lambda tx: tx.live_ballot(decision, SECOND))).cast_by == OTHER
     assert SET_ASIDE not in await explain_closed(limited, decision)
 
 

@@ -99,6 +99,7 @@ def data(own: str) -> dict[str, dict[str, object]]:
         "ruling-given": {"conflict": "C2", "ruling": "speak", "of_seat": "dental", "by": "U0LEAD"},
         "interest-after-decision": {"member": "U0DENTAL", "offer": "vote"},
         "ruled-after-close": {"conflict": "C2", "ruling": "take-part", "of_seat": "dental", "by": "U0LEAD"},
+        "vote-restored": {"restored": ["held", "vote"]},
         "ballot-void": {"ballot": "7Q3F-2K", "seat": "dental", "why": "recused"},
         "alternate-offer": {"nomination": "N000000001"},
         "alternate-answered": {"nomination": "N2", "accepted": True},

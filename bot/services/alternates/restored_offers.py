@@ -1,0 +1,152 @@
+"""Put back the proxies and nominations that a ruling ended, once it no longer applies.
+
+Cover for a meeting or a period that had given no vote is left to `restore_mandates`, which applies it afresh.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.rules.conduct.votes import may_give_proxy
+from bot.rules.facts.record import Channel
+from bot.services.alternates.offers import end_nomination, map_endings, nominations_for, proxies_of
+from bot.services.alternates.vote_deputies import check_nominee
+from bot.services.common.cover import HOLDER_LEFT, MEMBER_LEFT, is_current
+from bot.services.common.messages import notify_each_time
+from bot.services.matters.headings import find_motion_scope
+from bot.services.people.proxy_instructions import apply_instructions
+from bot.services.record.deputy_votes import get_voter
+from bot.services.record.rules_input import load_facts
+from bot.services.record.set_aside_votes import (
+    HOLDER_RECUSED,
+    RECUSED,
+    SET_ASIDE,
+    displace_deputy,
+    list_last_cast,
+    list_set_aside,
+)
+from storage.facts import OfferState
+
+if TYPE_CHECKING:
+    from collections.abc import Collection
+
+    from bot.services.people.recusals import Recusals
+    from storage.facts import Decision, LodgedProxy, Nomination
+    from storage.transaction import Transaction
+
+
+def find_proxy_bar(proxy: LodgedProxy, recusals: Recusals, state: OfferState) -> str:
+    """Return the reason why rulings stop a proxy in this state, or "" if they do not.
+
+    It is stopped if its grantor is barred. So it is if its holder is barred, unless it is instructed and accepted.
+    """
+    if proxy.grantor in recusals.seats or proxy.lodged_by in recusals.people:
+        return RECUSED
+    instructed = proxy.instruction is not None and state is OfferState.ACCEPTED
+    return HOLDER_RECUSED if proxy.holder_person in recusals.people and not instructed else ""
+
+
+def _map_earlier_states(tx: Transaction, decision: Decision) -> dict[str, OfferState | None]:
+    """Return the state of each offer before a ruling ended it. Releases before 0.8.0 did not log that."""
+    endings = map_endings(tx, decision).items()
+    by_rulings = ((offer, data.get("was")) for offer, data in endings if data.get("why") in (RECUSED, HOLDER_RECUSED))
+    return {offer: OfferState(was) if was else None for offer, was in by_rulings}
+
+
+def restore_proxies(tx: Transaction, decision: Decision, seats: Collection[str]) -> None:
+    """Put back each seat's last proxy. An instructed one replaces a deputy's vote where the member's own would."""
+    last = {proxy.grantor: proxy for proxy in tx.proxies(decision.id) if proxy.grantor in seats}
+    ended = [proxy for proxy in last.values() if proxy.state is OfferState.ENDED]
+    if not ended:
+        return
+    states = _map_earlier_states(tx, decision)
+    chosen = {vote.proxy for vote in list_last_cast(tx.proxy_votes_ever(decision.id)) if vote.ended in SET_ASIDE}
+    for proxy in (proxy for proxy in ended if proxy.id in states):
+        has_vote = proxy.instruction is not None or proxy.id in chosen
+        state = states[proxy.id] or (OfferState.ACCEPTED if has_vote else None)
+        if state is None or not _can_restore_proxy(tx, decision, proxy, state, has_vote=has_vote):
+            continue
+        standing, elsewhere = tx.live_ballots_for(decision.id, proxy.grantor, proxy.lodged_by)
+        is_own_vote = proxy.instruction is not None and state is OfferState.ACCEPTED
+        if elsewhere or (standing and not (is_own_vote and displace_deputy(tx, decision, standing, proxy.lodged_by))):
+            continue
+        tx.answer_proxy(proxy.id, state, tx.now())
+        data = {"proxy": proxy.id, "grantor": proxy.grantor}
+        tx.log(decision.body, "slack:proxy:restored", data, decision=decision.id)
+        if is_own_vote:
+            _release_later_deputies(tx, decision, proxy, is_silent=standing is not None)
+        elif state is OfferState.OFFERED or not has_vote:
+            kind = "proxy-offer" if state is OfferState.OFFERED else "proxy-ballot"
+            notify_each_time(tx, kind, decision, proxy.holder_person, proxy.id, data={"proxy": proxy.id})
+
+
+def _release_later_deputies(tx: Transaction, decision: Decision, proxy: LodgedProxy, *, is_silent: bool) -> None:
+    """Between meetings, release any deputy who was sent only because the member's own vote could not count."""
+    for offer in nominations_for(tx, decision, proxy.grantor) if decision.channel is Channel.REMOTE else ():
+        if offer.mandate is None and offer.nominated_at > proxy.lodged_at:
+            end_nomination(tx, decision, offer, "ruling-changed", is_silent=is_silent)
+
+
+def _can_restore_proxy(
+    tx: Transaction, decision: Decision, proxy: LodgedProxy, state: OfferState, *, has_vote: bool
+) -> bool:
+    """Return whether a proxy would still be in force if no ruling had stopped it."""
+    facts, seat = load_facts(tx, decision), proxy.grantor
+    if find_proxy_bar(proxy, facts.ruled, state) or proxies_of(tx, decision, seat):
+        return False
+    if proxy.mandate is not None and not (has_vote and _is_still_given(tx, decision, proxy)):
+        return False
+    are_in_post = (facts.holders.get(seat), facts.holders.get(proxy.holder)) == (proxy.lodged_by, proxy.holder_person)
+    if not (are_in_post or (has_vote and state is OfferState.ACCEPTED)):
+        return False
+    deputies = (offer for offer in nominations_for(tx, decision, seat) if offer.mandate is None)
+    if proxy.instruction is None and any(offer.state is OfferState.ACCEPTED for offer in deputies):
+        return False
+    held = sum(other.holder == proxy.holder for other in facts.proxies_in_force)
+    return may_give_proxy(tx.terms_on(decision), by=seat, holder=proxy.holder, holder_has=held).met is True
+
+
+def _is_still_given(tx: Transaction, decision: Decision, proxy: LodgedProxy) -> bool:
+    """Return whether the cover from which a proxy's vote came is not withdrawn, and has no new instruction."""
+    mandate, tabled = tx.mandate(proxy.mandate or ""), tx.tabled(decision.id)
+    if mandate is None or not (mandate.state is OfferState.ACCEPTED or mandate.why in (MEMBER_LEFT, HOLDER_LEFT)):
+        return False
+    if tabled is None:
+        return True
+    instructed = apply_instructions(tx, [mandate], tabled.meeting, find_motion_scope(tx, tabled))
+    return [cover.instruction for cover in instructed] == [proxy.instruction]
+
+
+def restore_nominations(tx: Transaction, decision: Decision, seats: Collection[str]) -> None:
+    """Put back each seat's last nomination between meetings. At a meeting, attendance decides who deputises."""
+    last = {offer.seat: offer for offer in tx.nominations(decision=decision.id) if offer.seat in seats}
+    ended = [offer for offer in last.values() if offer.state is OfferState.ENDED]
+    if not ended or decision.channel is Channel.MEETING:
+        return
+    states, facts = _map_earlier_states(tx, decision), load_facts(tx, decision)
+    voters = {(vote.seat, get_voter(vote)) for vote in list_set_aside(tx, facts)} | facts.responders.items()
+    for offer in (offer for offer in ended if offer.id in states):
+        has_vote = (offer.seat, offer.person) in voters
+        state = states[offer.id] or (OfferState.ACCEPTED if has_vote else None)
+        if state is None or not _can_restore_nomination(tx, decision, offer, has_vote=has_vote):
+            continue
+        tx.answer_nomination(offer.id, state, tx.now())
+        data = {"nomination": offer.id, "of_seat": offer.seat}
+        tx.log(decision.body, "slack:alternate:restored", data, decision=decision.id)
+        if state is OfferState.OFFERED:
+            notify_each_time(tx, "alternate-offer", decision, offer.person, offer.id, data={"nomination": offer.id})
+        elif not has_vote and offer.seat not in facts.responded:
+            request = {"nomination": offer.id, "accepted": True}
+            notify_each_time(tx, "alternate-answered", decision, offer.person, offer.id, data=request)
+
+
+def _can_restore_nomination(tx: Transaction, decision: Decision, offer: Nomination, *, has_vote: bool) -> bool:
+    if offer.mandate is not None:
+        mandate = tx.mandate(offer.mandate)
+        if not has_vote or mandate is None or not is_current(tx, mandate):
+            return False
+    is_same_member = load_facts(tx, decision).holders.get(offer.seat) == offer.nominated_by
+    has_later_proxy = any(proxy.lodged_at > offer.nominated_at for proxy in proxies_of(tx, decision, offer.seat))
+    if not is_same_member or has_later_proxy or nominations_for(tx, decision, offer.seat):
+        return False
+    return check_nominee(tx, decision, tx.terms_on(decision), offer) is None
