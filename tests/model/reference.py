@@ -38,6 +38,8 @@ class Ballot:
     seat: str
     choice: str
     is_void: bool = False
+    is_set_aside: bool = False
+    """It is void only for as long as a ruling bars it, or another vote has its seat."""
     recorded_by: str | None = None
     """Who recorded it, if it was part of a show of hands."""
 
@@ -78,6 +80,7 @@ class Decision:
     ballots: list[Ballot] = field(default_factory=list)
     proxies: list[Proxy] = field(default_factory=list)
     proxy_votes: dict[str, str] = field(default_factory=dict)
+    set_aside_proxy_votes: dict[str, str] = field(default_factory=dict)
     recorded_proxies: dict[str, str] = field(default_factory=dict)
     """Who recorded each free proxy's latest vote, if it was part of a show of hands."""
     inherited_proxies: set[str] = field(default_factory=set)
@@ -292,12 +295,34 @@ class Model:
                 decision.rulings_since_tie[person] = ruling
             elif not decision.closed:
                 decision.is_called |= decision.kind == PLANNED and self.is_ruled_out(matter, decision.proposer)
-                for ballot in decision.ballots:
-                    ballot.is_void |= self._is_barred(rulings, ballot.person, ballot.seat)
-                for proxy in self.list_proxies(decision):
-                    if any(self.is_ruled_out(matter, self.get_holder(seat)) for seat in (proxy.seat, proxy.holder)):
-                        decision.proxy_votes.pop(proxy.seat, None)
+                self._set_votes_aside(decision, rulings)
+                self._restore_votes(decision, rulings)
         return True
+
+    def _set_votes_aside(self, decision: Decision, rulings: dict) -> None:
+        for ballot in decision.ballots:
+            if not ballot.is_void and self._is_barred(rulings, ballot.person, ballot.seat):
+                ballot.is_void = ballot.is_set_aside = True
+        for proxy in self.list_proxies(decision):
+            if self._is_proxy_stopped(decision, proxy) and proxy.seat in decision.proxy_votes:
+                decision.set_aside_proxy_votes[proxy.seat] = decision.proxy_votes.pop(proxy.seat)
+
+    def _is_proxy_stopped(self, decision: Decision, proxy: Proxy) -> bool:
+        return any(self.is_ruled_out(decision.matter, self.get_holder(seat)) for seat in (proxy.seat, proxy.holder))
+
+    def _restore_votes(self, decision: Decision, rulings: dict) -> None:
+        """A vote counts again once its bar is lifted. A role has one vote, and between meetings it is the member's."""
+        last = {ballot.person: ballot for ballot in decision.ballots}.values()
+        for ballot in sorted(last, key=lambda ballot: ballot.person.endswith("-deputy")):
+            if not ballot.is_set_aside or self._is_barred(rulings, ballot.person, ballot.seat):
+                continue
+            for replaced in self.list_replaceable_votes(decision, ballot.person):
+                replaced.is_void = replaced.is_set_aside = True
+            if all(other.is_void for other in decision.ballots if other.seat == ballot.seat):
+                ballot.is_void = ballot.is_set_aside = False
+        for proxy in self.list_proxies(decision):
+            if not self._is_proxy_stopped(decision, proxy) and proxy.seat in decision.set_aside_proxy_votes:
+                decision.proxy_votes[proxy.seat] = decision.set_aside_proxy_votes.pop(proxy.seat)
 
     def _is_barred(self, rulings: dict, person: str, seat: str) -> bool:
         """A member's ruling stops their deputy, also after the member has left."""
