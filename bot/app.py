@@ -27,10 +27,11 @@ from bot.delivery.slack_client import CountingClient
 from bot.handlers.core.context import HandlerContext
 from bot.handlers.core.stored_minutes import store_outstanding_minutes
 from bot.handlers.listeners import create_bolt_app
-from bot.jobs import JobContext, store_outstanding_headings, sweep
+from bot.jobs import JobContext, store_outstanding_headings, store_outstanding_states, sweep
 from bot.portal.routes import PortalRoutes
 from bot.proxies import open_session
 from bot.scheduler import Scheduler, list_jobs
+from bot.services.decisions.status_changes import announce_changes
 from bot.settings import Settings
 from bot.slack_connection import Connection, connect
 from bot.text import words
@@ -112,12 +113,13 @@ class Quorate:
 
     async def _start(self) -> None:
         """Start the parts in order. They stop in reverse order."""
-        self.store = open_store(self.settings.database_url, clock=lambda: self.clock.offset)
+        self.store = open_store(self.settings.database_url, clock=lambda: self.clock.offset, follow=announce_changes)
         await start_store(self.store, self.settings.database_url)
         self.clock.by = self.store.time
         self._on_stop(CLOSE_SECONDS, self.store.stop)
         await store_outstanding_minutes(self.store)
         await store_outstanding_headings(self.store)
+        await store_outstanding_states(self.store)
         self._job_context = JobContext(self._can_hear_slack)
         self._connect()
         self._on_stop(CLOSE_SECONDS, self._session.close)

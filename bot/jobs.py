@@ -35,6 +35,7 @@ from bot.services.decisions.casting_vote import EndTie, end_due_tie
 from bot.services.decisions.closing import CloseDecision, CloseEarly, close_early
 from bot.services.decisions.discussing import BeginVoting, begin_voting
 from bot.services.decisions.quorum_warnings import WarnOfQuorum, warn_of_quorum
+from bot.services.decisions.status_changes import NoteEarlierStates, has_unnoted_states, note_earlier_states
 from bot.services.decisions.urgent_signature import AskAgain, ask_again
 from bot.services.decisions.vote_reminders import Remind, remind
 from bot.services.duties.home import HomeQuery, prepare_home
@@ -160,6 +161,14 @@ async def store_outstanding_headings(store: Store) -> None:
         command = StoreEarlierHeadings(act=_system_act(body.team), body=body.id)
         if await store.read(has_unstored_headings, command):
             await _run_step(store, store_earlier_headings, command)
+
+
+async def store_outstanding_states(store: Store) -> None:
+    """After an upgrade, note which decisions allow spending. This runs before any request can stop one."""
+    for body in await store.bodies():
+        command = NoteEarlierStates(act=_system_act(body.team), body=body.id)
+        if await store.read(has_unnoted_states, command):
+            await _run_step(store, note_earlier_states, command)
 
 
 async def fingerprint_earlier_rows(store: Store) -> None:

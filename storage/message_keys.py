@@ -26,6 +26,12 @@ def make_key(kind: str, about: str, person: str | None = None) -> str:
     return f"{kind}:{about}" if person is None else f"{kind}:{about}:{person}"
 
 
+def make_retired_key(key: str, occasion: str) -> str:
+    """Return the key of a direct message that has given up its own key to a later one."""
+    subject, _, person = key.rpartition(":")
+    return f"{subject}:retired:{occasion}:{person}"
+
+
 def is_key_of(key: str, kind: str, about: str | None = None) -> bool:
     """Return whether a key is of this kind and, if `about` is given, its subject starts with those whole parts."""
     return f"{key}:".startswith(f"{kind}:" if about is None else f"{kind}:{about}:")
@@ -65,6 +71,11 @@ def name_decision_at(decision: str, meeting: str) -> str:
 def name_repeat(first: str, occasion: str | int) -> str:
     """Name one of a series of messages. `is_key_of` finds the whole series by `first`."""
     return f"{first}:{occasion}"
+
+
+def name_reopened(decision: str, occasion: str = "") -> str:
+    """Name a request that is needed again. Without `occasion`, this is what `is_key_of` finds them all by."""
+    return ":".join(filter(None, (decision, "reopened", occasion)))
 
 
 def name_corrected(decision: str, correction: str | None) -> str:

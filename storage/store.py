@@ -34,7 +34,7 @@ from storage.queries.people import BODIES
 from storage.queries.redraws import SUMMARY, mark_announced, mark_linked
 from storage.queries.repeated_requests import retire_earlier_requests, retire_request
 from storage.recent_activity import RecentActivity
-from storage.transaction import Transaction
+from storage.transaction import DecisionFollower, Transaction
 
 
 class Command(Protocol):
@@ -48,18 +48,21 @@ R = TypeVar("R")
 C = TypeVar("C", bound=Command)
 
 
-def open_store(url: str, clock: Callable[[], timedelta] | None = None) -> Store:
+def open_store(
+    url: str, clock: Callable[[], timedelta] | None = None, *, follow: DecisionFollower | None = None
+) -> Store:
     """Create a store for `sqlite:///path` or `postgresql://...`.
 
     `clock` returns an offset to add to the database's time. The demo uses it to move time forward.
+    A store whose services can change a result needs `follow`, which runs at the end of each transaction.
     """
     scheme = url.partition(":")[0].partition("+")[0]
     if scheme == "sqlite":
-        return Store(SqliteEngine(url), clock)
+        return Store(SqliteEngine(url), clock, follow)
     if scheme in ("postgresql", "postgres"):
         from storage.database.postgres import PostgresEngine  # noqa: PLC0415  importing psycopg takes 0.1 s
 
-        return Store(PostgresEngine(url), clock)
+        return Store(PostgresEngine(url), clock, follow)
     raise ValueError(f"a database is sqlite:///path or postgresql://..., not {scheme}:...")
 
 
@@ -70,9 +73,12 @@ class Store:
     since.
     """
 
-    def __init__(self, engine: Engine, offset: Callable[[], timedelta] | None = None) -> None:
+    def __init__(
+        self, engine: Engine, offset: Callable[[], timedelta] | None = None, follow: DecisionFollower | None = None
+    ) -> None:
         self._engine = engine
         self._offset = offset or timedelta
+        self._follow = follow
         self._messages_queued = asyncio.Event()
         self._running = False
         self._last_clock_reading = datetime.now(UTC), time.monotonic()
@@ -360,7 +366,7 @@ class Store:
         return answer
 
     def _transaction(self, link: DbConnection, act: Act, *, writing: bool) -> Transaction:
-        return Transaction(link, act, self._clock, writing=writing)
+        return Transaction(link, act, self._clock, writing=writing, follow=self._follow)
 
     def _clock(self, link: DbConnection) -> datetime:
         return self._engine.clock(link) + self._offset()

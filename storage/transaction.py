@@ -2,18 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
 from storage.facts import OutboxMessage
+from storage.message_keys import make_retired_key
 from storage.proof.comparing import ComparisonQueries
 from storage.proof.erasing import ErasureQueries
 from storage.queries import claiming, inbox, outbox, redraws
 from storage.queries.absences import AbsenceQueries
 from storage.queries.addresses import AddressQueries
+from storage.queries.announced import AnnouncedStateQueries
 from storage.queries.budgets import BudgetQueries
 from storage.queries.channels import ChannelQueries
 from storage.queries.decision_search import DecisionSearchQueries
@@ -33,6 +35,9 @@ from storage.queries.restoring import RestoreQueries
 from storage.queries.stating import StatementQueries
 from storage.queries.unsent import UnsentQueries
 from storage.queries.uploads import UploadQueries
+
+DecisionFollower = Callable[["Transaction", list[str]], None]
+"""Queues whatever follows from a transaction, given the IDs of the closed decisions that it may have affected."""
 
 
 class Transaction(
@@ -57,6 +62,7 @@ class Transaction(
     RecordCorrectionQueries,
     DecisionSearchQueries,
     UnsentQueries,
+    AnnouncedStateQueries,
 ):
     """One service call's access to the database.
 
@@ -71,8 +77,9 @@ class Transaction(
     because the service reads the result. If that deadlocks, the store retries. Keep them off the path of a ballot.
     """
 
-    def __init__(self, *given: Any, **named: Any) -> None:
+    def __init__(self, *given: Any, follow: DecisionFollower | None = None, **named: Any) -> None:
         super().__init__(*given, **named)
+        self._follow = follow
         self._messages: list[tuple[dict[str, Any], bool]] = []
         self._replacements: dict[str, tuple[str, str]] = {}
         self._changes = redraws.Changes()
@@ -116,6 +123,15 @@ class Transaction(
         """Return the keys of the messages that this transaction has queued for a person so far."""
         return [message["key"] for message, _ in self._messages if message["to"] == person]
 
+    def newly_told(self, decision: str, kinds: Collection[str]) -> set[str]:
+        """Return those to whom this transaction sends a new message of these kinds, and not a duplicate or an edit."""
+        return {
+            message["to"]
+            for message, _ in self._messages
+            if message["decision"] == decision and message["kind"] in kinds
+            if message["key"] not in self._replacements and self.posted_at(message["key"]) is None
+        }
+
     def message_to(self, person: str, ident: str) -> OutboxMessage | None:
         """Return the person's message with this ID, whether or not it has been sent."""
         return claiming.find_message_to(self._link, self.team, person, ident)
@@ -141,6 +157,14 @@ class Transaction(
         if place is not None:
             self._replacements[key] = place
         return place is not None
+
+    def retire_message(self, key: str) -> str | None:
+        """Free a direct message's key, so that the next post with it is a new message and not an edit.
+
+        Return the key that the earlier message now has, or None if no sender has ever claimed one.
+        """
+        retired = make_retired_key(key, self.new_id())
+        return retired if outbox.rename(self._link, self.team, key, retired) else None
 
     def overwrite(self, key: str, place: tuple[str, str]) -> None:
         """Make the message posted under `key` replace the Slack message at `place`, which no outbox row owns."""
@@ -263,7 +287,9 @@ class Transaction(
     def finish(self, answer: Any) -> None:
         """Write the result to the inbox, then the outbox messages and audit events. Only the store calls this."""
         inbox.store_result(self._link, self.act, answer)
-        self._mark_messages()
+        closed = self._mark_messages()
+        if self._follow is not None:
+            self._follow(self, closed)
         unshared: list[tuple[Mapping[str, Any], tuple[str, str] | None]] = []
         for message, share in sorted(self._messages, key=lambda entry: str(entry[0]["key"])):
             place = self._replacements.get(str(message["key"]))
@@ -279,8 +305,11 @@ class Transaction(
         outbox.enqueue_in_pairs(self._link, unshared)
         self._write_log()
 
-    def _mark_messages(self) -> None:
-        """Mark the messages about each decision and meeting that an event or a changed row refers to."""
+    def _mark_messages(self) -> list[str]:
+        """Mark the messages about each decision and meeting that an event or a changed row refers to.
+
+        Return the closed decisions whose messages were marked.
+        """
         changes = self._changes
         events = [entry for entry in self._entries if not entry.type.endswith(REFUSED)]
         for event in events:
@@ -290,11 +319,11 @@ class Transaction(
         changes.people.update(filter(None, (self.act.person, *self._limited_to)))
         if self._limited_to and len(events) == 1 and not changes.keys:
             redraws.mark_own(self._link, self.team, changes, self._last_receipt)
-            return
+            return []
         for body in sorted(changes.bodies):
             changes.decisions.update(decision.id for decision in self.unsettled(body))
             changes.meetings.update(meeting.id for meeting in self.meetings_at_hand(body))
-        redraws.mark_all(self._link, self.team, changes)
+        return redraws.mark_all(self._link, self.team, changes)
 
     # Names from earlier releases.
     def answer_in_place(self, key: str, decision: str, place: tuple[str, str]) -> None:

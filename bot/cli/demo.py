@@ -26,6 +26,7 @@ from bot.services.bodies.adoption import Adopted, Welcome, welcome
 from bot.services.bodies.known_people import RememberPerson, remember_person
 from bot.services.decisions.opening import Opened, open_decision
 from bot.services.decisions.proposal import OpenDecision
+from bot.services.decisions.status_changes import announce_changes
 from bot.services.people.addresses import NamesQuery, read_names
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.settings import Settings, build_settings
@@ -154,7 +155,7 @@ class Demo:
     async def _add_history(self, story: dict[str, Any]) -> bool:
         """Set up the committees and their past before the bot starts. Return False if the database is in use."""
         clock = Clock(self.clock.offset)
-        store = open_store(self.database, clock=lambda: clock.offset)
+        store = open_store(self.database, clock=lambda: clock.offset, follow=announce_changes)
         await start_store(store, self.database)
         try:
             if await store.bodies():

@@ -29,6 +29,7 @@ from bot.services.read_models.meeting import MeetingBrief
 from bot.services.reminders.calendar_invitations import EMAILED
 from bot.services.reminders.digests import CarryOver, DigestBrief, carry_over, digest_query
 from bot.services.reminders.emails import (
+    RESULT_CHANGES,
     EmailQuery,
     ReportTrouble,
     Trouble,
@@ -166,7 +167,7 @@ class MemberMail:
         data = {name: value for name, value in message.data.items() if name != AFTER_ERASURE}
         news = views.describe_news(kind, about, data)
         location = f"{EMAILED}{message.id}:{_hash(news)}"
-        if (news and _is_still_asking(message)) or (kind == "result-corrected" and not is_first):
+        if (news and _is_still_asking(message)) or (kind in RESULT_CHANGES and not is_first):
             location = message.sent_channel
         # An erasure's flag stays on the row, and a result must still be followed to its end.
         is_erasure = AFTER_ERASURE in message.data and (kind != "result-notice" or EMAILED not in message.sent_channel)

@@ -13,28 +13,22 @@ from bot.rules.conduct.support import enough_ask, seconders
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Channel
 from bot.services.common.fields import FieldErrors
-from bot.services.common.messages import announce, list_members, send_confidential_copies
+from bot.services.common.messages import announce, send_confidential_copies
 from bot.services.common.permissions import check_permission
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.decisions.opening import open_ready, ready_to_open
 from bot.services.decisions.reopening import tell_those_who_acted
-from bot.services.decisions.vote_reminders import OPENED, list_opening_requests
 from bot.services.people.on_decision import offices
-from bot.services.record.owing_votes import reminder_key
 from bot.services.record.rules_input import load_facts
 from bot.services.record.withdrawals import check_free_to_end
 from storage.facts import Act, DecisionState
-from storage.message_keys import make_key
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
-
     from bot.rules.terms.parts import Terms
     from bot.services.common.roles import Role
     from bot.services.decisions.proposal import OpenDecision
     from bot.services.record.facts import DecisionFacts
-    from storage.facts import Decision
     from storage.transaction import Transaction
 
 
@@ -62,7 +56,7 @@ class MistakeCorrected:
 
 
 def correct_decision(tx: Transaction, command: CorrectDecision) -> MistakeCorrected | Refusal | FieldErrors:
-    """Withdraw an open decision and open its corrected version, atomically. Only the new card is posted.
+    """Withdraw an open decision and open its corrected version, atomically. Members are asked afresh.
 
     If the original reopened an earlier decision, the corrected version does too.
     """
@@ -88,7 +82,6 @@ def correct_decision(tx: Transaction, command: CorrectDecision) -> MistakeCorrec
         return FieldErrors(errors={"class": enough_ask(terms, needed, ())})
 
     amended = _has_responses(tx, facts, person)
-    old_keys = {} if amended else _list_request_keys(tx, decision)
     tx.update_decision(decision.id, state=DecisionState.WITHDRAWN, processed_at=tx.now())
     opened = open_ready(tx, form, ready)
     tx.update_decision(decision.id, corrected_as=opened.ref)
@@ -101,26 +94,9 @@ def correct_decision(tx: Transaction, command: CorrectDecision) -> MistakeCorrec
             notice["cost"] = new.amount_pence or 0
         announce(tx, "withdrawn", decision, notice)
         tell_those_who_acted(tx, "withdrawn", decision, notice)
-    send_confidential_copies(tx, decision, but=_reuse_requests(tx, old_keys, opened.decision))
+    send_confidential_copies(tx, decision)
     had_voted = any(ballot.cast_by == person for ballot in facts.ballots)
     return MistakeCorrected(decision=opened.decision, ref=opened.ref, was=decision.ref, had_voted=had_voted)
-
-
-def _list_request_keys(tx: Transaction, decision: Decision) -> dict[str, str]:
-    """Map each person to the outbox key of their vote request, or of their copy of a confidential decision."""
-    if decision.confidential is not None:
-        return {person: make_key("matter-told", decision.id, person) for person in list_members(tx, decision.body)}
-    requests = list_opening_requests(tx, decision)
-    return {request.person: reminder_key(request.kind, decision, request.about, OPENED) for request in requests}
-
-
-def _reuse_requests(tx: Transaction, old_keys: Mapping[str, str], corrected: str) -> frozenset[str]:
-    """Reuse each person's existing message for the corrected decision, and return the people it worked for."""
-    decision = tx.decision(corrected)
-    new_keys = {} if decision is None else _list_request_keys(tx, decision)
-    return frozenset(
-        person for person, key in new_keys.items() if person in old_keys and tx.put_in_place(key, old_keys[person])
-    )
 
 
 def may_correct(tx: Transaction, facts: DecisionFacts, terms: Terms, roles: frozenset[Role], person: str = "") -> bool:

@@ -20,7 +20,8 @@ WARNINGS = frozenset({"not-ratified", "signed-disputed", "result-corrected"})
 
 def describe_urgency(kind: str, brief: DecisionBrief, data: Data, words: Words) -> str:
     """Return the lead for a warning to stop or a request to sign, or "" for any other message."""
-    if kind in WARNINGS and not brief.status.allows_action:
+    is_withdrawal = kind == "urgent-decided" and brief.withdrawal is not None and brief.withdrawal.had_effect
+    if is_withdrawal or (kind in WARNINGS and not brief.status.allows_action):
         return words.say("email-asks.urgent")
     if kind != "signature-request" or brief.outcome is None or Waiting.SIGNATURE not in brief.outcome.waiting_for:
         return ""

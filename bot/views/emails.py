@@ -22,7 +22,7 @@ from bot.services.read_models.meeting import MeetingBrief
 from bot.services.record.decision_status import SUPERSEDED, MayAct, State
 from bot.services.reminders.calendar_invitations import INVITING
 from bot.services.reminders.digests import DigestBrief
-from bot.services.reminders.emails import OUTAGES, WELCOME, Trouble
+from bot.services.reminders.emails import OUTAGES, RESULT_CHANGES, WELCOME, Trouble
 from bot.services.reminders.notification_policy import WEIGHT, Weight
 from bot.text import cut, escape, own, own_lines, words
 from bot.text.marks import as_text
@@ -144,7 +144,7 @@ def _gives_result(kind: str, brief: DecisionBrief, data: Data) -> bool:
     """The notice of a hold that has already ended says only that."""
     if kind == "result-corrected":
         return data.get("stage") != "held" or brief.hold is not None
-    return kind == "result-notice"
+    return kind == "result-notice" or kind in RESULT_CHANGES
 
 
 def list_told_already(kind: str, about: Subject) -> list[str]:

@@ -231,7 +231,7 @@ RENDER: Mapping[str, Render] = {
     "signatory-missing": _require_decision(signing.signatory_missing),
     "result-corrected": _require_decision(correction_messages.render_result),
     "action-vote-lost": _require_decision(signing.render_vote_lost),
-    "signed-disputed": _require_decision(signing.signed_disputed),
+    "signed-disputed": _require_decision(signing.render_spending_notice),
     "signature-given": _require_decision(answers.signature_given),
     "ratification-prompt": _require_decision(ratification.ratification_prompt),
     "ratification-notice": _require_decision(ratification.render_current_notice),

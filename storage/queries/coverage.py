@@ -14,6 +14,7 @@ CHECKED_SEPARATELY = frozenset({"ballots", "checkpoints", "electors", "events", 
 """Tables with checks of their own: the log itself, what it holds a hash of, and what every vote writes."""
 WORKING_TABLES = frozenset(
     {
+        "announcedstates",
         "browsers",
         "codes",
         "counters",

@@ -245,6 +245,11 @@ _SELECT_HELD = Prepared(
     .order_by(TABLE.c.number)
 )
 _REPLACE_DATA = Prepared(update(TABLE).where(*_of_key).values(data=bindparam("data")))
+_RENAME = Prepared(
+    update(TABLE)
+    .where(TABLE.c.team == bindparam("by_team"), TABLE.c.key == bindparam("by_key"), TABLE.c.taken > _ZERO)
+    .values(key=bindparam("key"))
+)
 
 
 class StatusMessage(NamedTuple):
@@ -283,6 +288,11 @@ def list_meeting_messages(link: DbConnection, team: str, meeting: str) -> list[S
 
 def replace_data(link: DbConnection, team: str, key: str, data: Mapping[str, object]) -> None:
     link.change(_REPLACE_DATA, by_team=team, by_key=key, data=data)
+
+
+def rename(link: DbConnection, team: str, key: str, new_key: str) -> bool:
+    """Change the key of a message that has been claimed. A sender that still holds it tries again after its lease."""
+    return link.change(_RENAME, by_team=team, by_key=key, key=new_key) == 1
 
 
 def redraw(link: DbConnection, team: str, now: datetime, *, decision: str = "", to: str = "", key: str = "") -> None:  # noqa: ARG001 - a released signature

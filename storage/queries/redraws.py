@@ -64,9 +64,12 @@ def _prepare_related() -> Prepared:
         select(_tabled.decision).where(_tabled.team == _team, among(_tabled.meeting, "meetings")),
         select(_items.decision).where(_items.team == _team, among(_items.meeting, "meetings")),
     )
-    decisions = select(is_decision, _decisions.id).where(_decisions.team == _team)
+    is_closed: Any = literal_column("'closed'")
+    label = case((_decisions.closed_at.is_(None), is_decision), else_=is_closed)
+    decisions = select(label, _decisions.id).where(_decisions.team == _team)
     return Prepared(
         union(
+            decisions.where(among(_decisions.id, "decisions")),
             decisions.where(_decisions.matter.in_(matters)),
             decisions.where(_decisions.id.in_(business), _decisions.unsettled.is_(True)),
             select(is_meeting, _items.meeting).where(_items.team == _team, _items.matter.in_(matters)),
@@ -245,18 +248,23 @@ class Changes:
             self.matter_bodies.add(facts["body"])
 
 
-def mark_all(link: DbConnection, team: str, changes: Changes) -> None:
-    """Mark every message about the changed subjects, and about the other business that shows something of them."""
-    subjects = {"decision": set(changes.decisions), "meeting": set(changes.meetings)}
+def mark_all(link: DbConnection, team: str, changes: Changes) -> list[str]:
+    """Mark every message about the changed subjects, and about the other business that shows something of them.
+
+    Return the closed decisions among them.
+    """
+    subjects = {"decision": set(changes.decisions), "closed": set(), "meeting": set(changes.meetings)}
     if changes.decisions or changes.meetings:
         wanted = {"decisions": listed(changes.decisions), "meetings": listed(changes.meetings)}
         for name, ident in link.rows(_SELECT_RELATED, by_team=team, **wanted):
             subjects[name].add(ident)
     elif not (changes.keys or changes.matter_bodies):
-        return
-    values = {"by_decisions": subjects["decision"], "by_meetings": subjects["meeting"], "by_keys": changes.keys}
+        return []
+    decisions = subjects["decision"] | subjects["closed"]
+    values = {"by_decisions": decisions, "by_meetings": subjects["meeting"], "by_keys": changes.keys}
     values |= {"by_bodies": changes.matter_bodies, "by_people": changes.people}
     _mark(link, _MARK_ALL, team, **{name: listed(sorted(ids)) for name, ids in values.items()})
+    return sorted(subjects["closed"])
 
 
 def mark_own(link: DbConnection, team: str, changes: Changes, last_receipt: str = "") -> None:

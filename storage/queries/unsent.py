@@ -14,7 +14,9 @@ from storage.queries.outbox import TABLE
 from storage.queries.scope import TransactionScope
 
 _c = TABLE.c
-_messages = select(_c.kind, _c.to, _c.data, _c.ready_at, _c.taken).where(_c.team == bindparam("team")).order_by(_c.key)
+_messages = (
+    select(_c.key, _c.kind, _c.to, _c.data, _c.ready_at, _c.taken).where(_c.team == bindparam("team")).order_by(_c.key)
+)
 _SELECT = {
     (subject, locks): Prepared(
         (_messages.with_for_update() if locks else _messages).where(_c[subject] == bindparam("by"))
@@ -30,6 +32,7 @@ _DISCARD = Prepared(
 
 
 class LockedMessage(NamedTuple):
+    key: str
     kind: str
     to: str
     data: Mapping[str, object]
@@ -44,7 +47,9 @@ class UnsentQueries(TransactionScope):
         statement = _SELECT["decision" if decision else "meeting", self._writing and self._link.locks_rows]
         rows = self._link.rows(statement, team=self.team, by=decision or meeting)
         now = self.now()
-        return [LockedMessage(kind, to, data, due, not taken and due > now) for kind, to, data, due, taken in rows]
+        return [
+            LockedMessage(key, kind, to, data, due, not taken and due > now) for key, kind, to, data, due, taken in rows
+        ]
 
     def discard_unclaimed_messages(self, decision: str, *, kept_kinds: tuple[str, ...] = ()) -> None:
         self._link.change(_DISCARD, by_team=self.team, by_decision=decision, kept=listed(kept_kinds))

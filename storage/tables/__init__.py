@@ -7,6 +7,7 @@ They describe the schema only: queries use SQLAlchemy Core, not the ORM. A chang
 from storage.tables.absences import Absences, CoverChoices
 from storage.tables.acting import Mandates, ProxyInstructions, ProxyVotes
 from storage.tables.addresses import AccountLinks, AddressChanges, Addresses, Browsers, Codes
+from storage.tables.announced import AnnouncedStates
 from storage.tables.around import (
     Chairings,
     Denials,
@@ -85,6 +86,7 @@ __all__ = [
     "Addresses",
     "AgendaItems",
     "Agreements",
+    "AnnouncedStates",
     "Appointments",
     "Asked",
     "Attendances",

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.alternates.mandate_messages import tell_mandate
 from bot.services.alternates.mandates import seat_in
+from bot.services.common.messages import retire_request
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.common.roles import Role
@@ -15,6 +16,7 @@ from bot.services.people.at_meeting import after_votes
 from bot.services.people.current_meeting import find_current_meeting
 from bot.services.people.presiding import in_the_chair, rank_officers
 from storage.facts import Act, DecisionState, Mandate, MandateKind, OfferState, Presence, PresenceState
+from storage.message_keys import make_key
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -76,7 +78,9 @@ def ask_to_return(tx: Transaction, command: AskToReturn) -> ReturnAsked | Refusa
     chair = presiding_at(tx, body, terms, meeting, but=command.act.person)
     tx.log(body.id, "slack:return:asked", {**data, "asked": chair})
     if chair:
+        retire_request(tx, "return-asked", mandate.id, chair)
         tell_mandate(tx, "return-asked", body, mandate, chair, anew=True, back=command.act.person, answer="")
+    tx.retire_message(make_key("return-noted", mandate.id, command.act.person))
     tell_mandate(tx, "return-noted", body, mandate, command.act.person, anew=True, back=command.act.person, by=chair)
     return ReturnAsked(mandate=mandate.id, body=body.id, seat=mandate.seat, asked=chair)
 
@@ -118,6 +122,7 @@ def answer_return(tx: Transaction, command: AnswerReturn) -> ReturnAnswered | Re
     answer = "yes" if command.agree else "no"
     for person in dict.fromkeys((member, *([mandate.person] if command.agree else []))):
         details = {"back": member, "answer": answer, "by": command.act.person}
+        tx.retire_message(make_key("return-answered", mandate.id, person))
         tell_mandate(tx, "return-answered", body, mandate, person, anew=True, **details)
     tell_mandate(tx, "return-asked", body, mandate, command.act.person, anew=True, back=member, answer=answer)
     return ReturnAnswered(mandate=mandate.id, body=body.id, seat=mandate.seat, agreed=command.agree)

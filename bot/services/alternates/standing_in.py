@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
+from bot.services.common.messages import retire_request
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.people.at_meeting import (
@@ -70,6 +71,8 @@ def name_stand_in(tx: Transaction, command: NameStandIn) -> StandInNamed | Refus
         meeting = change(tx, meeting, presiding=seat)
     tx.log(meeting.body.id, "slack:meeting:stand-in-named", {"meeting": meeting.meeting.id, "of_seat": seat})
 
+    if seat != before:
+        retire_request(tx, "stand-in-named", meeting.meeting.id, command.person)
     for affected in dict.fromkeys((before, seat)):
         if (person := meeting.holders.get(affected)) is not None:
             retell_at(tx, "stand-in-named", meeting, person, seat=affected)

@@ -15,7 +15,7 @@ from bot.services.bodies.election_results import is_awaited, list_requests_besid
 from bot.services.bodies.office_moves import OFFICE_PLACES, forecast_move
 from bot.services.bodies.seating import LEAVES, Election, forecast_holders, forecast_succession, get_title, seat_elected
 from bot.services.bodies.secretary_role import map_secretary_seats
-from bot.services.common.messages import describe_body, notify_about_body
+from bot.services.common.messages import describe_body, notify_about_body, retire_request
 from bot.services.people.addresses import are_independent
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.places import in_charge, list_ordinary_seats
@@ -105,6 +105,8 @@ def _refresh(tx: Transaction, body: Body, handover: Handover, changed_person: st
         sent = (message.data for message in tx.messages_to(person, body.id, None) if message.kind == "handover-asked")
         earlier = next((dict(data) for data in sent if data["handover"] == handover.id), None)
         if person in approvers and asks_more:
+            if earlier is not None and earlier["state"] != current["state"]:
+                retire_request(tx, "handover-asked", handover.id, person)
             queue_request(tx, body, person, current)
         elif earlier is not None:
             state = earlier["state"] if person in approvers else "lapsed" if is_lapsed else "moved"

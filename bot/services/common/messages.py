@@ -20,6 +20,7 @@ from bot.services.common.write_ups import (
     has_card,
 )
 from storage.facts import MandateKind, OfferState
+from storage.facts.acts import REPEATED
 from storage.message_keys import make_key, name_repeat
 
 if TYPE_CHECKING:
@@ -177,14 +178,10 @@ def refresh_requests(tx: Transaction, kind: str, decision: Decision, people: Col
         refresh_notification(tx, kind, decision, person, decision.id, data=data)
 
 
-def send_confidential_copies(tx: Transaction, decision: Decision, *, but: Collection[str] = ()) -> None:
-    """Send or refresh each member's full copy of a confidential decision, because the channel's card omits its text.
-
-    `but` lists the people who get a different message instead.
-    """
+def send_confidential_copies(tx: Transaction, decision: Decision) -> None:
+    """Send or refresh each member's full copy of a confidential decision, since the channel's card omits its text."""
     if decision.confidential is not None:
-        readers = [member for member in list_members(tx, decision.body) if member not in but]
-        refresh_requests(tx, "matter-told", decision, readers)
+        refresh_requests(tx, "matter-told", decision, list_members(tx, decision.body))
 
 
 def notify_about_body(
@@ -192,6 +189,19 @@ def notify_about_body(
 ) -> None:
     """Queue a direct message that concerns a body, not one of its decisions."""
     tx.post(kind, body=body.id, to=person, key=make_key(kind, about, person), data=dict(data), share=anew)
+
+
+def retire_request(tx: Transaction, kind: str, about: str, person: str) -> None:
+    """Call this before asking someone again, so that they get a new message. The earlier one then points to it."""
+    if (retired := tx.retire_message(make_key(kind, about, person))) is not None:
+        tx.amend_message(retired, {REPEATED: True})
+
+
+def retire_closed_request(tx: Transaction, kind: str, about: str, person: str, *, flag: str) -> None:
+    """Like `retire_request`, but only if the earlier request was closed by setting `flag` in its data."""
+    earlier = tx.parcel(make_key(kind, about, person))
+    if earlier is not None and earlier.data.get(flag):
+        retire_request(tx, kind, about, person)
 
 
 def is_decided_alone(tx: Transaction, decision: Decision) -> bool:

@@ -33,6 +33,8 @@ SUMMARY, RECEIPT = "write-up-summary", "write-up-receipt"
 HELD_WITHOUT_CARD = ("matter-told", "proxy-ballot", "proxy-void")
 """These give a motion's wording as soon as it is put, which only a vote in Slack needs."""
 HELD_WITH_MOTION = ("signature-request", "confirmation-request", "result-notice")
+SPENDING_NOTICE = "signed-disputed"
+"""The notice to stop or resume spending, for any reason. It is held with a motion that replaces its decision."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -222,7 +224,14 @@ def release_batches(tx: Transaction, meeting: str) -> None:
             for kind in (*HELD_WITH_MOTION, *HELD_WITHOUT_CARD)
             for message in tx.status_messages(tabled.decision, kind)
         ]
+        keys += _list_replaced_notices(tx, tabled.decision)
         tx.changed(decision=tabled.decision)
     for answer in tx.answered_by(meeting):
         tx.changed(decision=answer.decision)
     tx.release_messages(keys)
+
+
+def _list_replaced_notices(tx: Transaction, motion: str) -> list[str]:
+    decision = tx.decision(motion)
+    versions = tx.matter_decisions(decision.matter) if decision and decision.again_of and decision.matter else ()
+    return [notice.key for version in versions for notice in tx.status_messages(version.id, SPENDING_NOTICE)]

@@ -19,13 +19,12 @@ from bot.services.decisions.matter_interests import apply_interests
 from bot.services.decisions.presence_counted import refresh_ratifiers, tell_counted
 from bot.services.decisions.ratification import lift_stop_notices
 from bot.services.decisions.reopening import redraw_earlier
-from bot.services.decisions.signatory_notices import find_chair_to_tell
 from bot.services.decisions.signature import REQUEST as SIGNATURE_REQUEST
 from bot.services.decisions.signature import ask_signatories, signatories
+from bot.services.decisions.spending_notices import list_spenders
 from bot.services.minutes.corrections import REDRAFTED, list_as_accepted
 from bot.services.people.at_meeting import load_meeting, tell_at
 from bot.services.people.presiding import presider
-from bot.services.people.seats import signing_under
 from bot.services.people.stays import ARRIVED
 from bot.services.record.disputes import is_stopped, waits_for
 from bot.services.record.first_asked import renew_request
@@ -77,7 +76,7 @@ def set_hold(tx: Transaction, ident: str, hold: Hold | None, *, ending: Hold = H
 
 def tell_result(tx: Transaction, decision: Decision, stage: str, effect: Effect | None = None) -> None:
     """Tell the channel, and anyone who could spend, that a result is held, stands or is corrected."""
-    terms, was = tx.terms_on(decision), effect.before if effect else None
+    was = effect.before if effect else None
     has_cost = is_spending(tx, decision) or bool(was and was.pence)
     result = was.outcome.result.value if was and was.outcome else ""
     data: dict[str, object] = {"stage": stage, "was": result, "is_spending": has_cost}
@@ -86,25 +85,12 @@ def tell_result(tx: Transaction, decision: Decision, stage: str, effect: Effect 
         data["was_pence"] = was.pence
     about = f"{decision.id}:{tx.new_id()}"
     announce(tx, RESULT, decision, data, about=about)
-    could_spend = has_cost and not (decision.lacks_cost and (was is None or not was.pence))
-    people = _list_spenders(tx, decision, stage, result) if terms.signature is not None and could_spend else set()
+    people = list_spenders(tx, decision)
     if stage == "corrected" and decision.confidential is None:  # An emailed summary can't be updated.
         people.update(list_outside(tx, decision.body))
     for person in sorted(people - lift_stop_notices(tx, decision, data)):
         notify(tx, RESULT, decision, person, about, data=data)
     refresh(tx, decision)
-
-
-def _list_spenders(tx: Transaction, decision: Decision, stage: str, was: str) -> set[str]:
-    """Return the signatories and, once it is signed, the Chair. No one can have spent if it was never carried."""
-    facts = load_facts(tx, decision)
-    outcome = outcome_now(tx, facts.as_confirmed)
-    was_carried = (was or (outcome.result if outcome else "")) in (Result.CARRIED, Result.NOT_RATIFIED)
-    if not (was_carried or facts.signature or tx.status_messages(decision.id, SIGNATURE_REQUEST)):
-        return set()
-    people = set(signing_under(tx, decision.body, tx.terms_on(decision)))
-    people |= {facts.signature.person} if facts.signature else set()
-    return people if stage == "relied" else people | find_chair_to_tell(tx, facts)  # See `_stop_later`.
 
 
 def is_held_up(tx: Transaction, decision: Decision) -> bool:
@@ -210,7 +196,8 @@ def _stop_later(tx: Transaction, ident: str) -> None:
     is_spent = decision.state is DecisionState.CLOSED and outcome is not None and outcome.result is Result.CARRIED
     if is_spent and is_spending(tx, decision) and (held := set_hold(tx, ident, Hold.RELIED)) is not None:
         tell_result(tx, held, "relied")
-    if (chair := presider(tx, decision, tx.terms_on(decision))) is not None:
+    chair = presider(tx, decision, tx.terms_on(decision))
+    if chair is not None and chair.person not in tx.newly_told(ident, {RESULT}):
         notify(tx, RESULT, decision, chair.person, f"{ident}:{tx.new_id()}", data={"stage": "relied"})
 
 

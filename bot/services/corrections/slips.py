@@ -7,13 +7,13 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.services.common.write_ups import RECEIPT, SUMMARY
+from bot.services.common.write_ups import RECEIPT, SPENDING_NOTICE, SUMMARY
 from bot.services.corrections.business import list_own_votes
 from bot.services.corrections.own_entries import is_own_entry
 from bot.services.corrections.ratification_slips import is_consensus_barred, is_own_answer
 from bot.services.corrections.slip_holds import is_own_motion
 from bot.services.corrections.slip_limits import has_lasting_join, may_change_matter
-from bot.services.decisions import committed, rescinding
+from bot.services.decisions import committed
 from bot.services.matters.shared_interests import has_stake
 from bot.services.people.confidence import can_read_decision
 from bot.services.record.outcomes import list_versions
@@ -133,5 +133,5 @@ def _is_motion_unsent(tx: Transaction, meeting: str, motion: Decision) -> bool:
     messages = tx.lock_messages(decision=motion.id)
     for version in list_versions(tx, motion) if motion.again_of else ():
         since = (message for message in tx.lock_messages(decision=version.id) if message.ready_at >= motion.opened_at)
-        messages += [message for message in since if message.kind in (committed.REQUEST, rescinding.NOTICE)]
+        messages += [message for message in since if message.kind in (committed.REQUEST, SPENDING_NOTICE)]
     return all(message.is_held or message.to == tx.act.person for message in messages)

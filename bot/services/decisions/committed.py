@@ -50,11 +50,11 @@ def ask_committed(tx: Transaction, decision: Decision) -> None:
     for version in list_versions(tx, current):
         if is_committed_amount_due(tx, version):
             tx.unsettle(version.id)
-            for person in _list_asked(tx, version):
+            for person in list_asked(tx, version):
                 notify(tx, REQUEST, version, person, version.id)
 
 
-def _list_asked(tx: Transaction, decision: Decision) -> tuple[str, ...]:
+def list_asked(tx: Transaction, decision: Decision) -> tuple[str, ...]:
     return those_presiding(tx, get_body(tx, decision)) or tx.officers(decision.body, SECRETARIAT)
 
 

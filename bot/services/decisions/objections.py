@@ -15,12 +15,11 @@ from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.decisions.presence_denied import record_absence
 from bot.services.decisions.ratification import settle_answer
-from bot.services.decisions.signatory_notices import update_signatories
 from bot.services.decisions.signature import ask_signatories
 from bot.services.decisions.successors import reseat_interests
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.presiding import presider
-from bot.services.record.disputes import check_withdrawable, dispute_of, is_stopped
+from bot.services.record.disputes import check_withdrawable, dispute_of
 from bot.services.record.rules_input import load_facts
 from bot.services.record.set_aside_votes import end_set_aside, restore_members_vote
 from bot.services.votes.ballots import BallotCast, CastBallot, cast_ballot
@@ -115,7 +114,7 @@ def object_to_vote(tx: Transaction, command: ObjectToVote) -> Objected | Refusal
 
 def _store_objection(tx: Transaction, facts: DecisionFacts, vote: RecordedVote, command: ObjectToVote) -> Objected:
     """Store and announce an objection. One that replaces a standing objection keeps its time."""
-    decision, now, words, was_stopped = facts.decision, tx.now(), command.words, is_stopped(tx, facts)
+    decision, now, words = facts.decision, tx.now(), command.words
     since, earlier_words = (vote.objected_at, vote.objection) if vote.disowned else (None, "")
     tx.object_to_recorded(decision.id, vote.ballot, since or now, words or earlier_words, command.claim or None)
     in_time = decision.state is DecisionState.OPEN and (decision.closes_at is None or now < decision.closes_at)
@@ -137,7 +136,6 @@ def _store_objection(tx: Transaction, facts: DecisionFacts, vote: RecordedVote, 
     _refresh_receipt(tx, decision, vote, notice)
     if decision.state is DecisionState.CLOSED:
         refresh_result(tx, decision, is_announced=True)
-    update_signatories(tx, facts, was_stopped=was_stopped)
     if disputed:
         update_agendas(tx, decision.body)
     return Objected(decision=decision.id, ref=decision.ref, ballot=vote.ballot, voided=voided)
@@ -207,12 +205,10 @@ def withdraw_objection(tx: Transaction, command: WithdrawObjection) -> Objection
     if isinstance(choice, Refusal):
         return choice
 
-    was_stopped = is_stopped(tx, facts)
     tx.withdraw_objection(decision.id, vote.ballot, tx.now())
     is_covered = is_new_post(tx, "vote-objected", decision, name_withdrawn_objection(decision.id, vote.ballot))
     others = record_absence(tx, decision, vote.seat, is_absent=False, is_announced=is_covered)
     facts = load_facts(tx, tx.decision(decision.id) or decision)
-    update_signatories(tx, facts, was_stopped=was_stopped)
     _resume_decision(tx, facts, vote, choice, others)
     update_agendas(tx, decision.body)
     return ObjectionWithdrawn(decision=decision.id, ref=decision.ref, ballot=vote.ballot)

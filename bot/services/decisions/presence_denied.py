@@ -22,7 +22,6 @@ from bot.services.decisions.meeting_denials import (
 )
 from bot.services.decisions.presence_counted import Counted, Counts, counted_as, list_counted_at, said_of, told_of
 from bot.services.decisions.ratification import settle_answer
-from bot.services.decisions.signatory_notices import update_signatories
 from bot.services.decisions.signature import ask_signatories
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.awaited_rulings import ask_to_rule
@@ -96,10 +95,10 @@ def deny(tx: Transaction, command: Deny) -> Denied | Refusal | FieldErrors:
     is_new = awaited or _is_new(tx, denial)
     is_covered = is_new and is_new_post(tx, "count-denied", decision, _name_notice(denial))
     if is_new:
-        was_stopped, before = is_stopped(tx, facts), outcome_now(tx, facts)
+        before = outcome_now(tx, facts)
         tx.add_denial(denial)
         facts = load_facts(tx, decision)
-        _process_denial(tx, facts, [denial], before, was_stopped=was_stopped)
+        _process_denial(tx, facts, [denial], before)
         if recorded is not None:
             _refresh_notice(tx, decision, recorded)
     others = [] if denial.of_proxy else apply_to_meeting(tx, denial, is_announced=is_covered)
@@ -169,7 +168,7 @@ def apply_to_meeting(tx: Transaction, denial: Denial, *, is_announced: bool = Fa
             copies = [copy_denial(tx, replace(denial, said=said), ident, seat) for seat, said in changes.items()]
             facts = load_facts(tx, decision)
             is_news = is_stopped(tx, facts) is not was_stopped or outcome_now(tx, facts) != before
-            _process_denial(tx, facts, copies, before, was_stopped=was_stopped)
+            _process_denial(tx, facts, copies, before)
             if is_news and is_announced:
                 affected.append(decision.ref)
             elif is_news:
@@ -290,14 +289,11 @@ def _is_disputed(tx: Transaction, facts: DecisionFacts) -> bool:
     return dispute is not None and not dispute.stands
 
 
-def _process_denial(
-    tx: Transaction, facts: DecisionFacts, stored: list[Denial], before: Outcome | None, *, was_stopped: bool
-) -> None:
+def _process_denial(tx: Transaction, facts: DecisionFacts, stored: list[Denial], before: Outcome | None) -> None:
     """Log one member's denials, and resume any signature or ratification that is no longer blocked."""
     decision = facts.decision
     for denial in stored:
         log_denial(tx, decision.body, denial, disputed=_is_disputed(tx, facts))
-    update_signatories(tx, facts, was_stopped=was_stopped)
     refresh_result(tx, decision, is_announced=True)
     ask_signatories(tx, facts)
     settle_answer(tx, facts)

@@ -22,7 +22,7 @@ from bot.services.common.fields import (
     parse_deadline,
     wrong_fields,
 )
-from bot.services.common.messages import notify_about_body
+from bot.services.common.messages import notify_about_body, retire_closed_request
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.decisions.decision_types import fit_type_to_cost, infer_type
@@ -349,6 +349,8 @@ def reassign_proposals(tx: Transaction, body_id: str, person: str) -> None:
         return
     can_answer = person in openers(tx, body)
     for proposal in proposals:
+        if can_answer:
+            retire_closed_request(tx, "proposal-made", proposal.id, person, flag="moved")
         if can_answer or tx.posted_at(make_key("proposal-made", proposal.id, person)):
             data = describe_proposal(body, proposal, currency=get_currency(tx, body.id)) | {"moved": not can_answer}
             notify_about_body(tx, "proposal-made", body, person, proposal.id, data=data, anew=True)

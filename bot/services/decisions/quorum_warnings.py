@@ -51,6 +51,8 @@ def warn_of_quorum(tx: Transaction, command: WarnOfQuorum) -> bool:
     current = {make_key(WARNING, about, to): (to, data) for to, data in due.items()}
     for key in sorted(earlier.keys() | current.keys()):
         to, data = current.get(key) or (earlier[key][0], {"expired": True})
+        if key in current and key in earlier and earlier[key][1].get("expired"):
+            tx.retire_message(key)
         if earlier.get(key) != (to, data):
             tx.post(WARNING, body=decision.body, to=to, key=key, decision=decision.id, data=data, share=True)
         else:

@@ -13,7 +13,6 @@ from bot.services.common.write_ups import remove_from_sent_receipts
 from bot.services.decisions.committed import ask_committed
 from bot.services.decisions.meeting_denials import apply_earlier_denials
 from bot.services.decisions.presence_counted import tell_ratified
-from bot.services.decisions.signatory_notices import update_signatories
 from bot.services.people.held_meetings import is_held
 from bot.services.people.items_done import tick
 from bot.services.people.on_decision import SECRETARIAT
@@ -21,7 +20,7 @@ from bot.services.people.seats import seated_under, signing_under
 from bot.services.record.awaited_rulings import answered, ask_to_rule
 from bot.services.record.confirmers import list_answer_givers
 from bot.services.record.deputy_doubts import list_awaited_deputies
-from bot.services.record.disputes import disputed, is_stopped
+from bot.services.record.disputes import disputed
 from bot.services.record.entries import hold_entry
 from bot.services.record.meeting_entries import has_waiting_refusal, read_held_answer
 from bot.services.record.outcomes import outcome_now
@@ -58,7 +57,6 @@ def record_answer(tx: Transaction, decision: Decision, meeting: Meeting, answer:
 
     An answer that depends on a ruling requests that ruling, and takes effect once it is given.
     """
-    was_stopped = is_stopped(tx, load_facts(tx, decision))
     tx.add_ratification(answer)
     data = {"meeting": meeting.id, "ratified": answer.ratified}
     details = {"note": tx.text(answer.note) if answer.note else None, **build_vote_fields(tx, decision, answer.vote)}
@@ -69,9 +67,6 @@ def record_answer(tx: Transaction, decision: Decision, meeting: Meeting, answer:
         ask_to_rule(tx, load_facts(tx, decision))
     else:
         apply_earlier_denials(tx, decision.id, meeting.id)
-        facts = load_facts(tx, decision)
-        # A refusal has a notice of its own.
-        update_signatories(tx, facts, was_stopped=was_stopped if answer.ratified else is_stopped(tx, facts))
         announce_answer(tx, decision, meeting, answer)
     refresh_result(tx, decision)
     for meeting_id in dict.fromkeys((meeting.id, tx.sitting_now(decision.body) or meeting.id)):

@@ -11,7 +11,6 @@ from bot.services.common.messages import list_deputies, notify, refresh_result
 from bot.services.common.permissions import not_met
 from bot.services.decisions.action_during_vote import report_lost_vote
 from bot.services.decisions.committed import ask_committed
-from bot.services.decisions.rescinding import tell_signatories
 from bot.services.matters.interests import list_interests, list_ruled_out
 from bot.services.matters.resemblance import is_bare_verdict
 from bot.services.people.on_decision import SECRETARIAT
@@ -94,7 +93,6 @@ def redraw_earlier(tx: Transaction, decision: Decision) -> None:
         ask_committed(tx, decision)
     if others:
         report_lost_vote(tx, tx.decision(decision.id) or decision)
-    tell_signatories(tx, decision)
 
 
 def _refresh_version(tx: Transaction, version: Decision) -> None:

@@ -1,4 +1,4 @@
-"""Give a rescission the rule of the decision that it rescinds, and tell the signatories once it is carried."""
+"""Give a rescission the rule of the decision that it rescinds."""
 
 from __future__ import annotations
 
@@ -10,22 +10,16 @@ from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel
 from bot.rules.parsing.currencies import STERLING
 from bot.services.common.fields import parse_amount
-from bot.services.common.messages import notify
 from bot.services.decisions.cost_rule import choose_class
-from bot.services.people.seats import signing_under
-from bot.services.record.outcomes import find_rescinded, list_replacements
+from bot.services.record.outcomes import find_rescinded
 from bot.services.record.rescissions import find_last_attempt, find_rescindable
 from bot.services.record.spending_reports import with_cost
-from storage.message_keys import make_key
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
     from bot.services.decisions.proposal import OpenDecision
     from storage.facts import Decision
     from storage.transaction import Transaction
-
-NOTICE = "signed-disputed"
-"""The message that tells a signatory to stop, or that they need no longer."""
 
 
 def check_rescinding(tx: Transaction, form: OpenDecision) -> Finding | None:
@@ -69,21 +63,3 @@ def with_original_report(tx: Transaction, decision: Decision) -> Decision:
     kind = find_current_class(tx.terms(decision.terms), tx.terms_on(original).decision_class(original.judged_as))
     reported = original.reported_pence if original.amount_pence else with_cost(tx, original).amount_pence
     return replace(decision, money_class=kind.id, reported_pence=reported or None)
-
-
-def tell_signatories(tx: Transaction, rescission: Decision) -> None:
-    """Tell the signatories that a decision is rescinded or, if they were told so, that it no longer is."""
-    original = find_rescinded(tx, rescission)
-    if original is None:
-        return
-    terms, signature = tx.terms_on(original), tx.signature(original.id)
-    is_signed_for = any(terms.classes[name].needs_signature for name in (original.judged_as, original.decision_class))
-    if terms.signature is None or not (is_signed_for or with_cost(tx, original).amount_pence):
-        return
-    is_rescinded = any(later.id == rescission.id for later in list_replacements(tx, original))
-    about, data = f"{original.id}:{rescission.id}", {"rescission": rescission.ref}
-    for person in signing_under(tx, original.body, terms) or ([signature.person] if signature else []):
-        if is_rescinded:
-            notify(tx, NOTICE, original, person, about, data=data)
-        elif tx.posted_at(make_key(NOTICE, about, person)) is not None:
-            notify(tx, NOTICE, original, person, f"{about}:undone", data=data)

@@ -11,7 +11,6 @@ from bot.rules.facts.findings import Refusal, Waiting
 from bot.rules.facts.record import Channel
 from bot.services.agenda.coming import update_agendas
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.looking import get_viewer_roles
 from bot.services.common.messages import (
     announce,
     get_body,
@@ -25,7 +24,7 @@ from bot.services.common.permissions import check_permission, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.write_ups import find_release_time, list_held_batches
 from bot.services.decisions.reopening import redraw_earlier
-from bot.services.people.confidence import can_read_decision
+from bot.services.decisions.spending_notices import list_spending_proposers
 from bot.services.people.on_decision import ROLE_SIGNATORY, offices
 from bot.services.people.presiding import presider
 from bot.services.people.seats import seated_under, signing_under
@@ -34,7 +33,6 @@ from bot.services.record.disputes import disputed, waits_for
 from bot.services.record.facts import DecisionFacts, is_casting_vote_disowned
 from bot.services.record.first_asked import send_request
 from bot.services.record.outcomes import list_versions, outcome_now
-from bot.services.record.proposers import list_proposers
 from bot.services.record.rules_input import load_facts
 from bot.services.record.signatories import naming_of, to_be_signed
 from bot.terms.bank_holidays import bank_holidays
@@ -250,22 +248,16 @@ def _announce_signature(tx: Transaction, facts: DecisionFacts, data: Mapping[str
 
 
 def _list_proposers_to_tell(tx: Transaction, facts: DecisionFacts, *, is_signed: bool) -> list[str]:
-    """Return those who proposed the spending, still belong to the committee and may read the decision.
+    """Return the proposers who need a message about the signatory's answer.
 
     A member by email is left out if `refresh_result` will email them the result, which gives the same news. It does
     so unless they have the result already, and this is a signature with no refusal before it.
     """
     decision = facts.decision
-    if not (decision.names_spending or tx.terms_on(decision).classes[decision.judged_as].financial):
-        return []
     emailed = set(list_outside(tx, decision.body))
     if is_signed and facts.signature is None:
         emailed = {person for person in emailed if tx.posted_at(make_key("result-notice", decision.id, person)) is None}
-    return [
-        person
-        for person in list_proposers(tx, decision) - emailed
-        if get_viewer_roles(tx, decision.body, person) and can_read_decision(tx, decision, person)
-    ]
+    return [person for person in list_spending_proposers(tx, decision) if person not in emailed]
 
 
 def redraw_signing(tx: Transaction, facts: DecisionFacts) -> None:

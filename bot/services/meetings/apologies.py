@@ -11,6 +11,7 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.items import too_late
 from bot.services.common.cover import lasts, list_meeting_cover
 from bot.services.common.fields import FieldErrors, check_words, clean_text
+from bot.services.common.messages import retire_request
 from bot.services.common.refusals import refuse_unknown
 from bot.services.meetings.quorum import quorum_at
 from bot.services.people.at_meeting import (
@@ -194,6 +195,8 @@ def ask_absent(
     elif seat not in find_needed_in_person(house.terms):
         return
     for officer in _find_officers_to_warn(tx, house, person):
+        if not is_repeat:
+            retire_request(tx, "chair-absent", house.meeting.id, officer)
         retell_at(tx, "chair-absent", house, officer, seat=seat)
 
 

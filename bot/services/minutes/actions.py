@@ -9,6 +9,7 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.common.fields import FieldErrors, check_words, clean_text, wrong_fields
+from bot.services.common.messages import retire_request
 from bot.services.common.permissions import PERMISSIONS, not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.minutes.action_drafts import correct_drafts
@@ -16,7 +17,7 @@ from bot.services.minutes.action_history import CHANGED, DONE, ENTERED, REOPENED
 from bot.services.minutes.action_numbers import REMOVED, is_number_fixed
 from bot.services.minutes.arising import can_arise
 from bot.services.people.absent_partners import absent_partners, partner_of
-from bot.services.people.at_meeting import load_meeting, refuse_at, retell_at, roles_at, tell_at, unfit_at
+from bot.services.people.at_meeting import load_meeting, refuse_at, retell_at, roles_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
 from storage.facts import EVERYONE, Act, ActionPoint
 from storage.message_keys import make_key
@@ -218,6 +219,8 @@ def reopen_action(
     if not is_own_slip and (finding := _check_keeper(tx, meeting, action, command.act.person)) is not None:
         return refuse_at(tx, "action", finding, meeting)
     changes = [] if action.done_at is None else [(action, _reopen(tx, action))]
+    for _, reopened in changes:
+        _tell_owner(tx, meeting, reopened)
     return ActionsChanged(is_draft_corrected=correct_drafts(tx, "reopened", changes, redrafter))
 
 
@@ -351,12 +354,12 @@ def _reopen(tx: Transaction, action: ActionPoint, meeting: str | None = None) ->
 
 
 def _tell_owner(tx: Transaction, meeting: MeetingFacts, action: ActionPoint) -> bool:
-    """Tell an action's new owner, and return whether there is anyone else to tell."""
-    if _update_message(tx, meeting, action):  # It was theirs before, and that message now says so again.
-        return False
+    """Ask an action's owner to do it, even if it was theirs before. Return whether there is anyone else to tell."""
     if action.owner in ("", EVERYONE, tx.act.person) or action.done_at is not None:
+        _update_message(tx, meeting, action)
         return False
-    tell_at(tx, _GIVEN, meeting, action.owner, action.id, action=action.id)
+    retire_request(tx, _GIVEN, action.id, action.owner)
+    retell_at(tx, _GIVEN, meeting, action.owner, action.id, action=action.id)
     return True
 
 

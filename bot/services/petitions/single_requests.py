@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.meetings import may_call_meeting
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.common.fields import REASON_LIMIT, TITLE_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import notify_about_body
+from bot.services.common.messages import notify_about_body, retire_closed_request
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.decisions.proposals import ProposalDeclined, check_can_withdraw, store_answer
@@ -187,6 +187,8 @@ def reassign_requests(tx: Transaction, body_id: str, *, leaver: str = "", has_su
         answerers = list_answerers(tx, body, request)
         _send(tx, body, request, _list_told(tx, body, request, leaver) - set(answerers), moved=True)
         if not has_successor:
+            for person in answerers:
+                retire_closed_request(tx, _MESSAGE, request.id, person, flag="moved")
             _send(tx, body, request, answerers)
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.services.common.messages import notify_about_body
+from bot.services.common.messages import notify_about_body, retire_closed_request
 from bot.services.matters.interests import list_interests
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.seats import seated_under
@@ -141,6 +141,7 @@ def restore_item_questions(tx: Transaction, body: Body, ended: MatterQuestion) -
     """Bring back the requests that a motion's question replaced, if it has ended without answering them."""
     for covered in list_covered(tx, ended):
         if not any(covered in list_covered(tx, other) for other in tx.open_matter_questions(body.id)):
+            retire_closed_request(tx, "matter-question", covered.id, covered.asked, flag="is_replaced")
             send_question(tx, body, covered, covered.asked)
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.services.common.messages import notify_about_body
+from bot.services.common.messages import notify_about_body, retire_closed_request
 from bot.services.people.places import in_charge
 from storage.facts import Act
 from storage.message_keys import make_key
@@ -66,6 +66,8 @@ def notify_officers(tx: Transaction, body: Body, since: datetime, more: Mapping[
         # Two bodies can share both an officer and the time of their last event. Earlier releases left out the body.
         is_earlier = (old := tx.parcel(make_key("record-restored", since.isoformat(), person))) and old.body == body.id
         about = since.isoformat() if is_earlier else f"{body.id}:{since.isoformat()}"
+        if "by" not in more:
+            retire_closed_request(tx, "record-restored", about, person, flag="by")
         notify_about_body(tx, "record-restored", body, person, about, data=data, anew=True)
 
 

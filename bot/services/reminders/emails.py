@@ -13,7 +13,7 @@ from bot.services.bodies.holders import today
 from bot.services.bodies.languages import gets_both_languages
 from bot.services.common.messages import notify_about_body
 from bot.services.common.outside_copies import list_outside, select_outside
-from bot.services.common.write_ups import find_held_batch
+from bot.services.common.write_ups import SPENDING_NOTICE, find_held_batch
 from bot.services.people.in_body import bodies_of, has_part
 from bot.services.people.places import in_charge, tell_those_in_charge
 from bot.services.record.decision_status import SUPERSEDED
@@ -34,6 +34,8 @@ if TYPE_CHECKING:
 
 WELCOME = "welcome"
 INTRODUCTION = "body-joined"
+RESULT_CHANGES = frozenset({SPENDING_NOTICE, "not-ratified", "result-corrected"})
+"""The kinds that announce a change to a result, so that the result itself is not emailed again."""
 TO_OLD_ADDRESS = "address-ended"
 """The one kind that goes to an address that has ended, even if its owner is now in Slack."""
 
@@ -97,9 +99,9 @@ class Envelope:
     is_in_welcome: bool = False
     """Whether this is an introduction to a committee that the welcome email has given."""
     is_early: bool = False
-    """Whether this result waits for a correction's email, or for a replacement that may still be removed as a slip."""
+    """Whether this result waits for the email of a change, or for a replacement that may still be removed as a slip."""
     corrections: tuple[OutboxMessage, ...] = ()
-    """For a result, the reader's notices of corrections to it."""
+    """For a result, the reader's notices of changes to it."""
 
 
 def read_envelope(tx: Transaction, query: EmailQuery) -> Envelope | None:
@@ -116,7 +118,7 @@ def read_envelope(tx: Transaction, query: EmailQuery) -> Envelope | None:
     bodies = [message.body] if message.body else [other.id for other in tx.bodies()]
     is_result = message.kind == "result-notice"
     others = tx.messages_to(message.to, message.body, message.decision) if is_result else ()
-    corrections = tuple(other for other in others if other.kind == "result-corrected")
+    corrections = tuple(other for other in others if other.kind in RESULT_CHANGES)
     welcome = make_key(WELCOME, address.id, message.to)
     return Envelope(
         address=address,
@@ -302,7 +304,13 @@ def _find_concerned(tx: Transaction, body: Body, command: ReportTrouble) -> tupl
         case Trouble.NEVER_SIGNED_IN:
             return vote, [p for p in everyone if (address := tx.address_of(p)) and address.proven_at is None]
         case Trouble.NO_SERVER:
-            is_change = message.kind in {"meeting-moved", "venue-changed", "meeting-stood-down", "not-ratified"}
+            is_change = message.kind in {
+                "meeting-moved",
+                "venue-changed",
+                "meeting-stood-down",
+                "not-ratified",
+                SPENDING_NOTICE,
+            }
             matter = message.decision or str(message.data.get("meeting", ""))
             return remove_recipient(message.key, message.to) if is_change else matter, everyone
         case Trouble.RESUMED:  # `report_resumed` updates the alerts that there are.

@@ -147,8 +147,8 @@ TABLE: tuple[Told, ...] = (
         kinds=("not-ratified",),
     ),
     Told(
-        what="A signed decision is disputed, the dispute ends, or spending is rescinded",
-        who="the signatory, and for a dispute the Chair",
+        what="Spending that could start must stop, for any reason, or may resume",
+        who="everyone who was sent the result, the proposer, the Chair and the signatories",
         when=AT_ONCE,
         weight=Weight.ALWAYS,
         kinds=("signed-disputed",),
@@ -169,8 +169,8 @@ TABLE: tuple[Told, ...] = (
     ),
     Told(
         what="A correction to the minutes would change a result, and again when it is settled",
-        who="the channel; the signatories, if it was carried; the Chair, if it was signed; and everyone who was told "
-        "to stop, if a refusal to ratify is reversed",
+        who="the channel; everyone who was told that spending could start; and everyone who was told to stop, if a "
+        "refusal to ratify is reversed",
         when=AT_ONCE,
         weight=Weight.ALWAYS,
         kinds=("result-corrected",),

@@ -12,11 +12,14 @@ from bot.services.decisions.vote_reminders import LAST_CALL
 from bot.services.reminders.calendar_invitations import EMAILED
 from storage.message_keys import (
     RulingStage,
+    get_subject,
+    is_key_of,
     is_same_request,
     make_key,
     name_agenda,
     name_corrected,
     name_draft_minutes,
+    name_reopened,
     name_ruling_request,
 )
 
@@ -74,8 +77,10 @@ def _list_subjects(tx: Transaction, kind: str, ident: str) -> list[str]:
     """Return the subjects that a request may have. A task that arises again has a new request."""
     if kind == "minutes-draft" and (sitting := tx.sitting(ident)):
         return [name_draft_minutes(ident, sitting.reopened_at)]
-    if kind == "signature-request" and (decision := tx.decision(ident)):
-        return [ident, name_corrected(ident, decision.correction)]
+    if kind in {"signature-request", "casting-request", "committed-request"} and (decision := tx.decision(ident)):
+        keys = (message.key for message in tx.status_messages(ident, kind))
+        reopened = (get_subject(key) for key in keys if is_key_of(key, kind, name_reopened(ident)))
+        return [ident, name_corrected(ident, decision.correction), *reopened]
     if kind in {"conflict-ruling", "item-ruling"}:
         return [name_ruling_request(ident, stage, is_in_error=flag) for stage in RulingStage for flag in (False, True)]
     return [ident]

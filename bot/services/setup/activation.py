@@ -16,7 +16,7 @@ from bot.services.bodies.newcomers import welcome_members
 from bot.services.bodies.parent_naming import keep_parent
 from bot.services.bodies.terms_versions import NewVersion, add_version, check_currency
 from bot.services.common.fields import FieldErrors, clean_text
-from bot.services.common.messages import describe_body, notify_channel
+from bot.services.common.messages import describe_body, notify_channel, retire_request
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.by_email import check_invitees, list_invitees
 from bot.services.people.parents import find_parent_by_terms
@@ -125,6 +125,7 @@ def submit_draft(tx: Transaction, command: SubmitDraft) -> DraftSubmitted | Fiel
     tx.update_draft(draft.id, state=DraftState.SUBMITTED, submitted_by=person, submitted_at=now)
     tx.log(draft.body or "", "setup:draft:submitted", {"draft": draft.id, "asked": list(approvers)})
     for approver in approvers:
+        retire_request(tx, "activation-request", draft.id, approver)
         _queue_request(
             tx, draft, terms, approver, {"by": person, "round": now.isoformat(), "state": DraftState.SUBMITTED.value}
         )

@@ -28,6 +28,7 @@ committed-because = { $ended ->
 committed-why = Mae angen y swm ar y cofnod ariannol.
 committed-why-amount = Mae’r { $amount } cyfan yn cyfrif fel gwariant nes i chi ateb. Bydd y gweddill wedyn yn dychwelyd i’r gyllideb.
 committed-why-replaced = Disodlodd { $ref }, ac mae { $amount } hwnnw’n cyfrif fel gwariant nes i chi ateb. Bydd y gweddill wedyn yn dychwelyd i’r gyllideb.
+committed-again = Cofnodwyd { $amount } ar { $date }, ond efallai fod mwy wedi’i ymrwymo ers hynny.
 committed-so-far = Cofnodwyd { $amount } o dan { $ref }. Bydd eich ateb yn disodli’r ffigur hwnnw.
     .hint = Rhowch y cyfanswm ar gyfer pob fersiwn o’r cynnig hwn. Peidiwch â rhoi llai oni bai bod { $amount } yn anghywir.
 committed-answer = Cofnodwyd bod { $amount } wedi’i ymrwymo eisoes o dan { $ref }.

@@ -42,7 +42,6 @@ result-rescinded = Wedi’i ddiddymu
 result-rescinded-by = Wedi’i ddiddymu gan { $ref }
 rescinded-by = Cafodd y penderfyniad hwn ei ddiddymu gan { $ref }.
 signed-rescinded = Stopiwch: penderfyniad wedi’i ddiddymu
-signed-unrescinded = Nid yw wedi’i ddiddymu mwyach
 paper-short-rescinded = Diddymwyd wedyn:
 minute-log-rescinded = Cadarnhawyd, yna diddymwyd
 

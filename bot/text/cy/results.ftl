@@ -496,8 +496,12 @@ signature-still-open = Gallwch lofnodi o hyd.
 signature-not-now = Nid oes dim i chi ei lofnodi nawr.
 signed-disputed = Stopiwch: mae anghydfod am y canlyniad
 signed-replaced = Stopiwch: mae’r penderfyniad wedi’i ddisodli
+signed-stopped = Stopiwch: nid yw’r penderfyniad mewn grym
 spending-can-start = Gall y gwario ddechrau.
-signed-undisputed = Nid oes anghydfod bellach
+spending-can-resume = Gall y { $money ->
+    [yes] gwario
+   *[no] gwaith
+ } ailddechrau
 signatory-missing = Angen llofnodwr
 
 ## The casting vote, and confirming a result

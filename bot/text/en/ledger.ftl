@@ -28,6 +28,7 @@ committed-because = { $ended ->
 committed-why = The financial log needs the amount.
 committed-why-amount = All { $amount } counts as spent until you answer. The rest then returns to the budget.
 committed-why-replaced = It replaced { $ref }, whose { $amount } counts as spent until you answer. The rest then returns to the budget.
+committed-again = { $amount } was recorded on { $date }, but more may have been committed since.
 committed-so-far = { $amount } was recorded under { $ref }. Your answer replaces that figure.
     .hint = Enter the total for every version of this proposal. Enter less only if { $amount } was wrong.
 committed-answer = { $amount } was recorded as already committed under { $ref }.

@@ -42,7 +42,6 @@ result-rescinded = Rescinded
 result-rescinded-by = Rescinded by { $ref }
 rescinded-by = This decision was rescinded by { $ref }.
 signed-rescinded = Stop: decision rescinded
-signed-unrescinded = No longer rescinded
 paper-short-rescinded = Later rescinded:
 minute-log-rescinded = Ratified, then rescinded
 

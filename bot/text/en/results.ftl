@@ -527,8 +527,12 @@ signature-still-open = You can still sign.
 signature-not-now = There is nothing for you to sign now.
 signed-disputed = Stop: result disputed
 signed-replaced = Stop: decision replaced
+signed-stopped = Stop: decision not in force
 spending-can-start = Spending can start.
-signed-undisputed = No longer disputed
+spending-can-resume = { $money ->
+    [yes] Spending
+   *[no] Work
+ } can resume
 signatory-missing = Signatory needed
 
 ## The casting vote, and confirming a result

@@ -31,7 +31,17 @@ def render_request(brief: DecisionBrief, _data: Mapping[str, object], words: Wor
     row = actions("committed", render_amount_button(brief, words))
     if status is not None and status.committed is not None:
         return compose_about(brief, words, describe_status(status, words), row)
-    return compose_about(brief, words, Heading(words.say("committed-request")), _explain_request(brief, words), row)
+    lead = Heading(words.say("committed-request"))
+    return compose_about(
+        brief, words, lead, _describe_earlier_answer(brief, words), _explain_request(brief, words), row
+    )
+
+
+def _describe_earlier_answer(brief: DecisionBrief, words: Words) -> str:
+    if brief.spending is None or not brief.spending.answers:
+        return ""
+    latest = brief.spending.answers[-1]
+    return words.say("committed-again", amount=words.money(latest.pence), date=words.past(latest.at, brief.zone))
 
 
 def render_amount_button(brief: DecisionBrief, words: Words) -> Block:

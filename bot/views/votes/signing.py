@@ -150,13 +150,13 @@ def _list_replaced(brief: DecisionBrief, words: Words) -> list[str]:
     return [words.say("signature-replaces", ref=earlier)] if earlier else []
 
 
-def signed_disputed(brief: DecisionBrief, _data: Data, words: Words) -> Message:
-    """Tell a signatory that a decision which they let through is disputed or, once that has ended, how it stands."""
-    if is_stopped(brief) or brief.outcome is None:
+def render_spending_notice(brief: DecisionBrief, _data: Data, words: Words) -> Message:
+    """Tell someone who was told that spending could start that it must stop or, once that has ended, may resume."""
+    if not brief.status.allows_action or brief.outcome is None:
         return _render_stop(brief, words, buttons.explain(brief, words))
-    lines = NextSteps(brief, brief.outcome, words).list_lines(for_signatory=True)
+    lines = NextSteps(brief, brief.outcome, words).list_lines()
     result = words.say("full-stop", sentence=name_status(brief.status, words))
-    lead = Heading(words.say("signed-unrescinded" if _data.get("rescission") else "signed-undisputed"))
+    lead = Heading(words.say("spending-can-resume", money="yes" if involves_spending(brief) else "no"))
     return compose_about(brief, words, lead, result, *lines, facts=[get_cost(brief, words)])
 
 
@@ -171,10 +171,18 @@ def _render_stop(brief: DecisionBrief, words: Words, *more: Part) -> Message:
     if has_waiting_refusal(brief) and brief.status.state is not State.RESCINDED:
         lead = Heading(words.say("not-ratified-unconfirmed"), "🛑")
         return compose_about(brief, words, lead, words.say("not-ratified-unconfirmed-what"), *more)
-    why = brief.status.state if brief.status.state in SUPERSEDED else State.DISPUTED
-    lead = Heading(words.say(f"signed-{why}"), "🛑")
+    if brief.status.state is State.NOT_RATIFIED:
+        lead = Heading(words.say("not-ratified-stop"), "🛑")
+        return compose_about(brief, words, lead, strong(words.say("not-ratified-what")), *more)
+    if brief.status.state in SUPERSEDED:
+        key, why = f"signed-{brief.status.state}", objections(brief, words)
+    elif is_stopped(brief):
+        key, why = "signed-disputed", objections(brief, words)
+    else:
+        key, why = "signed-stopped", words.say("full-stop", sentence=name_status(brief.status, words))
+    lead = Heading(words.say(key), "🛑")
     stop = strong(words.say("hold-stop", money="yes" if involves_spending(brief) else "no"))
-    return compose_about(brief, words, lead, stop, objections(brief, words), *more, facts=[get_cost(brief, words)])
+    return compose_about(brief, words, lead, stop, why, *more, facts=[get_cost(brief, words)])
 
 
 def _render_sign_button(brief: DecisionBrief, words: Words) -> Block:

@@ -113,7 +113,8 @@ async def test_it_applies_to_a_ratification(world, ratified_first):
         await ratifies(world, earlier)
     assert (await world.brief(earlier)).outcome.waiting_for == {"ratification"}
     assert await is_stopped(world, earlier)
-    assert sorted(notice["to"] for notice in await world.parcels("signed-disputed")) == [PEOPLE["lead"], SIGNATORY]
+    told = sorted(notice["to"] for notice in await world.parcels("signed-disputed"))
+    assert told == sorted([*PEOPLE.values(), SECRETARY, SIGNATORY])
     assert (await world.ask(verify, VerifyQuery, "")).problems == ()
 
 

@@ -23,9 +23,11 @@ from tests.support.services.deciding import with_casting_vote
 from tests.support.services.meeting_world import LEAD, SEVEN, gathered, put
 from tests.support.services.meetings.following import carried, prompted, ratifies, signs
 from tests.support.services.votes.recording import objects
-from tests.support.services.world import MEETING, PEOPLE, SEATS, SIGNATORY, refused
+from tests.support.services.world import MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
 
 EN = words("en")
+TOLD = sorted([*PEOPLE.values(), SECRETARY, SIGNATORY])
+"""Everyone who is sent the result of a vote between meetings."""
 
 
 async def read_card(world, decision):
@@ -90,17 +92,17 @@ async def test_spending_waits_for_the_next_meeting_if_an_objection_overturns_a_r
     await prompted(world, later)
     await ratifies(world, decision)
     assert not await is_stopped(world, decision)
-    assert sorted(notice["to"] for notice in await world.parcels("signed-disputed")) == [LEAD] * 2 + [SIGNATORY] * 2
+    assert sorted(notice["to"] for notice in await world.parcels("signed-disputed")) == sorted(TOLD * 2)
 
 
-async def test_the_signatory_and_chair_are_told_when_signed_spending_is_disputed_and_when_that_ends(world):
+async def test_everyone_is_told_when_signed_spending_is_disputed_and_when_that_ends(world):
     decision = await closed(world, SEATS[:9])
     await signs(world, decision)
     key = f"signature-request:{decision}:{SIGNATORY}"
     version = await world.look(lambda tx: tx.parcel(key).version)
     await objects(world, decision, SEATS[1])
     await objects(world, decision, SEATS[2])
-    assert sorted(notice["to"] for notice in await world.parcels("signed-disputed")) == [LEAD, SIGNATORY]
+    assert sorted(notice["to"] for notice in await world.parcels("signed-disputed")) == TOLD
     assert await world.look(lambda tx: tx.parcel(key).version) > version
     for kind in ("signed-disputed", "signature-request"):
         text = await read_as_signatory(world, kind, decision)
@@ -110,8 +112,8 @@ async def test_the_signatory_and_chair_are_told_when_signed_spending_is_disputed
     assert (warning.startswith("Stop"), "Do not spend." in warning) == (True, True)
     for seat in SEATS[1:3]:
         await world.do(withdraw_objection, WithdrawObjection, PEOPLE[seat], decision=decision)
-    assert len(await world.parcels("signed-disputed")) == 4
-    assert (await read_as_signatory(world, "signed-disputed", decision)).startswith("No longer disputed")
+    assert len(await world.parcels("signed-disputed")) == 2 * len(TOLD)
+    assert (await read_as_signatory(world, "signed-disputed", decision)).startswith("Spending can resume")
     assert (await read_as_signatory(world, "signature-request", decision)).startswith("You signed")
 
 

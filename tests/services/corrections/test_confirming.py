@@ -99,7 +99,7 @@ async def test_the_earlier_record_stands_if_a_correction_is_refused_or_withdrawn
     refused(await drop(world, meeting, PEOPLE["dental"]), "not-asked-to-confirm")
     accepted(await drop(world, meeting, by))
     assert (await get_result(world, motion), await get_count(world, motion)) == (("carried",), ("carried", 9, 1))
-    assert await list_told(world, "result-corrected", stage="stands") == [CHANNEL, LEAD, SIGNATORY]
+    assert await list_told(world, "result-corrected", stage="stands") == [CHANNEL, LEAD, SIGNATORY, SECRETARY]
     assert await list_told(world, "correction-settled", answer="refused") == ([SECRETARY] if by == LEAD else [])
     assert await audit(world, tmp_path) == ""
 

@@ -78,7 +78,7 @@ async def test_someone_ticked_by_mistake_no_longer_carries_spending(world, tmp_p
     assert await get_count(world, motion) == ("carried", 9, 1), "A preview changes nothing."
     assert (await save(world, meeting)).is_waiting
     assert await get_result(world, motion) == ("undetermined", "confirmation")
-    assert await list_told(world, "result-corrected", stage="held") == [CHANNEL, PEOPLE["lead"], SIGNATORY]
+    assert await list_told(world, "result-corrected", stage="held") == [CHANNEL, PEOPLE["lead"], SIGNATORY, SECRETARY]
     accepted(await confirm(world, meeting))
     assert await get_count(world, motion) == ("lost", 8, 1)
     assert (await world.look(lambda tx: came(tx, meeting)))["medicines"] == "apologies"

@@ -80,7 +80,7 @@ async def test_signed_spending_is_rescinded_without_a_signature_and_the_signator
 
     assert (await world.brief(motion)).outcome.waiting_for == {Waiting.RATIFICATION}
     assert [message["decision"] for message in await world.parcels("signature-request")] == [original]
-    assert await list_told(world) == [(SIGNATORY, original)]
+    assert await list_told(world) == [(LEAD, original), (SIGNATORY, original)]
     notice = RENDER["signed-disputed"](await world.brief(original, reader=SIGNATORY), {}, EN).text
     assert notice.startswith("Stop: decision rescinded")
     for screen in await list_screens(world, original):
@@ -165,7 +165,7 @@ async def test_it_needs_the_majority_of_the_original(world, tmp_path, decide, ne
     is_carried = more == 0
     assert (await world.brief(motion)).outcome.result is (Result.CARRIED if is_carried else Result.LOST)
     assert await get_status(world, original) == ("rescinded" if is_carried else before)
-    assert len(await list_told(world)) == (is_carried and decide is not carry_ordinary)
+    assert await list_told(world) == [], "None of these was signed, so no spending could start."
     assert await audit(world, tmp_path) == ""
 
 

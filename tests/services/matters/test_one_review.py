@@ -101,4 +101,4 @@ async def test_no_one_reviews_their_own_answer_about_an_item_by_reviewing_its_mo
     question = (await map_tasks(world))[MOTION]
     accepted(await world.do(answer_matter_question, AnswerMatterQuestion, SECRETARY, question=question, same=False))
     assert list(await map_tasks(world)) == [ITEM]
-    assert ["matter.same" in str(message.blocks) for message in await inbox.messages(LEAD)] == [True, False]
+    assert ["matter.same" in str(message.blocks) for message in await inbox.messages(LEAD)] == [False, False, True]

@@ -11,7 +11,8 @@ class Inbox:
     """Delivers the messages of some kinds, and discards the rest."""
 
     def __init__(self, world, *kinds):
-        self.world, self.kinds, self.sent = world, kinds, {}
+        self.world, self.kinds, self.sent, self.parcels = world, kinds, {}, {}
+        self.seen = set()
 
     async def deliver(self):
         store, now = self.world.store, self.world.now
@@ -20,8 +21,16 @@ class Inbox:
                 if parcel.team == TEAM and parcel.kind in self.kinds:
                     about, _ = await load_message_data(store, parcel)
                     if shown := render(parcel.kind, about, parcel.data, (words().at(now),), again=bool(parcel.sent_ts)):
-                        self.sent[parcel.key] = parcel.to, shown
-                await store.mark_sent(parcel, *(("D1", "1.0") if parcel.key in self.sent else ("", "")))
+                        self.sent[parcel.id] = parcel.to, shown
+                        self.parcels[parcel.id] = parcel
+                await store.mark_sent(parcel, *(("D1", "1.0") if parcel.id in self.sent else ("", "")))
+
+    async def read_new(self, start=""):
+        """Return the reader and notification of each private message since the last call that starts like this."""
+        await self.deliver()
+        idents, self.seen = self.sent.keys() - self.seen, set(self.sent)
+        new = (self.sent[ident] for ident in idents)
+        return [(to, message.text) for to, message in new if to[0] != "C" and message.text.startswith(start)]
 
     async def messages(self, person):
         await self.deliver()

@@ -19,6 +19,7 @@ APART = frozenset(
             "terms",
             "drafts",
             "notedrafts",
+            "announcedstates",
             "recordcorrections",
             "feeds",
             "passes",

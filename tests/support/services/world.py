@@ -20,6 +20,7 @@ from bot.services.bodies.known_people import RememberPerson, remember_person
 from bot.services.decisions.closing import CloseDecision, close_decision
 from bot.services.decisions.opening import Opened, open_decision
 from bot.services.decisions.proposal import OpenDecision
+from bot.services.decisions.status_changes import announce_changes
 from bot.services.read_models.register import BriefQuery, brief
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.terms.strict_yaml import read_yaml
@@ -107,7 +108,7 @@ class World:
 
     @classmethod
     async def start(cls, url: str) -> World:
-        store = open_store(url)
+        store = open_store(url, follow=announce_changes)
         world = cls(store)
         store._clock = lambda _link: world.now  # tests control the clock
         await store.start()

@@ -1,0 +1,135 @@
+"""Send a new message when a closed decision stops or resumes spending, or needs an answer again.
+
+Slack notifies no one of an edit. So the store calls `announce_changes` at the end of each transaction, with the closed
+decisions whose messages it redraws. Only their status is compared, so no service has to say what it may have changed.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.findings import Result, Waiting
+from bot.services.common.messages import notify
+from bot.services.common.spending import is_spending
+from bot.services.decisions import committed, signature
+from bot.services.decisions.spending_notices import tell_to_resume, tell_to_stop
+from bot.services.record.decision_status import RECEIPTS, MayAct, State
+from bot.services.record.rules_input import load_facts
+from bot.services.record.spending import is_committed_amount_due
+from bot.services.record.status_facts import read_status
+from bot.services.record.ties import find_casting_voter
+from storage.facts.acts import REPEATED
+from storage.facts.announced import AnnouncedState
+from storage.message_keys import name_reopened
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterable, Mapping
+
+    from bot.services.record.decision_status import DecisionStatus
+    from storage.facts import Act, Decision
+    from storage.transaction import Transaction
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NoteEarlierStates:
+    act: Act
+    body: str
+
+
+def announce_changes(tx: Transaction, decisions: Iterable[str]) -> None:
+    """Compare each decision with what people were last told, and tell them of any difference."""
+    for ident in decisions:
+        # This is read before the record, so that a change committed in between can't be taken for its reversal.
+        before = tx.announced_state(ident)
+        if (decision := tx.decision(ident)) is None:
+            continue
+        status = read_status(tx, decision)
+        after = _read_state(tx, decision, status, before or AnnouncedState(team=tx.team, decision=ident))
+        if after != before and tx.store_announced_state(after) and before is not None:
+            _announce(tx, decision, status, before, after)
+
+
+def _read_state(tx: Transaction, decision: Decision, status: DecisionStatus, before: AnnouncedState) -> AnnouncedState:
+    return replace(
+        before,
+        allows_spending=_find_permission(tx, decision, status, was_allowed=before.allows_spending is not None),
+        wants_signature=Waiting.SIGNATURE in status.steps and status.state is not State.DECLINED,
+        wants_casting_vote=Waiting.CASTING_VOTE in status.steps,
+        wants_amount=is_committed_amount_due(tx, decision),
+    )
+
+
+def _find_permission(tx: Transaction, decision: Decision, status: DecisionStatus, *, was_allowed: bool) -> bool | None:
+    """Return whether spending is allowed, or None if no one can have been told that it is.
+
+    Waiting for a meeting's receipts counts as allowed, because that wait can end with no transaction.
+    """
+    if status.allows_action or (RECEIPTS in status.steps and status.may_act is MayAct.NOT_YET):
+        return True if was_allowed or _needs_notices(tx, decision) else None
+    is_unknown = status.conditions.is_unannounced and not _is_let_through(tx, decision)
+    return False if was_allowed and not is_unknown else None
+
+
+def _needs_notices(tx: Transaction, decision: Decision) -> bool:
+    """Return whether a decision is spending, or is other business that a signatory has let through."""
+    return is_spending(tx, decision) or _is_let_through(tx, decision)
+
+
+def _is_let_through(tx: Transaction, decision: Decision) -> bool:
+    answer = tx.signature(decision.id)
+    return decision.unopposed_at is not None or (answer is not None and answer.signed)
+
+
+def _announce(
+    tx: Transaction, decision: Decision, status: DecisionStatus, before: AnnouncedState, after: AnnouncedState
+) -> None:
+    if (before.allows_spending, after.allows_spending) == (True, False):
+        tell_to_stop(tx, decision, status)
+    if (before.allows_spending, after.allows_spending) == (False, True):
+        tell_to_resume(tx, decision)
+    if after.wants_signature and not before.wants_signature:
+        people = signature.signatories(tx, tx.terms_on(decision), load_facts(tx, decision))
+        _ask_again(tx, signature.REQUEST, decision, people, {"asked_at": tx.now().isoformat()})
+    if after.wants_casting_vote and not before.wants_casting_vote:
+        voter = find_casting_voter(tx, load_facts(tx, decision))
+        _ask_again(tx, "casting-request", decision, [voter.person] if voter else [], {})
+    if after.wants_amount and not before.wants_amount:
+        _ask_again(tx, committed.REQUEST, decision, committed.list_asked(tx, decision), {})
+
+
+def _ask_again(
+    tx: Transaction, kind: str, decision: Decision, people: Collection[str], data: Mapping[str, object]
+) -> None:
+    """Send a new request to those who had one before, and keep their earlier ones from turning back into requests."""
+    messages = tx.lock_messages(decision=decision.id)
+    earlier = [message for message in messages if message.kind == kind and message.to in people and not message.is_held]
+    for message in earlier:
+        tx.replace_message_data(message.key, {**message.data, REPEATED: True})
+    about = name_reopened(decision.id, tx.new_id())
+    for person in sorted({message.to for message in earlier} - tx.newly_told(decision.id, {kind})):
+        notify(tx, kind, decision, person, about, data=data)
+
+
+def has_unnoted_states(tx: Transaction, query: NoteEarlierStates) -> bool:
+    return bool(tx.decisions_without_announced_state(query.body))
+
+
+def note_earlier_states(tx: Transaction, command: NoteEarlierStates) -> None:
+    """After an upgrade, store how each closed decision stands and tell no one, so that only later changes are news."""
+    for decision in filter(None, map(tx.decision, tx.decisions_without_announced_state(command.body))):
+        status = read_status(tx, decision)
+        allows_spending = False if _was_stopped(tx, decision, status) else None
+        earlier = AnnouncedState(team=tx.team, decision=decision.id, allows_spending=allows_spending)
+        tx.store_announced_state(_read_state(tx, decision, status, earlier))
+
+
+def _was_stopped(tx: Transaction, decision: Decision, status: DecisionStatus) -> bool:
+    """Return whether a decision that an earlier release let start is now stopped or held."""
+    outcome = decision.outcome
+    if outcome is None or not (status.may_act is MayAct.STOP or decision.hold is not None):
+        return False
+    if _is_let_through(tx, decision):
+        return True
+    needs_no_signature = outcome.result is Result.CARRIED and Waiting.SIGNATURE not in outcome.waiting_for
+    return needs_no_signature and is_spending(tx, decision)

@@ -1,0 +1,49 @@
+"""Queries for what people were last told about a closed decision."""
+
+from __future__ import annotations
+
+from dataclasses import asdict
+from typing import Any
+
+from sqlalchemy import bindparam, select
+
+from storage import tables as t
+from storage.database.connection import Prepared
+from storage.facts.announced import AnnouncedState
+from storage.queries.row_mapper import RowMapper
+from storage.queries.scope import TransactionScope
+
+STATES = RowMapper(AnnouncedState, t.AnnouncedStates, by="decision")
+_s, _d = STATES.table.c, t.table_of(t.Decisions).c
+
+
+def _build_upsert(insert: Any) -> Any:
+    row = insert(STATES.table).values({name: bindparam(name) for name in STATES.names}).inline()
+    return row.on_conflict_do_update(
+        index_elements=["team", "decision"],
+        where=_s.version < row.excluded.version,
+        set_={name: row.excluded[name] for name in STATES.names if name not in ("team", "decision")},
+    )
+
+
+_STORE = Prepared(_build_upsert)
+_SELECT_MISSING = Prepared(
+    select(_d.id)
+    .where(_d.team == bindparam("team"), _d.body == bindparam("body"), _d.closed_at.is_not(None))
+    .where(~select(_s.decision).where(_s.team == _d.team, _s.decision == _d.id).exists())
+    .order_by(_d.id)
+)
+
+
+class AnnouncedStateQueries(TransactionScope):
+    def announced_state(self, decision: str) -> AnnouncedState | None:
+        return self._one(STATES, STATES.find, by=decision)
+
+    def store_announced_state(self, state: AnnouncedState) -> bool:
+        """Store the next version of a state. Return False if another transaction has done so since it was read."""
+        self._own(state.team)
+        return self._link.change(_STORE, **{**asdict(state), "version": state.version + 1}) == 1
+
+    def decisions_without_announced_state(self, body: str) -> list[str]:
+        """Return the IDs of a body's closed decisions for which no state is stored."""
+        return [ident for (ident,) in self._link.rows(_SELECT_MISSING, team=self.team, body=body)]

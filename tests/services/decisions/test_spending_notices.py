@@ -1,0 +1,241 @@
+"""Everyone who was told that spending could start gets one new message when it must stop, and one when it may resume.
+
+The cluster has 12 members, and spending needs 9 in favour and a signature.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+
+import pytest
+from sqlalchemy import delete
+
+from bot.jobs import store_outstanding_states
+from bot.services.bodies.appointments import EndAppointment, end_appointment
+from bot.services.corrections.notices import set_hold
+from bot.services.decisions.objections import WithdrawObjection, withdraw_objection
+from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
+from bot.services.decisions.proposals import Propose, propose
+from bot.views.messages import RENDER
+from storage import tables as t
+from storage.database.connection import Prepared
+from storage.facts.record_corrections import Hold
+from tests.services.conflicts.helpers.disputes import closed
+from tests.services.decisions.helpers.rescinding import rescind
+from tests.support.services.bodies.budgets import enters
+from tests.support.services.deciding import adopt
+from tests.support.services.decisions.spending import answer, carry, get_spent, refuse_ratification
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import LEAD
+from tests.support.services.meetings.following import signs
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.votes.recording import objects
+from tests.support.services.votes.urgent import URGENT
+from tests.support.services.world import FILL, PEOPLE, SEATS, SECRETARY, SIGNATORY, Query, terms_data
+from tests.support.services.write_up_world import SPENDING, enter_motion, finish_meeting, start_write_up
+from tests.support.services.write_up_world import answer as confirm
+
+GP = PEOPLE["gp"]
+EVERYONE = {*PEOPLE.values(), SECRETARY, SIGNATORY}
+
+
+class Phones(Inbox):
+    """Delivers every kind of message."""
+
+    def __init__(self, world):
+        super().__init__(world, *RENDER)
+
+    async def count_new(self, start):
+        return Counter(to for to, _ in await self.read_new(start))
+
+    async def list_allowing(self, decision):
+        await self.deliver()
+        about = (ident for ident, parcel in self.parcels.items() if parcel.decision == decision)
+        shown = (str(self.sent[ident][1].blocks) for ident in about)
+        return [text for text in shown if "can start" in text or "can resume" in text]
+
+
+async def watch(world):
+    phones = Phones(world)
+    await phones.read_new()
+    return phones
+
+
+async def run(world, change):
+    await world.store.run(lambda tx, _: change(tx) and None, Query(act=world.act("", "")))
+
+
+async def withdraw(world, decision, seat="gp"):
+    accepted(await world.do(withdraw_objection, WithdrawObjection, PEOPLE[seat], decision=decision))
+
+
+async def sign_nine(world):
+    decision = await closed(world, SEATS[:9])
+    accepted(await signs(world, decision))
+    return decision
+
+
+async def test_an_objection_stops_everyone_once_and_withdrawing_it_lets_them_resume(either):
+    decision = await sign_nine(either)
+    phones = await watch(either)
+    assert await phones.list_allowing(decision)
+    for _ in range(2):
+        await objects(either, decision, "gp")
+        assert await phones.count_new("Stop: result disputed") == Counter(EVERYONE)
+        assert await phones.list_allowing(decision) == []
+        await objects(either, decision, SEATS[2])
+        await withdraw(either, decision, SEATS[2])
+        assert await phones.read_new(("Stop", "Spending")) == []
+        await withdraw(either, decision)
+        assert await phones.count_new("Spending can resume") == Counter(EVERYONE)
+
+
+async def test_a_reason_that_sends_no_notice_of_its_own_still_stops_everyone(world):
+    decision = await sign_nine(world)
+    phones = await watch(world)
+    await run(world, lambda tx: set_hold(tx, decision, Hold.CORRECTION))
+    assert await phones.count_new("Stop") == Counter(EVERYONE)
+    assert await phones.list_allowing(decision) == []
+    await run(world, lambda tx: set_hold(tx, decision, None))
+    assert await phones.count_new("Spending can resume") == Counter(EVERYONE)
+
+
+async def test_a_rescission_stops_those_who_spend_and_its_result_tells_the_others(world):
+    facts = {"body": world.body, "title": "Clinic", "text": "That we fund it.", "amount": "£4,000"}
+    proposal = accepted(await world.do(propose, Propose, GP, **facts)).proposal
+    decision = await carry(world, 4000, proposal=proposal)
+    await signs(world, decision)
+    phones = await watch(world)
+    await rescind(world, decision)
+    new = await phones.read_new()
+    stopped = Counter(to for to, text in new if text.startswith("Stop: decision rescinded"))
+    assert stopped == Counter([GP, LEAD, SIGNATORY])
+    assert {to for to, text in new if "cluster-2026-1 is rescinded" in text} >= EVERYONE - {SIGNATORY}
+    assert await phones.list_allowing(decision) == []
+
+
+async def test_a_replacement_stops_the_earlier_spending_for_as_long_as_it_is_not_declined(world):
+    first = await carry(world, 6000)
+    await signs(world, first)
+    phones = await watch(world)
+    second = await carry(world, 7000, after=first, if_asked="replaces")
+    assert await phones.count_new("Stop: decision replaced") == Counter(EVERYONE)
+    await signs(world, second, signed=False, reason="No quotes")
+    assert await phones.count_new("Spending can resume") == Counter(EVERYONE)
+    await signs(world, second)
+    assert await phones.count_new("Stop: decision replaced") == Counter(EVERYONE)
+    assert await phones.list_allowing(first) == []
+
+
+async def test_a_refusal_to_ratify_is_the_only_notice(world):
+    decision = await carry(world, 6000)
+    await signs(world, decision)
+    phones = await watch(world)
+    await refuse_ratification(world, decision)
+    assert await phones.count_new("Stop") == Counter(EVERYONE)
+    assert await phones.list_allowing(decision) == []
+
+
+async def test_a_withdrawn_chairs_action_stops_everyone_else_once(world):
+    action = await world.opened(**{**URGENT, "amount": "900"})
+    await signs(world, action)
+    phones = await watch(world)
+    accepted(await world.do(withdraw_decision, WithdrawDecision, LEAD, decision=action, reason="Wrong supplier"))
+    assert await phones.count_new("Stop") == Counter(EVERYONE - {LEAD})
+    assert await phones.list_allowing(action) == []
+
+
+async def test_spending_that_needs_no_signature_is_stopped_too(world):
+    terms = terms_data()
+    for kind in terms["classes"]:
+        kind["needs_signature"] = False
+    await adopt(world, terms, seats=PEOPLE, fill=FILL)
+    decision = await closed(world, SEATS[:9])
+    accepted(await confirm(world, LEAD, decision))
+    phones = await watch(world)
+    assert await phones.list_allowing(decision)
+    await objects(world, decision, "gp")
+    stopped = await phones.count_new("Stop")
+    assert {stopped[person] for person in PEOPLE.values()} == {1}
+
+
+async def test_a_motion_stops_those_who_had_its_receipt(world):
+    meeting = await start_write_up(world)
+    motion = await enter_motion(world, meeting, against=SEATS[9:], **SPENDING)
+    await finish_meeting(world, meeting)
+    await confirm(world, LEAD, motion)
+    phones = await watch(world)
+    await objects(world, motion, "gp")
+    stopped = await phones.count_new("Stop")
+    assert {stopped[person] for person in PEOPLE.values()} == {1}
+
+
+@pytest.mark.parametrize("confidential", ["", "Staffing"])
+async def test_someone_who_has_left_is_told_to_stop_but_reads_nothing_confidential(world, confidential):
+    decision = await carry(world, 6000, title="Pangolin settlement", confidential=confidential)
+    await signs(world, decision)
+    phones = await watch(world)
+    accepted(
+        await world.do(end_appointment, EndAppointment, SECRETARY, body=world.body, place="seat:gp", agreed="Left")
+    )
+    await run(world, lambda tx: set_hold(tx, decision, Hold.CORRECTION))
+    stops = await phones.read_new("Stop")
+    assert Counter(to for to, _ in stops) == Counter(EVERYONE)
+    assert {"Pangolin" in text for _, text in stops} == {not confidential}
+    notice = (await phones.messages(GP))[-1]
+    assert ("Pangolin" in str(notice.blocks), "6,000" in str(notice.blocks)) == (not confidential,) * 2
+
+
+async def upgrade(world):
+    """Forget what an earlier release did not store, and start again."""
+    states = t.table_of(t.AnnouncedStates)
+    await run(world, lambda tx: tx._link.change(Prepared(delete(states).where(states.c.team == tx.team))))
+    before = await world.parcels()
+    await store_outstanding_states(world.store)
+    assert await world.parcels() == before
+
+
+async def test_those_who_were_told_before_an_upgrade_are_told_to_stop_and_to_resume(either):
+    decision = await sign_nine(either)
+    phones = await watch(either)
+    await upgrade(either)
+    await objects(either, decision, "gp")
+    assert await phones.count_new("Stop") == Counter(EVERYONE)
+    await upgrade(either)
+    await objects(either, decision, SEATS[2])
+    await withdraw(either, decision, SEATS[2])
+    assert await phones.read_new("Stop") == []
+    await withdraw(either, decision)
+    assert await phones.count_new("Spending can resume") == Counter(EVERYONE)
+
+
+async def test_unsigned_spending_is_not_stopped_but_its_signatory_is_asked_again(world):
+    decision = await closed(world, SEATS[:9])
+    phones = await watch(world)
+    await objects(world, decision, "gp")
+    assert await phones.read_new("Stop") == []
+    await withdraw(world, decision)
+    assert [to for to, text in await phones.read_new() if to == SIGNATORY and text.startswith("Sign")] == [SIGNATORY]
+    first, second = await phones.messages(SIGNATORY)
+    assert ("signature.sign" in str(first.blocks), "signature.sign" in str(second.blocks)) == (False, True)
+    await signs(world, decision)
+    assert await phones.read_new("Spending can resume") == []
+
+
+async def test_the_chair_gets_a_new_question_if_more_may_have_been_committed_since_her_answer(world):
+    await enters(world)
+    first = await carry(world, 6000)
+    await signs(world, first)
+    second = await carry(world, 4000, after=first, if_asked="replaces")
+    phones = await watch(world)
+    await answer(world, first, "5000")
+    assert await get_spent(world) == 5000
+    await signs(world, second, signed=False, reason="No quotes")
+    assert await phones.read_new("Record what") == []
+    await signs(world, second)
+    ((to, text),) = await phones.read_new("Record what was already committed")
+    assert (to, "£5,000 was recorded on" in text) == (LEAD, True)
+    old, new = (phones.sent[ident][1] for ident, sent in phones.parcels.items() if sent.kind == "committed-request")
+    assert ("money.committed" in str(old.blocks), "money.committed" in str(new.blocks)) == (False, True)
+    await answer(world, first, "5500")
+    assert await get_spent(world) == 5500
