@@ -11,6 +11,7 @@ from datetime import datetime, timedelta
 from itertools import count
 from pathlib import Path
 
+from bot.services.decisions.status_changes import announce_changes
 from storage.database.batch_reads import BatchReadConnection
 from storage.database.group_commit import GroupCommitConnection, QueryCache
 from storage.facts import Act
@@ -62,7 +63,7 @@ class Database:
         connection = GroupCommitConnection(self._connection, self._dialect, self._known, self._cache)
         if service in AT_DEADLINE:
             assume_delivered(connection)
-        tx = Transaction(connection, command.act, lambda _: self.now, writing=True)
+        tx = Transaction(connection, command.act, lambda _: self.now, writing=True, follow=announce_changes)
         response = service(tx, command)
         tx.finish(response)
         connection.finish()
