@@ -139,7 +139,7 @@ def _can_show_votes(tx: Transaction, decision: Decision) -> bool:
 def _list_electorates(tx: Transaction, decisions: Iterable[str], people: set[str]) -> Iterator[dict[str, object]]:
     """Yield each decision's electorate in the form that the log hashes, and add its members to `people`."""
     for ident in decisions:
-        electorate = sorted([voter.seat, voter.person or ""] for voter in tx.electorate(ident))
+        electorate = sorted([voter.seat, voter.person or ""] for voter in tx.frozen_electorate(ident))
         people.update(person for _, person in electorate)
         yield {"decision": ident, "electorate": electorate}
 

@@ -11,6 +11,7 @@ from bot.rules.facts.findings import Outcome
 from bot.rules.facts.record import EDITION, Capacity, Channel, Choice
 from bot.rules.parsing.motion_titles import MotionTitle, get_stored_title
 from storage.facts.acting import OfferState
+from storage.facts.departures import Departure, map_reseated
 from storage.facts.record_corrections import Hold
 
 
@@ -80,6 +81,13 @@ class Elector:
 
     seat: str
     person: str | None
+
+
+def reseat_electors(frozen: tuple[Elector, ...], departures: tuple[Departure, ...]) -> tuple[Elector, ...]:
+    """Return the electorate that a decision would have had if these departures had been entered on time."""
+    if not (reseated := map_reseated(departures)):
+        return frozen
+    return tuple(Elector(seat=row.seat, person=reseated.get(row.seat, row.person)) for row in frozen)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -200,6 +208,10 @@ class Decision:
     stand_in: str | None = None
     """The member whom the Chair last named to stand in on this vote between meetings. The log has any before."""
     stand_in_seat: str | None = None
+    departures: tuple[Departure, ...] | None = None
+    """The departures that were entered after it opened, with an earlier date. Read `Transaction.departures`."""
+    new_officers: Mapping[str, str] | None = None
+    """By an office's seat, the seat of the person who had taken that office when the vote closed."""
 
     @property
     def is_corrected(self) -> bool:

@@ -9,6 +9,7 @@ from typing import Literal
 
 from bot.rules.facts.findings import Outcome
 from bot.rules.facts.record import CastingReply, Choice, Ruling
+from storage.facts.departures import Departure
 from storage.facts.meetings import ItemState, PresenceState
 
 
@@ -168,6 +169,22 @@ class ProxyChange:
     items: tuple[str, ...]
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DepartureChange:
+    """The people who had left before the meeting, although that was entered after it began. It replaces any earlier."""
+
+    kind: Literal["departure"] = "departure"
+    departures: tuple[Departure, ...] = ()
+    removed: tuple[AttendanceChange, ...] = ()
+    """The attendance that they and their deputies had, which is put back if a departure is undone."""
+    removed_votes: tuple[SeatVote, ...] = ()
+    """The same for their votes on ratifications, which have no ballots."""
+    added: tuple[AttendanceChange, ...] = ()
+    added_votes: tuple[SeatVote, ...] = ()
+    returned: tuple[str, ...] = ()
+    """The people whose departures it undoes."""
+
+
 Change = (
     AttendanceChange
     | ChairChange
@@ -180,6 +197,7 @@ Change = (
     | ItemChange
     | OrderChange
     | ProxyChange
+    | DepartureChange
 )
 
 

@@ -32,6 +32,8 @@ NOT_SEARCHED = {
     "It holds only IDs, codes, numbers or hashes.": (
         "checkpoints.peaks",
         "decisions.outcome",
+        "decisions.departures",
+        "decisions.new_officers",
         "dutiesdone.key",
         "meetingentries.vote",
         "practices.answers",

@@ -19,6 +19,8 @@ from storage.database.batch_reads import among, listed
 from storage.database.connection import Prepared
 from storage.database.newest import newest
 from storage.facts import Decision, DecisionState, Elector
+from storage.facts.decisions import reseat_electors
+from storage.facts.departures import Departure, map_reseated
 from storage.queries.people import PeopleQueries
 from storage.queries.row_mapper import RowMapper
 
@@ -135,7 +137,7 @@ _SELECT_SEATS = Prepared(
     select(_electors.c.seat).where(*_of_decision, _electors.c.person == bindparam("person")).order_by(_electors.c.seat)
 )
 _SELECT_ELECTORS_IN_BODY = Prepared(
-    select(_electors.c.decision, _electors.c.seat, _electors.c.person)
+    select(_electors.c.decision, _electors.c.seat, _electors.c.person, _table.c.departures)
     .join(_table, (_table.c.team == _electors.c.team) & (_table.c.id == _electors.c.decision))
     .where(_electors.c.team == bindparam("team"), _table.c.body == bindparam("body"), IS_ON_RECORD)
 )
@@ -178,6 +180,7 @@ class DecisionQueries(PeopleQueries):
         super().__init__(*given, **named)
         self._terms_of: dict[str, str] = {}
         self._ended: set[str] = set()
+        self._departures: dict[str, tuple[Departure, ...]] = {}
         self._seats_held: dict[tuple[str, str], tuple[str, ...]] = {}
 
     def next_ref(self, body: str, year: int) -> str:
@@ -286,20 +289,38 @@ class DecisionQueries(PeopleQueries):
         if "state" in changes and (updated := self._find(DECISIONS, decision)) is not None:
             self.unsettle(updated.again_of)
 
+    def departures(self, decision: str) -> tuple[Departure, ...]:
+        """Return the late departures that affect a decision. This needs no query if the decision has been read."""
+        if decision not in self._departures:
+            self.decision(decision)
+        return self._departures.get(decision, ())
+
+    def set_departures(self, decision: str, departures: tuple[Departure, ...]) -> None:
+        self.update_decision(decision, departures=departures or None)
+        self._departures[decision] = departures
+
     def electorate(self, decision: str) -> tuple[Elector, ...]:
-        """Return every seat as it was when the decision opened, including vacant ones, ordered by seat."""
+        """Return every seat with its member when the decision opened, allowing for departures entered since."""
+        return reseat_electors(self.frozen_electorate(decision), self.departures(decision))
+
+    def frozen_electorate(self, decision: str) -> tuple[Elector, ...]:
+        """Return every seat as it was recorded when the decision opened, including vacant ones, ordered by seat."""
         rows = self._link.rows(_SELECT_ELECTORATE, team=self.team, decision=decision)
         return tuple(Elector(seat=seat, person=person) for seat, person in rows)
 
     def electors_in(self, body: str) -> list[tuple[str, str, str | None]]:
         """Return `(decision, seat, holder at opening)` for all of a body's decisions."""
         return [
-            (decision, seat, person)
-            for decision, seat, person in self._link.rows(_SELECT_ELECTORS_IN_BODY, team=self.team, body=body)
+            (decision, seat, map_reseated(departures).get(seat, person) if departures else person)
+            for decision, seat, person, departures in self._link.rows(
+                _SELECT_ELECTORS_IN_BODY, team=self.team, body=body
+            )
         ]
 
     def elector_seats(self, decision: str, person: str) -> tuple[str, ...]:
         """Return the seats that a person held when the decision opened."""
+        if self.departures(decision):
+            return tuple(elector.seat for elector in self.electorate(decision) if elector.person == person)
         key = (decision, person)
         if key not in self._seats_held:
             rows = self._link.rows(_SELECT_SEATS, team=self.team, decision=decision, person=person)
@@ -308,6 +329,7 @@ class DecisionQueries(PeopleQueries):
 
     def _in_languages(self, decisions: tuple[Decision, ...]) -> tuple[Decision, ...]:
         """Return the decisions with their translations attached to `title` and `text`."""
+        self._departures.update((decision.id, decision.departures or ()) for decision in decisions)
         ids = [
             ident for decision in decisions if decision.translated for ident in _translation_ids(decision.translated)
         ]

@@ -12,6 +12,7 @@ from bot.rules.facts.findings import Outcome
 from bot.rules.facts.record import Capacity, Channel, Choice, Ruling
 from storage.columns import Document, Instant, Kept, Number, Words
 from storage.facts import DecisionState, OfferState
+from storage.facts.departures import Departure
 from storage.facts.interests import InError
 from storage.facts.record_corrections import Hold
 from storage.tables.base import Row, column, flag, holds, number, owned, where
@@ -86,6 +87,8 @@ class Decisions(Row, table=True):
     is_removed: bool | None = None
     stand_in: str | None = None
     stand_in_seat: str | None = None
+    departures: tuple[Departure, ...] | None = column(Kept(tuple[Departure, ...]), nullable=True)
+    new_officers: Mapping[str, str] | None = column(Document(), nullable=True)
     unsettled: bool = flag(default=True)
     """Whether the decision may need follow-up. A check clears this, and later activity sets it again."""
     __table_args__ = (

@@ -118,6 +118,6 @@ async def test_the_form_keeps_a_leaver_until_their_last_day(demo):
     assert (await read_state(demo))[0] == ANITA
 
 
-async def test_a_backdated_departure_says_what_it_does_not_change(demo):
+async def test_a_backdated_departure_says_what_it_changes(demo):
     await fill_in_appointment(demo, what="leaves", until="2026-11-01")
-    assert "already started in Quorate still count the person leaving" in read_page(demo, SECRETARY)
+    assert "Open votes and meetings follow this date" in read_page(demo, SECRETARY)

@@ -22,6 +22,7 @@ from bot.evidence.verifier.write_ups import WriteUps
 
 CAST = ("slack:ballot:cast", "slack:ballot:recorded")
 RESTORED = "slack:vote:restored"
+DEPARTURES, COPIED = "slack:decision:departures", "slack:ballot:copied"
 CASTING_ENDS = {
     "slack:casting:declined": "declined",
     "clock:casting:lapsed": "lapsed",
@@ -79,6 +80,7 @@ class Decisions:
         self.follow_report(kind, ident, data)
         self.follow_stand_in(kind, ident, data)
         self.follow_restoring(kind, self.open.get(ident), data)
+        self.follow_departures(kind, ident, said)
         self.follow_withdrawal(kind, ident)
         self.follow_signature(kind, ident)
         self.problems += self.write_ups.add(
@@ -233,7 +235,8 @@ class Decisions:
             self.problems.append(f"{ref}: the record and the log disagree on whether a vote was called.")
         self.problems += [f"{ref}: {problem}." for problem in self.rescissions.check(ident, terms, record)]
         self.void += len({*latest.values()} - {*data["ballots"]})
-        empty = {seat for seat, person in self.electorates[ident] if not person}
+        members = {**dict(self.electorates[ident]), **known.get("reseated", {})}
+        empty = {seat for seat, person in members.items() if not person}
         lapsed = {*record.get("lapsed", ())}
         if {*record["vacant"]} - {*record["doubled"]} - lapsed != empty:
             self.problems.append(f"{ref}: other seats were left out as vacant than were vacant.")
@@ -317,6 +320,26 @@ class Decisions:
         """Remember which member stands in for the Chair on an open vote."""
         if kind == "slack:stand-in:changed" and ident in self.open:
             self.open[ident]["stand_in"] = data
+
+    def follow_departures(self, kind: str, ident: str, said: Any) -> None:
+        """Remember who had left before a decision opened, and each ballot that counts again as a result."""
+        if kind not in (DEPARTURES, COPIED):
+            return
+        data, is_corrected = said["data"], ident in self.motions and self.corrections.covers(said)
+        known = self.motions[ident] if is_corrected else self.open.get(ident)
+        if known is None:
+            self.problems.append(
+                f"{self.closed.get(ident, {}).get('ref')}: who could vote changed after it had closed."
+            )
+        elif kind == DEPARTURES:
+            known |= {"reseated": data["seats"], "reseated_at": said["at"]}
+        elif known.get("reseated_at") == said["at"] and data["original"] in known["ballots"]:
+            original = known["ballots"][data["original"]]
+            known["ballots"][data["ballot"]] = {**original, "seat": data["seat"], "stands": True}
+        else:
+            self.problems.append(
+                f"{known['opened'].get('ref')}: a ballot was copied without a departure or an original."
+            )
 
     def check_stand_in(self, record: Any, known: Any, data: Any) -> None:
         """Check that a record's stand-in was the last to be named, and that any vote in that seat was their own."""

@@ -9,9 +9,7 @@ import re
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from typing import TYPE_CHECKING, Any, TypeVar
-from zoneinfo import ZoneInfo
 
-from bot.rules.days.local_times import begins
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.terms.counting_seats import list_own_seats, map_rival_seats
 from bot.rules.terms.labels import label_seats
@@ -28,9 +26,11 @@ from bot.services.bodies.holders import (
     enrol,
     first_day,
     leave,
+    leave_from,
     settle_places,
     today,
 )
+from bot.services.bodies.late_departures import apply_departures
 from bot.services.bodies.moving import Reseated, map_current_posts
 from bot.services.bodies.new_officers import follow_appointment
 from bot.services.bodies.newcomers import what_waits
@@ -56,7 +56,6 @@ from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.decisions.signature import ask_anew
 from bot.services.meetings.calling import tell_newcomer
 from bot.services.people.address_checks import request_address_checks
-from bot.services.people.held_meetings import list_held
 from bot.services.people.in_body import may_sit
 from bot.services.people.parents import parent_here
 from bot.services.people.places import in_charge, list_numbered_seats, list_ordinary_seats, places_of
@@ -227,6 +226,8 @@ def _change_offices(tx: Transaction, body: Body) -> tuple[Appointment, ...]:
     """Apply and announce the changes of office that are due, and return the appointments that were made."""
     members = set(tx.holders(body.id).values())
     changes = apply_elections(tx, body)
+    if changes.elected:
+        apply_departures(tx, body)
     _announce_offices(tx, body, changes, members)
     return (*changes.elected, *_move_offices(tx, body))
 
@@ -302,8 +303,8 @@ def choose_place(tx: Transaction, body: Body, command: Entry) -> Entry:
         return command
     held = tx.holders(body.id)
     if isinstance(command, EndAppointment):
-        own = (other for other in group.seats if is_any and held.get(other) == command.person)
-        return next((replace(command, place=f"seat:{other}") for other in own), command)
+        seats = (other for other in group.seats if is_any and held.get(other) == command.person)
+        return next((replace(command, place=f"seat:{other}") for other in seats), command)
     if (held.get(seat) and not is_any) or (command.since and not _is_day(command.since)):
         return command
     day = max(command.since, today(tx.now(), terms))
@@ -311,7 +312,10 @@ def choose_place(tx: Transaction, body: Body, command: Entry) -> Entry:
     is_member = not _can_take_seat(terms, holders, group.seats, command.person)
     free = None if is_member else find_next_place(terms, holders, elections, seat)
     if free and command.since and command.since < day:
-        free = find_next_place(terms, holders | _map_leavers(tx, body, command.since), elections, seat) or free
+        then = holders | _map_leavers(tx, body, command.since)
+        former = (post.place for post in reversed(tx.appointments(body.id)) if post.person == command.person)
+        own = next((place for place in former if place in group.seats), seat)  # This may undo their departure.
+        free = find_next_place(terms, then, elections, own) or free
     return replace(command, place=f"seat:{free}" if free else f"{ANY_OF}{seat}")
 
 
@@ -360,7 +364,10 @@ def start_appointment(tx: Transaction, body: Body, command: Appoint) -> Appointe
     coming = since > day
     if not coming and place.kind is not PlaceKind.OFFICE:
         for before in current(tx, place):
-            _leave_from(tx, terms, before, since, "succeeded")
+            if since < day:
+                leave_from(tx, terms, before, since, "succeeded")
+            else:
+                leave(tx, before, "succeeded")
             tell_ended(tx, body, terms, before, since)
     agreed = clean_text(command.agreed, lines=True)
     term = Term(since=since, until=command.until, agreed=agreed)
@@ -369,10 +376,12 @@ def start_appointment(tx: Transaction, body: Body, command: Appoint) -> Appointe
     data = {"appointment": appointment.id, "kind": place.kind.value, "place": place.name, "person": appointment.person}
     data |= {"since": since, "until": command.until, "agreed": tx.text(agreed)}
     tx.log(body.id, "slack:appointment:made", data)
+    if not coming:
+        apply_departures(tx, body)
     tell_appointed(tx, body, terms, appointment)
     for before in replaced:
         if not before.until or before.until >= since:
-            _end_from(tx, body, before, since, agreed)
+            _end_from(tx, body, before, since, agreed, is_backdated=since < day)
     follow_chair(tx, body, appointment)
     if not coming and is_signatory(terms, command.place):
         ask_anew(tx, body)
@@ -400,38 +409,31 @@ def end_appointment(tx: Transaction, command: EndAppointment) -> AppointmentEnde
 
     day = today(tx.now(), terms)
     (appointment,) = held
-    since = first_day(tx, body, terms, appointment.kind, command.leaves_on)
-    _end_from(tx, body, appointment, since, clean_text(command.agreed, lines=True))
+    is_backdated = (command.until or command.since or day) < day
+    since = command.leaves_on if is_backdated else first_day(tx, body, terms, appointment.kind, command.leaves_on)
+    _end_from(tx, body, appointment, since, clean_text(command.agreed, lines=True), is_backdated=is_backdated)
     if since <= day and is_signatory(terms, command.place):
         ask_anew(tx, body)
     about = {"appointment": appointment.id, "body": body.id, "place": command.place, "person": appointment.person}
-    return AppointmentEnded(**about, since=since, now=since <= day, is_backdated=since < day)
+    return AppointmentEnded(**about, since=since, now=since <= day, is_backdated=is_backdated)
 
 
-def _end_from(tx: Transaction, body: Body, appointment: Appointment, since: str, agreed: str) -> None:
+def _end_from(
+    tx: Transaction, body: Body, appointment: Appointment, since: str, agreed: str, *, is_backdated: bool
+) -> None:
     """End an appointment now, or set its last day if `since` is still to come, and announce it."""
     terms = tx.terms(body.terms)
-    if since <= today(tx.now(), terms):
-        _leave_from(tx, terms, appointment, since, agreed)
+    if is_backdated:
+        leave_from(tx, terms, appointment, since, agreed)
+        apply_departures(tx, body)
+    elif since <= today(tx.now(), terms):
+        leave(tx, appointment, agreed)
     else:
         until = _add_days(since, -1)
         tx.limit_appointment(appointment.id, until, agreed, tx.act.person)
         data = {"appointment": appointment.id, "until": until, "agreed": tx.text(agreed)}
         tx.log(body.id, "slack:appointment:limited", data)
     tell_ended(tx, body, terms, appointment, since)
-
-
-def _leave_from(tx: Transaction, terms: Terms, post: Appointment, since: str, why: str) -> None:
-    """End an appointment now. If a member left on an earlier day, keep that for the meetings still to be entered."""
-    left_at = None
-    if post.kind is PlaceKind.SEAT and since < today(tx.now(), terms):
-        last_day = _add_days(since, -1)
-        # The appointment must still cover every meeting that has already been recorded with them as a member.
-        until = max([last_day, *(today(meeting.held_at, terms) for meeting in list_held(tx, post.body))])
-        tx.update_appointment(post.id, member_until=last_day, until=min(until, post.until or until))
-        tx.log(post.body, "slack:appointment:limited", {"appointment": post.id, "until": last_day})
-        left_at = begins(date.fromisoformat(since), ZoneInfo(terms.time_zone))
-    leave(tx, post, why, cover_until=left_at)
 
 
 def wrong_in(tx: Transaction, command: Appoint | EndAppointment) -> FieldErrors | Refusal | None:

@@ -218,6 +218,6 @@ def _build_command(handover: Handover, act: Act) -> Entry:
         "since": handover.since,
     }
     if handover.leaves:
-        return EndAppointment(act=act, asked_by=handover.asked_by, takes_part=False, **fields)
+        return EndAppointment(act=act, asked_by=handover.asked_by, until=handover.until, takes_part=False, **fields)
     fields |= {"decision": handover.decision or "", "outgoing": handover.outgoing or ""}
     return Appoint(act=act, asked_by=handover.asked_by, until=handover.until, takes_part=False, **fields)

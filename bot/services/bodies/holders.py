@@ -93,11 +93,11 @@ def today(now: datetime, terms: Terms) -> str:
 def first_day(tx: Transaction, body: Body, terms: Terms, kind: PlaceKind, asked: str, *, seat: str = "") -> str:
     """Return the day (ISO) on which an appointment starts or ends: `asked`, or today by default.
 
-    While a meeting is under way, a seat cannot change before tomorrow. But a vacant `seat` can be filled between
-    votes if a day is given, as when the meeting co-opts someone.
+    While a meeting is under way, a seat cannot change today. But a vacant `seat` can be filled between votes if a
+    day is given, as when the meeting co-opts someone.
     """
     day = today(tx.now(), terms)
-    if kind is not PlaceKind.SEAT or not is_meeting_under_way(tx, body):
+    if kind is not PlaceKind.SEAT or (asked or day) < day or not is_meeting_under_way(tx, body):
         return asked or day
     if asked and seat and tx.holders(body.id).get(seat) is None and not open_at(tx, tx.sitting_now(body.id) or ""):
         return asked
@@ -158,7 +158,7 @@ def leave(
             tx.appoint(appointment.body, appointment.place, None)
             if why != BY_TERMS:
                 end_leavers_absences(tx, appointment.body, appointment.person)
-            _leave_meeting(tx, appointment)
+            _leave_meeting(tx, appointment, cover_until)
         case PlaceKind.ATTENDEE:
             tx.leave_attendance(appointment.body, appointment.place)
         case PlaceKind.OFFICE:
@@ -180,7 +180,18 @@ def leave(
         forward_correction_requests(tx, appointment.body)
 
 
-def _leave_meeting(tx: Transaction, appointment: Appointment) -> None:
+def leave_from(tx: Transaction, terms: Terms, post: Appointment, since: str, why: str) -> None:
+    """End an appointment now, and record that its holder has not had it since the start of the day `since`."""
+    first_day_out = date.fromisoformat(since)
+    last_day = (first_day_out - DAY).isoformat()
+    # The appointment must still cover every meeting that has already been recorded with them in it.
+    until = max([last_day, post.since, *(today(meeting.held_at, terms) for meeting in list_held(tx, post.body))])
+    tx.update_appointment(post.id, member_until=last_day, until=min(until, post.until or until))
+    tx.log(post.body, "slack:appointment:limited", {"appointment": post.id, "until": last_day})
+    leave(tx, post, why, cover_until=begins(first_day_out, ZoneInfo(terms.time_zone)))
+
+
+def _leave_meeting(tx: Transaction, appointment: Appointment, left_at: datetime | None) -> None:
     """Record that the seat's holder or deputy has left the meeting that is under way.
 
     A successor must record their own attendance. If the meeting has already dispersed, its attendance is unchanged.
@@ -189,6 +200,8 @@ def _leave_meeting(tx: Transaction, appointment: Appointment) -> None:
     facts = load_meeting(tx, meeting, lock=False) if meeting is not None else None
     if facts is None or dispersed(facts.terms, facts.meeting, tx.now()) is not None:
         return
+    if left_at is not None and left_at <= facts.meeting.held_at:
+        return  # They were never a member there, which `apply_departures` records.
     if (person := facts.there.get(appointment.place)) is not None:
         note(tx, facts, appointment.place, person, PresenceState.LEFT, tx.now())
         noted(tx, facts)

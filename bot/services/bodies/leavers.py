@@ -65,7 +65,7 @@ def end_earlier_cover(tx: Transaction, post: Appointment) -> None:
 def _end_cover(tx: Transaction, body: str, person: str, seats: set[str], *, as_deputy: bool) -> None:
     tx.lock_mandates(body)
     _end_mandates(tx, body, person, seats, as_deputy=as_deputy)
-    for decision in _lock_open_votes(tx, body):
+    for decision in lock_open_votes(tx, body):
         voters = {elector.seat: elector.person for elector in tx.electorate(decision.id)}
         own = {find_seat(tx, body, voters, seat, person) for seat in seats}
         _end_proxies(tx, decision, person, own)
@@ -130,7 +130,7 @@ def _end_mandate(tx: Transaction, body: Body, mandate: Mandate, why: str, at: da
             tell_mandate(tx, kind, body, ended, person, anew=True)
 
 
-def _lock_open_votes(tx: Transaction, body: str) -> Iterator[Decision]:
+def lock_open_votes(tx: Transaction, body: str) -> Iterator[Decision]:
     """Yield the open votes between meetings. At a meeting, attendance decides who votes."""
     listed = tx.decisions(body, DecisionState.OPEN, limit=LIMIT)
     for ident in sorted(vote.id for vote in listed if vote.channel is not Channel.MEETING):

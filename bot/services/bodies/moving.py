@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.days.local_times import day_of
 from bot.rules.terms.parts import Terms
-from bot.services.bodies.holders import leave, pass_on_requests, today
+from bot.services.bodies.holders import leave, leave_from, pass_on_requests, today
 from bot.services.bodies.leavers import end_earlier_cover
 from bot.services.bodies.seating import Holders
 from bot.services.common.cover import list_current_cover
@@ -47,7 +47,11 @@ def reseat(tx: Transaction, body: Body, after: Holders, elected: Sequence[Appoin
     leavers = [post for post in lost if post.person not in after.values()]
     tx.lock_mandates(body.id)
     for post in leavers:
-        leave(tx, post, "succeeded")
+        election = next((other for other in elected if other.place == post.place and not other.decision), None)
+        if election is not None and election.since and election.since < today(election.entered_at, terms):
+            leave_from(tx, terms, post, election.since, "succeeded")
+        else:
+            leave(tx, post, "succeeded")
     cover, replies, at = list_current_cover(tx, body.id, with_requests=True), _list_replies(tx, body.id), tx.now()
     new_seats = {person: seat for seat, person in (*after.items(), *gained.items())}
     moved = [_vacate(tx, post, new_seats[post.person], at) for post in lost if post not in leavers]

@@ -21,7 +21,7 @@ _PUBLIC_FIELDS = {
         again_of corrected_as closes_at closes_as_entered zone state closed_at processed_at outcome card_ts result_ts
         confidential reminded_at extended_at votes_from asked_at veto_until unopposed_at matter casting_until
         correction agreed hold rescinds
-        withdrawn_at withdrawn_by chair_extended_by chair_extended_at stand_in stand_in_seat
+        withdrawn_at withdrawn_by chair_extended_by chair_extended_at stand_in stand_in_seat new_officers
     """,
     "AgendaItem": """
         team id body meeting place kind proposed_by proposed_at late state decision settled_at notified_at left_off_by
@@ -64,7 +64,7 @@ _PUBLIC_FIELDS = {
         terms outlook outcome announced seats conflicts nominations proxies signature ratification next_meeting
         asked_meeting answered reader attendees votes_received free_proxies chosen names consenting steps recorded
         taken_down presiding dispute unsigned signatories room in_place_of approvals confidential check periods
-        meeting_at dated_at entry entered_by confirmers counted_by reached hold
+        meeting_at dated_at entry entered_by has_late_departure confirmers counted_by reached hold
         corrected_as withheld outstanding needs_no_vote casting_by casting_until signature_asked_at ratified_at
         withdrawal corrects is_casting_on_hold casting_held_by has_casting_passed
         referred_to proposed_by waiting_answer rescinds rule_answers rule_confirmers refusal_count

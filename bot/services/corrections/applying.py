@@ -15,6 +15,7 @@ from bot.services.common.currency import get_currency
 from bot.services.common.spending import is_spending
 from bot.services.corrections.attendance import correct_attendance, store_seat_changes
 from bot.services.corrections.business import Edits, Recount, find_standing, list_closed_motions
+from bot.services.corrections.departures import correct_members, with_recorded_members
 from bot.services.corrections.interests import correct_interest
 from bot.services.corrections.lifted_bars import map_lifting
 from bot.services.corrections.motions import Poll, is_reworded, recount_motion, strike_out, take_poll
@@ -41,6 +42,7 @@ from storage.facts.record_corrections import (
     AttendanceChange,
     ChairChange,
     CorrectionState,
+    DepartureChange,
     Effect,
     HowDecided,
     InterestChange,
@@ -79,6 +81,7 @@ def apply_corrections(tx: Transaction, held: Meeting, corrections: Sequence[Reco
     """Change the record, and store each new result. The caller has locked the meeting, and tells people."""
     meeting, last = load_as_held(tx, held), corrections[-1].id
     motions, questions = list_closed_motions(tx, held.id), list_questions(tx, meeting)
+    questions = [with_recorded_members(question, corrections) for question in questions]
     decisions = [*motions, *(question.decision for question in questions)]
     for ident in sorted(decision.id for decision in decisions):
         tx.lock_decision(ident, exclusive=True)
@@ -201,6 +204,8 @@ def _apply_change(
     match change:
         case ChairChange():
             correct_chair(tx, meeting, timeline, change, correction)
+        case DepartureChange():
+            correct_members(tx, meeting, timeline, change, correction, edits)
         case InterestChange():
             correct_interest(tx, meeting, timeline, change, correction, lifted_by=lifted_by)
         case ItemChange():

@@ -105,6 +105,7 @@ def recount_motion(tx: Transaction, stored: Decision, before: Poll, edits: Edits
     has_votes_back = not is_reworded(stored, motion) and _restore_own_votes(tx, before, after)
     missing = _record_votes(tx, before, poll() if set_aside or has_votes_back else after, edits)
     facts = load_facts(tx, after.facts.decision)
+    set_aside |= _find_departed_voters(tx, before.facts, facts)
     casting = facts.casting
     if casting is not None and is_casting_vote_disowned(facts) and not is_casting_vote_disowned(before.facts):
         set_aside.add(casting.person)
@@ -121,6 +122,14 @@ def recount_motion(tx: Transaction, stored: Decision, before: Poll, edits: Edits
     if not is_changed or facts.entry is Entry.UNCONFIRMED:
         return recount
     return replace(recount, givers=frozenset(list_awaited_on_motion(tx, facts).values()))
+
+
+def _find_departed_voters(tx: Transaction, before: DecisionFacts, after: DecisionFacts) -> set[str]:
+    """Return those whose own votes a late departure has set aside."""
+    if after.departures == before.departures:
+        return set()
+    own, kept = list_own_votes(tx, before), {ballot.cast_by for ballot in after.ballots}
+    return {ballot.cast_by for ballot in before.ballots if ballot.id in own} - kept
 
 
 def _add_agreeing(before: Poll, after: Poll, edits: Edits) -> Edits:

@@ -26,6 +26,7 @@ from storage.facts.record_corrections import (
     AttendanceChange,
     ChairChange,
     CorrectionState,
+    DepartureChange,
     InterestChange,
     ItemChange,
     OrderChange,
@@ -94,6 +95,8 @@ def get_subject(change: Change) -> Hashable:
             return change.kind, change.item
         case ProxyChange():
             return change.kind, change.person
+        case DepartureChange():
+            return change.kind
         case VotesChange():
             return change.kind, frozenset((vote.decision, vote.seat) for vote in change.votes)
     return change.kind, change.decision

@@ -180,6 +180,8 @@ def close_and_announce(
             tx.mark_nomination_left_out(nomination.id)
     record = build_record(facts, at_close=True)
     outcome = decide(terms, record, at=closed_at)
+    if facts.new_officers:
+        tx.update_decision(decision.id, new_officers=facts.new_officers)
     tx.update_decision(decision.id, state=DecisionState.CLOSED, closed_at=closed_at, processed_at=now, outcome=outcome)
     reason = {} if why is None else {"early": why.facts["why"], "clause": why.clause}
     log_entry = {**describe_result(facts, outcome), "record": tx.text(serialize_record(record)), **reason}
@@ -215,7 +217,9 @@ def _announce_result(
     refresh_card(tx, decision)
     send_confidential_copies(tx, decision)
     redraw_earlier(tx, decision)
-    facts = replace(facts, decision=replace(facts.decision, state=DecisionState.CLOSED))
+    facts = replace(
+        facts, decision=replace(facts.decision, state=DecisionState.CLOSED, new_officers=facts.new_officers)
+    )
     asked_to_rule = ask_to_rule(tx, facts)
     for person in sorted(set() if alone else find_result_recipients(tx, facts, outcome) - asked_to_rule):
         notify(tx, "result-notice", decision, person, decision.id)

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from zoneinfo import ZoneInfo
 
-from bot.services.common.cover import lasts, list_cover_ended_after
+from bot.services.common.cover import HOLDER_LEFT, lasts, list_cover_ended_after
+from bot.services.people.departures import list_departures
 from bot.services.people.meeting_hours import TOGETHER
 from bot.services.people.seats import judged_as_of
-from storage.facts import Mandate, Meeting, OfferState, Sitting
+from storage.facts import Mandate, MandateKind, Meeting, OfferState, Sitting
 from storage.transaction import Transaction
 
 
@@ -24,8 +26,18 @@ def list_ended_since(tx: Transaction, meeting: Meeting, sitting: Sitting | None)
         is_open = began_at is not None and began_at <= ended_at <= (closed_at or now)
         return is_open and ended_at <= meeting.held_at + TOGETHER
 
+    def has_deputy_left(mandate: Mandate) -> bool:
+        """Return whether the deputy had left by then, although that was entered later."""
+        if (mandate.kind, mandate.why) != (MandateKind.ALTERNATE, HOLDER_LEFT):
+            return False
+        zone = ZoneInfo(meeting.zone)
+        departures = list_departures(tx, meeting.body, zone, {}, start=meeting.held_at, entered_from=meeting.held_at)
+        own = (row for row in departures if row.person == mandate.person and not row.has_other_role)
+        return any(row.is_before and row.until <= (closed_at or now) for row in own)
+
     return [
         replace(mandate, state=OfferState.ACCEPTED)
         for mandate in list_cover_ended_after(tx, meeting.body, at)
         if (mandate.only_when_away or lasts(mandate, at, meeting.id)) and not was_ended_during(mandate)
+        if not has_deputy_left(mandate)
     ]

@@ -8,6 +8,8 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.days.local_times import begins
 from bot.rules.facts.record import Channel
+from bot.rules.terms.offices import map_offices
+from bot.services.people.departures import find_departure_change
 from bot.services.people.meeting_dates import date_at_meeting
 from bot.services.people.meeting_hours import TOGETHER
 from bot.services.people.moves import Holders, find_first_seats, find_movers, find_seat, list_moves, undo_moves
@@ -114,7 +116,7 @@ def list_backdated(tx: Transaction, meeting: Meeting, terms: Terms, until: datet
 def map_departures(tx: Transaction, meeting: Meeting, terms: Terms, until: datetime) -> dict[str, Appointment]:
     """Return, by seat, the appointments that someone ended after a meeting, with a last day before it.
 
-    Only those entered by `until`, and before its write-up began, count. So nothing that is already recorded changes.
+    Only those entered by `until` count. One that was entered after the meeting began counts through a correction.
     """
     day = meeting.held_at.astimezone(ZoneInfo(terms.time_zone)).date().isoformat()
     ended = [
@@ -127,7 +129,8 @@ def map_departures(tx: Transaction, meeting: Meeting, terms: Terms, until: datet
         return {}
     sitting, holders = tx.sitting(meeting.id), held_at_meeting(tx, meeting, terms, meeting.held_at)
     began_at = sitting.began_at if sitting else None
-    posts = (post for ended_at, post in ended if began_at is None or ended_at < began_at)
+    since = {row.person for row in find_departure_change(tx, meeting.id).departures} if began_at else set()
+    posts = (post for ended_at, post in ended if began_at is None or ended_at < began_at or post.person in since)
     seats = ((find_seat(tx, meeting.body, holders, post.place, post.person), post) for post in posts)
     return {seat: post for seat, post in seats if holders.get(seat) == post.person}
 
@@ -140,6 +143,10 @@ def seated_at(tx: Transaction, meeting: Meeting, terms: Terms, until: datetime) 
     holders = held_at_meeting(tx, meeting, terms, judged_as_of(meeting, until))
     departures = map_departures(tx, meeting, terms, until)
     holders |= {seat: None for seat, post in departures.items() if holders.get(seat) == post.person}
+    for post in tx.appointments(meeting.body) if departures else ():
+        leaver = departures.get(post.place) if post.kind is PlaceKind.SEAT else None
+        if leaver is not None and post.began_at == leaver.ended_at:  # A backdated change of officer.
+            holders[post.place] = post.person
     vacant = {seat for seat, person in holders.items() if person is None}
     posts = list_backdated(tx, meeting, terms, until) if vacant else ()
     return holders | {post.place: post.person for post in posts if post.place in vacant}
@@ -190,6 +197,13 @@ def seated_under(tx: Transaction, body: str, terms: Terms) -> dict[str, str | No
     offices = ((terms.chair, now.chair), (terms.vice_chair, now.vice_chair))
     moved = {then: holders.get(today) for then, today in offices if then and today and then not in now.seat_by_id}
     return holders | {seat: person for seat, person in moved.items() if person is not None}
+
+
+def map_current_officers(tx: Transaction, body: str, terms: Terms) -> dict[str, str]:
+    """Return today's Chair and Vice-Chair, each by the seat that has their office in these terms, which may be old."""
+    holders, today = tx.holders(body), map_offices(_load_current_terms(tx, body))
+    officers = {seat: holders.get(today.get(office, "")) for office, seat in map_offices(terms).items()}
+    return {seat: person for seat, person in officers.items() if person}
 
 
 def signing_office(terms: Terms) -> str:

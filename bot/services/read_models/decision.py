@@ -315,6 +315,7 @@ class DecisionBrief:
     """Whether its record is still to be confirmed by a second person, or was refused."""
     hold: Hold | None = None
     entered_by: tuple[str, ...] = ()
+    has_late_departure: bool = False
     """Who recorded it, while that can be confirmed or withdrawn."""
     refusal_count: Outcome | None = None
     """The vote in which a meeting refused to ratify it, if the votes were counted."""

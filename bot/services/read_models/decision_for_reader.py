@@ -359,6 +359,7 @@ def _describe_entry(tx: Transaction, facts: DecisionFacts, reader: str | None) -
         "hold": facts.decision.hold,
         "is_unannounced": is_unannounced(tx, facts.decision),
         "entered_by": list_authors(facts),
+        "has_late_departure": bool(facts.departures),
         "confirmers": confirmers,
         "can_withdraw_entry": reader in list_withdrawers(tx, facts),
         "to_confirm": tuple(next(own, ())),

@@ -14,6 +14,7 @@ from bot.services.corrections.ratifications import VOIDED
 from bot.services.decisions import money
 from bot.services.decisions.casting_vote import CASTING_EVENTS
 from bot.services.decisions.closing import RECOUNTED, STRUCK_OUT, check_early_close
+from bot.services.decisions.departures import BALLOT_COPIED, DEPARTURES_CHANGED
 from bot.services.decisions.extending import EXTENDED
 from bot.services.decisions.titles import RETITLED
 from bot.services.read_models.decision_for_reader import brief_of
@@ -29,6 +30,7 @@ from bot.services.record.silence import TIME_GIVEN
 from bot.services.record.unnamed_counts import COUNT_RECORDED, describe_count
 from bot.services.record.withdrawn_actions import WITHDRAWN
 from storage.facts import Act, DecisionState, StepKind
+from storage.facts.departures import map_reseated
 from storage.proof.going_through import GoingThrough
 from storage.queries.audit import verify_chain
 
@@ -171,7 +173,8 @@ def _find_problems(tx: Transaction, decision: Decision, events: list[Mapping[str
     yield from _check_titles(tx, decision, events)
     yield from _check_extension(decision, events)
     yield from _check_stand_in(decision, events)
-    if electorate_digest(facts.electorate) != decision.electorate_sha:
+    yield from _check_departures(facts, events)
+    if electorate_digest(tx.frozen_electorate(decision.id)) != decision.electorate_sha:
         yield "its electorate is not the one that was frozen"
     yield from _check_ballots(tx, decision, events)
     yield from _check_counts(tx, decision, [event["data"] for event in events if event["type"] == COUNT_RECORDED])
@@ -222,6 +225,13 @@ def _check_stand_in(decision: Decision, events: list[Mapping[str, Any]]) -> Iter
     latest = logged[-1] if logged else {}
     if (latest.get("person"), latest.get("of_seat")) != (decision.stand_in, decision.stand_in_seat):
         yield "its stand-in for the Chair is not what the log says"
+
+
+def _check_departures(facts: DecisionFacts, events: list[Mapping[str, Any]]) -> Iterator[str]:
+    logged = [event["data"] for event in events if event["type"] == DEPARTURES_CHANGED]
+    people, seats = (logged[-1]["people"], logged[-1]["seats"]) if logged else ([], {})
+    if (people, seats) != ([row.person for row in facts.departures], map_reseated(facts.departures)):
+        yield "its late departures are not what the log says"
 
 
 def _check_titles(tx: Transaction, decision: Decision, events: list[Mapping[str, Any]]) -> Iterator[str]:
@@ -361,10 +371,19 @@ def _has_logged_voter_and_reason(tx: Transaction, ballot: CastBallotFact, event:
     return not ballot.reason or not (is_own_vote or "reason" in data)
 
 
+def _map_logged_ballots(events: list[Mapping[str, Any]]) -> dict[str, Mapping[str, Any]]:
+    """Return the event that cast each ballot. A copy has its original's, with its own seat."""
+    logged = {str(event["data"]["ballot"]): event for event in events if event["type"] in CAST}
+    for copy in (event["data"] for event in events if event["type"] == BALLOT_COPIED):
+        if (original := logged.get(copy["original"])) is not None:
+            logged[copy["ballot"]] = {**original, "data": {**original["data"], "seat": copy["seat"]}}
+    return logged
+
+
 def _check_ballots(tx: Transaction, decision: Decision, events: list[Mapping[str, Any]]) -> Iterator[str]:
     """Check that stored and logged ballots match, and that each one counts, was replaced or was voided."""
     stored = {ballot.id: ballot for ballot in tx.ballots(decision.id, live_only=False)}
-    logged = {str(event["data"]["ballot"]): event for event in events if event["type"] in CAST}
+    logged = _map_logged_ballots(events)
     for ident in sorted(stored.keys() - logged.keys()):
         yield f"ballot {ident} is not in the log"
     for ident in sorted(logged.keys() - stored.keys()):

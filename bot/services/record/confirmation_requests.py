@@ -96,9 +96,10 @@ def has_waiting_correction(tx: Transaction, meeting: str, decision: str) -> bool
 def list_action_request(tx: Transaction, facts: DecisionFacts) -> list[WaitingEntry]:
     """Return a decision between meetings that is to be confirmed, as the only entry in its request."""
     outcome = outcome_now(tx, facts.as_confirmed)
-    return (
-        [] if outcome is None else [WaitingEntry(decision=facts.decision, outcome=outcome, agreed=False, casting=None)]
-    )
+    if outcome is None:
+        return []
+    leavers = tuple(dict.fromkeys(row.person for row in facts.departures))
+    return [WaitingEntry(decision=facts.decision, outcome=outcome, agreed=False, casting=None, leavers=leavers)]
 
 
 def request_action_confirmation(tx: Transaction, action: Decision) -> None:

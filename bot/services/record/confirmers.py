@@ -223,6 +223,7 @@ def _map_eligible(tx: Transaction, facts: DecisionFacts) -> dict[str, str]:
     meeting = tx.meeting(facts.room.meeting) if facts.room else None
     objectors = {vote.person for vote in tx.recorded_votes(decision.id) if vote.disowned}
     excluded = {*authors, *objectors, *(denial.person for denial in tx.denials(decision.id))}
+    excluded.update(who for row in facts.departures for who in (*row.entered_by, row.successor) if who)
     if decision.cost_confirmed_by and has_avoided_rule(tx, decision):
         excluded.add(decision.cost_confirmed_by)
 

@@ -43,6 +43,7 @@ if TYPE_CHECKING:
         Step,
     )
     from storage.facts.around_meetings import Denial, Sending
+    from storage.facts.departures import Departure
 
 CASTING_ENDS = {
     StepKind.CASTING_DECLINED: CastingEnd.DECLINED,
@@ -97,6 +98,10 @@ class DecisionFacts:
     """Seats that do not count, because their holder also has another seat and counts there."""
     officer_seats: tuple[tuple[str, str], ...] = ()
     """Those of them whose office a rule counts, each with that other seat."""
+    new_officers: Mapping[str, str] = field(default_factory=dict)
+    """The entries in `officer_seats` of people who took office during the vote."""
+    departures: tuple[Departure, ...] = ()
+    """The late departures that `electorate`, the ballots, the responses and the proxies allow for."""
     acted_in_second_seat: frozenset[str] = frozenset()
     """Doubled seats in which an alternate acts. They count only if the member really sent that person."""
     vouched: frozenset[str] = frozenset()

@@ -16,6 +16,7 @@ from bot.rules.facts.record import (
     Alternate,
     Ballot,
     Capacity,
+    Channel,
     Choice,
     Entry,
     Proxy,
@@ -31,10 +32,12 @@ from bot.services.people.missed import lapsed_on
 from bot.services.people.on_decision import doubled_seats, find_urgent_seat, get_seat_holders
 from bot.services.people.recusals import recusals
 from bot.services.people.room import room_of
-from bot.services.people.second_seats import map_carried_seats
+from bot.services.people.seats import map_current_officers
+from bot.services.people.second_seats import map_carried_seats, map_seconds_on
 from bot.services.people.unconfirmed_alternates import latest, map_nominees
 from bot.services.record.called_votes import can_call_vote, can_skip_vote
 from bot.services.record.consensus_sought import seeks_consensus
+from bot.services.record.departed_votes import DepartedVotes
 from bot.services.record.deputy_order import load_namings
 from bot.services.record.facts import (
     DecisionFacts,
@@ -48,6 +51,7 @@ from bot.services.record.second_votes import find_second_votes, find_unruled_sec
 from storage.canonical import canonical
 from storage.facts import DecisionState, OfferState, Said, StepKind
 from storage.facts.around_meetings import Denies
+from storage.facts.decisions import reseat_electors
 from storage.facts.record_corrections import Hold
 from storage.facts.stating import CONSENSUS_ANSWERS, Verdict
 
@@ -59,6 +63,7 @@ if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
     from bot.services.people.room import Room
     from storage.facts import Conflict, Decision, Nomination, Statement, Step
+    from storage.facts.departures import Departure
     from storage.transaction import Transaction
 
 
@@ -68,9 +73,39 @@ def load_facts(tx: Transaction, decision: Decision) -> DecisionFacts:
 
 
 def _load_facts(tx: Transaction, decision: Decision) -> DecisionFacts:
-    terms, electorate = tx.terms_on(decision), tx.electorate(decision.id)
+    return load_facts_with(tx, decision, tx.departures(decision.id))
+
+
+def load_departed_votes(tx: Transaction, decision: Decision, departures: tuple[Departure, ...]) -> DepartedVotes:
+    terms, frozen = tx.terms_on(decision), tx.frozen_electorate(decision.id)
+    holders = {elector.seat: elector.person for elector in reseat_electors(frozen, departures)}
+    seconds = map_seconds_on(terms, decision, holders)
+    counting = {person: seconds.get(seat, seat) for seat, person in holders.items() if person}
+    people = {who for row in (*departures, *tx.departures(decision.id)) for who in (row.person, row.successor)}
+    moves = {
+        (row.seat, row.person): counting[row.person]
+        for row in (*frozen, *tx.electorate(decision.id))
+        if row.person and row.person in people.intersection(counting) and counting[row.person] != row.seat
+    }
+    return DepartedVotes(departures=departures, nominations=tx.nominations(decision=decision.id), moves=moves)
+
+
+def load_facts_with(tx: Transaction, decision: Decision, departures: tuple[Departure, ...]) -> DecisionFacts:
+    """Load a decision's facts as they are with these late departures, which may be only some of those stored."""
+    terms, electorate = tx.terms_on(decision), reseat_electors(tx.frozen_electorate(decision.id), departures)
     conflicts, proxies = tx.conflicts(decision.id), tx.proxies(decision.id)
     statements, steps = tx.statements(decision.id), tx.steps(decision.id)
+    ballots = tx.ballots(decision.id)
+    if departures or tx.departures(decision.id):
+        departed = load_departed_votes(tx, decision, departures)
+        proxies = departed.choose_proxies(proxies, tx.proxy_votes(decision.id))
+        statements = departed.choose_statements(statements)
+        # Without a departure, no one else would have voted in its seat after it was entered.
+        if ignored := {row.seat: row.until for row in tx.departures(decision.id) if row not in departures}:
+            cast = tx.ballots(decision.id, live_only=False)
+            ballots = departed.choose_ballots(
+                [row for row in cast if row.cast_at <= ignored.get(row.seat, row.cast_at)]
+            )
     barred = recusals(drop_later_rulings(conflicts, decision.closed_at)).people
     nominations = tx.nominations(decision=decision.id)
     unconfirmed = _find_unconfirmed(tx, decision, nominations)
@@ -97,7 +132,8 @@ def _load_facts(tx: Transaction, decision: Decision) -> DecisionFacts:
         conflicts=conflicts,
         proxies=proxies,
         proxy_votes=tx.proxy_votes(decision.id) if has_free_proxy else (),
-        ballots=tx.ballots(decision.id),
+        ballots=ballots,
+        departures=departures,
         statements=statements,
         steps=steps,
         objecting=find_objecting_seats(terms, decision, statements, steps),
@@ -109,10 +145,30 @@ def _load_facts(tx: Transaction, decision: Decision) -> DecisionFacts:
         needs_no_vote=can_call_vote(terms, decision, steps),
         wants_reasons="against" in (terms.ballots.reasons or ()),
     )
+    facts = _add_new_officers(tx, facts, terms) if decision.channel is Channel.REMOTE else facts
     facts = _load_rule_answers(tx, facts, terms) if terms.unchecked else facts
     facts = _load_deputy_order(tx, _load_hand_over(tx, facts), terms)
     facts = replace(facts, denials=tx.denials(decision.id)) if facts.presence_unsure else facts
     return replace(facts, is_recorded_casting_void=True) if _is_recorded_casting_void(terms, facts) else facts
+
+
+def _add_new_officers(tx: Transaction, facts: DecisionFacts, terms: Terms) -> DecisionFacts:
+    """Let a rule about an office count someone who took it during the vote, in the seat in which they take part."""
+    decision = facts.decision
+    if decision.state is not DecisionState.OPEN:
+        seats = decision.new_officers or {}
+    else:
+        own = {row.person: row.seat for row in facts.electorate if facts.holders.get(row.seat) == row.person}
+        own |= {person: seat for seat, person in facts.responders.items()}
+        officers = map_current_officers(tx, decision.body, terms)
+        unused = {seat: person for seat, person in officers.items() if seat not in facts.responded}
+        moved = {seat: own[person] for seat, person in unused.items() if own.get(person, seat) != seat}
+        seats = dict(set(list_officer_seats(terms, moved)).difference(facts.officer_seats))
+    if not seats:
+        return facts
+    return replace(
+        facts, new_officers=seats, officer_seats=tuple(sorted({**dict(facts.officer_seats), **seats}.items()))
+    )
 
 
 def _is_recorded_casting_void(terms: Terms, facts: DecisionFacts) -> bool:

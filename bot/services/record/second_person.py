@@ -23,7 +23,7 @@ from bot.services.record.ratification_casting import is_casting_second_hand
 from bot.services.record.ratification_votes import judged_there
 from bot.services.record.recorded_lifts import find_answer_lift, find_motion_lift
 from bot.services.record.rules_input import build_record
-from bot.services.record.who_counts import list_changes, map_newcomers
+from bot.services.record.who_counts import list_changes, list_departure_changes, map_newcomers
 from storage.facts import StepKind
 
 if TYPE_CHECKING:
@@ -87,6 +87,9 @@ def _has_possible_doubt(tx: Transaction, meeting: MeetingFacts, facts: DecisionF
 def find_vote_doubt(tx: Transaction, facts: DecisionFacts) -> Doubt | None:
     """Return why a vote between meetings that is closing needs a second person, or None if it does not."""
     vote, terms = facts.decision, tx.terms_on(facts.decision)
+    for change in list_departure_changes(tx, facts):
+        if change.without is None or _differs(terms, _count(terms, facts), [change.without]):
+            return Doubt(why=change.why, author=change.author)
     why = _find_stake(terms, vote, vote.channel)
     recorders = list_recorders(tx, facts) if why else ()
     if not recorders or not _may_carry(outcome := _count(terms, facts)):

@@ -15,7 +15,7 @@ from bot.services.common.messages import notify_each_time
 from bot.services.people.recusals import find_stopped_deputies
 from bot.services.people.stays import load_attendance
 from bot.services.record.deputy_votes import can_replace_deputy_vote, find_member_covered, get_voter
-from bot.services.record.rules_input import load_facts
+from bot.services.record.rules_input import load_departed_votes, load_facts
 from bot.services.record.voteless import find_seats_over_limit
 from storage.facts import CastBallotFact, ProxyVote, Statement
 from storage.facts.stating import CONSENSUS_ANSWERS
@@ -169,6 +169,8 @@ def _can_count(tx: Transaction, decision: Decision, vote: Vote) -> bool:
     if is_ruled_out(facts, vote) or _was_never_there(tx, facts, vote) or voter in facts.responders.values():
         return False
     cast_at = vote.at if isinstance(vote, Statement) else vote.cast_at
+    if load_departed_votes(tx, decision, facts.departures).has_left(vote.seat, voter, vote.capacity, cast_at):
+        return False
     proxies = (proxy for proxy in facts.proxies_in_force if proxy.grantor == vote.seat)
     return not any(proxy.lodged_by != voter and proxy.lodged_at > cast_at for proxy in proxies)
 

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.record import Capacity
 from bot.services.matters.interests import get_interest_id
 from bot.services.people.seats import list_backdated, map_departures
+from bot.services.record.rules_input import load_facts_with
 from storage.facts import PlaceKind
 
 if TYPE_CHECKING:
@@ -59,7 +60,19 @@ def list_changes(tx: Transaction, facts: DecisionFacts) -> list[Change]:
     for seat, post in map_departures(tx, meeting, tx.terms_on(facts.decision), tx.now()).items():
         undone = _reinstate(undone, seat, post.person)
         changes.append(Change(why="appointment", author=post.ended_by or "", without=undone))
+    changes += list_departure_changes(tx, facts)
     return changes if facts.unnamed is None else [replace(change, without=None) for change in changes]
+
+
+def list_departure_changes(tx: Transaction, facts: DecisionFacts) -> list[Change]:
+    """List the departures that were entered during a vote: each by itself, and then all of them together."""
+    departures = facts.departures
+    trials = [(row, tuple(other for other in departures if other is not row)) for row in departures]
+    trials += [(departures[-1], ())] if len(departures) > 1 else []
+    return [
+        Change(why="appointment", author=row.entered_by[0], without=load_facts_with(tx, facts.decision, others))
+        for row, others in trials
+    ]
 
 
 def _list_set_aside(tx: Transaction, facts: DecisionFacts) -> Iterator[tuple[CastBallotFact, str]]:

@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 
 OTHER = "other"
 TO_REDO = {
-    "membership": ("appointment", "attendee", "handover", "officer", "seat"),
+    "membership": ("appointment", "attendee", "handover", "officer", "seat", "decision:departures", "ballot:copied"),
     "addresses": ("address",),
     "interests": (
         *("conflict", "item-conflict", "interest", "disclosure", "confirmation"),

@@ -150,6 +150,8 @@ correct-chaired = { $count ->
     [0] Cadeiriodd { $who } y cyfarfod.
    *[other] Cadeiriodd { $who } { $items }.
 }
+correct-departed = Roedd { $who } wedi gadael cyn y cyfarfod.
+correct-not-departed = Nid oedd { $who } wedi gadael cyn y cyfarfod.
 correct-declared-take-part = Datganodd { $who } fuddiant, a chymerodd ran.
 correct-declared-speak = Datganodd { $who } fuddiant, ac arhosodd ond ni phleidleisiodd.
 correct-declared-withdraw = Datganodd { $who } fuddiant, a gadawodd yr ystafell.

@@ -529,7 +529,7 @@ entry-intro = { $count ->
 }
 entry-casting = Eich pleidlais fwrw: { $choice }
 entry-newcomers = Yn cyfrif { $who }, y cofnodwyd y penodiad ar ôl i’r cyfarfod ddechrau
-entry-leavers = Nid yw’n cyfrif { $who }, y cofnodwyd yr ymadawiad ar ôl y cyfarfod
+entry-leavers = Nid yw’n cyfrif { $who }, y cofnodwyd yr ymadawiad yn hwyr
 entry-replaces = Yn disodli { $ref }
 entry-result = Os caiff ei gadarnhau: { $result }
 button-entry-confirm = { $count ->
@@ -629,6 +629,7 @@ void-lead = Nid yw eich pleidlais yn cyfrif mwyach.
 void-objected = Dywedoch fod y cofnod ohoni’n anghywir.
 void-recused = Cafodd ei diystyru gan ddyfarniad ar fuddiant.
 void-attends = Mae’r aelod yn dweud eich bod yno i wrando, nid i bleidleisio.
+void-departed = Cafodd ei bwrw ar ôl i’r aelod neu’r dirprwy adael, yn ôl dyddiad sydd bellach wedi’i gofnodi.
 void-absent = Cafodd ei chofnodi drwy godi dwylo, ond rydych bellach wedi’ch cofnodi’n absennol. Os oeddech yno, rhowch wybod i’r ysgrifennydd.
 void-miscounted = Mae’r bleidlais codi dwylo yn cael ei hailgofnodi. Cewch wybod sut y cawsoch eich cofnodi.
 void-over-limit = Mae eich rheolau’n cyfyngu ar faint all ddirprwyo ar yr un pryd, ac enwyd eraill yn gyntaf.

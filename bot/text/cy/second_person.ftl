@@ -5,6 +5,10 @@ entry-refuse-vote-sure = Ni fydd effaith i’r bleidlais, ac ni allwch ddadwneud
 next-vote-not-confirmed = Ni chadarnhawyd y pleidleisiau a gofnodwyd, felly nid oes effaith i hyn. Gellir rhoi’r cynnig gerbron eto.
 step-confirm-votes = { $who } i gadarnhau’r pleidleisiau a gofnododd { $author }
 step-confirm-votes-any = Aelod arall i gadarnhau’r pleidleisiau a gofnododd { $author }
+entry-intro-departure = Mae’r canlyniad yn dibynnu ar yr hyn a gofnododd { $who } yn ystod y bleidlais. Nid oes effaith iddo nes i chi ei gadarnhau.
+next-departure-not-confirmed = Ni chadarnhawyd y canlyniad, felly nid oes effaith i hyn. Gellir rhoi’r cynnig gerbron eto.
+step-confirm-departure = { $who } i gadarnhau’r hyn a gofnododd { $author } yn ystod y bleidlais
+step-confirm-departure-any = Aelod arall i gadarnhau’r hyn a gofnododd { $author } yn ystod y bleidlais
 
 ## What the second person is told beside a result
 

@@ -64,7 +64,6 @@ card-quorum-office = { $stage ->
    *[vote] Dim cworwm nes bydd { $who } wedi pleidleisio
  }
 card-quorum-deputy = Dim cworwm nes bydd { $alternate } yn cymryd rhan ar ran { $who }
-card-quorum-voted-elsewhere = Dim cworwm: mae { $who } wedi pleidleisio mewn rôl arall, felly mae angen ailddechrau’r bleidlais
 card-quorum-barred = Dim cworwm: mae angen { $who }, sydd ddim yn cael pleidleisio
 card-quorum-count = Dim cworwm nes bydd { $count } arall { $stage ->
     [meeting] yn bresennol
@@ -584,6 +583,7 @@ votes-ended-superseded = Mae pleidlais ddiweddarach wedi cymryd ei lle.
 votes-ended-recused = Nid yw’n cyfrif, oherwydd buddiant.
 votes-ended-member-restored = Nid yw’n cyfrif: pleidlais yr aelod ei hun sy’n cyfrif yn ei lle.
 votes-ended-withdrawn = Mae’r cynnig wedi’i dynnu’n ôl.
+votes-ended-departed = Wedi’i diystyru, oherwydd ymadawiad a gofnodwyd yn hwyr.
 votes-ended-not-sent = Nid yw’n cyfrif: mae’r aelod yn dweud nad yw wedi eich anfon.
 votes-ended-named-came = Nid yw’n cyfrif: y dirprwy a enwodd yr aelod sy’n pleidleisio.
 votes-ended-objected = Nid yw’n cyfrif: rydych wedi dweud ei bod yn anghywir.

@@ -150,6 +150,8 @@ correct-chaired = { $count ->
     [0] { $who } was in the chair.
    *[other] { $who } was in the chair for { $items }.
 }
+correct-departed = { $who } had left before the meeting.
+correct-not-departed = { $who } had not left before the meeting.
 correct-declared-take-part = { $who } declared an interest, and took part.
 correct-declared-speak = { $who } declared an interest, and stayed but did not vote.
 correct-declared-withdraw = { $who } declared an interest, and left the room.

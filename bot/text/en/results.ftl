@@ -560,7 +560,7 @@ entry-intro = { $count ->
 }
 entry-casting = Your casting vote: { $choice }
 entry-newcomers = Counts { $who }, whose appointment was entered after the meeting started
-entry-leavers = Does not count { $who }, whose departure was entered after the meeting
+entry-leavers = Does not count { $who }, whose departure was entered late
 entry-replaces = Replaces { $ref }
 entry-result = If confirmed: { $result }
 button-entry-confirm = { $count ->
@@ -660,6 +660,7 @@ void-lead = Your vote no longer counts.
 void-objected = You said it was recorded incorrectly.
 void-recused = It was set aside by a ruling on an interest.
 void-attends = The member says you were sent to listen, not to vote.
+void-departed = It was cast after the member or deputy had left, according to a date that has now been entered.
 void-absent = It was recorded in a show of hands, but you’re now recorded as absent. If you were there, tell the secretary.
 void-miscounted = The show of hands is being entered again. You’ll be told how you’re recorded.
 void-over-limit = Your rules limit how many can deputise at once, and others were named first.

@@ -5,6 +5,10 @@ entry-refuse-vote-sure = The vote will have no effect, and you can’t undo this
 next-vote-not-confirmed = The recorded votes were not confirmed, so this has no effect. The proposal can be put again.
 step-confirm-votes = { $who } to confirm the votes that { $author } recorded
 step-confirm-votes-any = Another member to confirm the votes that { $author } recorded
+entry-intro-departure = The result depends on what { $who } entered during the vote. It has no effect until you confirm it.
+next-departure-not-confirmed = The result was not confirmed, so this has no effect. The proposal can be put again.
+step-confirm-departure = { $who } to confirm what { $author } entered during the vote
+step-confirm-departure-any = Another member to confirm what { $author } entered during the vote
 
 ## What the second person is told beside a result
 

@@ -76,7 +76,6 @@ card-quorum-office = { $stage ->
    *[vote] Not quorate until { $who } votes
  }
 card-quorum-deputy = Not quorate until { A($alternate) } takes part for { $who }
-card-quorum-voted-elsewhere = Not quorate: { $who } voted in another role, so this vote needs restarting
 card-quorum-barred = Not quorate without { $who }, who can’t vote
 card-quorum-count = Not quorate until { $count } more { $stage ->
     [meeting] { $count ->
@@ -622,6 +621,7 @@ votes-ended-superseded = Replaced by a later vote.
 votes-ended-recused = Does not count, because of an interest.
 votes-ended-member-restored = Does not count: the member’s own vote counts instead.
 votes-ended-withdrawn = The proposal was withdrawn.
+votes-ended-departed = Set aside, because of a departure that was entered late.
 votes-ended-not-sent = Does not count: the member says they did not send you.
 votes-ended-named-came = Does not count: the member’s named deputy votes instead.
 votes-ended-objected = Does not count: you said it is incorrect.

@@ -19,6 +19,7 @@ from storage.facts import ItemKind, PresenceState
 from storage.facts.record_corrections import (
     AttendanceChange,
     ChairChange,
+    DepartureChange,
     HowDecided,
     InterestChange,
     ItemChange,
@@ -108,10 +109,16 @@ def describe_change(brief: MeetingBrief, change: Change | None, words: Words) ->
             return [strong(name_decision(brief, change.decision, words)), said]
         case ItemChange() | OrderChange():
             return [strong(name_item(brief, change.item, words)), _describe_item(brief, change, words)]
-        case ProxyChange():
-            who = name_person(brief, change.person)
-            return [words.say("correct-proxy", who=who, **_cite(brief, change.items, words))]
+        case ProxyChange() | DepartureChange():
+            return _describe_members(brief, change, words)
     return [words.say("correct-hidden")]
+
+
+def _describe_members(brief: MeetingBrief, change: ProxyChange | DepartureChange, words: Words) -> list[str]:
+    if isinstance(change, ProxyChange):
+        return [words.say("correct-proxy", who=name_person(brief, change.person), **_cite(brief, change.items, words))]
+    left = [words.say("correct-departed", who=name_person(brief, row.person)) for row in change.departures]
+    return left + [words.say("correct-not-departed", who=name_person(brief, who)) for who in change.returned]
 
 
 def announce_change(brief: MeetingBrief, change: Change | None, words: Words) -> list[str]:

@@ -40,7 +40,8 @@ def render_entry_request(brief: DecisionBrief, words: Words) -> Message:
     if is_about_cost(brief):
         return _render_action_request(brief, entries[0], words)
     if brief.room is None:
-        intro = words.say("entry-intro-vote", who=by_names(brief, brief.entered_by, words))
+        key = "entry-intro-departure" if brief.has_late_departure else "entry-intro-vote"
+        intro = words.say(key, who=by_names(brief, brief.entered_by, words))
     value = " ".join(entry.decision.id for entry in entries)
     confirm = primary(button("entry.confirm", words.say("button-entry-confirm", count=len(entries)), value))
     lead = Heading(words.say("entry-asked", count=len(entries)))
@@ -76,6 +77,8 @@ def choose_refusal_key(brief: DecisionBrief) -> str:
     """Return the key of the message that says what follows from a refused entry."""
     if brief.room is not None:
         return "next-not-confirmed"
+    if brief.has_late_departure:
+        return "next-departure-not-confirmed"
     return "next-cost-refused" if is_about_cost(brief) else "next-vote-not-confirmed"
 
 

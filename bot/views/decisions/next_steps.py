@@ -243,6 +243,7 @@ class NextSteps:
             return words.say("step-confirm-entry-none")
         who = by_names(brief, brief.confirmers, words, of_choices=True)
         step = "step-confirm-cost" if is_about_cost(brief) else "step-confirm-votes"
+        step = "step-confirm-departure" if brief.has_late_departure else step
         step = "step-confirm-entry" if brief.room else step
         key = f"{step}-any" if len(brief.confirmers) > MAX_CONFIRMERS else step
         return words.say(key, who=who, author=by_names(brief, brief.entered_by, words))

@@ -90,8 +90,6 @@ def _find_office_state(brief: DecisionBrief, office: str) -> str:
     stand_in = brief.stand_in if office == "chair" else None
     if stand_in is not None and stand_in.person:
         return "stand-in"
-    if seats and all(seat.voted_elsewhere for seat in seats):
-        return "voted-elsewhere"
     if not seats or not all(seat.recused for seat in seats):
         return "in-person" if in_person else "office"
     if not in_person and any(seat.awaits_alternate for seat in seats):

@@ -29,9 +29,8 @@ def ballot_void(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell a member that their vote no longer counts, and why, or that their deputy's does not."""
     if (deputy := text_of(data, "deputy")) and brief.reader is not None and brief.reader.person.id != deputy:
         lead = words.say("void-deputy", who=by_names(brief, [deputy], words))
-        return compose_about(
-            brief, words, lead, words.say("void-over-limit"), *(to_answer(brief, words) if can_vote(brief) else ())
-        )
+        reason = words.say("void-departed" if text_of(data, "why") == "departed" else "void-over-limit")
+        return compose_about(brief, words, lead, reason, *(to_answer(brief, words) if can_vote(brief) else ()))
     return compose_about(
         brief,
         words,

@@ -6,20 +6,23 @@ from datetime import timedelta
 
 import pytest
 
+from bot.rules.facts.record import Choice
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.minutes.minutes import is_approval_unchecked
-from bot.services.people.at_meeting import load_meeting
+from bot.services.people.at_meeting import list_notified_seats, load_meeting
 from bot.services.read_models.attendance import AttendanceQuery, attendance
 from bot.services.read_models.documents import Document, DocumentQuery, document
 from tests.support.services import meeting_world as m
+from tests.support.services.alternates import naming
 from tests.support.services.bodies.boards import ANN, BOB, CAT, DAN, EVE, MEMBERS, ask, make_board, sweep
+from tests.support.services.corrections.correcting import confirm
 from tests.support.services.deciding import adopt
 from tests.support.services.inbox import Inbox
 from tests.support.services.past_meeting_world import read_minutes
 from tests.support.services.secrecy.months import accepted
-from tests.support.services.world import COLLEAGUE, FILL, PEOPLE, SEATS, SECRETARY, terms_data
+from tests.support.services.world import ATTENDING, COLLEAGUE, FILL, PEOPLE, SEATS, SECRETARY, terms_data
 from tests.support.services.write_up_world import answer, audit, enter_motion, finish_meeting, get_result
 
 TRUSTEE = "role:trustee-1"
@@ -118,25 +121,161 @@ async def test_what_depends_on_the_departure_needs_a_second_person(world, tmp_pa
     if waits:
         assert await get_result(world, motion) == ("undetermined", "confirmation")
         (request,) = await Inbox(world, "confirmation-request", "write-up-request").texts(ANN)
-        assert "whose departure was entered after the meeting" in request
+        assert "whose departure was entered late" in request
         accepted(await answer(world, ANN, motion))
     assert await get_result(world, motion) == ("carried",)
     assert await audit(world, tmp_path) == ""
 
 
-@pytest.mark.parametrize("is_closed", [True, False])
-async def test_a_meeting_that_was_already_entered_keeps_its_members(world, is_closed):
+async def test_a_meeting_that_has_closed_keeps_its_members(world):
     meeting, days = await hold(world)
     await write_up(world, meeting, *MEMBERS)
     motion = await enter_motion(world, meeting)
-    if is_closed:
-        await finish_meeting(world, meeting)
-    before = is_closed and await read_minutes(world, meeting), (await world.brief(motion)).outcome
+    await finish_meeting(world, meeting)
+    before = await read_minutes(world, meeting), (await world.brief(motion)).outcome
     await sweep(world)
     await resign(world, EVE, since=days[-1])
     accepted(await ask(world, COLLEAGUE, TRUSTEE, since=days[-1]))
     assert await read_members(world, meeting) == await read_register(world) == set(MEMBERS[:5])
-    assert (is_closed and await read_minutes(world, meeting), (await world.brief(motion)).outcome) == before
+    assert (await read_minutes(world, meeting), (await world.brief(motion)).outcome) == before
+
+
+async def read_count(world, motion):
+    outcome = (await world.brief(motion)).outcome
+    return (*await get_result(world, motion), outcome.votes_for, outcome.present)
+
+
+@pytest.mark.parametrize("has_successor", [True, False])
+async def test_a_write_up_that_has_begun_leaves_the_leaver_out_throughout(world, tmp_path, has_successor):
+    meeting, days = await hold(world)
+    await write_up(world, meeting, *MEMBERS)
+    first = await enter_motion(world, meeting)
+    await sweep(world)
+    await resign(world, EVE, since=days[-1])
+    if has_successor:
+        accepted(await ask(world, COLLEAGUE, TRUSTEE, since=days[-1]))
+    await sweep(world)
+    second = await enter_motion(world, meeting, 1)
+    await finish_meeting(world, meeting)
+    assert [await read_count(world, motion) for motion in (first, second)] == [("carried", 4, 4)] * 2
+    members = {ANN, BOB, CAT, DAN} | ({COLLEAGUE} if has_successor else set())
+    assert await read_members(world, meeting) == await read_register(world) == members
+    assert f"Person {DAN}" in str(await read_minutes(world, meeting))
+    assert EVE not in {stay.person for stay in (await m.look(world, meeting)).attendance.stays}
+    assert await audit(world, tmp_path) == ""
+
+
+async def enter_close_motion(world):
+    """Write up a motion that is carried by three to two, with Eve in favour. Then record that she had left."""
+    meeting, days = await hold(world)
+    await write_up(world, meeting, *MEMBERS)
+    motion = await enter_motion(world, meeting, against=("trustee-2", "trustee-3"))
+    await sweep(world)
+    await resign(world, EVE, since=days[-1])
+    await sweep(world)
+    return meeting, motion, days
+
+
+async def test_a_result_that_was_already_entered_waits_for_a_second_person(world, tmp_path):
+    meeting, motion, _ = await enter_close_motion(world)
+    assert await get_result(world, motion) == ("undetermined", "confirmation")
+    assert await read_count(world, await enter_motion(world, meeting, 1)) == ("carried", 4, 4)
+    assert await audit(world, tmp_path) == ""
+    (request,) = await Inbox(world, "correction-request").texts(ANN)
+    assert "had left before the meeting" in request
+    accepted(await confirm(world, meeting, ANN))
+    outcome = (await world.brief(motion)).outcome
+    assert (outcome.result, outcome.votes_for, outcome.votes_against) == (
+        "undetermined",
+        2,
+        2,
+    )  # The tie decides nothing.
+    assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize("was_confirmed", [True, False])
+async def test_undoing_the_departure_restores_what_the_meeting_decided(world, tmp_path, was_confirmed):
+    meeting, motion, days = await enter_close_motion(world)
+    if was_confirmed:
+        accepted(await confirm(world, meeting, ANN))
+    accepted(await ask(world, EVE, TRUSTEE, since=days[-1]))
+    if was_confirmed:
+        accepted(await confirm(world, meeting, ANN))
+    await sweep(world)
+    assert await read_count(world, motion) == ("carried", 3, 5)
+    assert await read_count(world, await enter_motion(world, meeting, 1)) == ("carried", 5, 5)
+    await finish_meeting(world, meeting)
+    assert await read_members(world, meeting) == set(MEMBERS[:5])
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_a_departure_applies_to_the_open_motion_of_a_meeting_under_way(world, tmp_path):
+    await adopt(world, terms_data(), seats=PEOPLE, fill=FILL, meetings=())
+    meeting = await m.gathered(world, SEATS)
+    motion = accepted(await m.put(world, meeting, decision_class="financial", amount="£6,000")).decision
+    await world.votes(motion, SEATS[:9])
+    await world.votes(motion, SEATS[9:], Choice.AGAINST)
+    await sweep(world)
+    await resign(world, PEOPLE["dental"], "seat:dental", until="2026-12-01")
+    accepted(await m.close(world, motion))
+    assert await get_result(world, motion) == ("undetermined", "confirmation")
+    accepted(await answer(world, "lead", motion))
+    outcome = (await world.brief(motion)).outcome
+    assert (outcome.result, outcome.votes_for, outcome.needed, outcome.base) == ("lost", 8, 9, 11)
+    await finish_meeting(world, meeting)
+    assert PEOPLE["dental"] not in await read_register(world)
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_a_former_members_proxy_is_taken_out_of_a_motion_that_was_already_entered(world, tmp_path):
+    await adopt(world, terms_data(), seats=PEOPLE, fill=FILL, meetings=())
+    accepted(await naming.answer(world, await naming.lodge(world, instruction=Choice.FOR), "gp"))
+    meeting = await m.gathered(world, [seat for seat in SEATS if seat != "dental"])
+    motion = await enter_motion(world, meeting, decision_class="ordinary", amount="")
+    assert (await world.brief(motion)).outcome.votes_for == 12
+    await sweep(world)
+    await resign(world, PEOPLE["dental"], "seat:dental", until="2026-12-01")
+    outcome = (await world.brief(motion)).outcome
+    assert (outcome.votes_for, outcome.needed, outcome.base) == (11, 6, 11)
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_a_ratification_that_was_already_entered_is_counted_again(world, tmp_path):
+    await adopt(world, terms_data(), seats=PEOPLE, fill=FILL, meetings=())
+    vote = await world.opened(decision_class="ordinary", amount="")
+    await world.votes(vote, SEATS)
+    await world.close(vote)
+    meeting = await m.called(world, kind="ordinary", date="2026-12-16")
+    world.now = m.HELD + timedelta(days=20)
+    await write_up(world, meeting, *(PEOPLE[seat] for seat in SEATS[:9]))
+    count = {"against": tuple(SEATS[7:9]), "declared": "Asked aloud."}
+    accepted(await world.do(ratify, Ratify, SECRETARY, decision=vote, ratified=True, **count))
+    await sweep(world)
+    await resign(world, PEOPLE["dental"], "seat:dental", until="2026-12-15")
+
+    async def read_answer():
+        answered = (await world.look(lambda tx: tx.ratification(vote))).vote
+        return len(answered.present), len(answered.against), answered.not_voting, answered.vacant
+
+    assert await read_answer() == (8, 2, (), ("dental",))
+    assert await get_result(world, vote) == ("carried",)  # Six of 11 is still a majority.
+    await sweep(world)
+    accepted(await ask(world, PEOPLE["dental"], "seat:dental", since="2026-12-16", outgoing=""))
+    assert await read_answer() == (9, 2, (), ())
+    assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize(("last_day", "is_deputy"), [("2026-12-15", False), ("2026-12-16", True)])
+@pytest.mark.parametrize("scope", ["period", "meeting", "standing"])
+async def test_a_deputy_who_had_left_is_not_the_members_deputy_at_the_meeting(world, scope, last_day, is_deputy):
+    await adopt(world, terms_data(), seats=PEOPLE, fill=FILL, meetings=())
+    meeting, deputy = await m.called(world, kind="ordinary", date="2026-12-16"), ATTENDING["finance"]
+    when = {"period": {"last": "2027-01-31"}, "meeting": {"meeting": meeting}, "standing": {}}[scope]
+    accepted(await naming.answer(world, await naming.name(world, person=deputy, scope=scope, **when), deputy))
+    world.now = m.HELD + timedelta(days=20)
+    await resign(world, deputy, "attendee:finance", until=last_day)
+    seats = await world.look(lambda tx: list_notified_seats(tx, load_meeting(tx, meeting, lock=False), deputy))
+    assert set(seats) == ({"dental"} if is_deputy else set())
 
 
 @pytest.mark.parametrize(("in_favour", "waits"), [(6, True), (7, False)])

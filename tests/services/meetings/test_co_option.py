@@ -121,10 +121,10 @@ async def test_that_meeting_does_not_count_towards_losing_a_vote(world):
     assert set(lapsed.voteless) == set(SEATS) - {"lead", VACANT, *PRESENT}
 
 
-async def test_backdating_neither_unseats_a_member_nor_changes_a_closed_meeting(world):
+async def test_backdating_replaces_a_member_at_an_open_meeting_but_not_at_a_closed_one(world):
     meeting = await start(world, LATER)
     await co_opt(world, seat="gp")
-    assert (await look(world, meeting)).holders["gp"] == PEOPLE["gp"]
+    assert (await look(world, meeting)).holders["gp"] == COLLEAGUE
     await finish_meeting(world, meeting)
     await co_opt(world)
     assert (await look(world, meeting)).holders[VACANT] is None

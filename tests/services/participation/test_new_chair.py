@@ -12,6 +12,7 @@ from tests.services.participation.helpers.declared_in_error import assert_verifi
 from tests.services.participation.helpers.leaving import seat_person
 from tests.services.votes.helpers.one_vote import acts
 from tests.services.votes.helpers.proxy_votes import give
+from tests.support.services.bodies.boards import elect, sweep
 from tests.support.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY, refused
 from tests.support.views.reading import read
 
@@ -69,12 +70,25 @@ async def test_an_interest_declared_in_the_old_role_applies_to_the_vote_as_chair
     assert await read_result(world, decision) == "inquorate"
 
 
-async def test_a_new_chair_who_had_already_voted_is_told_why_the_vote_is_not_quorate(world):
+@pytest.mark.parametrize(("has_voted", "result"), [(True, "carried"), (False, "inquorate")])
+@pytest.mark.parametrize("outgoing", ["leaves", "stays"])
+async def test_the_quorum_asks_whether_the_new_chair_took_part(world, tmp_path, outgoing, has_voted, result):
+    decision = await world.opened()
+    await world.votes(decision, ["gp", *OTHERS] if has_voted else OTHERS)
+    await elect(world, GP, "seat:lead", outgoing=outgoing)
+    details = "\n".join(read(render_details(await world.brief(decision, GP), words())["blocks"]))
+    assert ("Not quorate" in details) is not has_voted
+    assert await read_result(world, decision) == result
+    await sweep(world)
+    await elect(world, PEOPLE["dental"], "seat:lead", outgoing="leaves")
+    assert (await world.brief(decision)).outcome.result == result
+    await assert_verifies(world, tmp_path)
+
+
+async def test_someone_who_becomes_chair_after_the_close_does_not_make_it_quorate(world, tmp_path):
     decision = await world.opened()
     await world.votes(decision, ["gp", *OTHERS])
+    await world.close(decision)
     await seat_person(world, "lead", GP)
-    assert (await world.vote(decision, "gp")).seat == "gp"
-    details = "\n".join(read(render_details(await world.brief(decision, GP), words())["blocks"]))
-    assert "the Lead voted in another role" in details
-    assert "Yet to vote" not in details
-    assert await read_result(world, decision) == "inquorate"
+    assert (await world.brief(decision)).outcome.result == "inquorate"
+    await assert_verifies(world, tmp_path)
