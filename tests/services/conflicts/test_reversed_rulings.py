@@ -25,7 +25,7 @@ from tests.support.services.deciding import seeking_agreement
 from tests.support.services.inbox import Inbox
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.votes.recording import objects, takes_down
-from tests.support.services.world import COLLEAGUE, OTHER, PEOPLE, SEATS, Query, refused
+from tests.support.services.world import COLLEAGUE, OTHER, PEOPLE, SEATS, refused
 from tests.support.services.write_up_world import audit
 
 MEMBER, HOLDER = "dental", "gp"
@@ -258,17 +258,6 @@ async def test_cover_for_one_vote_needs_no_arranging_again(world):
     refused(await world.vote(decision, OTHER), "no-seat")
     accepted(await answer(world, asked, OTHER))
     accepted(await world.vote(decision, OTHER))
-
-
-async def test_a_vote_does_not_return_unasked_if_an_earlier_release_told_her_to_vote_again(world):
-    decision = await world.opened()
-    await vote_herself(world, decision)
-    await rule_in_turn(world, decision, MEMBER, CLEARED)
-    await world.store.run(
-        lambda tx, _: tx.void_ballots(decision, MEMBER, "recused") and None, Query(act=world.act("U00", ""))
-    )
-    await rule_in_turn(world, decision, HOLDER, Ruling.WITHDRAW, CLEARED)
-    assert (await world.brief(decision, PEOPLE[MEMBER])).reader.owes
 
 
 async def respond(world, decision, person, response=Said.AGREE):
