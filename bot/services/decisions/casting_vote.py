@@ -26,6 +26,7 @@ from bot.services.record.rules_input import load_facts
 from bot.services.record.status_facts import is_awaiting_chair, wants_confirmation
 from bot.services.record.ties import (
     compute_casting_deadline,
+    find_casting_deadline,
     find_casting_end,
     find_casting_voter,
     is_awaiting_ruling,
@@ -209,9 +210,11 @@ def _load_waiting_tie(tx: Transaction, decision: Decision) -> DecisionFacts | No
 
 def _ask_or_end(tx: Transaction, facts: DecisionFacts, now: datetime, *, announced: bool) -> bool:
     """Ask for the casting vote on a waiting tie, or end the tie and return True."""
-    decision = facts.decision
+    decision, deadline = facts.decision, find_casting_deadline(tx, facts)
+    if deadline is not None and deadline != decision.casting_until:
+        tx.update_decision(decision.id, casting_until=deadline)
     if (why := find_casting_end(tx, facts, now)) is not None:
-        end_tie(tx, facts, why, min(now, decision.casting_until or now))
+        end_tie(tx, facts, why, min(now, deadline or now))
         return True
     if not opened_again(tx, decision) and (voter := find_casting_voter(tx, facts)) is not None:
         send_request(tx, "casting-request", decision, [voter.person])

@@ -65,6 +65,7 @@ from bot.services.record.spending import find_spending_status, list_commitments
 from bot.services.record.spending_reports import with_cost
 from bot.services.record.status_facts import is_ratification_unannounced, is_unannounced, read_status
 from bot.services.record.ties import (
+    find_casting_deadline,
     find_casting_end,
     find_casting_voter,
     has_casting_passed,
@@ -322,7 +323,7 @@ def _describe_casting(tx: Transaction, facts: DecisionFacts, outcome: Outcome | 
     voter = find_casting_voter(tx, facts) if find_casting_end(tx, facts, now) is None else None
     return {
         "casting_by": voter.person if voter else "",
-        "casting_until": facts.decision.casting_until,
+        "casting_until": find_casting_deadline(tx, facts),
         "is_casting_on_hold": voter is not None and is_awaiting_ruling(tx, facts, voter),
         "casting_held_by": _list_held_by(facts, voter),
     }

@@ -263,6 +263,24 @@ def compute_casting_deadline(tx: Transaction, facts: DecisionFacts, now: datetim
     return dispersal if closed_at < dispersal else closed_at + TOGETHER
 
 
+def find_casting_deadline(tx: Transaction, facts: DecisionFacts) -> datetime | None:
+    """Return when a casting vote that has been requested lapses.
+
+    Between meetings it does not lapse while it waits for a ruling, and that ruling starts its time again.
+    """
+    deadline = facts.decision.casting_until
+    if deadline is None or facts.room is not None or not (interests := list_decision_interests(tx, facts.decision)):
+        return deadline
+    if (voter := find_casting_voter(tx, facts)) is None:
+        return deadline
+    if is_awaiting_ruling(tx, facts, voter):
+        return None
+    officers = [officer.person for officer in _list_between_meetings(tx, facts)]
+    people = officers[: officers.index(voter.person) + 1]
+    rulings = (interest.ruled_at for interest in interests if interest.declared_by in people)
+    return max([deadline, *(compute_casting_deadline(tx, facts, at) for at in rulings if at is not None)])
+
+
 def find_casting_end(tx: Transaction, facts: DecisionFacts, now: datetime) -> CastingEnd | None:
     """Return why a waiting tie must end now without a casting vote, or None if it keeps waiting.
 
@@ -270,7 +288,7 @@ def find_casting_end(tx: Transaction, facts: DecisionFacts, now: datetime) -> Ca
     """
     if opened_again(tx, facts.decision):
         return None
-    deadline = facts.decision.casting_until
+    deadline = find_casting_deadline(tx, facts)
     if deadline is None and facts.room is not None and facts.decision.edition > FOURTH_EDITION:
         deadline = compute_casting_deadline(tx, facts, now)  # It lapses even if it has not been requested.
     if deadline is not None and (now >= deadline or (facts.room is not None and _is_over(tx, facts.room))):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 
 import pytest
 
@@ -11,6 +11,7 @@ from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_o
 from bot.services.console.commands import SetProgress, change_progress
 from bot.services.console.reading import read_console
 from bot.services.console.steps import Stage
+from bot.services.decisions.casting_vote import EndTie, end_due_tie
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.explanation import VerifyQuery, verify
@@ -165,11 +166,34 @@ async def test_a_tie_that_includes_a_barred_vote_offers_a_new_vote_instead_of_ca
     held_to_the_log.clear()
 
 
-async def test_a_casting_vote_that_lapses_for_want_of_a_ruling_is_not_put_down_to_the_chair(world):
-    decision, _ = await tie_with_unruled_interest(world, "lead")
+@pytest.mark.parametrize(("delay", "outcome"), [(-timedelta(seconds=1), "carried"), (timedelta(), "lost")])
+async def test_between_meetings_the_time_for_a_casting_vote_runs_from_the_ruling_that_it_waited_for(
+    world, delay, outcome
+):
+    decision, conflict = await tie_with_unruled_interest(world, "lead")
+    world.now = datetime(2026, 12, 14, 10, tzinfo=UTC)  # It was requested on 1 December.
+    assert not await world.store.run(end_due_tie, EndTie(act=world.act("", ""), decision=decision))
+    refused(await gives(world, decision), "casting-awaits-ruling")
+    assert "8 Dec" not in result(await world.brief(decision), words()).text
+    await rule(world, conflict, Ruling.TAKE_PART, who="gp")
+    assert "Mon 21 Dec" in str(casting_request(await world.brief(decision, CHAIR), {}, words()))
+    assert "casting" in await list_tasks(world, CHAIR)
+    world.now = datetime(2026, 12, 22, tzinfo=UTC) + delay
+    await gives(world, decision)
+    assert (await world.brief(decision)).outcome.result == outcome
+    assert (await world.ask(verify, VerifyQuery, "")).problems == ()
+
+
+async def test_a_meetings_casting_vote_that_lapses_for_want_of_a_ruling_is_not_put_down_to_the_chair(world):
+    meeting = await planning.planning_group(world)
+    decision = (await put(world, meeting, by=planning.CHAIR)).decision
+    await declare(world, decision, planning.CHAIR)
+    for seat, choice in (("director-of-social-services", Choice.FOR), ("cluster-lead", Choice.AGAINST)):
+        await world.vote(decision, planning.PCPG[seat], choice)
+    await close(world, decision, planning.CHAIR)
     world.now += timedelta(days=14)
-    refused(await gives(world, decision), "casting-ended")
-    brief = await world.brief(decision, VICE)
+    refused(await gives(world, decision, planning.CHAIR), "casting-ended")
+    brief = await world.brief(decision, planning.VICE)
     assert "lapsed while it waited for a ruling" in result(brief, words()).text
     assert "would not change the result" not in str(explanation(brief, words()))
     request = (await world.parcels("conflict-ruling"))[-1]
