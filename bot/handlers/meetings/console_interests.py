@@ -20,7 +20,7 @@ from bot.rules.facts.record import Ruling
 from bot.services.conflicts.declaration_options import DeclarationQuery
 from bot.services.conflicts.recording import InterestRecorded, RecordInterest, record_interest
 from bot.services.console.commands import AskToDeclare, ask_to_declare
-from bot.services.corrections.drafts import CorrectionsSaved
+from bot.services.corrections.drafts import CorrectionsSaved, Drafted
 from bot.services.corrections.interest_changes import ChangeRecordedInterest, change_recorded_interest
 from bot.services.corrections.late_entries import BackdateInterest
 from bot.text import person
@@ -61,6 +61,8 @@ async def _submit_when(desk: HandlerContext, tap: Interaction) -> Answer:
     reason = (await desk.words(tap)).say("console-when-before.reason")
     command = BackdateInterest(act=tap.act, item=item, person=member, reason=reason)
     result = await desk.run(backdate_interest_and_store, command)
+    if isinstance(result, Drafted):
+        return await respond_to_draft(desk, tap, result, result.meeting)
     is_waiting = isinstance(result, CorrectionsSaved) and result.is_waiting
     key = "console-interest-done.to-confirm" if is_waiting else "console-interest-done.recounted"
     return await respond_to_meeting_form(desk, tap, result, key, who=person(member))

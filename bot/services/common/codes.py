@@ -61,6 +61,7 @@ AT_MEETINGS: Mapping[str, str] = {
     "supporter-twice": "The proposer was also named as a seconder.",
     "interest-recorded-already": "The member has an interest in the item, whose ruling the actor can't record.",
     "what-happened-unsaid": "Where members decide for themselves, a recorded interest must say what the member did.",
+    "no-one-votes-instead": "A deputy can vote instead only of a member, and only if the terms give deputies a vote.",
     "interest-needs-member": "No one but its recorder could rule on an interest, so the member must declare it.",
     "interest-in-vote-already": "The member already has a declaration on this vote, so no other can be recorded.",
     "declares-in-person": "Where members decide for themselves, only the member can make this declaration now.",

@@ -6,9 +6,12 @@ import json
 from dataclasses import dataclass, replace
 from datetime import datetime
 
+from bot.rules.conduct.acting import can_deputies_vote
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Ruling
 from bot.rules.terms.interests import NOT_DESCRIBED, UNSTATED
+from bot.rules.terms.parts import Terms
+from bot.services.alternates.seat_returns import follow_rulings
 from bot.services.common.fields import FieldErrors, clean_text
 from bot.services.common.interest_receipts import discard_receipts, is_unsent
 from bot.services.common.refusals import refuse_unknown
@@ -24,6 +27,7 @@ from bot.services.people.at_meeting import unfit_at
 from bot.services.people.bars import find_bar, is_lifting, list_lifters
 from bot.services.people.confidence import is_item_hidden
 from bot.services.people.item_rulings import find_heading_entry, list_part_entries
+from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.presiding import Presiding, choose_ruler
 from bot.services.people.ruling_requests import describe_item_request
@@ -93,6 +97,8 @@ def record_interest(tx: Transaction, command: RecordInterest) -> InterestRecorde
     lifted = _map_lifted(tx, subject, entry, ruling) if earlier else {}
     subject.apply_ruling(entry, ruling, ruler)
     record_ruling(tx, subject.record, entry, ruling, by=ruler, lifted=lifted)
+    if Ruling.SEND_ALTERNATE in (ruling, entry.ruling):
+        follow_rulings(tx, subject.record.body)
     discard_receipts(tx, entry)
     queue_interest_receipts(tx, subject, replace(entry, ruling=ruling, ruled_by=ruler), can_wait=can_wait)
     is_late = ruling.recuses and any(motion.outcome for motion in list_governed_motions(tx, subject.record))
@@ -153,6 +159,19 @@ def _check_fields(subject: ItemSubject, command: RecordInterest) -> dict[str, Fi
         return {"member": Finding(code="supporter-not-there", met=False, reading="entry")}
     if command.ruling is None and subject.terms.conflicts.members_decide:
         return {"ruling": Finding(code="what-happened-unsaid", met=False, reading="entry")}
+    return check_recorded_ruling(meeting, command.person, command.ruling)
+
+
+def list_recordable_rulings(terms: Terms) -> tuple[Ruling, ...]:
+    """Return the answers to "What happened?" about an interest that was declared in the room."""
+    rulings = (Ruling.TAKE_PART, Ruling.SPEAK, Ruling.WITHDRAW)
+    return (*rulings, Ruling.SEND_ALTERNATE) if can_deputies_vote(terms) else rulings
+
+
+def check_recorded_ruling(meeting: MeetingFacts, person: str, ruling: Ruling | None) -> dict[str, Finding]:
+    """Return the errors by form field. A deputy can vote only instead of a member, and not of another deputy."""
+    if ruling is Ruling.SEND_ALTERNATE and not (can_deputies_vote(meeting.terms) and meeting.seats_of(person)):
+        return {"ruling": Finding(code="no-one-votes-instead", met=False, reading="entry")}
     return {}
 
 

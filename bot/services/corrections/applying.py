@@ -22,6 +22,7 @@ from bot.services.corrections.motions import Poll, is_reworded, recount_motion, 
 from bot.services.corrections.objections import list_objections, list_overridden
 from bot.services.corrections.proxies import add_proxy_edits
 from bot.services.corrections.ratifications import Question, list_questions, recount_ratification
+from bot.services.corrections.ruled_deputies import follow_corrected_rulings, map_replacements
 from bot.services.corrections.timeline import correct_chair, find_chair, load_timeline
 from bot.services.decisions.amounts import money_named
 from bot.services.matters.interests import has_interest
@@ -98,6 +99,7 @@ def apply_corrections(tx: Transaction, held: Meeting, corrections: Sequence[Reco
     extended = timeline.add_items(
         {row.item.id: row.at for row in questions if row.item and row.decision.id in answering}
     )
+    replacements = map_replacements(tx, meeting, timeline, corrections)
     put_back = []
     for correction in corrections:
         if isinstance(correction.change, AttendanceChange):
@@ -107,6 +109,7 @@ def apply_corrections(tx: Transaction, held: Meeting, corrections: Sequence[Reco
         lifted_by = next((person for person in agreed if person in rulers.get(correction.id, ())), "")
         items = extended if isinstance(correction.change, ChairChange) else timeline
         _apply_change(tx, meeting, items, correction, edits, lifted_by=lifted_by)
+    put_back += follow_corrected_rulings(tx, meeting, timeline, replacements, corrections)
     put_back += _seat_for_answers(tx, meeting, extended, answering)
     _mark_recorded_votes(tx, held.id, [correction.change for correction in corrections])
     moved = {c.change.person for c in corrections if isinstance(c.change, AttendanceChange | InterestChange)}

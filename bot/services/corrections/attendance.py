@@ -53,11 +53,11 @@ def correct_attendance(
     regained = map_regained_cover(tx, meeting, timeline, change, attended)
     _replace_entries(tx, meeting, timeline, change, correction, attended=attended, displaced=displaced)
     for seat, kept in _follow_own_line(meeting, change, before, attended, regained).items():
-        _replace_cover(tx, meeting, timeline, replace(change, seat=seat), correction, items=kept)
+        replace_cover(tx, meeting, timeline, replace(change, seat=seat), correction, items=kept)
     gained = [item for item in attended if item not in before.get(change.seat, ())]
     ruled = map_ruled_cover(tx, meeting, timeline, change, gained)
     for (seat, deputy), items in ruled.items():
-        _replace_cover(tx, meeting, timeline, replace(change, seat=seat, person=deputy), correction, items=items)
+        replace_cover(tx, meeting, timeline, replace(change, seat=seat, person=deputy), correction, items=items)
     if ONWARDS in gained and not is_cover(meeting, change.seat, change.person):
         follow_rulings(tx, meeting.body.id)
     people = dict.fromkeys(entry.person for entry in displaced.values())
@@ -80,11 +80,11 @@ def store_seat_changes(
             items.append(item)
             seated.append((seat, deputy))
         line = AttendanceChange(seat=seat, person=deputy, state=PresenceState.ACTING)
-        _replace_cover(tx, meeting, timeline, line, correction, items=items)
+        replace_cover(tx, meeting, timeline, line, correction, items=items)
     return seated
 
 
-def _replace_cover(
+def replace_cover(
     tx: Transaction,
     meeting: MeetingFacts,
     timeline: Timeline,
@@ -98,6 +98,26 @@ def _replace_cover(
     others = tuple(item for item in timeline.items if items and item not in (*items, ONWARDS))
     cover = replace(line, state=state, missed=others)
     _replace_entries(tx, meeting, timeline, cover, correction, attended=items, displaced={})
+
+
+def add_attending(
+    tx: Transaction,
+    meeting: MeetingFacts,
+    timeline: Timeline,
+    deputy: str,
+    correction: RecordCorrection,
+    *,
+    items: Collection[str],
+) -> None:
+    """Keep a deputy in the room for items on which they lose a seat, if they are on the list in no other way."""
+    places = timeline.map_attended(list_history(tx, meeting.meeting.id), deputy)
+    own = {seat: attended for seat, attended in places.items() if not is_cover(meeting, seat, deputy)}
+    if own.keys() - {""} or set(items) <= set(own.get("", ())):
+        return
+    attended = {*own.get("", ()), *items}
+    missed = tuple(item for item in timeline.items if item not in (*attended, ONWARDS))
+    line = AttendanceChange(seat="", person=deputy, state=PresenceState.ATTENDING, missed=missed)
+    _replace_entries(tx, meeting, timeline, line, correction, attended=attended, displaced={})
 
 
 def _follow_own_line(

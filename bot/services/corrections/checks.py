@@ -10,8 +10,10 @@ from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel, Ruling
 from bot.rules.terms.interests import KINDS
 from bot.services.agenda.order import is_listed
+from bot.services.alternates.seat_returns import is_replaced
 from bot.services.common.fields import REASON_LIMIT, check_words
 from bot.services.common.permissions import not_met
+from bot.services.conflicts.recording import check_recorded_ruling
 from bot.services.corrections.applying import list_taken_order
 from bot.services.corrections.interests import find_seat, list_declared
 from bot.services.corrections.options import list_attendance, list_business, list_open_items
@@ -57,6 +59,8 @@ def check_change(tx: Transaction, meeting: MeetingFacts, change: Change) -> _Err
         case InterestChange():
             seat = find_seat(tx, meeting, change.person)
             errors = _check_interest(tx, meeting, change) or _check_open_votes(tx, meeting, "member", seat)
+            if not errors and (finding := check_seat_can_pass(tx, meeting, change)):
+                return {"ruling": finding}
             return errors or _check_linked_votes(tx, meeting, change, seat)
         case ResultChange():
             return _check_result(tx, meeting, change)
@@ -104,6 +108,17 @@ def _check_open_votes(tx: Transaction, meeting: MeetingFacts, field: str, seat: 
     return {}
 
 
+def check_seat_can_pass(tx: Transaction, meeting: MeetingFacts, change: InterestChange) -> Finding | None:
+    """No seat passes to or from a deputy during a vote, so a change that would do that must wait until it closes."""
+    related = add_related(tx.items(meeting.meeting.id), [change.item])
+    for vote in open_at(tx, meeting.meeting.id):
+        tabled = tx.tabled(vote.id)
+        is_passing = change.ruling is Ruling.SEND_ALTERNATE or is_replaced(tx, change.item, change.person)
+        if is_passing and tabled is not None and tabled.item in related:
+            return not_met(meeting.terms, "vote-still-open", "meeting", ref=vote.ref)
+    return None
+
+
 def _check_linked_votes(tx: Transaction, meeting: MeetingFacts, change: InterestChange, seat: str) -> _Errors:
     """While a meeting is open, a ruling also reaches any vote on the same matter that is being taken outside it."""
     item = tx.item(change.item)
@@ -147,8 +162,10 @@ def _check_interest(tx: Transaction, meeting: MeetingFacts, change: InterestChan
         or is_item_hidden(tx, item.id, tx.act.person)
     ):
         return _error("item", "correction-not-listed")
-    if not find_seat(tx, meeting, change.person) or change.ruling is Ruling.SEND_ALTERNATE:
+    if not find_seat(tx, meeting, change.person):
         return _error("member", "correction-not-listed")
+    if errors := check_recorded_ruling(meeting, change.person, change.ruling):
+        return errors
     entries = list_declared(tx, item, change.person)
     own = {entry.id for entry in entries}
     if (change.ruling is None or change.nature) and any(entry.interest not in {None, *own} for entry in entries):

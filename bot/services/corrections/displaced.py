@@ -90,13 +90,13 @@ def map_ruled_cover(
         busy = {item for place, items in places.items() if is_cover(meeting, place, deputy) for item in items}
         together = (own - busy).intersection(gained, timeline.map_attended(history, member).get(seat, ()))
         free = (item for item in together if filled.isdisjoint({(seat, item), (deputy, item)}))
-        if items := [item for item in free if _can_vote_instead(tx, timeline, item, member, deputy)]:
+        if items := [item for item in free if can_vote_instead(tx, timeline, item, member, deputy)]:
             ruled[seat, deputy] = [*places.get(seat, ()), *items]
             filled |= {(taken, item) for taken in (seat, deputy) for item in items}
     return ruled
 
 
-def _can_vote_instead(tx: Transaction, timeline: Timeline, item_id: str, member: str, deputy: str) -> bool:
+def can_vote_instead(tx: Transaction, timeline: Timeline, item_id: str, member: str, deputy: str) -> bool:
     if (item := tx.item(item_id)) is None:
         return False
     interests = list_item_interests(tx, item, (item.motion_covers or "").split())

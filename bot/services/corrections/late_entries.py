@@ -9,22 +9,25 @@ from bot.rules.facts.findings import Refusal
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.corrections.applying import preview_corrections
-from bot.services.corrections.drafts import CorrectionsSaved, build_draft
+from bot.services.corrections.checks import check_seat_can_pass
+from bot.services.corrections.drafts import CorrectionsSaved, Drafted, build_draft, list_missing, store_draft
 from bot.services.corrections.interests import list_declared
 from bot.services.corrections.timeline import list_entries
 from bot.services.corrections.waiting import enter_corrections, list_waiting
 from bot.services.meetings.attendance import noted
 from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
+from bot.services.record.ratification_roll import load_as_held
 from storage.facts import PresenceState
 from storage.facts.record_corrections import AttendanceChange, InterestChange, RecordCorrection
 
 if TYPE_CHECKING:
+    from bot.services.common.fields import FieldErrors
     from bot.services.meetings.attendance import Noted
     from bot.services.minutes.stored import StoreCopies
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.facts import Act
-    from storage.facts.record_corrections import Change
+    from storage.facts.record_corrections import Change, Preview
     from storage.transaction import Transaction
 
 
@@ -50,8 +53,11 @@ class BackdateArrivals:
 
 def backdate_interest(
     tx: Transaction, command: BackdateInterest, store_copies: StoreCopies | None = None
-) -> CorrectionsSaved | Refusal:
-    """Count an item's motions again without a member who is ruled out of it."""
+) -> CorrectionsSaved | Drafted | Refusal | FieldErrors:
+    """Count an item's motions again without a member who is ruled out of it.
+
+    If that needs the vote of a deputy who took their place, it is only drafted until that vote is given.
+    """
     item = tx.item(command.item)
     meeting = load_meeting(tx, item.meeting) if item else None
     if item is None or meeting is None or is_item_hidden(tx, item.id, tx.act.person):
@@ -61,7 +67,12 @@ def backdate_interest(
     ruling = next((entry.ruling for entry in list_declared(tx, item, command.person)), None)
     if ruling is None or not ruling.recuses:
         return refuse_unknown("step-changed")
-    draft = _make_draft(tx, meeting, InterestChange(item=item.id, person=command.person, ruling=ruling), command.reason)
+    change = InterestChange(item=item.id, person=command.person, ruling=ruling)
+    if finding := check_seat_can_pass(tx, meeting, change):
+        return refuse_at(tx, "item", finding, meeting)
+    draft = _make_draft(tx, meeting, change, command.reason)
+    if list_missing(tx, _preview(tx, meeting, [draft]), tx.act.person):
+        return store_draft(tx, load_as_held(tx, meeting.meeting), change, {})
     return CorrectionsSaved(meeting=item.meeting, is_waiting=enter_corrections(tx, meeting, [draft], store_copies))
 
 
@@ -93,12 +104,17 @@ def backdate_arrivals(
     return noted(tx, meeting)
 
 
-def _can_apply_now(tx: Transaction, meeting: MeetingFacts, drafts: list[RecordCorrection]) -> bool:
+def _preview(tx: Transaction, meeting: MeetingFacts, drafts: list[RecordCorrection]) -> Preview:
     for draft in drafts:
         tx.add_record_correction(draft)
     preview = preview_corrections(tx, meeting.meeting, drafts)
     for draft in drafts:
         tx.delete_draft_correction(draft.id)
+    return preview
+
+
+def _can_apply_now(tx: Transaction, meeting: MeetingFacts, drafts: list[RecordCorrection]) -> bool:
+    preview = _preview(tx, meeting, drafts)
     needs_more = preview.missing or preview.needs_second_person or preview.set_aside or preview.unchaired
     return not needs_more and not list_waiting(tx, meeting.meeting.id)
 

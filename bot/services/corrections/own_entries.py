@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from bot.services.agenda.declarations import answered_seats, declarations_item
 from bot.services.alternates.at_meetings import put_out, take_seat
 from bot.services.alternates.offers import nominations_for
+from bot.services.alternates.seat_returns import follow_rulings
 from bot.services.common.interest_receipts import discard_receipts, is_unsent
 from bot.services.conflicts.recording import queue_interest_receipts
 from bot.services.conflicts.subjects import load_item
@@ -77,6 +78,8 @@ def follow_entries(tx: Transaction, meeting_id: str, changes: Sequence[Change], 
         for seat in sorted({change.seat, *occupied}.intersection(meeting.holders)):
             _update_open_votes(tx, meeting, seat)
         restore_hands(tx, meeting_id, change.person)
+    if any(isinstance(change, InterestChange) for change in entries):
+        follow_rulings(tx, meeting.body.id)
     on_time = {change.person for change in entries if isinstance(change, InterestChange) or not change.missed}
     _include_in_declarations(tx, meeting, on_time)
     noted(tx, meeting)

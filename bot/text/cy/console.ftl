@@ -74,6 +74,7 @@ console-happened = Beth ddigwyddodd?
 console-happened-take-part = Cymerodd ran
 console-happened-speak = Arhosodd ond ni phleidleisiodd
 console-happened-withdraw = Gadawodd yr ystafell
+console-happened-send-alternate = Gadawodd yr ystafell, a phleidleisiodd { $alternate } yn lle’r aelod
 console-when-intro = Buddiant wedi’i gofnodi. Mae penderfyniad ar yr eitem hon eisoes.
 console-when = Pryd y gwnaethant gamu’n ôl?
 console-when-before = Cyn y penderfyniad

@@ -155,6 +155,7 @@ correct-not-departed = Nid oedd { $who } wedi gadael cyn y cyfarfod.
 correct-declared-take-part = Datganodd { $who } fuddiant, a chymerodd ran.
 correct-declared-speak = Datganodd { $who } fuddiant, ac arhosodd ond ni phleidleisiodd.
 correct-declared-withdraw = Datganodd { $who } fuddiant, a gadawodd yr ystafell.
+correct-declared-send-alternate = Datganodd { $who } fuddiant a gadawodd yr ystafell, a châi { $alternate } bleidleisio yn lle’r aelod.
 correct-declared-none = Ni ddatganodd { $who } fuddiant.
 correct-was-agreed = Cytunwyd ar hyn heb bleidlais.
 correct-was-recorded = Pleidlais wedi’i chofnodi oedd hon. Bydd pawb sy’n cael darllen yr eitem yn gweld sut y pleidleisiodd pob aelod.

@@ -770,6 +770,7 @@ finding-inquorate-on-item = Nid oes cworwm ar gyfer yr eitem hon heb y rhain ({ 
     .next = Gohiriwch yr eitem, neu diweddarwch y presenoldeb a rhowch gynnig arall arni.
 finding-supporter-not-there = Dewiswch aelod sy’n bresennol ac sy’n cael cymryd rhan yn yr eitem hon
 finding-what-happened-unsaid = Dewiswch beth wnaeth yr aelod
+finding-no-one-votes-instead = Dewiswch ateb arall. Ni chaiff neb bleidleisio yn lle’r person hwn
 finding-interest-recorded-already = Mae gan yr aelod hwn fuddiant yn yr eitem hon eisoes. Nodwch beth ddigwyddodd, neu gadewch y dyfarniad i’r sawl sy’n dyfarnu
 finding-supporter-twice = Dewiswch rywun heblaw’r cynigydd i eilio
 finding-interest-needs-member = Dim ond os gall rhywun arall ddyfarnu arno y gallwch gofnodi buddiant

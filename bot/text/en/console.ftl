@@ -77,6 +77,7 @@ console-happened = What happened?
 console-happened-take-part = Took part
 console-happened-speak = Stayed but did not vote
 console-happened-withdraw = Left the room
+console-happened-send-alternate = Left the room, and their { $alternate } voted instead
 console-when-intro = Interest recorded. This item already has a decision.
 console-when = When did they stand back?
 console-when-before = Before the decision

@@ -155,6 +155,7 @@ correct-not-departed = { $who } had not left before the meeting.
 correct-declared-take-part = { $who } declared an interest, and took part.
 correct-declared-speak = { $who } declared an interest, and stayed but did not vote.
 correct-declared-withdraw = { $who } declared an interest, and left the room.
+correct-declared-send-alternate = { $who } declared an interest and left the room, and their { $alternate } could vote instead.
 correct-declared-none = { $who } declared no interest.
 correct-was-agreed = This was agreed without a vote.
 correct-was-recorded = This was a recorded vote. Anyone who can read the item will see how each member voted.

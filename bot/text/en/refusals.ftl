@@ -843,6 +843,7 @@ finding-inquorate-on-item = The meeting is not quorate for this item without { $
     .next = Defer the item, or update the attendance and try again.
 finding-supporter-not-there = Choose a member who is present and can take part in this item
 finding-what-happened-unsaid = Choose what the member did
+finding-no-one-votes-instead = Choose another answer. No one can vote instead of this person
 finding-interest-recorded-already = This member already has an interest in this item. Say what happened, or leave its ruling to the person who rules
 finding-supporter-twice = Choose a seconder who is not the proposer
 finding-interest-needs-member = You can record an interest only if someone else can rule on it

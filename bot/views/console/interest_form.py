@@ -12,8 +12,8 @@ from bot.views.components import form
 from bot.views.components.blocks import Block, actions, button, section
 from bot.views.components.fields import carrier
 from bot.views.components.form import Field, question
-from bot.views.console.parts import list_choices
 from bot.views.console.screen import number_item
+from bot.views.meetings.item_conflicts import list_what_happened
 from bot.views.people.declaration_form import MAX_NATURE_LENGTH
 from storage.facts import ItemConflict
 
@@ -23,7 +23,6 @@ CHANGE = "console.change-interest"
 NONE = "none"
 _MAX_RECORDED = 5
 _DECLARABLE = ("matter", "ratification")
-_RULINGS = (Ruling.TAKE_PART, Ruling.SPEAK, Ruling.WITHDRAW)
 
 
 def render_declarer(brief: MeetingBrief, words: Words, conflict: str = "") -> Block:
@@ -61,7 +60,7 @@ def render_change(brief: MeetingBrief, words: Words, conflict: str) -> Block:
         for item in brief.items
         if item.item.id == known.item or (item.item.kind in _DECLARABLE and is_listed(item.item))
     ]
-    answers = [*list_choices("console-happened", _RULINGS, words), (NONE, words.say("correct-no-interest"), "")]
+    answers = [*list_what_happened(brief.terms, words), (NONE, words.say("correct-no-interest"), "")]
     happened = form.picked(
         Field(name="ruling", label=words.say("console-happened")), answers, entered=known.ruling or ""
     )
@@ -158,7 +157,7 @@ def _ask_what_happened(brief: MeetingBrief, words: Words) -> Block:
         everyone = "no" if brief.terms.conflicts.can_chair_rule else "yes"
         hint = words.say("directors-ask.happened", all=everyone, **body_words(brief.terms))
     field = Field(name="ruling", label=words.say("console-happened"), hint=hint, optional=is_ruled)
-    return form.picked(field, list_choices("console-happened", (ruling.value for ruling in _RULINGS), words))
+    return form.picked(field, list_what_happened(brief.terms, words))
 
 
 def _offer_abstention(brief: MeetingBrief, words: Words) -> list[Block]:

@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_take_chair
-from bot.rules.facts.record import Choice, Ruling
+from bot.rules.facts.record import Choice
 from bot.rules.terms.interests import KINDS
 from bot.services.common.fields import REASON_LIMIT, TEXT_LIMIT, TITLE_LIMIT
 from bot.services.decisions.decision_types import find_listed_type
@@ -33,6 +33,7 @@ from bot.views.corrections.wording import (
 from bot.views.decisions.rule import name_class
 from bot.views.meetings.attendance import make_attender_key
 from bot.views.meetings.casting_question import render_casting_field
+from bot.views.meetings.item_conflicts import list_what_happened
 from bot.views.meetings.meeting import which
 from storage.facts import ItemKind, ItemState, PresenceState
 from storage.facts.record_corrections import HowDecided
@@ -176,7 +177,7 @@ class ChangeForm:
         members = {
             row.person: self._name_attender(row) for row in self.options.attendance if row.seat in brief.terms.seat_ids
         }
-        rulings = self._list_choices("console-happened", (Ruling.TAKE_PART, Ruling.SPEAK, Ruling.WITHDRAW))
+        rulings = list_what_happened(brief.terms, words)
         if not (readable := self._list_items(list_declarable(brief, self.options))):
             return [section(words.say("interest-no-items"))]
         return [

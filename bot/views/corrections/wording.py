@@ -208,7 +208,8 @@ def _describe_attendance(brief: MeetingBrief, change: AttendanceChange, words: W
 
 
 def _describe_interest(brief: MeetingBrief, change: InterestChange, words: Words) -> list[str]:
-    said = words.say(f"correct-declared-{change.ruling or 'none'}", who=name_person(brief, change.person))
+    who = name_person(brief, change.person)
+    said = words.say(f"correct-declared-{change.ruling or 'none'}", who=who, **body_words(brief.terms))
     return [strong(name_item(brief, change.item, words)), said]
 
 

@@ -6,8 +6,10 @@ from collections.abc import Mapping
 from datetime import datetime
 
 from bot.rules.terms.interests import KINDS, NOT_DESCRIBED, UNSTATED
+from bot.rules.terms.parts import Terms
+from bot.services.conflicts.recording import list_recordable_rulings
 from bot.services.read_models.ruling_request import ItemRequest
-from bot.text import HOME_ZONE, Words, own, own_lines, person, strong
+from bot.text import HOME_ZONE, Words, body_words, own, own_lines, person, strong
 from bot.views.components.blocks import Message, actions, button, message, quote, rich, section
 from bot.views.components.message_data import text_of
 from bot.views.components.rulers import name_directors
@@ -131,3 +133,9 @@ def _get_titles(data: Data) -> dict[str, object]:
 
 def _name_person(data: Data, name: str, words: Words) -> str:
     return person(text_of(data, name), words.say("somebody"))
+
+
+def list_what_happened(terms: Terms, words: Words) -> list[tuple[str, str, str]]:
+    """Return the choices of every form that records or corrects a ruling that was given in the room."""
+    rulings = (ruling.value for ruling in list_recordable_rulings(terms))
+    return [(ruling, words.say(f"console-happened-{ruling}", **body_words(terms)), "") for ruling in rulings]
