@@ -49,5 +49,6 @@ class Ratification:
     voided_by: str | None = None
     """If set, this row is no answer. It marks the correction that voided the meeting's earlier answers.
 
-    If it has a `vote`, the meeting did vote, but decided nothing on the corrected record.
+    If it has a `vote`, it is an answer that is set aside: the meeting gave it at `at`, but it decides nothing on the
+    corrected record. A later row with the same time replaces it, and a row with no `vote` straight after removes it.
     """

@@ -42,6 +42,12 @@ class HowDecided(StrEnum):
     """A ratification was refused, with no figures."""
     NOT_PUT = "not-put"
     """The motion was never put, or the ratification was not reached."""
+    DEFERRED = "deferred"
+    """The meeting reached a ratification, and deferred it."""
+
+    @property
+    def is_answer(self) -> bool:
+        return self not in (HowDecided.NOT_PUT, HowDecided.DEFERRED)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -85,6 +91,8 @@ class SeatVote:
     decision: str
     seat: str
     choice: Choice | None
+    answer: int = 0
+    """Which answer, counting from 1, if a meeting answered a ratification more than once. 0 is the one in force."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -243,6 +251,8 @@ class MissingVote:
     seat: str
     person: str
     is_proxy: bool = False
+    answer: int = 0
+    """As for `SeatVote`."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

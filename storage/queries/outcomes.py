@@ -100,22 +100,36 @@ class OutcomeQueries(MandateQueries):
         """Return all of a decision's ratification results, oldest first, including any that waited for a ruling."""
         return _drop_voided(self._all(RATIFICATIONS, _SELECT_RATIFICATIONS, decision=decision))
 
-    def undecided_answer(self, decision: str, meeting: str) -> Ratification | None:
-        """Return a meeting's answer that decides nothing since a correction, if nothing has been recorded after it."""
-        rows = self._all(RATIFICATIONS, _SELECT_RATIFICATIONS, decision=decision)
-        return self.left_undecided(decision, meeting) if rows and rows[-1].meeting == meeting else None
+    def set_aside_answers(self, decision: str, meeting: str) -> tuple[Ratification, ...]:
+        """Return the answers that a meeting gave but that decide nothing since a correction, earliest first."""
+        rows = [
+            row for row in self._all(RATIFICATIONS, _SELECT_RATIFICATIONS, decision=decision) if row.meeting == meeting
+        ]
+        if not rows or rows[-1].vote is None:
+            return ()
+        latest: dict[datetime, Ratification] = {}
+        for row, following in zip(rows, (*rows[1:], None), strict=True):
+            is_removed = following is not None and following.vote is None
+            if row.vote is not None and row.voided_by and not is_removed:
+                latest[row.at] = replace(row, voided_by=None)
+            elif row.vote is not None:
+                latest.pop(row.at, None)
+        return tuple(latest[at] for at in sorted(latest))
 
-    def left_undecided(self, decision: str, meeting: str) -> Ratification | None:
-        """Like `undecided_answer`, but even if another meeting has answered since."""
+    def undecided_answer(self, decision: str, meeting: str) -> Ratification | None:
+        """Return a meeting's latest answer that was set aside, if no answer has been recorded in its place."""
         rows = self._all(RATIFICATIONS, _SELECT_RATIFICATIONS, decision=decision)
-        last = next((row for row in reversed(rows) if row.meeting == meeting), None)
-        return replace(last, voided_by=None) if last and last.voided_by and last.vote is not None else None
+        is_open = bool(rows) and rows[-1].meeting == meeting and rows[-1].voided_by is not None
+        return next(reversed(self.set_aside_answers(decision, meeting)), None) if is_open else None
 
     def answer_given_at(self, answer: Ratification) -> datetime:
         """Return when a ratification result was given. One that waited for a ruling was stored again after it."""
         rows = self._all(RATIFICATIONS, _SELECT_RATIFICATIONS, decision=answer.decision)
-        earlier = [row for row in rows if row.meeting == answer.meeting and row.at < answer.at]
-        return earlier[-1].at if earlier and earlier[-1].waits else answer.at
+        if any(row.meeting == answer.meeting and row.at == answer.at and row.voided_by and row.vote for row in rows):
+            return answer.at  # It was once set aside, which stored it at the time when it was given.
+        earlier = [row for row in reversed(rows) if row.meeting == answer.meeting and row.at < answer.at]
+        last = max(earlier, key=lambda row: row.at, default=None)
+        return last.at if last is not None and last.waits else answer.at
 
     def answered_by(self, meeting: str) -> tuple[Ratification, ...]:
         """Return all the ratification results that one meeting recorded."""

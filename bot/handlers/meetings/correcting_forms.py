@@ -43,8 +43,7 @@ def read_change(tap: Interaction, meeting: str, kind: str, options: Options) -> 
     if kind == "reopen":
         return reopen_meeting, ReopenMeeting(act=tap.act, meeting=meeting, reason=tap.entered("reason"))
     if kind == "votes":
-        fields = ((name.split(".", 2), side) for name, side in tap.all_entered.items() if name.startswith("vote."))
-        votes = tuple(SeatVote(decision=name[1], seat=name[2], choice=_read_choice(side)) for name, side in fields)
+        votes = tuple(_read_vote(name, side) for name, side in tap.all_entered.items() if name.startswith("vote."))
         return draft_votes, DraftVotes(act=tap.act, meeting=meeting, votes=votes)
     if kind == "wording":
         return _read_wording(tap, options)
@@ -58,6 +57,12 @@ def read_number(typed: str) -> int:
     """Return a count of votes, which is 0 if it was left empty and -1 if it is not a whole number."""
     digits = typed.strip() or "0"
     return int(digits) if digits.isascii() and digits.isdigit() else -1
+
+
+def _read_vote(name: str, side: str) -> SeatVote:
+    _, about, seat = name.split(".", 2)
+    decision, _, answer = about.partition("/")
+    return SeatVote(decision=decision, seat=seat, choice=_read_choice(side), answer=read_number(answer))
 
 
 def _read_choice(side: str) -> Choice | None:

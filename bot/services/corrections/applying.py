@@ -158,7 +158,7 @@ def _map_first_answers(
         change.decision: correction
         for correction in corrections
         if isinstance(change := correction.change, ResultChange)
-        if change.decision in unreached and change.how is not HowDecided.NOT_PUT
+        if change.decision in unreached and change.how.is_answer
     }
 
 
@@ -224,7 +224,10 @@ def _apply_change(
         case ResultChange():
             _add_result(edits[change.decision], change, correction.author)
     for vote in change.votes if isinstance(change, ResultChange | VotesChange) else ():
-        edits[vote.decision].votes[vote.seat], edits[vote.decision].author = vote.choice, correction.author
+        edit = edits[vote.decision]
+        votes = edit.answer_votes.setdefault(vote.answer, {}) if vote.answer else edit.votes
+        votes[vote.seat] = vote.choice
+        edit.author = correction.author
 
 
 def _add_result(edits: Edits, change: ResultChange, author: str) -> None:

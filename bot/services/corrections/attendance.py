@@ -11,7 +11,7 @@ from bot.services.corrections.displaced import is_cover, map_displaced, map_rega
 from bot.services.corrections.timeline import ONWARDS, find_made_room, list_entries, list_history
 from bot.services.people.at_meeting import JUST_AFTER
 from bot.services.people.stays import ARRIVED, NOT_THERE, find_attenders, load_attendance
-from storage.facts import Presence, PresenceState
+from storage.facts import ItemKind, Presence, PresenceState
 from storage.facts.record_corrections import AttendanceChange, CorrectionState
 
 if TYPE_CHECKING:
@@ -169,7 +169,7 @@ def _replace_entries(
     else:
         opener = _find_opener(tx, meeting, timeline, change)
     rows = [(member, _find_reply(entries, change, member), timeline.began - JUST_AFTER)]
-    rows += _list_movements(timeline, opener, occupants, member)
+    rows += _list_movements(timeline, opener, occupants, member, _list_missed_answers(tx, timeline, entries, occupants))
     if is_last:
         rows.append((member, PresenceState.PRESENT, timeline.moments[-1][0] + JUST_AFTER))
     recorders = {entry.person: entry.recorded_by for entry in entries if entry.state in ARRIVED}
@@ -248,8 +248,31 @@ def _correct_occupants(
     return occupants
 
 
+def _list_missed_answers(
+    tx: Transaction, timeline: Timeline, entries: Sequence[Presence], occupants: Collection[str]
+) -> list[datetime]:
+    """Return the moments at which a seat stays empty, because it was filled for only one of a ratification's answers.
+
+    Adding the item before or after such a moment says that the person came earlier, or left later.
+    """
+    recorded, missed = timeline.map_occupants(entries), []
+    for index, (at, name) in enumerate(timeline.moments):
+        latest = next((entry for entry in reversed(entries) if entry.at <= at), None)
+        if name not in recorded or (latest is not None and latest.state in ARRIVED):
+            continue
+        nearby = (other for _, other in timeline.moments[max(index - 1, 0) : index + 2])
+        is_extended = any(other in occupants and other not in recorded for other in nearby)
+        if not is_extended and (item := tx.item(name)) is not None and item.kind is ItemKind.RATIFICATION:
+            missed.append(at)
+    return missed
+
+
 def _list_movements(
-    timeline: Timeline, opener: _Occupant | None, occupants: Mapping[str, _Occupant], member: str
+    timeline: Timeline,
+    opener: _Occupant | None,
+    occupants: Mapping[str, _Occupant],
+    member: str,
+    missed: Collection[datetime],
 ) -> Iterator[tuple[str, PresenceState, datetime]]:
     """Yield the arrivals and departures that give a seat these occupants, as the meeting would have recorded them."""
     current, since = opener, timeline.began
@@ -257,7 +280,8 @@ def _list_movements(
         yield opener.person, opener.state, since
         since = timeline.opened + JUST_AFTER
     for at, item in timeline.moments:
-        if (occupant := occupants.get(item)) != current:
+        occupant = None if at in missed else occupants.get(item)
+        if occupant != current:
             for person, state in _pass_seat(current, occupant, member):
                 yield person, state, min(since, at)
         current, since = occupant, at + JUST_AFTER

@@ -31,6 +31,8 @@ class Edits:
 
     how: HowDecided | None = None
     votes: dict[str, Choice | None] = field(default_factory=dict)
+    answer_votes: dict[int, dict[str, Choice | None]] = field(default_factory=dict)
+    """The votes on each answer, by its number, if a ratification was answered more than once."""
     numbers: tuple[int, int, int] | None = None
     wording: WordingChange | None = None
     author: str = ""

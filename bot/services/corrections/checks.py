@@ -142,7 +142,7 @@ def _has_own_vote(tx: Transaction, vote: Decision, seat: str, person: str | None
 def _check_chair(tx: Transaction, meeting: MeetingFacts, change: ChairChange) -> _Errors:
     drafts = tx.record_corrections(meeting.meeting.id, CorrectionState.DRAFT)
     changes = (row.change for row in drafts if row.author == tx.act.person)
-    answered = {row.decision for row in changes if isinstance(row, ResultChange) and row.how is not HowDecided.NOT_PUT}
+    answered = {row.decision for row in changes if isinstance(row, ResultChange) and row.how.is_answer}
     reached = (item.id for item in tx.items(meeting.meeting.id) if item.decision in answered and is_listed(item))
     was_taken = set(change.items) <= {*load_timeline(tx, meeting).items, *reached}
     if not was_taken or meeting.holders.get(change.seat) is None or not may_take_chair(meeting.terms, change.seat):

@@ -239,8 +239,8 @@ def draft_votes(tx: Transaction, command: DraftVotes) -> Drafted | Refusal | Fie
     if isinstance(meeting, Refusal):
         return meeting
     missing = list_missing(tx, refresh_drafts(tx, meeting.meeting), tx.act.person)
-    asked = {(vote.decision, vote.seat) for vote in missing}
-    votes = tuple(vote for vote in command.votes if (vote.decision, vote.seat) in asked)
+    asked = {(vote.decision, vote.seat, vote.answer) for vote in missing}
+    votes = tuple(vote for vote in command.votes if (vote.decision, vote.seat, vote.answer) in asked)
     return store_draft(tx, meeting, VotesChange(votes=votes), {}) if votes else Drafted(meeting=command.meeting)
 
 

@@ -10,7 +10,7 @@ from bot.rules.terms.counting_seats import map_second_seats
 from bot.services.agenda.order import is_listed
 from bot.services.corrections.agreement import is_consensus
 from bot.services.corrections.business import can_restore, list_closed_motions, list_hands, list_own_votes
-from bot.services.corrections.ratifications import can_be_answered, find_how, list_questions
+from bot.services.corrections.ratifications import can_be_answered, list_questions
 from bot.services.corrections.timeline import find_made_room, list_entries, list_history, load_timeline
 from bot.services.people.confidence import can_read_decision, is_item_hidden
 from bot.services.people.secretaries import list_implied_secretaries, map_secretary_lines
@@ -145,7 +145,7 @@ def list_business(tx: Transaction, meeting: MeetingFacts, reader: str) -> list[B
 
 
 def _describe_question(question: Question) -> Business:
-    how = find_how(question.entered)
+    how = question.how
     choices = question.choices if how is HowDecided.COUNTED else {}
     casting = get_casting_vote(question.entered)
     return Business(
@@ -154,7 +154,7 @@ def _describe_question(question: Question) -> Business:
         ways=tuple(HowDecided),
         hands=question.hands,
         choices=choices,
-        is_refused=question.undecided is not None,
+        is_refused=question.undecided is not None or question.has_refused_entry,
         takes_casting_vote=question.asked.terms.tie.casting_vote,
         casting=CastingReply(casting.choice or CastingReply.NOT_USED) if casting else None,
     )

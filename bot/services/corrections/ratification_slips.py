@@ -33,6 +33,8 @@ def is_own_answer(tx: Transaction, meeting: MeetingFacts, decision: Decision) ->
     answer = question.answer if question else None
     if question is None or answer is None or not answer.ratified or answer.recorded_by != tx.act.person:
         return False
+    if question.others:  # Changing it could also remove or revive an answer that people have been told of.
+        return False
     if tx.denials(decision.id) or tx.opened_again(decision.id) or was_restored_since(tx, decision.body, question.at):
         return False
     signature = tx.signature(decision.id)

@@ -10,7 +10,7 @@ from bot.services.alternates.seat_returns import map_seat_changes
 from bot.services.corrections.business import Recount
 from bot.services.corrections.early_answers import find_counting_time, map_reported
 from bot.services.corrections.timeline import list_history
-from bot.services.decisions.ratification import drop_undecided, hold_answer, needs_confirming, release_answer
+from bot.services.decisions.ratification import hold_answer, needs_confirming, release_answer
 from bot.services.meetings.ratification import is_awaiting_ratification
 from bot.services.meetings.ratification_hands import list_hands
 from bot.services.people.at_meeting import JUST_AFTER
@@ -18,7 +18,7 @@ from bot.services.people.recusals import find_replaced_members
 from bot.services.record.confirmation_requests import request_confirmations
 from bot.services.record.deputy_doubts import list_awaited_deputies
 from bot.services.record.disputes import disputed
-from bot.services.record.meeting_entries import find_entry, is_waiting, list_entries, read_held_answer
+from bot.services.record.meeting_entries import is_waiting, list_entries, read_held_answer, was_reached
 from bot.services.record.proxy_doubts import list_awaited_on_answer
 from bot.services.record.ratification_casting import (
     apply_casting_reply,
@@ -34,7 +34,7 @@ from storage.facts import ItemKind, ItemState, Ratification
 from storage.facts.record_corrections import HowDecided, MissingVote
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
+    from collections.abc import Collection, Iterator, Sequence
     from datetime import datetime
 
     from bot.rules.facts.record import CastingVote, MeetingVote, Proxy
@@ -66,6 +66,17 @@ class Question:
     """It was answered before the meeting was started in Quorate, so the attendance list may have changed since."""
     undecided: Ratification | None = None
     """An answer that a correction left without a quorum, or tied. Each later correction counts it again."""
+    others: tuple[Question, ...] = ()
+    """The meeting's other answers, which are set aside. Each has its own time and roll, and is `undecided`."""
+    number: int = 0
+    """This answer's place among the meeting's answers, counting from 1. It is 0 if there are no others."""
+    has_refused_entry: bool = False
+    """No answer is on record, but the minutes say that the item was reached, because one was entered and refused."""
+
+    @property
+    def how(self) -> HowDecided:
+        is_deferred = self.entered is None and self.item is not None and self.item.state is ItemState.DEFERRED
+        return HowDecided.DEFERRED if is_deferred else find_how(self.entered)
 
     @property
     def entered(self) -> Ratification | None:
@@ -94,6 +105,18 @@ class Question:
             return {}
         own = {seat: None if seat in vote.not_voting else vote.get_choice(seat) for seat in vote.counted}
         return {proxy.grantor: proxy.instruction for proxy in vote.proxies} | own
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _Count:
+    """One answer, as the corrected record gives it. It is valid if the meeting could give it."""
+
+    question: Question
+    edits: Edits
+    answer: Ratification
+    is_valid: bool
+    is_untouched: bool = False
+    missing: tuple[MissingVote, ...] = ()
 
 
 def list_questions(tx: Transaction, meeting: MeetingFacts) -> list[Question]:
@@ -134,6 +157,34 @@ def _find_question(
     is_unreached = (answer or undecided) is None and meeting.sitting.closed_at is not None
     if item is not None and is_unreached and at >= closed:
         at = _place_before_close(tx, meeting, item, closed)
+    question = _ask(tx, meeting, decision, item, at, answer=answer, undecided=undecided)
+    has_refused_entry = question.entered is None and was_reached(tx, meeting.meeting, decision.id)
+    question = replace(question, waiting=waiting, has_refused_entry=has_refused_entry)
+    others = [
+        _ask(tx, meeting, decision, item, other.at, answer=None, undecided=other)
+        for other in tx.set_aside_answers(decision.id, ident)
+        if other != undecided
+    ]
+    if not others:
+        return question
+    times = sorted(row.at for row in (question, *others))
+    numbered = tuple(replace(other, number=times.index(other.at) + 1) for other in others)
+    return replace(question, others=numbered, number=times.index(at) + 1)
+
+
+def _ask(
+    tx: Transaction,
+    meeting: MeetingFacts,
+    decision: Decision,
+    item: AgendaItem | None,
+    at: datetime,
+    *,
+    answer: Ratification | None,
+    undecided: Ratification | None,
+) -> Question:
+    """Return the question as it was put at one moment, with the roll at that moment."""
+    ident, closed = meeting.meeting.id, meeting.sitting.closed_at or tx.now()
+    is_unreached = (answer or undecided) is None and meeting.sitting.closed_at is not None
     is_early = at < (meeting.sitting.began_at or at)
     until = find_counting_time(tx, meeting, decision.id) if is_early else min(at, closed)
     reported = map_reported(list_history(tx, ident), answer or undecided) if is_early else {}
@@ -148,7 +199,6 @@ def _find_question(
         answer=answer,
         at=at,
         asked=asked_at(tx, facts, meeting.meeting, until=until, also_present=reported, seat_changes=changes),
-        waiting=waiting,
         is_early=is_early,
         undecided=undecided,
     )
@@ -173,11 +223,74 @@ def can_be_answered(tx: Transaction, facts: DecisionFacts) -> bool:
 
 
 def recount_ratification(tx: Transaction, before: Question, after: Question, edits: Edits, correction: str) -> Recount:
-    """Store a new answer if the corrected record gives one. An answer that the meeting could not give is void."""
+    """Count each of the meeting's answers again. Any valid refusal decides, or else any valid ratification.
+
+    The rest are set aside. `edits` say how the answer in force was given, and may have votes for any of them.
+    """
+    if edits.how is not None and not edits.how.is_answer:
+        return _remove_answers(tx, before, edits.how, correction)
+    if edits.how is None and before.entered is None:
+        return Recount()
+    edits = replace(edits, votes=edits.votes | edits.answer_votes.get(before.number, {}))
+    counts = [_count_again(tx, before, after, edits)]
+    corrected = {row.at: row for row in (after, *after.others)}
+    for other in before.others:
+        own = replace(edits, how=None, casting=None, votes=edits.answer_votes.get(other.number, {}))
+        counts.append(_count_again(tx, other, corrected[other.at], own))
+    decider = _choose_decider(tx, counts)
+    recount = Recount()
+    if decider is not counts[0]:
+        recount = _store_answer(tx, before, None, correction)
+    if decider is not None and not decider.is_untouched:
+        recount = _store_decider(tx, before, decider, correction)
+    in_order = sorted(counts, key=lambda count: count.question.number)
+    missing = tuple(vote for count in in_order for vote in count.missing)
+    is_changed = _store_set_aside(tx, counts, decider, correction) or recount.is_changed
+    return replace(recount, is_changed=is_changed, missing=missing)
+
+
+def _choose_decider(tx: Transaction, counts: Sequence[_Count]) -> _Count | None:
+    """Of two answers that agree, the later decides. A ratification is not revived while its decision is disputed."""
+    valid = [count for count in counts if count.is_valid]
+    revived = [count for count in valid if count.answer.ratified and count is not counts[0]]
+    if revived and disputed(tx, load_facts(tx, counts[0].question.decision).without_hold, "ratification"):
+        valid = [count for count in valid if count not in revived]
+    return max(valid, key=lambda count: (not count.answer.ratified, count.question.at), default=None)
+
+
+def _store_decider(tx: Transaction, before: Question, decider: _Count, correction: str) -> Recount:
+    question, edits = decider.question, decider.edits
+    givers = list_awaited_on_answer(tx, question.decision, decider.answer) if question.waiting is None else {}
+    as_if_new = edits.is_slip or (edits.how is None and _was_never_confirmed(tx, before, question))
+    recount = _store_answer(tx, question, decider.answer, correction, as_if_new=as_if_new)
+    return replace(recount, givers=frozenset(givers.values()))
+
+
+def _store_set_aside(tx: Transaction, counts: Sequence[_Count], decider: _Count | None, correction: str) -> bool:
+    """Store every answer but the decider as set aside, and return whether any of them has changed."""
+    decision, meeting = counts[0].question.decision.id, counts[0].question.asked.meeting.id
+    standing = [row for row in tx.meeting_answers(decision) if row.meeting == meeting]
+    if decider is not None and decider.question.undecided is not None and not standing:
+        _forget(tx, decider.question.undecided, correction)  # An entry holds it, until it is confirmed.
+    wanted = {count.question.at: count for count in counts if count is not decider}
+    answers = tuple(replace(wanted[at].answer, at=at) for at in sorted(wanted))
+    if answers != tx.set_aside_answers(decision, meeting):
+        # Each of these rows voids those before it, so the answer in force is stored again after them.
+        for answer in (*(replace(answer, voided_by=correction) for answer in answers), *standing):
+            tx.add_ratification(answer)
+    return any(count.answer != count.question.undecided for count in wanted.values())
+
+
+def _forget(tx: Transaction, answer: Ratification, correction: str) -> None:
+    """Remove an answer from those that are set aside."""
+    tx.add_ratification(replace(answer, voided_by=correction))
+    tx.add_ratification(replace(answer, note="", vote=None, at=tx.now(), voided_by=correction))
+
+
+def _count_again(tx: Transaction, before: Question, after: Question, edits: Edits) -> _Count:
+    """Count one answer on the corrected record. Nothing is stored."""
     earlier = before.entered
     how = edits.how or find_how(earlier)
-    if how is HowDecided.NOT_PUT:
-        return _mark_not_reached(tx, before, correction)
     start = earlier.vote if earlier is not None and earlier.vote is not None else before.asked.vote
     known = before.choices if how is HowDecided.COUNTED and find_how(earlier) is how else {}
     choices = known | edits.votes if how is HowDecided.COUNTED else {}
@@ -188,7 +301,13 @@ def recount_ratification(tx: Transaction, before: Question, after: Question, edi
     listed = {(voter.seat, voter.person) for hand in before.hands for voter in hand.voters}
     uncounted = set(before.asked.vote.present) - set(before.roll.present)
     missing = tuple(
-        MissingVote(decision=after.decision.id, seat=voter.seat, person=voter.person, is_proxy=bool(voter.proxy))
+        MissingVote(
+            decision=after.decision.id,
+            seat=voter.seat,
+            person=voter.person,
+            is_proxy=bool(voter.proxy),
+            answer=before.number,
+        )
         for hand in (after.hands if how is HowDecided.COUNTED else ())
         for voter in hand.voters
         if (voter.seat, voter.person) not in listed or voter.seat in uncounted
@@ -200,7 +319,7 @@ def recount_ratification(tx: Transaction, before: Question, after: Question, edi
         and before.asked.vote == after.asked.vote
         and set(before.roll.counted) <= set(after.asked.vote.present)
     ):
-        return Recount()
+        return _Count(question=before, edits=edits, answer=before.answer, is_valid=True, is_untouched=True)
     vote = replace(vote, casting=_follow_casting_vote(tx, before, after, vote, edits))
     answers = (True, False) if how is HowDecided.COUNTED else (how is HowDecided.AGREED,)
     ratified = next((given for given in answers if judged_there(tx, after.decision, vote, ratified=given).met), None)
@@ -217,33 +336,35 @@ def recount_ratification(tx: Transaction, before: Question, after: Question, edi
     )
     answer = replace(earlier or blank, ratified=answers[0] if ratified is None else ratified, vote=vote)
     answer = replace(answer, recorded_by=_find_recorder(before, answer, edits))
-    if ratified is None:
-        recount = _store_answer(tx, before, None, correction)
-        if answer != before.undecided:
-            tx.add_ratification(replace(answer, at=before.at, voided_by=correction))
-            recount = replace(recount, is_changed=True)
-        return replace(recount, missing=missing)
-    givers = list_awaited_on_answer(tx, after.decision, answer) if before.waiting is None else {}
-    as_if_new = edits.is_slip or (edits.how is None and _was_never_confirmed(tx, before))
-    recount = _store_answer(tx, before, answer, correction, as_if_new=as_if_new)
-    return replace(recount, missing=missing, givers=frozenset(givers.values()))
+    return _Count(question=before, edits=edits, answer=answer, is_valid=ratified is not None, missing=missing)
 
 
-def _mark_not_reached(tx: Transaction, question: Question, correction: str) -> Recount:
-    """Remove whatever answer was entered. Its item keeps its time, in case the answer is entered again."""
-    drop_undecided(tx, question.decision, question.asked.meeting.id, correction)
-    recount = _store_answer(tx, question, None, correction)
-    if question.entered is None:
-        return recount
-    if question.item is not None:
-        tx.update_item(question.item.id, state=ItemState.ACCEPTED)
-    return replace(recount, is_changed=True)
+def _remove_answers(tx: Transaction, question: Question, how: HowDecided, correction: str) -> Recount:
+    """Record that the meeting gave no answer. Its item keeps its time, in case an answer is entered again."""
+    set_aside = tx.set_aside_answers(question.decision.id, question.asked.meeting.id)
+    _store_answer(tx, question, None, correction)
+    for answer in set_aside:
+        _forget(tx, answer, correction)
+    if (item := question.item) is not None and how is HowDecided.DEFERRED:
+        tx.update_item(
+            item.id, state=ItemState.DEFERRED, settled_at=question.at if question.entered else item.settled_at
+        )
+    elif item is not None:
+        tx.update_item(item.id, state=ItemState.ACCEPTED)
+    return Recount(is_changed=question.how is not how or question.has_refused_entry)
 
 
-def _was_never_confirmed(tx: Transaction, question: Question) -> bool:
-    """Return whether an undecided answer was still to be confirmed when a correction took it off the record."""
-    entry = find_entry(tx, question.asked.meeting, question.decision.id) if question.undecided else None
-    return entry is not None and not entry.is_correct
+def _was_never_confirmed(tx: Transaction, before: Question, revived: Question) -> bool:
+    """Return whether an answer that is set aside may still have needed confirming when a correction did that."""
+    if revived.undecided is None:
+        return False
+    entries = [entry for entry in list_entries(tx, revived.asked.meeting) if entry.about == revived.decision.id]
+    if not before.others:
+        return bool(entries) and not entries[-1].is_correct
+    # Confirming one answer does not confirm another. An entry does not name its answer, so this errs towards asking.
+    later = [row.at for row in (before, *before.others) if row.at > revived.at]
+    own = (entry for entry in entries if entry.at >= revived.at and all(entry.at < at for at in later))
+    return not all(entry.is_correct for entry in own)
 
 
 def _follow_casting_vote(

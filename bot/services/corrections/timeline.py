@@ -98,12 +98,12 @@ def load_timeline(tx: Transaction, meeting: MeetingFacts) -> Timeline:
 
 
 def _list_times(tx: Transaction, item: AgendaItem, began: datetime) -> list[datetime]:
-    """A ratification that a correction left undecided keeps its place, although its item is no longer finished."""
-    is_undone = item.kind is ItemKind.RATIFICATION and item.state is not ItemState.DONE
-    answer = tx.undecided_answer(item.decision, item.meeting) if is_undone and item.decision else None
-    if answer is not None and answer.at >= began:
-        return [answer.at]
-    return [at for at, _ in list_item_times(item, list_motions(tx, item), began)]
+    """Each answer on a ratification that a correction has set aside keeps its place, even if the item is unfinished."""
+    answers = tx.set_aside_answers(item.decision, item.meeting) if item.kind is ItemKind.RATIFICATION else ()
+    times = [answer.at for answer in answers if answer.at >= began]
+    if times and item.state is not ItemState.DONE:
+        return times
+    return [*times, *(at for at, _ in list_item_times(item, list_motions(tx, item), began))]
 
 
 def list_history(tx: Transaction, meeting: str, *, without: Collection[str] = ()) -> Sequence[Presence]:

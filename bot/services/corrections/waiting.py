@@ -98,7 +98,7 @@ def get_subject(change: Change) -> Hashable:
         case DepartureChange():
             return change.kind
         case VotesChange():
-            return change.kind, frozenset((vote.decision, vote.seat) for vote in change.votes)
+            return change.kind, frozenset((vote.decision, vote.seat, vote.answer) for vote in change.votes)
     return change.kind, change.decision
 
 

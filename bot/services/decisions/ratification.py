@@ -107,17 +107,10 @@ def hold_answer(tx: Transaction, decision: Decision, meeting: MeetingFacts, answ
         nominee=nominee,
         deputies=list_awaited_deputies(tx, decision, meeting, answer),
     )
-    drop_undecided(tx, decision, entry.meeting, entry.id)
     if not answer.ratified:
         send_stop_notices(tx, decision, meeting.meeting, entry.id, is_unconfirmed=True)
     tick(tx, entry.meeting, ItemKind.RATIFICATION, decision.id, answer.at)
     _refresh_held_answer(tx, decision)
-
-
-def drop_undecided(tx: Transaction, decision: Decision, meeting: str, cause_id: str) -> None:
-    """Stop later corrections from counting an answer that an earlier one left undecided."""
-    if (answer := tx.undecided_answer(decision.id, meeting)) is not None:
-        tx.add_ratification(replace(answer, note="", vote=None, at=tx.now(), voided_by=cause_id))
 
 
 def release_answer(tx: Transaction, meeting: Meeting, entry: MeetingEntry, *, is_correct: bool) -> None:

@@ -30,7 +30,7 @@ from bot.services.record.decision_status import NO_CONDITIONS, Conditions, Decis
 from bot.services.record.dispute_stage import find_item_dispute
 from bot.services.record.disputes import dispute_on
 from bot.services.record.how_reached import NOTHING_UNUSUAL, HowReached, read_how_reached
-from bot.services.record.meeting_entries import find_entry, is_waiting
+from bot.services.record.meeting_entries import find_entry, is_waiting, was_reached
 from bot.services.record.named_votes import is_recorded_vote
 from bot.services.record.outcomes import ended, find_rescinded, opened_again, settled_by
 from bot.services.record.owing_votes import find_proxied_seats
@@ -43,7 +43,7 @@ from bot.services.record.spending import find_spending_status
 from bot.services.record.spending_reports import with_cost
 from bot.services.record.status_facts import read_conditions, read_outcome
 from bot.services.record.ties import needs_casting_vote
-from bot.services.record.undecided_answers import Undecided, explain_undecided
+from bot.services.record.undecided_answers import SetAsideAnswer, Undecided, list_set_aside
 from bot.services.record.unnamed_counts import map_count_voters
 from bot.services.record.voteless import find_voteless_present
 from storage.facts import (
@@ -261,6 +261,8 @@ class ItemBrief:
     """The ID of the heading whose motion dealt with it."""
     undecided: Undecided | None = None
     """Set if a correction means that this meeting's answer on ratification decided nothing."""
+    set_aside: tuple[SetAsideAnswer, ...] = ()
+    """If this meeting answered a ratification more than once, the answers that decide nothing."""
     nameable: Mapping[str, str] = field(default_factory=dict)
     """Who can be named as lacking authority, by seat. Only filled in for the item that is being taken."""
 
@@ -532,17 +534,20 @@ def _describe_item(tx: Transaction, item: AgendaItem, put: list[PutBrief]) -> It
         case "ratification":
             about = tx.decision(item.decision)
             facts = None if about is None else load_facts(tx, about)
-            is_left = item.state is ItemState.DEFERRED
+            answer, entry = answer_at(tx, item.meeting, facts) if facts else None, _find_unconfirmed_entry(tx, item)
+            is_answered = entry is not None or (answer is not None and answer.meeting == item.meeting)
+            set_aside = list_set_aside(tx, facts, item, is_answered=is_answered) if facts else ()
             return ItemBrief(
                 item=item,
                 put=motions,
                 about=about and with_cost(tx, about),
                 spending=_find_status(tx, about, item.meeting) if about else None,
-                ratification=answer_at(tx, item.meeting, facts) if facts else None,
+                ratification=answer,
                 answered=answered(tx, facts) if facts else None,
-                undecided=explain_undecided(tx, facts, item.meeting) if facts and is_left else None,
-                unconfirmed_entry=_find_unconfirmed_entry(tx, item),
-                has_entry=about is not None and find_entry(tx, tx.meeting(item.meeting), about.id) is not None,
+                undecided=set_aside[-1].reason if set_aside and not is_answered else None,
+                set_aside=set_aside if is_answered or len(set_aside) > 1 else (),
+                unconfirmed_entry=entry,
+                has_entry=was_reached(tx, tx.meeting(item.meeting), item.decision),
                 **_describe_standing(tx, about),
                 funding=_find_funding(tx, about, item.meeting) if about else None,
                 voted_undeclared=_list_undeclared_voters(facts) if facts else frozenset(),

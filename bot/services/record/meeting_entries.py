@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from storage.facts import Ratification
 from storage.facts.meeting_entries import EntryKind, MeetingEntry
+from storage.facts.record_corrections import CorrectionState, ResultChange
 
 if TYPE_CHECKING:
     from storage.facts import Decision, Meeting
@@ -22,6 +23,17 @@ def find_entry(tx: Transaction, meeting: Meeting | None, about: str) -> MeetingE
     """Return a meeting's latest entry about a decision, an earlier meeting's minutes or a person."""
     entries = reversed(list_entries(tx, meeting) if meeting else ())
     return next((entry for entry in entries if entry.about == about), None)
+
+
+def was_reached(tx: Transaction, meeting: Meeting | None, decision: str) -> bool:
+    """Return whether an entry shows that a meeting reached a ratification, and no correction has since denied it."""
+    if (entry := find_entry(tx, meeting, decision)) is None:
+        return False
+    return not any(
+        isinstance(row.change, ResultChange) and row.change.decision == decision and not row.change.how.is_answer
+        for row in tx.record_corrections(entry.meeting, CorrectionState.APPLIED)
+        if (row.settled_at or row.at) >= entry.at
+    )
 
 
 def is_waiting(tx: Transaction, entry: MeetingEntry) -> bool:

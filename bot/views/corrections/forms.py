@@ -26,6 +26,7 @@ from bot.views.corrections.wording import (
     MAX_NAME,
     get_correcting,
     map_pending_attendance,
+    name_answer,
     name_decision,
     name_item,
     name_person,
@@ -337,8 +338,9 @@ class ChangeForm:
 
     def _ask_vote(self, vote: MissingVote, sides: list[tuple[str, str]]) -> Block:
         who = self._name_voter(vote.seat, vote.person, is_proxy=vote.is_proxy)
-        label = self.words.say("colon", label=who, said=name_decision(self.brief, vote.decision, self.words))
-        return form.chosen(Field(name=f"vote.{vote.decision}.{vote.seat}", label=label), sides)
+        label = self.words.say("colon", label=who, said=name_answer(self.brief, vote.decision, vote.answer, self.words))
+        about = f"{vote.decision}/{vote.answer}" if vote.answer else vote.decision
+        return form.chosen(Field(name=f"vote.{about}.{vote.seat}", label=label), sides)
 
     def _ask_reason(self) -> list[Block]:
         is_sent = self.brief.sitting.minutes == "draft"

@@ -63,6 +63,12 @@ def name_decision(brief: MeetingBrief, ident: str, words: Words) -> str:
     return f"{ref} · {name}" if is_shared else name
 
 
+def name_answer(brief: MeetingBrief, ident: str, number: int, words: Words) -> str:
+    """Name a decision, with the number of one answer if the meeting answered its ratification more than once."""
+    title = name_decision(brief, ident, words)
+    return words.say("correct-which-answer", title=title, number=number) if number else title
+
+
 def name_item(brief: MeetingBrief, ident: str, words: Words) -> str:
     """Return an item's number and title."""
     item = next(item for item in brief.items if item.item.id == ident)
@@ -223,10 +229,10 @@ def _describe_result(brief: MeetingBrief, change: ResultChange | VotesChange, wo
         key = f"correct-answer-{change.how}" if _is_to_ratify(brief, change.decision) else f"correct-was-{change.how}"
         said = words.say("figures-votes", **counts) if change.numbers else words.say(key)
         return [strong(name_decision(brief, change.decision, words)), said]
-    decisions, lines = list(dict.fromkeys(vote.decision for vote in change.votes)), []
-    for decision in decisions[:MAX_LISTED]:
-        votes = [vote for vote in change.votes if vote.decision == decision]
-        lines += [strong(name_decision(brief, decision, words)), *_list_sides(brief, votes, words)]
+    decisions, lines = list(dict.fromkeys((vote.decision, vote.answer) for vote in change.votes)), []
+    for decision, answer in decisions[:MAX_LISTED]:
+        votes = [vote for vote in change.votes if (vote.decision, vote.answer) == (decision, answer)]
+        lines += [strong(name_answer(brief, decision, answer, words)), *_list_sides(brief, votes, words)]
     if isinstance(change, ResultChange) and change.casting is not None:
         lines.append(words.say("correct-casting-entered", choice=change.casting.value))
     more = len(decisions) - MAX_LISTED

@@ -11,7 +11,7 @@ from zoneinfo import ZoneInfo
 from bot.papers import Para, Run
 from bot.rules.decision.rights import ORGANISATION_SPLIT
 from bot.rules.facts.findings import Finding, Result, Waiting
-from bot.rules.facts.record import Channel, Choice
+from bot.rules.facts.record import Channel, Choice, MeetingVote
 from bot.rules.forecast.ratified import count_present, count_proxy_votes, count_votes
 from bot.rules.terms.by_class import as_for
 from bot.services.matters.headings import is_done_with_heading, list_parts
@@ -91,6 +91,7 @@ def list_results(item: ItemBrief, brief: MeetingBrief, words: Words, *, in_full:
             lead_up.append(words.say("minute-set-aside-earlier", count=len(item.reached.set_aside)))
         parts += _make_paragraph([*_explain_urgency(item.about, brief, words), *lead_up], words)
         parts += _describe_earlier_decision(item, item.about, brief, words)
+        parts += _make_paragraph(_describe_set_aside(item, item.about, brief, words), words)
     if item.answered is not None and _is_held_up(item, brief):
         sentence = words.say("answer-waits-short" if item.answered.waits else "answer-fell-short")
         parts += _make_paragraph([sentence], words)
@@ -505,6 +506,34 @@ def _explain_no_answer(item: ItemBrief, words: Words) -> str:
     return words.say("minute-undecided.inquorate" if is_inquorate else "minute-undecided")
 
 
+def _describe_set_aside(item: ItemBrief, decision: Decision, brief: MeetingBrief, words: Words) -> list[str]:
+    """Give each other answer of a meeting that answered a ratification more than once, and why it does not count."""
+    sentences = [words.say("minute-answered-again")] if item.set_aside else []
+    for row in item.set_aside:
+        answer, vote = row.answer, row.answer.vote
+        key = "minute-other-ratified" if answer.ratified else "minute-other-refused"
+        if vote is not None and vote.voted:
+            figures = _format_votes(*_count_answer(vote, decision, brief.terms), words)
+            sentences.append(words.say(f"{key}.counted", number=row.number, figures=figures))
+        else:
+            sentences.append(words.say(key, number=row.number))
+        if row.reason is Undecided.INQUORATE:
+            sentences.append(words.say("minute-other-inquorate"))
+        elif answer.ratified and item.answer is not None and not item.answer.ratified:
+            sentences.append(words.say("minute-other-overridden"))
+        else:
+            sentences.append(words.say("minute-other-undecided"))
+        if answer.note:
+            sentences.append(words.say("ratified-note", note=own(answer.note, MAX_QUOTE)))
+    return sentences
+
+
+def _count_answer(vote: MeetingVote, decision: Decision, terms: Terms) -> tuple[int, int, int]:
+    """Return the votes for, against and abstaining on a ratification."""
+    tally = count_votes(as_for(terms, decision.judged_as) if decision.judged_as in terms.classes else terms, vote)
+    return tally[Choice.FOR], tally[Choice.AGAINST], tally[Choice.ABSTAIN]
+
+
 def _describe_awaited_member(item: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     entry = item.unconfirmed_entry
     if entry is None or not entry.awaits_member:
@@ -530,8 +559,7 @@ def _describe_ratification(
     if vote is not None:
         proxied = count_proxy_votes(terms, vote)
         holders = {proxy.grantor: brief.holders.get(proxy.holder) or "" for proxy in vote.proxies}
-        tally = count_votes(as_for(terms, decision.judged_as) if decision.judged_as in terms.classes else terms, vote)
-        in_favour, against, abstained = tally[Choice.FOR], tally[Choice.AGAINST], tally[Choice.ABSTAIN]
+        in_favour, against, abstained = _count_answer(vote, decision, terms)
         # A refusal can be recorded without a count, and then no one is listed as against.
         has_abstention = vote.abstained or (abstained and terms.consensus is None)  # A proxy's prevents no consensus.
         voted = bool(vote.voted or vote.against or (answer.ratified and (against or has_abstention)))

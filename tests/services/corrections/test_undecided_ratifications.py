@@ -113,6 +113,49 @@ async def test_an_answer_corrected_to_not_reached_is_minuted_as_not_reached(worl
     assert await audit(world, tmp_path) == ""
 
 
+@pytest.mark.parametrize("start", ["answered", "open", "undecided", "not-reached"])
+async def test_a_ratification_can_be_corrected_to_deferred_and_back(world, tmp_path, start):
+    meeting, decision = await (lose_quorum_while_open if start == "open" else lose_quorum)(world)
+    if start in ("answered", "open"):
+        await apply(world, meeting, was_there("gp"))
+    elif start == "not-reached":
+        await apply(world, meeting, ResultChange(decision=decision, how=HowDecided.NOT_PUT))
+    deferred = ResultChange(decision=decision, how=HowDecided.DEFERRED)
+    await apply(world, meeting, deferred)
+    if start == "open":
+        await close(world, meeting)
+    await apply(world, meeting, was_there(SEATS[8]))
+    record = await read_record(world, meeting)
+    assert "DEFERRED." in record
+    assert NOT_QUORATE not in record
+    assert await get_result(world, decision) == WAITING
+    assert (await draft(world, meeting, deferred)).errors["how"].code == "correction-unchanged"
+    later = await called(world, date="2027-01-14")
+    assert decision in {item.decision for item in await world.look(lambda tx: tx.items(later))}
+    await apply(world, meeting, ResultChange(decision=decision, how=HowDecided.NOT_PUT))
+    assert "deferred" not in (await read_record(world, meeting)).lower()
+    await apply(world, meeting, ResultChange(decision=decision, how=HowDecided.AGREED))
+    assert await get_result(world, decision) == RATIFIED
+    assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize("is_refused", [False, True])
+@pytest.mark.parametrize(
+    ("how", "ending"), [(HowDecided.NOT_PUT, "Not reached at this meeting."), (HowDecided.DEFERRED, "DEFERRED.")]
+)
+async def test_an_entry_that_was_never_confirmed_can_be_corrected_to_no_answer(world, how, ending, is_refused):
+    await past.set_up(world)
+    decision = await carry_vote(world)
+    meeting = await past.write_up(world, SEATS[:6])
+    accepted(await record_ratification(world, decision))
+    await finish_meeting(world, meeting)
+    if is_refused:
+        accepted(await past.answer(world, "lead", *await past.list_entry_ids(world, meeting), is_correct=False))
+    before = (await read_minutes(world, meeting)).count(ending)
+    await apply(world, meeting, ResultChange(decision=decision, how=how))
+    assert (await read_minutes(world, meeting)).count(ending) == before + 1
+
+
 @pytest.mark.parametrize(("is_correct", "status"), [(True, "– ratified"), (False, "– no decision")])
 async def test_the_card_does_not_call_an_unconfirmed_or_refused_entry_completed(world, is_correct, status):
     await past.set_up(world)
@@ -318,7 +361,7 @@ async def test_a_later_arrival_does_not_count_until_the_item_is_taken_again(worl
         assert await get_result(world, decision) == REFUSED
 
 
-async def test_an_answer_does_not_come_back_once_another_was_entered_and_refused(world):
+async def test_an_answer_comes_back_to_be_confirmed_although_another_was_entered_and_refused(world):
     await past.set_up(world)
     decision = await carry_vote(world)
     meeting = await past.write_up(world, SEATS[:6])
@@ -329,8 +372,10 @@ async def test_an_answer_does_not_come_back_once_another_was_entered_and_refused
     accepted(await past.answer(world, "lead", (await past.list_entry_ids(world, meeting))[-1], is_correct=False))
     entries = await past.list_entry_ids(world, meeting)
     await apply(world, meeting, was_there("gp"))
-    assert await past.list_entry_ids(world, meeting) == entries
+    (entry,) = set(await past.list_entry_ids(world, meeting)).difference(entries)
     assert await get_result(world, decision) == ("carried", "ratification")
+    accepted(await past.answer(world, "lead", entry))
+    assert await get_result(world, decision) == ("carried",)
 
 
 @pytest.mark.parametrize("was_confirmed", [True, False])
