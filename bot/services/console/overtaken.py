@@ -2,16 +2,19 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Refusal
+from bot.rules.facts.findings import Refusal, Result
 from bot.services.agenda.drafts import can_write_notes, forget_motions
 from bot.services.matters.headings import find_scope, list_parts
 from bot.services.meetings.replacing import list_replaceable
 from bot.services.meetings.running import ItemSettled, SettleItem, settle_item
+from bot.services.meetings.tabling import DecisionPut
 from bot.services.people.at_meeting import load_meeting
-from bot.services.record.matter_links import REPLACES, REPLACES_OTHER
+from bot.services.record.matter_links import DIFFERENT, REPLACES, REPLACES_OTHER, SAME
+from bot.services.record.outcomes import outcome_now
+from bot.services.record.rules_input import load_facts
 from storage.facts import ItemState
 from storage.queries.inbox import service_result
 
@@ -28,8 +31,8 @@ class PutOrNote:
     act: Act
     service: Callable[[Transaction, PutDecision], object]
     motion: PutDecision
-    write_note: Callable[[str], str]
-    """Returns the note's text, given the reference of the later decision."""
+    write_note: Callable[..., str]
+    """Returns the note's text, given the reference of the later decision and whether the motion `is_lost`."""
 
 
 @service_result
@@ -49,13 +52,28 @@ def put_or_note(tx: Transaction, command: PutOrNote) -> object:
     item = tx.item(motion.item)
     if item is None or ref not in _list_chosen(tx, item, motion) or not _can_note(tx, item, motion):
         return result
-    notes = f"{item.note}\n\n{command.write_note(ref)}".strip()
+    notes = f"{item.note}\n\n{command.write_note(ref, is_lost=_find_result(tx, command) is Result.LOST)}".strip()
     settled = settle_item(tx, SettleItem(act=command.act, item=item.id, outcome=ItemState.DONE, note=notes))
     if not isinstance(settled, ItemSettled):
         return result
     tx.update_item(item.id, progress="", motion_text=None, motion_cost=None, motion_covers=item.motion_covers and "")
     forget_motions(tx, item.meeting, item.id)
     return MotionNoted(replaced_by=ref)
+
+
+def _find_result(tx: Transaction, command: PutOrNote) -> Result | None:
+    """Return what the rules make of the motion, by putting it beside the later decision and rolling that back."""
+    answers = {name: _keep_both(answer) for name, answer in command.motion.same_matter.items()}
+    with tx.rehearse() as trial:
+        put = command.service(trial, replace(command.motion, replaces="", same_matter=answers, is_separate=True))
+        motion = trial.decision(put.decision) if isinstance(put, DecisionPut) and put.result else None
+        outcome = outcome_now(trial, load_facts(trial, motion).as_confirmed) if motion else None
+    return outcome.result if outcome else None
+
+
+def _keep_both(answer: str) -> str:
+    """Return the answer that says the same about the matter, but replaces nothing."""
+    return SAME if answer in (SAME, REPLACES) or answer.startswith(REPLACES_OTHER) else DIFFERENT
 
 
 def _list_chosen(tx: Transaction, item: AgendaItem, motion: PutDecision) -> list[str]:

@@ -82,6 +82,7 @@ overtaken-note = Ar ôl y cyfarfod, disodlwyd y cynnig hwn gan { $ref }.
     .agreed = Cynnig y cytunwyd arno:
     .put = Cynnig a roddwyd i bleidlais:
     .cost = Y gost: { $amount }.
+    .lost = Ni chafodd ei gario, gan iddo gael llai o bleidleisiau nag y mae’r rheolau’n gofyn amdanynt.
 overtaken-done = Mae’r cynnig bellach yn nodiadau ei eitem, ar gyfer y cofnodion. Nid yw’n cyfrif fel penderfyniad nac fel gwariant. Nid yw { $ref } wedi newid.
 same-matter-all-stand = Ie, ac mae’r penderfyniadau hynny i gyd yn dal i sefyll
     .gloss = Mae hwn yn ychwanegol atynt.

@@ -82,6 +82,7 @@ overtaken-note = After the meeting, { $ref } replaced this motion.
     .agreed = Motion agreed:
     .put = Motion put to a vote:
     .cost = Cost: { $amount }.
+    .lost = It was not carried, because it had fewer votes than the rules require.
 overtaken-done = The motion is now in its item’s notes, for the minutes. It isn’t counted as a decision or as spending. { $ref } is unchanged.
 same-matter-all-stand = Yes, and those decisions all still stand
     .gloss = This is in addition to them.

@@ -13,7 +13,7 @@ if TYPE_CHECKING:
     from bot.text import Words
 
 
-def write_overtaken_note(motion: PutDecision, how: str, currency: str, words: Words, ref: str) -> str:
+def write_overtaken_note(motion: PutDecision, how: str, currency: str, words: Words, ref: str, *, is_lost: bool) -> str:
     """It says only what was entered, so a show of hands has no result."""
     wording = ": ".join(filter(None, (clean_text(motion.title), clean_text(motion.text, lines=True))))
     label = words.say("overtaken-note.agreed" if how == AGREED else "overtaken-note.put")
@@ -22,5 +22,7 @@ def write_overtaken_note(motion: PutDecision, how: str, currency: str, words: Wo
         pence = parse_amount(cost, currency)
         amount = words.in_currency(currency).money(pence) if isinstance(pence, int) else cost
         lines.append(words.say("overtaken-note.cost", amount=amount))
+    if is_lost:
+        lines.append(words.say("overtaken-note.lost"))
     lines.append(words.say("overtaken-note", ref=ref))
     return plainly("\n".join(lines))
