@@ -27,10 +27,9 @@ NEVER_RENDERED = {
     "button-casting-{}": {"abstain"},
     "button-committee-{}": {"minutes"},  # They are under Meetings.
     "consensus-receipt-{}": {"lacks-authority", "position", "view"},  # These use statement-receipt.
-    "correct-declared-{}": {"send-alternate"},  # A correction can't give this ruling.
     "correct-objects-{}": {"other"},  # It uses correct-objects-unsaid.
     "object-claim-{}": {"present"},  # It follows from another answer, and is never offered.
-    "correct-was-{}": {"counted"},  # It lists the votes.
+    "correct-was-{}": {"counted", "deferred"},  # One lists the votes, and the other is only for a ratification.
     "paper-status-reopened-{}": {"approved"},
     "step-confirm-{}": {"refused"},  # Nothing is left to confirm.
     "answer-earlier-{}": {"unknown"},  # Only the two orders of a date are offered.

@@ -151,7 +151,7 @@ def _describe_question(question: Question) -> Business:
     return Business(
         decision=question.decision,
         how=how,
-        ways=tuple(HowDecided),
+        ways=tuple(way for way in HowDecided if question.item or way is not HowDecided.DEFERRED),
         hands=question.hands,
         choices=choices,
         is_refused=question.undecided is not None or question.has_refused_entry,

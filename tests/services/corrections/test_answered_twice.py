@@ -13,6 +13,10 @@ from types import SimpleNamespace
 import pytest
 
 from bot.handlers.meetings.correcting_forms import read_change
+from bot.rules.facts.record import Ruling
+from bot.services.common.redaction import redact
+from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.corrections.drafts import DraftVotes, draft_votes
 from bot.services.meetings.running import SettleItem, settle_item
 from bot.services.read_models.correcting import CorrectingQuery, read_correcting
@@ -24,23 +28,26 @@ from tests.services.meetings.helpers.everybody_heard import sits
 from tests.services.meetings.helpers.one_line_each import read_minutes
 from tests.services.meetings.helpers.ratification_interests import records
 from tests.services.meetings.helpers.ratification_roll import carry, convene
+from tests.services.meetings.helpers.record_outcome import AFTER
 from tests.services.meetings.helpers.unconfirmed_deputies import close
 from tests.support.services import past_meeting_world as past
+from tests.support.services.alternates.naming import meeting as next_meeting
 from tests.support.services.corrections.correcting import (
     LEAD,
     confirm,
     correct,
     draft,
+    list_told,
     never_there,
     read,
     save,
     was_there,
 )
-from tests.support.services.meeting_world import attended, called
+from tests.support.services.meeting_world import attended, called, look
 from tests.support.services.meetings.past_meetings import carry_vote, record_ratification
 from tests.support.services.meetings.proxy_world import add_under
 from tests.support.services.secrecy.months import accepted
-from tests.support.services.world import MEETING, SEATS, SECRETARY
+from tests.support.services.world import MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY
 from tests.support.services.write_up_world import audit, finish_meeting, get_result
 
 WAITING, RATIFIED, REFUSED = ("carried", "ratification", "signature"), ("carried", "signature"), ("not-ratified",)
@@ -219,3 +226,65 @@ async def test_answers_that_needed_confirming_are_each_counted_once(world, tmp_p
     assert await get_result(world, decision) == ("carried",)
     assert (await read_minutes(world, meeting)).count("Answer 1 was not to ratify it") == 1
     assert await audit(world, tmp_path) == ""
+
+
+async def test_a_first_answer_from_before_the_meeting_was_started_is_counted_again(world, tmp_path):
+    decision, meeting = await carry(world)
+    world.now = AFTER
+    accepted(await records(world, decision, ratified=False, present=tuple(SEATS[:6])))
+    wait(world)
+    accepted(await world.do(start_meeting, StartMeeting, SECRETARY, meeting=meeting, present=tuple(SEATS[:6])))
+    other = await add_under(world, meeting, None, "Rota")
+    wait(world)
+    accepted(await world.do(settle_item, SettleItem, LEAD, item=other, outcome=ItemState.DONE, note="Noted."))
+    await apply(world, meeting, never_there("gp"))
+    await attended(world, meeting, [LATE])
+    wait(world)
+    accepted(await records(world, decision))
+    await close(world, meeting)
+    for change, result in ((was_there(SEATS[9], other), RATIFIED), (was_there("gp"), REFUSED)):
+        await apply(world, meeting, change)
+        assert await get_result(world, decision) == result
+    await apply(world, meeting, never_there("gp"))
+    assert await get_result(world, decision) == RATIFIED
+    assert (await read_minutes(world, meeting)).count("Answer ") == 1
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_an_answer_that_waited_for_a_ruling_is_one_answer(world, tmp_path):
+    decision = await world.opened()
+    interest = {"decision": decision, "kind": "financial", "nature": "I own the van"}
+    declared = await world.do(declare_conflict, DeclareConflict, PEOPLE[LATE], **interest)
+    await world.votes(decision, [seat for seat in SEATS if seat != LATE])
+    await world.close(decision)
+    meeting = await next_meeting(world)
+    await convene(world, meeting, 6)
+    wait(world)
+    accepted(await records(world, decision, ratified=False))
+    await apply(world, meeting, never_there("gp"))
+    await attended(world, meeting, [LATE])
+    wait(world)
+    assert accepted(await records(world, decision)).waits
+    wait(world)
+    accepted(
+        await world.do(rule_on_conflict, RuleOnConflict, LEAD, conflict=declared.conflict, ruling=Ruling.TAKE_PART)
+    )
+    await close(world, meeting)
+    for change, result in ((was_there("gp"), REFUSED), (never_there("gp"), RATIFIED), (was_there("gp"), REFUSED)):
+        await apply(world, meeting, change)
+        assert await get_result(world, decision) == result
+        assert (await read_minutes(world, meeting)).count("Answer ") == 1
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_a_reader_who_may_not_see_the_item_is_given_none_of_its_answers(world):
+    meeting, decision = await answer_twice(world)
+    (item,) = (item for item in (await look(world, meeting)).items if item.item.decision == decision)
+    assert (len(item.set_aside), redact(item).set_aside) == (1, ())
+
+
+async def test_the_signatory_is_told_when_the_refusal_stands(world):
+    meeting, _ = await answer_twice(world)
+    before = (await list_told(world, "result-corrected")).count(SIGNATORY)
+    await apply(world, meeting, was_there("gp"))
+    assert (await list_told(world, "result-corrected")).count(SIGNATORY) > before

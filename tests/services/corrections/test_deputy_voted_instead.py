@@ -17,6 +17,7 @@ from bot.services.corrections.late_entries import BackdateInterest, backdate_int
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.running import TakeItem, take_item
 from bot.services.record.rules_input import load_facts
+from bot.services.votes.ballots import CastBallot, cast_ballot
 from storage.facts import PresenceState
 from storage.facts.record_corrections import AttendanceChange, ChairChange, InterestChange, SeatVote
 from tests.support.services.alternates.naming import answer, name
@@ -171,6 +172,22 @@ async def test_correcting_the_ruling_away_unseats_the_deputy_and_back_seats_her(
     assert await list_voters(world, motion) == WITH_DEPUTY
     assert await get_count(world, motion) == ("carried", 9, 0)
     assert await audit(world, tmp_path) == ""
+
+
+async def test_a_deputys_own_vote_is_not_set_aside_without_her(world):
+    await register(world)
+    meeting, item, _ = await plan(world)
+    world.now = HELD
+    accepted(
+        await world.do(start_meeting, StartMeeting, SECRETARY, meeting=meeting, present=(*NINE, f"dental:{COLLEAGUE}"))
+    )
+    await take(world, item)
+    accepted(await record(world, item))
+    motion = accepted(await put(world, meeting, SECRETARY, item, **SPENDING)).decision
+    accepted(await world.do(cast_ballot, CastBallot, COLLEAGUE, decision=motion, choice=Choice.FOR))
+    await record_hands(world, motion)
+    accepted(await draft(world, meeting, interest(item, Ruling.WITHDRAW, nature="")))
+    assert (await read(world, meeting)).drafts.preview.set_aside == (COLLEAGUE,)
 
 
 async def test_a_deputy_who_was_added_only_for_that_vote_stays_on_the_list(world):
