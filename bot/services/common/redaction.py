@@ -110,7 +110,7 @@ _PUBLIC_FIELDS = {
         counted reminds corrects voted_at voted_for not_yet is_former_opener has_cover_ended has_left_seat deputy_vote
         extends corrects_minutes
     """,
-    "Replaced": "ref halted disputed in_force",
+    "Replaced": "ref halted disputed in_force others",
     "Room": "meeting there agreed presiding sent vouched objecting had_quorum item has_dispersed lacks_notice",
     "SeatBrief": """
         seat title person alternate answered recused via cast_by since doubled not_counted organisations

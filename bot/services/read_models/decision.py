@@ -163,6 +163,8 @@ class Replaced:
     """The earlier decision is carried, and neither this one nor another has replaced it."""
     committed: bool = False
     """Money may have been spent under an earlier version, and this decision's cost includes it."""
+    others: tuple[str, ...] = ()
+    """The references of any more decisions that it would replace."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

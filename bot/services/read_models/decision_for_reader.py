@@ -58,6 +58,7 @@ from bot.services.record.proposers import find_proposer
 from bot.services.record.ratification_meetings import may_be_asked
 from bot.services.record.ratification_votes import count_refusal
 from bot.services.record.referrals import find_compromise
+from bot.services.record.replaced import list_replaced
 from bot.services.record.rescissions import can_rescind
 from bot.services.record.rules_input import build_record, load_facts
 from bot.services.record.signatories import naming_of
@@ -290,8 +291,11 @@ def _describe_turnout(facts: DecisionFacts, terms: Terms) -> dict[str, Any]:
 
 
 def _describe_replaced(tx: Transaction, decision: Decision) -> Replaced | None:
-    """Describe the earlier decision that this one would replace. A chair's action never replaces one."""
-    earlier = tx.decision(decision.again_of) if decision.again_of and decision.channel is not Channel.URGENT else None
+    """Describe the decision that this one would replace or, failing that, reopens. A chair's action does neither."""
+    if decision.channel is Channel.URGENT:
+        return None
+    replaced = list_replaced(tx, decision)
+    earlier = next(iter(replaced), None) or (tx.decision(decision.again_of) if decision.again_of else None)
     if earlier is None:
         return None
     if (original := find_rescinded(tx, decision)) is not None:
@@ -311,7 +315,13 @@ def _describe_replaced(tx: Transaction, decision: Decision) -> Replaced | None:
     title, disputed = to_everybody(earlier).title, led_to_dispute(tx, earlier.id)
     in_force = read_status(tx, earlier).state in IN_FORCE
     return Replaced(
-        ref=earlier.ref, title=title, halted=halted, disputed=disputed, in_force=in_force, committed=committed
+        ref=earlier.ref,
+        title=title,
+        halted=halted,
+        disputed=disputed,
+        in_force=in_force,
+        committed=committed,
+        others=tuple(version.ref for version in replaced[1:]),
     )
 
 

@@ -17,8 +17,9 @@ from bot.services.record.disputes import dispute_of, is_disputed
 from bot.services.record.first_asked import send_request
 from bot.services.record.meeting_entries import list_entries
 from bot.services.record.named_votes import was_agreed_without_count
-from bot.services.record.outcomes import ended, is_unconfirmed, list_motions, list_versions, outcome_now
+from bot.services.record.outcomes import ended, is_unconfirmed, list_motions, outcome_now
 from bot.services.record.reopenings import find_first_reopening
+from bot.services.record.replaced import list_replaced
 from bot.services.record.rules_input import load_facts
 from bot.services.record.who_counts import map_newcomers
 from storage.facts import SittingState
@@ -168,12 +169,8 @@ def _find_item_title(tx: Transaction, motion: Decision, item_id: str) -> str:
 
 
 def _find_replaced(tx: Transaction, motion: Decision) -> str:
-    versions = list_versions(tx, motion) if motion.again_of and not motion.rescinds else ()
-    for earlier in reversed(list(takewhile(lambda version: version.id != motion.id, versions))):
-        outcome = outcome_now(tx, load_facts(tx, earlier).as_confirmed)
-        if outcome is not None and outcome.result is Result.CARRIED:
-            return earlier.ref if earlier.confidential is None or motion.confidential is not None else ""
-    return ""
+    replaced = list_replaced(tx, motion) if motion.again_of else []
+    return next((row.ref for row in replaced if row.confidential is None or motion.confidential is not None), "")
 
 
 def list_partners_present(terms: Terms, there: Mapping[str, str]) -> tuple[str, ...]:

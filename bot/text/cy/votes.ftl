@@ -94,6 +94,7 @@ extend-passes-meeting = Mae hynny ar ôl y cyfarfod ar { $date }, felly cyfarfod
 event-extended = Ymestynnwyd y dyddiad cau gan { $who } ar { $date }
 card-extended = Mae’r bleidlais wedi’i hymestyn am nad oedd cworwm.
 card-again = Mae hyn yn ailagor { $ref }: { $title }.
+card-again-others = Mae hefyd yn ailagor { $refs }.
 card-ends-dispute = Mae’r bleidlais hon yn datrys yr anghydfod ynghylch { $ref }: { $title }.
 card-again-in-force = Mae’r penderfyniad hwnnw’n aros mewn grym oni bai bod hwn yn cael ei dderbyn.
 card-again-unchanged = Ni newidiodd y bleidlais hon y penderfyniad hwnnw.

@@ -115,6 +115,7 @@ extend-passes-meeting = That is after the meeting on { $date }, so a later meeti
 event-extended = Deadline extended by { $who } on { $date }
 card-extended = Voting was extended because it was not quorate.
 card-again = This reopens { $ref }: { $title }.
+card-again-others = It also reopens { $refs }.
 card-ends-dispute = This vote settles the dispute about { $ref }: { $title }.
 card-again-in-force = That decision stays in force unless this is carried.
 card-again-unchanged = This vote did not change that decision.

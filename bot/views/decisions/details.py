@@ -76,6 +76,8 @@ def in_place_of(brief: DecisionBrief, words: Words) -> str:
         return words.say(key, ref=earlier.ref, title=own(earlier.title, 150))
     key = "card-ends-dispute" if earlier.disputed else "card-again"
     line = words.say(key, ref=earlier.ref, title=own(earlier.title, 150))
+    if earlier.others:
+        line = f"{line} {words.say('card-again-others', refs=words.listing(earlier.others))}"
     if earlier.committed:
         line = f"{line} {words.say('card-again-committed')}"
     if earlier.in_force:
@@ -83,6 +85,13 @@ def in_place_of(brief: DecisionBrief, words: Words) -> str:
         return f"{line} {words.say('card-again-unchanged' if is_over else 'card-again-in-force')}"
     is_decided = brief.outcome is not None and brief.outcome.result in (Result.CARRIED, Result.NOT_RATIFIED)
     return f"{line} {words.say('card-again-ended' if is_decided else 'card-again-halted')}" if earlier.halted else line
+
+
+def warn_of_replacing(brief: DecisionBrief, words: Words) -> str:
+    """Tell a voter which decision this one would end, or return "" if it would end none."""
+    earlier = brief.in_place_of
+    is_at_stake = earlier is not None and (earlier.in_force or earlier.halted)
+    return in_place_of(brief, words) if is_at_stake and not brief.withheld else ""
 
 
 def by_when(brief: DecisionBrief, words: Words, *, live: bool = False) -> str:

@@ -9,7 +9,7 @@ from bot.text import Words, own, own_lines, strong
 from bot.views.components.blocks import Block, Message, message, paragraph, quote, rich, section
 from bot.views.decisions.buttons import offer_papers
 from bot.views.decisions.consensus import to_answer
-from bot.views.decisions.details import by_when, kept, to_read
+from bot.views.decisions.details import by_when, kept, to_read, warn_of_replacing
 from bot.views.decisions.layout import join_facts
 from bot.views.decisions.readers import warn_of_casting_only
 
@@ -31,7 +31,12 @@ def render_vote(brief: DecisionBrief, words: Words, *notes: str, live: bool = Fa
     status = join_facts(by_when(brief, words, live=live), *list_status_facts(brief, words))
     return [
         section(
-            strong(format_title(brief, words)), status, kept(brief, words), *notes, warn_of_casting_only(brief, words)
+            strong(format_title(brief, words)),
+            status,
+            kept(brief, words),
+            *notes,
+            warn_of_replacing(brief, words),
+            warn_of_casting_only(brief, words),
         ),
         *render_proposal(brief, words),
         *to_answer(brief, words),

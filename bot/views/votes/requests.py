@@ -11,7 +11,7 @@ from bot.views.components.blocks import Message, actions, header, message, parag
 from bot.views.components.cover import describe_not_covered
 from bot.views.components.message_data import Data, text_of
 from bot.views.decisions import buttons
-from bot.views.decisions.details import by_when, list_early_close, list_extensions
+from bot.views.decisions.details import by_when, list_early_close, list_extensions, warn_of_replacing
 from bot.views.decisions.layout import join_facts
 from bot.views.decisions.presence import spoken_for
 from bot.views.decisions.register_matches import describe_matches
@@ -43,7 +43,8 @@ def render_request(brief: DecisionBrief, words: Words, *notes: str, heading: str
     blocks = [header(heading or words.say(usual)), *render_vote(brief, words, *list_early_close(brief, words), *notes)]
     if brief.reader is not None and brief.reader.register_matches:  # A notification never shows rich text.
         blocks.insert(2, rich(paragraph(describe_matches(brief.reader.register_matches, words))))
-    lead, facts = by_when(brief, words), (*notes, *summarise_proposal(brief, words))
+    replacing = warn_of_replacing(brief, words) if brief.confidential is None else ""
+    lead, facts = by_when(brief, words), (*notes, *summarise_proposal(brief, words), replacing)
     text = summarise(brief, words, heading, lead, *facts) if heading else summarise(brief, words, lead, *facts)
     footer = join_facts(
         own(brief.body.name, MAX_NAME_LENGTH), name_proposer(brief, words), name_cost_confirmer(brief, words), brief.ref

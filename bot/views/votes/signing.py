@@ -127,6 +127,7 @@ def _render_answer(brief: DecisionBrief, signature: Signature, words: Words) -> 
         kept(brief, words),
         render_interest_notes(brief.interest_notes, brief.id, words),
         _describe_budget(brief, words),
+        *_list_replaced(brief, words),
         Links(to_read(brief, words)),
         *buttons.offer_papers(brief, words),
     )
@@ -146,8 +147,10 @@ def _list_standing(brief: DecisionBrief, words: Words) -> list[str]:
 
 
 def _list_replaced(brief: DecisionBrief, words: Words) -> list[str]:
-    earlier = brief.in_place_of.ref if brief.in_place_of is not None and brief.in_place_of.halted else brief.corrects
-    return [words.say("signature-replaces", ref=earlier)] if earlier else []
+    earlier, refs = brief.in_place_of, [brief.corrects] if brief.corrects else []
+    if earlier is not None and not brief.rescinds and (earlier.halted or earlier.in_force):
+        refs = [earlier.ref, *earlier.others]
+    return [words.say("signature-replaces", ref=words.listing(refs))] if refs else []
 
 
 def render_spending_notice(brief: DecisionBrief, _data: Data, words: Words) -> Message:
