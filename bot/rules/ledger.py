@@ -6,7 +6,8 @@ spending that was allowed to start is stopped or reduced, all of it counts as sp
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
+from datetime import timedelta
 from enum import IntEnum, StrEnum
 from itertools import groupby
 from operator import attrgetter
@@ -75,6 +76,15 @@ class Version:
     lacks_cost: bool = False
     """Its cost was not stated, so it allows no spending even while it is in force."""
 
+    @property
+    def is_answer_to_correction(self) -> bool:
+        """Whether `spent` was recorded after a correction, and no stop came between them."""
+        if self.spent is None:
+            return False
+        answered_at = self.spent.at
+        earlier = [row.at for row in self.corrections if row.at <= answered_at]
+        return any(self.stop is None or not at < self.stop.at <= answered_at for at in earlier)
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Line:
@@ -112,6 +122,8 @@ class Account:
     """The most that can have been spent, or 0 if no amount was ever named."""
     answers: tuple[tuple[str, Sum], ...] = ()
     """Each decision on which an amount was recorded as spent, with that amount, oldest first. The last one counts."""
+    is_answer_restated: bool = False
+    """The last answer follows from a correction, so past balances allow for it too."""
 
     @property
     def pence(self) -> int:
@@ -122,6 +134,21 @@ def build_ledger(versions: Sequence[Version], until: datetime | None = None) -> 
     """Return the commitments that these versions make, now or at `until`. They must be in the order of closing."""
     accounts = (_replay(group, until) for group in _group_versions(versions, until))
     return tuple(account for account in accounts if account is not None)
+
+
+def restate(version: Version, until: datetime) -> Version:
+    """Return a version that had closed by `until`, with what followed from its later corrections brought back to then.
+
+    A past balance has the corrected result. Without this, it would leave out what was spent under the mistaken one.
+    """
+    stop, spent = version.stop, version.spent
+    corrections = [row for row in version.corrections if stop is None or stop.at <= until or row.at < stop.at]
+    if spent is not None and version.is_answer_to_correction and len(corrections) == len(version.corrections):
+        # A correction after the answer asks the question again, so it must still come later.
+        unanswered = [row for row in corrections if row.at > spent.at]
+        corrections = unanswered or corrections
+        spent = spent._replace(at=min(spent.at, until - timedelta.resolution if unanswered else until))
+    return replace(version, corrections=tuple(row._replace(at=min(row.at, until)) for row in corrections), spent=spent)
 
 
 def _group_versions(versions: Sequence[Version], until: datetime | None) -> list[list[Version]]:
@@ -280,6 +307,11 @@ def _replay(versions: Sequence[Version], until: datetime | None) -> Account | No
         spent=None if is_asked else replay.spent,
         most=max(replay.most, held, *(version.cost or 0 for version in listed)),
         answers=tuple(replay.answers),
+        is_answer_restated=any(
+            version.is_answer_to_correction
+            for version in versions
+            if (version.decision, version.spent) in replay.answers[-1:]
+        ),
     )
 
 

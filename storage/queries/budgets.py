@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from sqlalchemy import String, bindparam, exists, literal_column, or_, select
+from sqlalchemy import String, bindparam, exists, func, literal_column, or_, select
 
 from storage import tables as t
 from storage.database.connection import Prepared
@@ -35,8 +35,9 @@ _SELECT_RECLASSIFIED = Prepared(
 _d = DECISIONS.table.c
 _SELECT_CONFIDENTIAL = Prepared(
     DECISIONS.select()
-    .where(_d.body == bindparam("body"), _d.confidential.is_not(None), _d.closed_at.is_not(None))
-    .order_by(_d.closed_at, _d.ref)
+    .where(_d.body == bindparam("body"), _d.confidential.is_not(None))
+    .where(_d.closed_at.is_not(None) | _d.correction.is_not(None))
+    .order_by(func.coalesce(_d.closed_at, _d.opened_at), _d.ref)
 )
 _f = FUNDINGS.table.c
 _SELECT_UNFUNDED = Prepared(
@@ -121,7 +122,7 @@ class BudgetQueries(TransactionScope):
         return tuple(decision for (decision,) in self._link.rows(_SELECT_RECLASSIFIED, team=self.team, body=body))
 
     def confidential_decisions(self, body: str) -> tuple[Decision, ...]:
-        """Return a body's closed confidential decisions, oldest first."""
+        """Return a body's closed confidential decisions, and any that a correction struck out, oldest first."""
         return self._all(DECISIONS, _SELECT_CONFIDENTIAL, body=body)
 
     def first_decision_at(self, body: str) -> datetime | None:

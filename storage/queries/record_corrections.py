@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import datetime
 from typing import Any
 
 from sqlalchemy import bindparam, delete, select
@@ -22,6 +23,11 @@ _SELECT_WAITING_MEETINGS = Prepared(
     .distinct()
     .order_by(_c.meeting)
 )
+_SELECT_APPLIED_SINCE = Prepared(
+    RECORD_CORRECTIONS.select()
+    .where(_c.body == bindparam("body"), _c.state == CorrectionState.APPLIED, _c.settled_at > bindparam("since"))
+    .order_by(_c.number)
+)
 _DELETE_DRAFT = Prepared(
     delete(RECORD_CORRECTIONS.table).where(
         _c.team == bindparam("by_team"), _c.id == bindparam("by_id"), _c.state == CorrectionState.DRAFT
@@ -40,6 +46,10 @@ class RecordCorrectionQueries(TransactionScope):
         """Return a meeting's corrections, oldest first."""
         corrections = self._all(RECORD_CORRECTIONS, _SELECT_OF_MEETING, meeting=meeting)
         return tuple(correction for correction in corrections if state in (None, correction.state))
+
+    def corrections_applied_since(self, body: str, since: datetime) -> tuple[RecordCorrection, ...]:
+        """Return the corrections to any of a body's meetings that were applied after a moment, oldest first."""
+        return self._all(RECORD_CORRECTIONS, _SELECT_APPLIED_SINCE, body=body, since=since)
 
     def meetings_with_waiting_corrections(self, body: str) -> list[str]:
         return [meeting for (meeting,) in self._link.rows(_SELECT_WAITING_MEETINGS, by_team=self.team, by_body=body)]

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from bot.rules.ledger import Signing, State, Stop, Sum, Version, build_ledger
+from bot.rules.ledger import Signing, State, Stop, Sum, Version, build_ledger, restate
 
 START = datetime(2027, 1, 1, tzinfo=UTC)
 
@@ -160,3 +160,24 @@ def test_signed_money_never_returns_to_the_budget_without_an_answer(versions):
     assert len(in_force) <= 1
     assert account.pence == max([0, *signed, *in_force])
     assert (account.question is not None) is (account.pence > sum(in_force))
+
+
+@pytest.mark.parametrize(
+    ("on", "corrections", "changes", "pounds"),
+    [
+        (None, [(5, 6000)], {}, 6000),
+        (None, [(5, 6000)], {"spent": (6, 2500)}, 2500),
+        (1, [(5, 6000)], {"spent": (6, 100)}, 600),
+        (None, [(5, 6000), (7, 600)], {"spent": (6, 100)}, 600),
+        (None, [(5, 6000), (7, 600)], {"spent": (6, 900)}, 900),
+        (1, [(5, 6000)], {"stop": (7, State.NOT_RATIFIED), "spent": (8, 100)}, 6000),
+        (1, [(5, 6000)], {"stop": (4, State.NOT_RATIFIED), "spent": (6, 100)}, 600),
+        (1, [(5, 600)], {"stop": (2, State.NOT_RATIFIED), "spent": (6, 100)}, 100),
+        (1, [], {"stop": (2, State.NOT_RATIFIED), "signed": 1, "spent": (6, 100)}, 600),
+        (1, [], {}, 600),
+    ],
+)
+def test_a_past_balance_allows_for_later_corrections_but_not_for_later_business(on, corrections, changes, pounds):
+    """The balance is for day 3, and the corrected cost is £600."""
+    sums = tuple(Sum(day(at), cost) for at, cost in corrections)
+    assert count(restate(version("A", on, 600, corrections=sums, **changes), day(3)), until=3)[0] == pounds

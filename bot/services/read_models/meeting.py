@@ -51,6 +51,7 @@ from bot.services.record.meeting_entries import list_entries
 from bot.services.record.reopenings import find_first_reopening
 from bot.services.record.rescissions import can_rescind
 from bot.services.record.roll import take_roll
+from bot.services.record.totals import is_restated
 from storage.facts import ItemKind, ItemState, PresenceState, SittingState
 from storage.facts.meeting_entries import EntryKind, MeetingEntry
 
@@ -89,6 +90,8 @@ class OwnEntry:
     answer: str = ""
     """As in `Counted`."""
     deputy: str = ""
+    is_disavowed: bool = False
+    """It is a deputy's, and does not count because the member did not send them to vote."""
     ratified: Decision | None = None
     """The decision that the meeting was asked to ratify, as the reader may see it."""
 
@@ -157,6 +160,8 @@ class MeetingBrief:
     """The parts of the meeting that the reader may see. The rest is left out."""
     budgets: tuple[BudgetBrief, ...] = ()
     """The budgets at the close, or now. They count nothing confidential, so are the same for every reader."""
+    are_budgets_restated: bool = False
+    """A correction since the close has changed spending that `budgets` counts."""
     reader_budgets: tuple[BudgetBrief, ...] = ()
     """The same with the confidential spending that the reader may read. Empty if `budgets` leaves nothing out."""
     names: Mapping[str, str] = field(default_factory=dict)
@@ -415,6 +420,7 @@ def _load_common(tx: Transaction, house: MeetingFacts, *, has_reader: bool, with
     named = {*named_there(then, presences, items, details), *named_after(corrections, (*actions, *account.earlier))}
     short_notice = read_short_notice(tx, then)
     named |= {*account.people, *_list_named_in_items(items), *(short_notice.consenting if short_notice else ())}
+    budgets, closed_at = _load_budgets(tx, house, has_reader=has_reader), house.sitting.closed_at
     return MeetingBrief(
         meeting=house.meeting,
         body=house.body,
@@ -436,7 +442,8 @@ def _load_common(tx: Transaction, house: MeetingFacts, *, has_reader: bool, with
         around=details,
         stand_in=then.stand_in,
         elected=then.elected,
-        budgets=_load_budgets(tx, house, has_reader=has_reader),
+        budgets=budgets,
+        are_budgets_restated=bool(budgets) and closed_at is not None and is_restated(tx, house.body.id, closed_at),
         names=_map_names(tx, named),
         minuted=account,
         named_until=house.named_until,

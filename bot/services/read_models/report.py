@@ -17,6 +17,7 @@ from bot.services.people.places import in_charge, roles_in
 from bot.services.read_models.meeting import as_held
 from bot.services.record.budgets import sum_unbudgeted
 from bot.services.record.disputes import is_disputed
+from bot.services.record.totals import is_restated
 from bot.services.registers.decisions import decision_lines
 from bot.services.registers.financial_log import budgets_told
 from bot.services.registers.people import names_told
@@ -61,6 +62,8 @@ class ReportBrief:
     own: SentUp | None = None
     decided: tuple[DecisionLine, ...] = ()
     budgets: tuple[BudgetBrief, ...] = ()
+    are_budgets_restated: bool = False
+    """A correction since it was sent has changed spending that `budgets` counts."""
     unbudgeted: int = 0
     """The pence that were decided while these budgets ran, and are in none of them."""
     disputed: int = 0
@@ -135,6 +138,7 @@ def report(tx: Transaction, asked: Asked, about: str) -> ReportBrief | None:
         budgets=budgets,
         unbudgeted=sum_unbudgeted(tx, budgets, until),
         disputed=_sum_disputed(tx, budgets),
+        are_budgets_restated=is_restated(tx, asked.body.id, until),
         held=_list_held(tx, asked, since, until),
         next=next(iter(tx.meetings(asked.body.id, after=until)), None),
         names=names_told(tx, asked, people),

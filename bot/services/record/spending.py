@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
-from bot.rules.ledger import State, build_ledger
+from bot.rules.ledger import State, build_ledger, restate
 from bot.services.common.batch_reads import read_decisions
 from bot.services.common.spending import is_spending
 from bot.services.record.ledger_facts import read_versions
@@ -86,6 +86,8 @@ class SpendingStatus:
     """It passed as an ordinary decision, and a member named a cost only afterwards."""
     answers: tuple[SpentAnswer, ...] = ()
     """The amounts recorded on any version of the proposal, oldest first. Each replaces the one before."""
+    is_answer_restated: bool = False
+    """The last of them follows from a correction, so past balances allow for it too."""
 
     @property
     def needs_amount(self) -> bool:
@@ -98,16 +100,25 @@ def list_commitments(
 ) -> tuple[Commitment, ...]:
     """Return the lines for these decisions and their other versions, oldest first, now or as they were at `until`.
 
-    A decision that is no longer carried has a line only if something still counts under it.
+    A decision that is no longer carried has a line only if something still counts under it. Past lines allow for every
+    later correction.
     """
     decisions = tuple(decisions)
     read_decisions(tx, decisions)
     commitments = (
         commitment
         for versions in list_proposals(tx, decisions)
-        for commitment in build_commitments(tx, versions, read_versions(tx, versions, until), until)
+        for commitment in build_commitments(tx, versions, _read_restated(tx, versions, until), until)
     )
     return tuple(sorted(commitments, key=lambda commitment: get_closing_order(commitment.decision)))
+
+
+def _read_restated(tx: Transaction, decisions: Sequence[Decision], until: datetime | None) -> list[Version]:
+    versions = read_versions(tx, decisions, until)
+    if until is None:
+        return versions
+    closed = {decision.id for decision in decisions if get_closing_order(decision)[0] <= until}
+    return [restate(version, until) if version.decision in closed else version for version in versions]
 
 
 def list_proposals(tx: Transaction, decisions: Iterable[Decision]) -> list[tuple[Decision, ...]]:
@@ -159,7 +170,7 @@ def find_spending_status(tx: Transaction, decision: Decision, until: datetime | 
     state = states.get(decision.id)
     status = SpendingStatus(declined=state is State.DECLINED, refused=state is State.NOT_RATIFIED, state=state)
     if account.answers and decision.id == _choose_subject(tx, account, decision.id):
-        status = replace(status, answers=_list_answers(tx, account))
+        status = replace(status, answers=_list_answers(tx, account), is_answer_restated=account.is_answer_restated)
     if account.last_ended is None or decision.id != _choose_subject(tx, account, account.last_ended):
         return status
     spender = tx.decision(account.spender) if account.spender != decision.id else None

@@ -16,11 +16,13 @@ from zoneinfo import ZoneInfo
 from bot.rules.facts.findings import Result
 from bot.rules.ledger import State
 from bot.services.common.batch_reads import read_decisions
+from bot.services.common.spending import is_spending
 from bot.services.people.confidence import can_read_decision, decision_told
 from bot.services.people.meeting_dates import date_decision
-from bot.services.record.outcomes import list_versions, outcome_now
+from bot.services.record.outcomes import get_closing_order, list_versions, outcome_now
 from bot.services.record.rules_input import load_facts
 from bot.services.record.spending import list_commitments
+from storage.facts.record_corrections import CorrectionState, Hold
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
@@ -85,6 +87,22 @@ def hide_commitments(
             yield commitment.at_nothing
 
 
+def is_restated(tx: Transaction, body: str, until: datetime) -> bool:
+    """Return whether a correction after `until` changed spending that counts in everyone's figures for that moment."""
+    for correction in tx.corrections_applied_since(body, until):
+        meeting, effects = tx.meeting(correction.meeting), correction.preview.effects if correction.preview else ()
+        if meeting is None or meeting.held_at > until:
+            continue
+        for effect in effects:
+            decision = tx.decision(effect.decision) if effect.changes_result else None
+            if decision is None or decision.confidential is not None or get_closing_order(decision)[0] > until:
+                continue
+            versions = (version for version in list_versions(tx, decision) if version.confidential is None)
+            if effect.before.pence or any(is_spending(tx, version) for version in versions):
+                return True
+    return False
+
+
 def list_hidden(tx: Transaction, body: str, reader: str) -> tuple[Decision, ...]:
     """Return a body's closed decisions that `reader` may not read."""
     closed = () if reader == THE_RECORD else tx.confidential_decisions(body)
@@ -114,8 +132,13 @@ def _find_open_days(tx: Transaction, decision: Decision) -> tuple[date, date]:
 
 
 def was_carried(tx: Transaction, decision: Decision, until: datetime | None) -> bool:
-    """Return whether a decision had closed by `until`, and is carried or was until its ratification was refused."""
-    if decision.closed_at is None or (until is not None and decision.closed_at > until):
+    """Return whether a decision had closed by `until`, and is carried or once was, so that money may count under it."""
+    if until is not None and get_closing_order(decision)[0] > until:
         return False
-    outcome = outcome_now(tx, load_facts(tx, decision))
-    return outcome is not None and outcome.result in (Result.CARRIED, Result.NOT_RATIFIED)
+    is_stopped = decision.withdrawn_at is not None or decision.hold is Hold.REFUSED
+    outcomes = [decision.outcome if is_stopped else outcome_now(tx, load_facts(tx, decision))]
+    tabled = tx.tabled(decision.id) if decision.correction else None
+    for correction in tx.record_corrections(tabled.meeting, CorrectionState.APPLIED) if tabled else ():
+        effects = correction.preview.effects if correction.preview else ()
+        outcomes += [effect.before.outcome for effect in effects if effect.decision == decision.id]
+    return any(outcome is not None and outcome.result in (Result.CARRIED, Result.NOT_RATIFIED) for outcome in outcomes)

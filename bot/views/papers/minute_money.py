@@ -45,22 +45,24 @@ def build_spending_table(items: Iterable[ItemBrief], brief: MeetingBrief, words:
     ]
 
 
-def date_balances(brief: MeetingBrief, words: Words) -> list[str]:
+def date_balances(brief: MeetingBrief, words: Words, *, is_restated: bool) -> list[str]:
     """Say when the balances were taken. Those of a late write-up include what was decided since the meeting."""
     if brief.sitting.closed_at is None:
         return []
     zone = ZoneInfo(brief.terms.time_zone)
     closed = day_of(brief.sitting.closed_at, zone)
+    restated = [words.say("balances-restated")] if is_restated else []
     if closed == day_of(brief.meeting.held_at, zone):
-        return [words.say("minute-balances-at-close")]
-    return [words.say("minute-balances-written-up", day=words.plain_day(closed))]
+        return [words.say("minute-balances-at-close"), *restated]
+    return [words.say("minute-balances-written-up", day=words.plain_day(closed)), *restated]
 
 
 def note_later_amounts(items: Iterable[ItemBrief], brief: MeetingBrief, words: Words) -> list[str]:
     """Warn if the table for these items gives an amount that is newer than the balances, which are as at the close."""
     closed_at = brief.sitting.closed_at
     statuses = (status for item in items for status in (item.spending, *(put.spending for put in item.put)))
-    times = (status.answers[-1].at for status in statuses if status and status.answers and status.committed is not None)
+    answered = (status for status in statuses if status and status.answers and status.committed is not None)
+    times = (status.answers[-1].at for status in answered if not status.is_answer_restated)
     return [words.say("minute-committed-later")] if closed_at and any(at > closed_at for at in times) else []
 
 

@@ -356,7 +356,7 @@ def _list_spending(brief: MeetingBrief, words: Words) -> list[Part]:
     table = table or [_make_sentence("minute-no-spending" if brief.part_two else "minute-no-spending.all", words)]
     added = [] if brief.part_two else _quote_added_text(brief, words)
     balances = list_balances(brief.budgets, words)
-    balances += date_balances(brief, words) if balances else []
+    balances += date_balances(brief, words, is_restated=brief.are_budgets_restated) if balances else []
     balances += note_later_amounts((item for _, item in brief.part_one), brief, words) if balances else []
     return [*table, *_make_paragraphs(balances, words), *added]
 
@@ -406,6 +406,8 @@ def _build_part_two(brief: MeetingBrief, words: Words) -> list[Part]:
     parts += _build_subsection("minute-part-two-actions", build_action_table(brief, words, part_two=True), words)
     items = [item for _, item in brief.part_two if not item.is_withheld]
     balances = list_balances(brief.reader_budgets, words)
+    is_restated = brief.are_budgets_restated or brief.is_corrected
+    balances += date_balances(brief, words, is_restated=is_restated) if balances else []
     balances += note_later_amounts(items, brief, words) if balances else []
     spending = build_spending_table(items, brief, words)
     spending += [*_make_paragraphs(balances, words), *_quote_added_text(brief, words)]

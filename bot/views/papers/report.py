@@ -113,7 +113,8 @@ def _build_budgets(brief: ReportBrief, words: Words) -> list[Part]:
     )
     about = words.say("report-paper-money.about")
     left_out = (*describe_coverage(brief.budgets, words), *describe_unbudgeted(brief.unbudgeted, words))
-    notes = [Para(runs=runs(note, words)) for note in (*describe_disputed(brief.disputed, words), *left_out)]
+    restated = [words.say("balances-restated")] if brief.are_budgets_restated else []
+    notes = [Para(runs=runs(note, words)) for note in (*describe_disputed(brief.disputed, words), *left_out, *restated)]
     return [Table(about=about, columns=heads, widths=(43, 19, 19, 19), rows=rows, figures=(1, 2, 3)), *notes]
 
 
