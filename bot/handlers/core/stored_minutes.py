@@ -27,6 +27,7 @@ from bot.services.read_models.storing_minutes import (
     store_minutes,
 )
 from bot.views.minutes.actions import describe_correction
+from bot.views.minutes.corrections import describe_deputy_correction
 from bot.views.papers.minutes_renderer import MinutesRenderer
 from storage.database.failures import FrozenError, NotStoredError
 from storage.facts import Act
@@ -41,7 +42,7 @@ log = structlog.get_logger(__name__)
 
 _RENDERER = MinutesRenderer()
 _store_copies = partial(store_minutes, renderer=_RENDERER)
-_REDRAFTER = Redrafter(_store_copies, describe_correction)
+_REDRAFTER = Redrafter(_store_copies, describe_correction, describe_deputy_correction)
 add_action_and_store = partial(add_action, redrafter=_REDRAFTER)
 change_action_and_store = partial(change_action, redrafter=_REDRAFTER)
 remove_action_and_store = partial(remove_action, redrafter=_REDRAFTER)
@@ -52,7 +53,7 @@ use_own_and_store = partial(use_own_minutes, renderer=_RENDERER)
 amend_and_store = partial(amend_notes, store_copies=_store_copies)
 answer_and_store = partial(answer_correction, store_copies=_store_copies)
 confirm_and_store = partial(answer_write_up, store_copies=_store_copies)
-answer_sending_and_store = partial(answer_sending_and_release, store_copies=_store_copies)
+answer_sending_and_store = partial(answer_sending_and_release, redrafter=_REDRAFTER)
 save_corrections_and_store = partial(save_corrections, store_copies=_store_copies)
 answer_corrections_and_store = partial(answer_corrections, store_copies=_store_copies)
 drop_correction_and_store = partial(drop_correction, store_copies=_store_copies)

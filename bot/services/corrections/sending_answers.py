@@ -8,17 +8,20 @@ from bot.rules.facts.findings import Refusal
 from bot.services.corrections.deputy_answers import list_attended, settle_deputy
 from bot.services.corrections.waiting import ask_again
 from bot.services.meetings.alternate_confirmations import AnswerSending, SendingAnswered, answer_sending
+from bot.services.minutes.corrections import list_as_accepted
 from bot.services.minutes.write_up_answers import settle_nominated
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.unconfirmed_alternates import latest
+from storage.facts import MinutesState
 
 if TYPE_CHECKING:
-    from bot.services.minutes.stored import StoreCopies
+    from bot.services.minutes.action_drafts import Redrafter
+    from storage.facts.around_meetings import Sending
     from storage.transaction import Transaction
 
 
 def answer_sending_and_release(
-    tx: Transaction, command: AnswerSending, store_copies: StoreCopies | None = None
+    tx: Transaction, command: AnswerSending, redrafter: Redrafter | None = None
 ) -> SendingAnswered | Refusal:
     """Like `answer_sending`, but the answer also settles the meeting's ratifications and approvals of minutes.
 
@@ -30,11 +33,29 @@ def answer_sending_and_release(
     result = answer_sending(tx, command)
     if isinstance(result, Refusal) or sending is None or (meeting := load_meeting(tx, sending.meeting)) is None:
         return result
+    reply = latest(tx.sendings(sending.meeting))[sending.seat, sending.person]
+    contradicts_record = reply.attends or not reply.sent
+
+    def store_copies(tx: Transaction, ident: str) -> None:
+        if redrafter is not None and not (contradicts_record and ident == reply.meeting):
+            redrafter.store_copies(tx, ident)  # A corrected draft is stored once, with its correction.
+
     if sending.stand_in:
         settle_nominated(tx, meeting, sending.stand_in, store_copies, is_confirmed=command.sent)
-        return result
-    reply = latest(tx.sendings(sending.meeting))[sending.seat, sending.person]
-    settle_deputy(tx, meeting, reply, attended, store_copies)
-    if command.sent:
-        ask_again(tx, meeting, store_copies)
+    else:
+        settle_deputy(tx, meeting, reply, attended, store_copies)
+        if command.sent:
+            ask_again(tx, meeting, store_copies)
+    if redrafter is not None and contradicts_record:
+        _correct_draft(tx, reply, redrafter)
     return result
+
+
+def _correct_draft(tx: Transaction, reply: Sending, redrafter: Redrafter) -> None:
+    """List an answer that contradicts a sent draft as a correction, so that members get the draft they will approve."""
+    meeting, author = load_meeting(tx, reply.meeting), tx.person(tx.act.person)
+    if meeting is None or meeting.sitting.minutes is not MinutesState.DRAFT:
+        return
+    kind = "attends" if reply.attends else "not-sent"
+    reason = redrafter.describe_answer("not-nominated" if reply.stand_in else kind, author.language if author else "en")
+    list_as_accepted(tx, meeting, [(tx.act.person, reason)], redrafter.store_copies)

@@ -28,6 +28,8 @@ class Redrafter:
     store_copies: StoreCopies
     describe: Callable[[str, str, str], str]
     """Words the correction, given the kind of change, the action's number or "", and a language."""
+    describe_answer: Callable[[str, str], str]
+    """Words the correction that follows from an answer about a deputy, given the kind of answer and a language."""
 
 
 def correct_drafts(

@@ -12,6 +12,7 @@ from bot.services.decisions.unused_proxy_votes import UNUSED, list_unused
 from bot.services.people.confidence import decision_told
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.people.proxy_instructions import map_instructions
+from bot.services.people.unconfirmed_alternates import latest
 from bot.services.read_models.meeting import OwnEntry, meeting_brief
 from bot.services.read_models.own_proxy_votes import list_own_votes
 from bot.services.record.deputy_votes import find_member_covered
@@ -50,7 +51,23 @@ def read_receipt(tx: Transaction, query: ReceiptQuery) -> MeetingBrief | None:
             entries += _list_entries(tx, load_facts(tx, decisions[ident]), query.meeting, query.reader)
         else:
             entries += _list_approval(tx, brief, ident, query.reader)
+    entries = _mark_disavowed(tx, brief, entries, query.reader)
     return replace(brief, own_entries=tuple(entries), own_proxy_votes=_list_unused(tx, brief, unused, query.reader))
+
+
+def _mark_disavowed(tx: Transaction, brief: MeetingBrief, entries: list[OwnEntry], reader: str) -> list[OwnEntry]:
+    """Mark what was recorded for a deputy whom the member did not send to vote, for both of them."""
+    answers = latest(tx.sendings(brief.meeting.id)).values()
+    denied = [row for row in answers if not row.stand_in and (row.sent is False or row.attends)]
+    is_member = reader in brief.holders.values()
+
+    def is_disavowed(entry: OwnEntry) -> bool:
+        if entry.deputy:
+            return any((row.member, row.person) == (reader, entry.deputy) for row in denied)
+        seats = {row.seat for row in denied if row.person == reader}
+        return entry.for_seat in seats if entry.for_seat or is_member else bool(seats)
+
+    return [replace(entry, is_disavowed=is_disavowed(entry)) for entry in entries]
 
 
 def _list_unused(tx: Transaction, brief: MeetingBrief, items: Collection[str], person: str) -> tuple[OwnProxyVote, ...]:

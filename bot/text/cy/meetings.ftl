@@ -541,6 +541,11 @@ headline-correction-declined = Nid yw eich cywiriad wedi’i dderbyn
 correction-yours = Eich geiriau: “{ $words }”
 correction-answered = Ateb gan { $who }
 draft-again = Mae drafft { $number } yn disodli’r cofnodion blaenorol
+deputy-correction = { $kind ->
+    [attends] Anfonwyd y person a gofnodwyd yn lle’r aelod hwn i fynychu, nid i bleidleisio.
+    [not-nominated] Ni chafodd yr aelod a gofnodwyd yn y gadair ei enwebu i gadeirio.
+   *[not-sent] Ni anfonodd yr aelod hwn y person a gofnodwyd yn ei le.
+ }
 
 ## Copies of the minutes
 

@@ -548,6 +548,11 @@ headline-correction-declined = Your correction was not accepted
 correction-yours = You wrote: “{ $words }”
 correction-answered = Answered by { $who }
 draft-again = Draft { $number } replaces the earlier minutes
+deputy-correction = { $kind ->
+    [attends] The person recorded in this member’s place was sent to attend, not to vote.
+    [not-nominated] The member recorded in the chair was not nominated to take it.
+   *[not-sent] This member did not send the person recorded in their place.
+ }
 
 ## Copies of the minutes
 

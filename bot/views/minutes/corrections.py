@@ -6,7 +6,8 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from bot.services.common.visibility import WITHHELD
-from bot.text import own, own_lines, person
+from bot.text import own, own_lines, person, plainly
+from bot.text import words as words_in
 from bot.views.components import form, pages
 from bot.views.components.blocks import Block, Message, button, paragraph, primary, quote, rich, section
 from bot.views.components.files import file_button
@@ -70,6 +71,11 @@ def answered(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
     ]
     show = button("minutes.show", words.say("title-minutes"), brief.meeting.id)
     return render_message(brief, words, headline, lines, [show], quoted=_quote_correction(answer))
+
+
+def describe_deputy_correction(kind: str, language: str) -> str:
+    """Word the correction that is listed below draft minutes when a member contradicts the record of their deputy."""
+    return plainly(words_in(language).say("deputy-correction", kind=kind))
 
 
 def redrafted(brief: MeetingBrief, data: Data, words: Words) -> Message | None:

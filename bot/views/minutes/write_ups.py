@@ -141,6 +141,8 @@ def _render_row(brief: MeetingBrief, row: _Row, words: Words, wording: int, *, i
     if title == decision.ref and (item := _cite_item(brief, decision, words)):
         title = words.say("cite-after-title", title=title, item=item)
     lines = [_describe(brief, row, entry, words) for entry in entries if entry.choice or entry.how != "voted"]
+    if lines and (denied := next((entry for entry in entries if entry.is_disavowed), None)):
+        lines.append(words.say("receipt-disavowed", reader="member" if denied.deputy else "deputy"))
     if row.has_cost_answer:
         lines.insert(0, describe_cost_answer(decision, _name(brief, decision.cost_confirmed_by or ""), words))
     if row.has_wording and wording >= SHORT_TITLE and not repeats_title(decision.text, title):

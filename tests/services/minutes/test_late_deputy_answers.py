@@ -14,9 +14,11 @@ from bot.services.read_models.left_out import read_contents
 from tests.services.meetings.helpers.meeting_told import end
 from tests.services.minutes.stored_world import Held, approve, send, text
 from tests.support.services.alternates.acting_here import acts
+from tests.support.services.inbox import Inbox
 from tests.support.services.meeting_world import SEVEN, close, gathered, put
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import COLLEAGUE, PEOPLE, SECRETARY
+from tests.support.services.write_up_world import enter_motion, finish_meeting
 from tests.support.writers.uploaded import make_word
 
 SENT, NOT_SENT, NO_VOTE = {"sent": True}, {"sent": False}, {"sent": True, "attends": True}
@@ -71,3 +73,42 @@ async def test_the_secretary_is_asked_about_her_own_file_only_if_the_deputy_no_l
     accepted(await world.do(use_own_and_store, UseOwnMinutes, SECRETARY, **facts))
     await reply(world, answer)
     assert [message["to"] for message in await world.parcels("minutes-file-question")] == asked
+
+
+@pytest.mark.parametrize(
+    ("answer", "change"),
+    [(SENT, ""), (NOT_SENT, "did not send the person recorded"), (NO_VOTE, "was sent to attend, not to vote")],
+)
+async def test_members_get_the_new_draft_if_the_answer_contradicts_the_one_they_have(world, answer, change):
+    held = await hold_with_deputy(world)
+    await send(world, held)
+    await reply(world, answer)
+    told = await Inbox(world, "minutes-redrafted").texts(PEOPLE["gp"])
+    assert ["Draft 2 replaces" in message and change in message for message in told] == [True] * bool(change)
+    assert change in await text(world, held)
+
+
+async def test_an_answer_before_the_first_draft_is_no_correction(world):
+    held = await hold_with_deputy(world)
+    await reply(world, NOT_SENT)
+    await send(world, held)
+    assert await world.parcels("minutes-redrafted") == []
+    assert "did not send the person recorded" not in await text(world, held)
+
+
+@pytest.mark.parametrize(("answer", "is_counted"), [(SENT, True), (NOT_SENT, False), (NO_VOTE, False)])
+async def test_both_receipts_say_if_the_deputys_hand_was_not_counted(world, answer, is_counted):
+    meeting = await gathered(world, (*SEVEN, "third-sector"))
+    await acts(world, meeting, "medicines")
+    await enter_motion(world, meeting, is_in_slack=False)
+    await finish_meeting(world, meeting)
+    inbox = Inbox(world, "write-up-receipt")
+    assert "voted on your behalf: For" in (await inbox.texts(PEOPLE["medicines"]))[0]
+    await reply(world, answer)
+    for reader, is_left_out in (
+        (PEOPLE["medicines"], not is_counted),
+        (COLLEAGUE, not is_counted),
+        (PEOPLE["gp"], False),
+    ):
+        (receipt,) = await inbox.texts(reader)
+        assert ("Not counted, because" in receipt) is is_left_out, receipt
