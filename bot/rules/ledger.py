@@ -143,7 +143,7 @@ def restate(version: Version, until: datetime) -> Version:
     """
     stop, spent = version.stop, version.spent
     corrections = [row for row in version.corrections if stop is None or stop.at <= until or row.at < stop.at]
-    if spent is not None and version.is_answer_to_correction and len(corrections) == len(version.corrections):
+    if version.is_answer_to_correction and spent is not None and len(corrections) == len(version.corrections):
         # A correction after the answer asks the question again, so it must still come later.
         unanswered = [row for row in corrections if row.at > spent.at]
         corrections = unanswered or corrections

@@ -91,7 +91,7 @@ def is_restated(tx: Transaction, body: str, until: datetime) -> bool:
     """Return whether a correction after `until` changed spending that counts in everyone's figures for that moment."""
     for correction in tx.corrections_applied_since(body, until):
         meeting, effects = tx.meeting(correction.meeting), correction.preview.effects if correction.preview else ()
-        if meeting is None or meeting.held_at > until:
+        if meeting is None or meeting.held_at > until or correction.is_slip:
             continue
         for effect in effects:
             decision = tx.decision(effect.decision) if effect.changes_result else None
@@ -139,6 +139,6 @@ def was_carried(tx: Transaction, decision: Decision, until: datetime | None) -> 
     outcomes = [decision.outcome if is_stopped else outcome_now(tx, load_facts(tx, decision))]
     tabled = tx.tabled(decision.id) if decision.correction else None
     for correction in tx.record_corrections(tabled.meeting, CorrectionState.APPLIED) if tabled else ():
-        effects = correction.preview.effects if correction.preview else ()
+        effects = correction.preview.effects if correction.preview and not correction.is_slip else ()
         outcomes += [effect.before.outcome for effect in effects if effect.decision == decision.id]
     return any(outcome is not None and outcome.result in (Result.CARRIED, Result.NOT_RATIFIED) for outcome in outcomes)
