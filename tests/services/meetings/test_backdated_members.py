@@ -165,6 +165,20 @@ async def test_a_write_up_that_has_begun_leaves_the_leaver_out_throughout(world,
     assert await audit(world, tmp_path) == ""
 
 
+async def test_the_check_step_can_preview_a_departure_that_corrects_a_meeting(world):
+    meeting, days = await hold(world)
+    await write_up(world, meeting, *MEMBERS)
+    motion = await enter_motion(world, meeting)
+
+    def preview(tx, command):
+        with tx.rehearse() as trial:
+            return end_appointment(trial, command)
+
+    facts = {"body": world.body, "place": TRUSTEE, "person": EVE, "agreed": "Resigned", "since": days[-1]}
+    assert (await world.do(preview, EndAppointment, SECRETARY, **facts)).is_backdated
+    assert await read_count(world, motion) == ("carried", 5, 5)
+
+
 async def enter_close_motion(world):
     """Write up a motion that is carried by three to two, with Eve in favour. Then record that she had left."""
     meeting, days = await hold(world)

@@ -121,8 +121,8 @@ async def test_an_officer_cannot_carry_a_vote_alone_by_lowering_the_number_neede
 
 async def test_departures_that_decide_only_together_wait_and_neither_author_confirms(world, tmp_path):
     decision = await open_vote(world)
-    await resign(world, by=LEAD)
-    await resign(world, place=f"seat:{SEATS[-1]}")
+    await resign(world)
+    await resign(world, place=f"seat:{SEATS[-1]}", by=LEAD)
     assert await settle(world, decision, tmp_path, waits=True) == ("carried", 8, 8, 10)
     (confirmed,) = [step.person for step in (await world.brief(decision)).steps if step.kind == "entry-confirmed"]
     assert confirmed not in (LEAD, SECRETARY)
