@@ -47,4 +47,5 @@ def with_recorded_members(question: Question, corrections: Sequence[RecordCorrec
     if vote is None or not any(isinstance(correction.change, DepartureChange) for correction in corrections):
         return question
     roll = replace(question.asked.vote, vacant=vote.vacant, doubled=vote.doubled)
-    return replace(question, asked=replace(question.asked, vote=roll))
+    others = tuple(with_recorded_members(other, corrections) for other in question.others)
+    return replace(question, asked=replace(question.asked, vote=roll), others=others)
