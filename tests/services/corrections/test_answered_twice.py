@@ -18,6 +18,7 @@ from bot.services.common.redaction import redact
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.corrections.drafts import DraftVotes, draft_votes
+from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.running import SettleItem, settle_item
 from bot.services.read_models.correcting import CorrectingQuery, read_correcting
 from bot.text import words
@@ -283,8 +284,10 @@ async def test_a_reader_who_may_not_see_the_item_is_given_none_of_its_answers(wo
     assert (len(item.set_aside), redact(item).set_aside) == (1, ())
 
 
-async def test_the_signatory_is_told_when_the_refusal_stands(world):
-    meeting, _ = await answer_twice(world)
+async def test_the_signatory_who_released_the_spending_is_told_when_the_refusal_stands(world):
+    meeting, decision = await answer_twice(world)
+    accepted(await world.do(sign, Sign, SIGNATORY, decision=decision, signed=True))
+    assert await correct(world, meeting, was_there("gp"))
     before = (await list_told(world, "result-corrected")).count(SIGNATORY)
-    await apply(world, meeting, was_there("gp"))
+    accepted(await confirm(world, meeting))
     assert (await list_told(world, "result-corrected")).count(SIGNATORY) > before
