@@ -96,10 +96,11 @@ def _restrict_sets(condition: Part, sets: Sequence[str]) -> None:
 
 
 def _restrict_quorums(parts: dict[str, Part]) -> None:
-    """Restrict quorum rules to counting heads, and not votes."""
+    """Restrict quorum rules to counting heads, or the votes cast."""
     for name in ("ConditionForm", "RuleForm"):
         parts[f"Heads{name}"] = _copy_for_heads(parts[name])
     _restrict_sets(parts["HeadsConditionForm"], HEADS)
+    parts["HeadsConditionForm"]["properties"]["count"]["anyOf"][0]["enum"].append("votes_cast")
     for name in ("to_meet", "to_decide"):
         slots = parts["QuorumForm"]["properties"]
         slots[name] = _copy_for_heads(slots[name])

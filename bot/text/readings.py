@@ -71,7 +71,7 @@ STATED = frozenset(
         *("not-the-casting-voter", "not-the-confirmer", "not-signatory", "not-the-signatory", "judged-as-money"),
         *("matters-needed", "notice-too-early", "matter-not-notified", "matter-notice-short", "blank-open-asked"),
         *("short-notice", "too-many-recused", "inquorate", "quorum-heads", "quorum-some", "quorum-weighed"),
-        *("quorum-office", "quorum-organisations", "quorum-fallback", "share", "majority", "unanimity"),
+        *("quorum-office", "quorum-organisations", "quorum-votes", "quorum-fallback", "share", "majority", "unanimity"),
         *("votes-of-some", "votes-weighed", "votes-in-each", "floor", "ceiling"),
     }
 )

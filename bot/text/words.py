@@ -169,6 +169,8 @@ class Words(Tongue):
         # These facts select a variant, so they must not be replaced by the title of something with the same ID.
         if finding.code in {"floor", "ceiling", "unanimity"}:
             facts["of"] = finding.facts.get("of", "")
+        if finding.code == "quorum-votes":
+            facts["counted"] = finding.facts.get("counted", "")
         if finding.code in {"notice", "notice-hours"}:
             facts["kind"] = finding.facts.get("kind", "")
         if finding.code in {"floor", "ceiling"}:

@@ -83,6 +83,7 @@ FOUND = {
         {"decision": {"attempt": 2}, "ballots": {"chair": "for"}},
         {"result": "carried"},
     ),
+    "a quorum is four members voting Yes or No": ({"ballots": ballots("3 : 0 : 2")}, {"result": "inquorate"}),
     "members with an interest count towards the quorum": (
         {"conflicts": ["chair"], "present": SEATS[:5], "ballots": {"member-2": "for"}},
         {"quorate": True, "present": 5},

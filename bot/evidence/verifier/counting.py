@@ -64,13 +64,14 @@ def by_the_group(count: Count, kind: Any, channel: Any) -> Ended:
     rules = [rule for rule in (quorum.get("to_meet"), quorum.get("to_decide")) if rule]
     if quorum.get("to_go_on") and record.get("had_quorum") and record["channel"] == "meeting":
         rules = [quorum["to_go_on"]]
-    answers = [terms.asks(rule, sets) for rule in rules]
+    turnout = {**sets, "votes_cast": find_voting(count, sets)}
+    answers = [terms.asks(rule, turnout) for rule in rules]
     enough = False if False in answers else None if None in answers else True
     ratify, instead = False, quorum.get("fallback")
     if instead and instead.get("at_next_meeting") and (record["channel"] != "meeting" or record["attempt"] == 1):
         instead = None
     if enough is False and instead and record["attempt"] >= instead.get("from_attempt", 1):
-        enough = terms.asks(instead, sets)
+        enough = terms.asks(instead, turnout)
         if enough:
             vote = weighed(terms, record, instead["vote"]) if instead.get("vote") and not kind.get("special") else vote
             ratify = instead.get("needs_ratification", False)
@@ -80,6 +81,17 @@ def by_the_group(count: Count, kind: Any, channel: Any) -> Ended:
     if result == "lost" and is_refused_by_all(count, vote, sets):
         return ended
     return follows(terms, record, kind, ended, voted=True, ratify=ratify)
+
+
+def find_voting(count: Count, sets: dict[str, frozenset[str]]) -> frozenset[str]:
+    """Return the votes cast that count towards a quorum: those of members who count as present.
+
+    In a consensus, that is every vote there whose holder did not abstain.
+    """
+    terms, seats = count.terms, (count.present & count.terms.voters) - count.recused
+    is_consensus = terms.form.get("consensus") and count.record["objections"] is not None
+    votes = sets["votes_present"] - sets["abstain"] if is_consensus else sets["votes_cast"]
+    return votes & ({terms.home(seat) for seat in seats} if terms.by_organisation else seats)
 
 
 def is_refused_by_all(count: Count, vote: Any, sets: dict[str, frozenset[str]]) -> bool:

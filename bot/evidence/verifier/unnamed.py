@@ -77,6 +77,8 @@ def standing_of(terms: Terms, record: Any, seat: str) -> Any:
     filters = [rule.get(name) for rule in rules for name in ("who", "of_who")]
     filters += [terms.form["tie"].get("who"), *(kind.get("voters") for kind in terms.classes.values())]
     standing = [own["weights"], *(seat in fitting(who, terms) for who in filters if who)]
+    if any(rule["count"] == "votes_cast" for rule in rules):  # A deputy's vote may not count towards the quorum.
+        standing.append(any(entry["seat"] == seat for entry in record["alternates"]))
     if terms.by_organisation or any(rule.get("each") or rule.get("each_organisation_at_most") for rule in rules):
         home = terms.home(seat)
         is_alone = sum(home in other["organisations"] for other in terms.seats.values()) == 1

@@ -17,7 +17,7 @@ from bot.rules.decision.rights import (
     find_able_to_vote,
 )
 from bot.rules.facts.record import Capacity, Channel, Choice, Record
-from bot.rules.facts.sets import COUNTS_IN, IN_PERSON, QUORUM_STAND_IN, STANDING_IN, Sets
+from bot.rules.facts.sets import COUNTS_IN, IN_PERSON, MAY_VOTE, QUORUM_STAND_IN, STANDING_IN, VOTING, Sets
 from bot.rules.terms.parts import Terms
 
 
@@ -50,6 +50,10 @@ class Roll:
     """As in `Record`."""
     quorum_stand_in: frozenset[str] = frozenset()
     """Between meetings, the seat that counts as the chair's for the quorum once its own holder responds."""
+    voters_present: frozenset[str] = frozenset()
+    """The voting units that have a seat which is present and not barred."""
+    is_consensus: bool = False
+    """Whether agreement is sought without a vote, so that everyone who does not abstain gives a view."""
 
 
 def build_roll(terms: Terms, record: Record, closes_at: datetime | None = None) -> Roll:
@@ -73,6 +77,7 @@ def build_roll(terms: Terms, record: Record, closes_at: datetime | None = None) 
     if recused and not terms.conflicts.stays_in_base:
         in_base -= recused
     by_organisation = terms.ballots.unit == "organisation"
+    voters_present = (present & terms.voters) - recused
     return Roll(
         in_post=in_post,
         present=present,
@@ -88,6 +93,8 @@ def build_roll(terms: Terms, record: Record, closes_at: datetime | None = None) 
         votes_present=_get_organisations(terms, able) if by_organisation else able,
         officer_seats=record.officer_seats,
         quorum_stand_in=_find_quorum_stand_in(terms, record, present) - represented,
+        voters_present=_get_organisations(terms, voters_present) if by_organisation else voters_present,
+        is_consensus=terms.consensus is not None and record.objections is not None,
     )
 
 
@@ -164,6 +171,10 @@ _DERIVED_SETS: Mapping[str, Callable[[_LazySets, Roll], frozenset[str]]] = {
     "votes_cast": lambda sets, _: sets["for"] | sets["against"],
     "responded": lambda _, roll: frozenset(roll.votes),
     "silent": lambda _, roll: roll.eligible.difference(roll.votes),
+    MAY_VOTE: lambda _, roll: roll.votes_present & roll.voters_present,
+    VOTING: lambda sets, roll: (
+        sets[MAY_VOTE] - sets["abstain"] if roll.is_consensus else sets["votes_cast"] & roll.voters_present
+    ),
 }
 
 

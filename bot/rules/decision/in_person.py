@@ -8,7 +8,7 @@ from bot.rules.decision.franchise import build_roll, build_sets
 from bot.rules.decision.quorum import resolve_rules
 from bot.rules.facts.conditions import counts
 from bot.rules.facts.record import Channel, Record
-from bot.rules.facts.sets import HEADS, IN_PERSON
+from bot.rules.facts.sets import HEADS, IN_PERSON, MAY_VOTE, VOTING
 from bot.rules.terms.parts import Terms
 
 
@@ -24,7 +24,7 @@ def find_needed_in_person(terms: Terms) -> frozenset[str]:
         return frozenset()
     record = Record(decision_class=kind.id, present=terms.seat_ids)
     sets = build_sets(terms, build_roll(terms, record))
-    everyone = {name: sets[name] for name in (*HEADS, IN_PERSON)}
+    everyone = {name: sets[name] for name in (*HEADS, IN_PERSON)} | {VOTING: sets[MAY_VOTE]}
 
     def is_quorate(in_person: frozenset[str]) -> bool:
         return resolve_rules(terms, kind, record, {**everyone, IN_PERSON: in_person}).quorum.met is True

@@ -13,6 +13,7 @@ from bot.rules.decision.majority import Majority, evaluate_majority
 from bot.rules.decision.money import combine_outcomes
 from bot.rules.decision.people import check_recusal_limit, explain_participation
 from bot.rules.decision.quorum import InForce, resolve_rules
+from bot.rules.decision.quorum_of_votes import label_votes
 from bot.rules.decision.rights import find_attending_only
 from bot.rules.decision.tie import evaluate_tie, explain_unused_casting_vote
 from bot.rules.decision.without_a_vote import decide_by_one_person, decide_planned, is_agreed_in_plan
@@ -69,10 +70,11 @@ def _count(terms: Terms, record: Record, decision_class: DecisionClass, roll: Ro
     quorum = rules.quorum
 
     silence = assent(decision_class, record.channel, record.edition) is not None
-    by_consensus = terms.consensus is not None and record.objections is not None
-    majority = (
-        None if by_consensus else evaluate_majority(terms, rules.vote, sets, silence=silence, edition=record.edition)
-    )
+    majority = None
+    if roll.is_consensus:
+        quorum = label_votes(quorum, "consensus")
+    else:
+        majority = evaluate_majority(terms, rules.vote, sets, silence=silence, edition=record.edition)
     case = _Case(terms, record, decision_class, roll, sets, rules)
     result, reasons = _find_obstacle(case) or (
         _decide_by_consensus(case) if majority is None else _decide_by_vote(case, majority)

@@ -1,4 +1,4 @@
-"""Decide whether there is a quorum, by counting heads, offices and organisations against the terms."""
+"""Decide whether there is a quorum, by counting heads, offices, organisations and votes against the terms."""
 
 from __future__ import annotations
 
@@ -10,16 +10,18 @@ from bot.rules.facts.comparing import Count, Weighed, written
 from bot.rules.facts.conditions import Answer, all_of, counts, weigh
 from bot.rules.facts.findings import Fact, Finding
 from bot.rules.facts.record import EDITION, FIRST_EDITION, Channel, Record
-from bot.rules.facts.sets import Sets
+from bot.rules.facts.sets import VOTING, Sets
 from bot.rules.terms.parts import DecisionClass, Terms
 from bot.rules.terms.requirements import Fallback, Quorums, Rule
+
+QUORUM_VOTES = "quorum-votes"
 
 
 class Quorum(NamedTuple):
     """The result of a quorum check. `present` and `needed` are head counts.
 
-    `met` is None if it depends on an unfilled blank in the terms. `needed` is None if the terms use weights instead of
-    heads.
+    `met` is None if it depends on an unfilled blank in the terms. `needed` is None if the terms count weights or votes
+    instead of heads.
     """
 
     met: bool | None
@@ -33,7 +35,8 @@ def evaluate_quorum(sets: Sets, asked: Quorums, edition: int = EDITION) -> Quoru
     rules = asked.rules
     answers = [weigh(rule.condition, sets, "present") for rule in rules]
     combined = all_of(answers)
-    head_count = combined.deciding or _weigh_restricted_counts(rules, sets).deciding
+    counts_votes = any(comparison.of.what == VOTING for comparison in combined.weighed)
+    head_count = combined.deciding or (None if counts_votes else _weigh_restricted_counts(rules, sets).deciding)
     findings = [
         _explain_comparison(comparison, rule, sets, edition)
         for rule, answer in zip(rules, answers, strict=True)
@@ -127,9 +130,12 @@ def _explain_comparison(comparison: Weighed, rule: Rule, sets: Sets, edition: in
     clause, reading = count.clause or rule.clause, count.reading or rule.reading
     if comparison.limit is None:
         return Finding(code="blank-open", clause=clause, facts={"blank": count.blank}, reading=reading)
+    facts: dict[str, Fact] = {"present": comparison.counted, "needed": comparison.needed}
+    if count.what == VOTING:
+        facts["counted"] = "cast"
+        return Finding(code=QUORUM_VOTES, clause=clause, met=comparison.met, facts=facts, reading=reading)
     if edition != FIRST_EDITION and (count.what != "present" or not count.is_floor) and count.groups is None:
         return name_group(explain_other_count(comparison, clause, reading), count, edition)
-    facts: dict[str, Fact] = {"present": comparison.counted, "needed": comparison.needed}
     if count.groups is not None:
         facts |= {"each": comparison.limit, "missing": comparison.lacking}
         code = "quorum-organisations"

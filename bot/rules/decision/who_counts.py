@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from functools import lru_cache
 
 from bot.rules.facts.conditions import counts
-from bot.rules.facts.sets import SUM
+from bot.rules.facts.sets import SUM, VOTING
 from bot.rules.terms.parts import Terms
 from bot.rules.terms.requirements import Quorums, Rule
 
@@ -33,7 +33,8 @@ def describe_who_counts(terms: Terms) -> Mapping[str, str]:
     if not terms.conflicts.quorum_shrinks:
         with_recused |= {"in_post"}
     with_vacant = _WITH_VACANT | ({"eligible"} if terms.vacancies.stay_in_base else frozenset())
-    in_quorum, in_base = terms.conflicts.counts_as_present, bool(votes & with_recused)
+    counts_only_votes = VOTING in quorums and "present" not in quorums
+    in_quorum, in_base = terms.conflicts.counts_as_present and not counts_only_votes, bool(votes & with_recused)
     return {
         "recused_in": "both"
         if in_quorum and in_base

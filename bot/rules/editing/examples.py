@@ -87,7 +87,8 @@ def _list_decisions(terms: Terms) -> Iterator[Example]:
 
 def _list_quorum(terms: Terms, kind: DecisionClass) -> Iterator[Example]:
     def can_decide(seats: Sequence[str]) -> bool:
-        record = Record(channel=Channel.MEETING, decision_class=kind.id, present=frozenset(seats))
+        ballots = tuple(Ballot(seat=seat, choice=Choice.FOR) for seat in seats)
+        record = Record(channel=Channel.MEETING, decision_class=kind.id, present=frozenset(seats), ballots=ballots)
         return bool(seats and judge_votes(terms, record).quorate)
 
     present = [seat.id for seat in terms.seats]

@@ -20,6 +20,7 @@ from bot.rules.editing.required import GROUPS, NO_GROUPS, add_condition, ask_gro
 from bot.rules.editing.shares import ask_share, get_comparison, name_typed, read_share
 from bot.rules.editing.voteless import exclude_voteless, include_voteless, read_voteless
 from bot.rules.schema.basics import MAX_SEATS
+from bot.rules.terms.checking_rules import VOTES_CAST
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
@@ -30,7 +31,7 @@ if TYPE_CHECKING:
 
 NEAREST = "nearest-third"
 _SHARES = (NO, "quarter", NEAREST, "third", "half", "majority", "two-thirds", "three-quarters", "all")
-VOTELESS = "voteless"
+VOTELESS, ABSTAINERS = "voteless", "abstainers"
 _COUNTED: dict[str, Data] = {"organisations": {"who": {"votes": True}, "each_organisation_at_most": 1}}
 """What a plain number counts, under a base that doesn't count people."""
 _BASES: dict[str, Data] = {
@@ -48,6 +49,8 @@ class _Parts:
     base: str = ""
     least: int | None = None
     needs: Groups = NO_GROUPS
+    counts_votes: bool = False
+    """Whether the share and the number count only those who vote for or against."""
 
 
 def _read_parts(section: Data | None, source: Source) -> _Parts | None:
@@ -62,6 +65,17 @@ def _read_parts(section: Data | None, source: Source) -> _Parts | None:
 def _add_part(parts: _Parts, condition: Data, source: Source) -> _Parts | None:
     if needs := add_condition(parts.needs, condition, source):
         return replace(parts, needs=needs)
+    counts_votes = condition.get("count") == VOTES_CAST
+    if counts_votes is not parts.counts_votes and (parts.share != NO or parts.least is not None):
+        return None
+    if counts_votes:
+        voters = {"who": {"votes": True}} if "each_organisation_at_most" in condition else {}
+        condition = {**condition, "count": "present", **voters}
+    return _add_amount(replace(parts, counts_votes=counts_votes), condition, source)
+
+
+def _add_amount(parts: _Parts, condition: Data, source: Source) -> _Parts | None:
+    """Add a condition that gives the share or the number."""
     number = condition.get("at_least")
     if isinstance(number, dict):  # A number that only confirms the share says nothing more.
         blank = next(blank for blank in source.terms.blanks if blank.name == number["blank"])
@@ -109,7 +123,7 @@ def _read_quorums(source: Source) -> tuple[_Parts | None, _Parts | None]:
         return _read_parts(quorum.get("to_meet"), source), _Parts()
     decide, meet = (_read_parts(quorum.get(key), source) for key in ("to_decide", "to_meet"))
     is_plain = decide and meet and meet.needs == NO_GROUPS and len({decide.base, meet.base} - {""}) < 2  # noqa: PLR2004
-    return (decide, meet) if is_plain else (None, None)
+    return (decide, meet) if is_plain and meet and not meet.counts_votes else (None, None)
 
 
 def _has_voteless(source: Source) -> bool:
@@ -134,6 +148,7 @@ def _ask(source: Source) -> Iterator[Question]:
     yield from ask_share("share", decide.share if decide else None, _SHARES)
     yield choose("base", base, (name for name in _BASES if name != "organisations" or counts_organisations))
     yield ask_number("least", decide and decide.least)
+    yield choose(ABSTAINERS, NO if decide and decide.counts_votes else YES, (YES, NO))
     if _has_voteless(source):
         yield ask_whether(VOTELESS, True in _read_voteless(source))
     yield from ask_groups(source, decide.needs if decide else NO_GROUPS)
@@ -145,8 +160,11 @@ def _write(source: Source, answers: Answers) -> None:
     if answers["share"] == KEEP:
         raise UnfitAnswerError("share", "replace-whole")
     quorum, members = source.data["quorum"], len(source.terms.seats)
-    decide = _build_rule(answers, "share", "least", build_groups(source, answers), members)
-    meet = _build_rule(answers, "meet-share", "meet-least", [], members)
+    amounts = _build_amounts(answers, "share", "least", members)
+    if answers[ABSTAINERS] == NO:
+        amounts = _count_only_votes(source, answers, amounts)
+    decide = _join([*amounts, *build_groups(source, answers)])
+    meet = _join(_build_amounts(answers, "meet-share", "meet-least", members))
     if decide is None:
         raise UnfitAnswerError("share", "no-quorum")
     if answers["base"] == "organisations" and answers.has_changed(VOTELESS) and answers[VOTELESS] == YES:
@@ -160,8 +178,8 @@ def _write(source: Source, answers: Answers) -> None:
     )
     if answers.changed == {"base"} and not _is_base_used(source, answers):
         return  # A plain number is not a share of anyone.
-    groups = (name for names in GROUPS for name in names)
-    sections = {"to_decide" if meet else "to_meet": _renew(was_decide, decide, answers, "share", "least", *groups)}
+    others = (ABSTAINERS, *(name for names in GROUPS for name in names))
+    sections = {"to_decide" if meet else "to_meet": _renew(was_decide, decide, answers, "share", "least", *others)}
     sections |= {"to_meet": _renew(was_meet, meet, answers, "meet-share", "meet-least")} if meet else {}
     source.data["quorum"] = {key: part for key, part in quorum.items() if key not in ("to_meet", "to_decide", "none")}
     source.data["quorum"] |= sections
@@ -180,7 +198,8 @@ def _renew(section: Data | None, rule: Data, answers: Answers, share: str, *name
     return answers.cite(section) if section and not is_changed else answers.cite(rule=rule)
 
 
-def _build_rule(answers: Answers, share: str, least: str, needs: list[Data], members: int) -> Data | None:
+def _build_amounts(answers: Answers, share: str, least: str, members: int) -> list[Data]:
+    """Return the conditions for a share and a number of those present."""
     number, base = answers.get_number(least, least=1, most=MAX_SEATS), _BASES[answers["base"]]
     parts: list[dict[str, Any]] = []
     if answers[share] == NEAREST:
@@ -191,7 +210,20 @@ def _build_rule(answers: Answers, share: str, least: str, needs: list[Data], mem
         parts.append({"count": "present", **get_comparison(answers, share), **base})
     if number is not None:
         parts.append({"count": "present", "at_least": number, **_COUNTED.get(answers["base"], {})})
-    parts += needs
+    return parts
+
+
+def _count_only_votes(source: Source, answers: Answers, amounts: list[Data]) -> list[Data]:
+    if not amounts:
+        raise UnfitAnswerError("share", "no-quorum")
+    if source.terms.ballots.unit == "organisation" and answers["base"] != "organisations":
+        raise UnfitAnswerError("base", "organisations-vote")
+    if answers[VOTELESS] == YES:
+        raise UnfitAnswerError(VOTELESS, "votes-counted")
+    return [{key: value for key, value in part.items() if key != "who"} | {"count": VOTES_CAST} for part in amounts]
+
+
+def _join(parts: list[Data]) -> Data | None:
     return {"all": parts} if len(parts) > 1 or any("all" in part for part in parts) else next(iter(parts), None)
 
 

@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING
 
 from bot.rules.editing.voters import list_voting_units
 from bot.rules.engine.decide import judge_votes
-from bot.rules.facts.conditions import AllOf, weigh
+from bot.rules.facts.conditions import AllOf, counts, weigh
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Ballot, Channel, Choice, Record
-from bot.rules.facts.sets import HEADS, IN_PERSON, VOTES
+from bot.rules.facts.sets import HEADS, IN_PERSON, VOTES, VOTING
 from bot.rules.terms.by_class import as_for
 
 if TYPE_CHECKING:
@@ -32,7 +32,8 @@ def list_faults(terms: Terms) -> Iterator[tuple[str, dict[str, str | int]]]:
         yield "quorum-never-met-between", {}
     if terms.quorum_to_meet and terms.quorum_to_decide:
         meet, decide = (_count_needed(terms, rule.condition) for rule in (terms.quorum_to_meet, terms.quorum_to_decide))
-        if meet and decide and meet > decide > 1:
+        counts_votes = any(count.what == VOTING for count in counts(terms.quorum_to_decide.condition))
+        if meet and decide and meet > decide > 1 and not counts_votes:
             yield "meeting-needs-more", {"meet": meet, "decide": decide}
     needed = {
         name: _count_needed(as_for(terms, name), kind.vote.condition, "for") for name, kind in terms.classes.items()
@@ -50,7 +51,7 @@ def _is_inquorate_between_meetings(terms: Terms) -> bool:
     kind = next((kind for kind in terms.classes.values() if not kind.financial), None)
     if kind is None or not terms.channels[Channel.REMOTE].allowed or terms.voters == terms.seat_ids:
         return False
-    ballots = tuple(Ballot(seat=seat, choice=Choice.ABSTAIN) for seat in sorted(terms.voters))
+    ballots = tuple(Ballot(seat=seat, choice=Choice.FOR) for seat in sorted(terms.voters))
     record = Record(channel=Channel.REMOTE, decision_class=kind.id, ballots=ballots)
     return judge_votes(terms, record).result is Result.INQUORATE
 
@@ -70,7 +71,7 @@ def _count_needed(terms: Terms, condition: Condition, counted: str = "present") 
         sets["entitled"] = terms.unit_ids
         chosen = frozenset(people[:count])
         sets |= (
-            {"present": chosen, IN_PERSON: chosen}
+            {"present": chosen, IN_PERSON: chosen, VOTING: frozenset(voters[:count])}
             if counted == "present"
             else {"for": chosen, "against": frozenset(voters) - chosen}
         )

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.editing.questions import put
 from bot.rules.facts.conditions import counts
+from bot.rules.terms.checking_rules import VOTES_CAST
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -18,8 +19,8 @@ _MEMBERSHIP = ("in_post", "seats")
 
 
 def _list_counts(node: object) -> Iterator[Data]:
-    """Yield each comparison of those present that names no role or office. Whoever is named always counts."""
-    if isinstance(node, dict) and node.get("count") == "present":
+    """Yield each comparison of a quorum that names no role or office. Anyone who is named always counts."""
+    if isinstance(node, dict) and node.get("count") in ("present", VOTES_CAST):
         if node.get("who", {}).keys() <= {"votes", "in_person", "organisations"}:
             yield node
     elif isinstance(node, dict | list):
@@ -28,6 +29,8 @@ def _list_counts(node: object) -> Iterator[Data]:
 
 
 def _is_of_voters(count: Data) -> bool:
+    if count["count"] == VOTES_CAST:  # Only the base of its share can include members without a vote.
+        return "of" not in count or count.get("of_who") == {"votes": True}
     return count.get("who", {}).get("votes") is True
 
 
@@ -44,7 +47,7 @@ def include_voteless(rule: Data) -> Data:
     for count in _list_counts(rule):
         is_whole = "of" not in count or count.get("of_who") == {"votes": True}
         if _is_of_voters(count) and is_whole and "each_organisation_at_most" not in count:
-            put(count, "who", {key: value for key, value in count["who"].items() if key != "votes"})
+            put(count, "who", {key: value for key, value in count.get("who", {}).items() if key != "votes"})
             count.pop("of_who", None)
     return rule
 
@@ -54,7 +57,8 @@ def exclude_voteless(quorum: object, voting: set[str]) -> None:
     for count in _list_counts(quorum):
         who = count.get("who", {})
         if "votes" not in who and voting.issuperset(who.get("organisations", ())):
-            count["who"] = {**who, "votes": True}
+            if count["count"] != VOTES_CAST:
+                count["who"] = {**who, "votes": True}
             if count.get("of") in _MEMBERSHIP:
                 count["of_who"] = {**count.get("of_who", {}), "votes": True}
 

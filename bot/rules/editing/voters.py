@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.decision.franchise import build_roll
 from bot.rules.facts.record import Channel, Record
-from bot.rules.facts.sets import HEADS, IN_PERSON, VOTES
+from bot.rules.facts.sets import HEADS, IN_PERSON, VOTES, VOTING
 
 if TYPE_CHECKING:
     from bot.rules.facts.sets import Sets
@@ -24,5 +24,6 @@ def count_full_turnout(terms: Terms) -> Sets:
     """Return the sets that the rules count when every role is filled and everyone takes part."""
     sets: dict[str, frozenset[str]] = dict.fromkeys((*HEADS, *VOTES), frozenset())
     sets |= dict.fromkeys(("seats", "in_post", "present", IN_PERSON), terms.seat_ids)
-    sets |= dict.fromkeys(("eligible", "votes_cast", "responded", "votes_present"), frozenset(list_voting_units(terms)))
+    voters = frozenset(list_voting_units(terms))
+    sets |= dict.fromkeys(("eligible", "votes_cast", VOTING, "responded", "votes_present"), voters)
     return sets | {"entitled": terms.unit_ids}

@@ -15,7 +15,7 @@ from bot.rules.decision.lodged import find_proxy_voters
 from bot.rules.decision.quorum import list_comparisons
 from bot.rules.facts.comparing import Count, Measure
 from bot.rules.facts.record import Alternate, Ballot, Channel, Record
-from bot.rules.facts.sets import SUM, VOTES
+from bot.rules.facts.sets import SUM, VOTES, VOTING
 from bot.rules.terms.parts import Terms
 
 T = TypeVar("T")
@@ -90,7 +90,7 @@ def list_vote_comparisons(terms: Terms, record: Record) -> tuple[Count, ...]:
     return tuple(
         count
         for count in list_comparisons(terms, record)
-        if not {*count.what.split(SUM), *(count.base or "").split(SUM)}.isdisjoint(VOTES)
+        if not {*count.what.split(SUM), *(count.base or "").split(SUM)}.isdisjoint((*VOTES, VOTING))
     )
 
 
@@ -123,7 +123,18 @@ def make_voter_key(terms: Terms, record: Record, entitled: Collection[str]) -> C
     )
     free = find_proxy_voters(record).intersection(entitled) if _are_proxies_only_votes(terms, record) else frozenset()
     special = in_doubt.union(proxy.grantor for proxy in record.proxies if proxy.unruled or proxy.grantor not in free)
-    return lambda seat: ("special", seat_key(seat)) if seat in special else (seat in free, rule_key(seat))
+    outside = _find_outside_quorum(terms, record)
+    return lambda seat: (
+        ("special", seat_key(seat)) if seat in special else (seat in free, seat in outside, rule_key(seat))
+    )
+
+
+def _find_outside_quorum(terms: Terms, record: Record) -> frozenset[str]:
+    """Return the seats whose deputy has a vote that a quorum of votes leaves out."""
+    counts_votes = any(count.what == VOTING for count in list_comparisons(terms, record))
+    if not counts_votes or terms.alternates is None or terms.alternates.counts_as_present:
+        return frozenset()
+    return frozenset(alternate.seat for alternate in record.alternates)
 
 
 def _are_proxies_only_votes(terms: Terms, record: Record) -> bool:

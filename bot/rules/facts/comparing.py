@@ -11,7 +11,17 @@ from functools import lru_cache
 from math import gcd, isqrt
 from typing import NamedTuple
 
-from bot.rules.facts.sets import COUNTS_IN, IN_PERSON, QUORUM_STAND_IN, STANDING_IN, SUM, Sets, is_of_heads, set_of
+from bot.rules.facts.sets import (
+    COUNTS_IN,
+    IN_PERSON,
+    QUORUM_STAND_IN,
+    STANDING_IN,
+    SUM,
+    VOTING,
+    Sets,
+    is_of_heads,
+    set_of,
+)
 
 JUST_OVER_HALF = Fraction(5000, 9999)
 """A majority of all members. Of any committee it needs what `more_than: 1/2` does, but no casting vote can meet it."""
@@ -118,8 +128,10 @@ class Count:
     @property
     def counts_organisations(self) -> bool:
         """Whether it counts one person from each organisation, and no one who represents none."""
-        if self.measure is None or self.measure.most != 1 or self.among is None or not is_of_heads(self.what):
+        if self.measure is None or self.measure.most != 1:
             return False
+        if self.among is None or not is_of_heads(self.what):
+            return self.what == VOTING
         return self.among <= self.measure.organisations.keys()
 
     @property

@@ -218,6 +218,7 @@ CODES: Mapping[str, str] = {
     ),
     "quorum-weighed": "Whether attendance has enough weight. met; facts: by, present, needed, base, share, exact, of",
     "quorum-some": "Whether enough of a given group took part. met; facts: present, needed, base, share, exact, of",
+    "quorum-votes": "Whether enough voted for or against, or could do so. met; facts: present, needed, counted",
     "inquorate": "Without a quorum there is no decision. facts: present, needed",
     "quorum-fallback": "Whether the smaller fallback quorum was met. met; facts: present, needed",
     "quorum-missed": "The terms say what follows when a vote between meetings is not quorate. facts: then, attempt",

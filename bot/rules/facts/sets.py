@@ -35,3 +35,9 @@ COUNTS_IN = "counts_in:"
 
 IN_PERSON = "in_person"
 """The name of the set of seats whose own holder is present. Rules count it with the filter `in_person`."""
+
+VOTING = "voting"
+"""The name of the set that a quorum's `votes_cast` counts. It leaves out the vote of anyone who is not `present`."""
+
+MAY_VOTE = "may_vote"
+"""The name of the set that `VOTING` would be if everyone taking part voted for or against."""

@@ -1,4 +1,4 @@
-"""Work out what a quorum lacks (heads, an office, a class or an organisation), and which seats could supply it."""
+"""Work out what a quorum lacks (heads, votes, an office, a class or an organisation), and who could supply it."""
 
 from __future__ import annotations
 
@@ -8,18 +8,18 @@ from typing import Literal
 
 from bot.rules.facts.comparing import Count, Weighed
 from bot.rules.facts.conditions import AllOf, Condition, NotOf, weigh
-from bot.rules.facts.sets import IN_PERSON, Sets
+from bot.rules.facts.sets import VOTING, Sets, set_of
 from bot.rules.terms.requirements import Quorums
 
-Kind = Literal["heads", "office", "class", "organisation", "seats"]
+Kind = Literal["heads", "office", "class", "organisation", "seats", "votes"]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Missing:
     """A shortfall in the quorum: `lacking` more members of the office, class or organisation in `names`, or of any.
 
-    `whose` lists the seats that have not responded and would count. `instead` means that the rule has an alternative
-    which would also do, and `in_person` that an alternate or a proxy would not.
+    `whose` lists the seats that do not count yet, but could. `instead` means that the rule has an alternative which
+    would also do, and `in_person` that an alternate or a proxy would not.
     """
 
     what: Kind
@@ -49,7 +49,7 @@ def _list_shortfalls(condition: Condition, sets: Sets, able: frozenset[str]) -> 
     if weigh(condition, sets, "present").met is not False:
         return
     if isinstance(condition, Count):
-        away = able - sets[IN_PERSON if condition.in_person else "present"]
+        away = able - set_of(sets, condition.counted_set)
         yield from (
             replace(shortfall, in_person=condition.in_person)
             for shortfall in _describe_shortfalls(condition.weigh(sets), away, sets)
@@ -66,7 +66,7 @@ def _list_shortfalls(condition: Condition, sets: Sets, able: frozenset[str]) -> 
 
 def _describe_shortfalls(comparison: Weighed, away: frozenset[str], sets: Sets) -> Iterator[Missing]:
     count = comparison.of
-    if not count.is_floor or count.what != "present":
+    if not count.is_floor or count.what not in ("present", VOTING):
         return
     if count.groups is not None:
         for name in comparison.lacking:
@@ -86,6 +86,8 @@ def _describe_shortfalls(comparison: Weighed, away: frozenset[str], sets: Sets) 
 
 
 def _named(count: Count) -> tuple[Kind, tuple[str, ...]]:
+    if count.what == VOTING:
+        return "votes", ()
     if count.offices:
         return "office", count.offices
     if count.classes:

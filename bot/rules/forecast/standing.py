@@ -13,7 +13,8 @@ from bot.rules.decision.franchise import Roll, build_roll, build_sets
 from bot.rules.decision.majority import evaluate_majority
 from bot.rules.decision.money import apply_cost
 from bot.rules.decision.people import explain_recusals
-from bot.rules.decision.quorum import get_quorum_rules, resolve_rules
+from bot.rules.decision.quorum import InForce, get_quorum_rules, resolve_rules
+from bot.rules.decision.quorum_of_votes import resolve_rules_so_far
 from bot.rules.engine.decide import MAX_MISSING_ANSWERS, count_missing_answers, decide, enumerate_rulings, judge_votes
 from bot.rules.facts.conditions import counts
 from bot.rules.facts.findings import Finding, Result, Waiting
@@ -61,8 +62,9 @@ class Outlook:
     """The progress of a decision, in a form that reveals no one's vote.
 
     `present`, `quorum` and `missing_heads` are head counts, and `answered` and `owed` list seats. `missing` details
-    what the quorum lacks. `needed` and `base` are set only if they do not depend on how anyone voted. `can_come` is the
-    number of votes still to be cast.
+    what the quorum lacks. `quorate` is None if it depends on whether a secret vote is an abstention.
+    `needed` and `base` are set only if they do not depend on how anyone voted. `can_come` is the number of votes still
+    to be cast.
 
     `can_change` says whether the result can still change, as far as can be told without revealing a vote, and is None
     if that is unknown. `nothing_more_needed` means that it would carry if closed now, however the hidden votes were
@@ -110,10 +112,9 @@ def outlook(
     terms = as_for(terms, record.decision_class, record.opened_as)
     until = at if record.closes_at is None or (at is not None and at < record.closes_at) else record.closes_at
     phase, roll = _get_phase(record, at), build_roll(terms, record, until)
-    sets = build_sets(terms, roll)
-    kind = terms.decision_class(record.decision_class)
-    needs, quorum = get_quorum_rules(terms, kind, record), resolve_rules(terms, kind, record, sets).quorum
-    numbers = _compute_numbers(terms, record, until)
+    rules, sets = _resolve_rules(terms, record, roll, phase)
+    needs, quorum = get_quorum_rules(terms, terms.decision_class(record.decision_class), record), rules.quorum
+    numbers = _compute_numbers(terms, record, until, phase)
     answered = tuple(sorted(ballot.seat for ballot in record.ballots if ballot.seat in roll.present))
     unmet_offices = [finding for finding in quorum.findings if finding.code == "quorum-office" and finding.met is False]
     outcome = decide(terms, record, at) if phase == "closed" else None
@@ -139,7 +140,7 @@ def outlook(
         can_change=False if outcome is not None else can_change,
         nothing_more_needed=certainty and phase == "open" and _is_sure_to_carry(terms, open_now, until),
         rulings=tuple(
-            _forecast_ruling(terms, record, seat_id, until) for seat_id in pending if seat_id in roll.in_post
+            _forecast_ruling(terms, record, seat_id, until, phase) for seat_id in pending if seat_id in roll.in_post
         ),
         result=None if outcome is None else outcome.result,
         waiting_for=frozenset() if outcome is None else outcome.waiting_for,
@@ -171,11 +172,17 @@ def _owes_vote(terms: Terms, seat: str, roll: Roll, voted: set[str]) -> bool:
     return seat in roll.in_post and seat not in roll.recused and seat in terms.voters and seat not in voted
 
 
-def _compute_numbers(terms: Terms, record: Record, until: datetime | None) -> Numbers:
+def _resolve_rules(terms: Terms, record: Record, roll: Roll, phase: Phase) -> tuple[InForce, Sets]:
+    kind, sets = terms.decision_class(record.decision_class), build_sets(terms, roll)
+    if phase == "closed":
+        return resolve_rules(terms, kind, record, sets), sets
+    return resolve_rules_so_far(terms, kind, record, sets)
+
+
+def _compute_numbers(terms: Terms, record: Record, until: datetime | None, phase: Phase) -> Numbers:
     kind = terms.decision_class(record.decision_class)
     roll = build_roll(terms, record, until)
-    sets = build_sets(terms, roll)
-    rules = resolve_rules(terms, kind, record, sets)
+    rules, sets = _resolve_rules(terms, record, roll, phase)
     quorum, rule = rules.quorum, rules.vote
     fixed = all(count.base is None or FIXED.issuperset(count.base.split(SUM)) for count in counts(rule.condition))
     silence = assent(kind, record.channel, record.edition) is not None
@@ -193,12 +200,12 @@ def _compute_numbers(terms: Terms, record: Record, until: datetime | None) -> Nu
     )
 
 
-def _forecast_ruling(terms: Terms, record: Record, seat: str, until: datetime | None) -> Ruling:
+def _forecast_ruling(terms: Terms, record: Record, seat: str, until: datetime | None, phase: Phase) -> Ruling:
     out, in_ = record.recused | {seat}, record.recused - {seat}
     return Ruling(
         seat=seat,
-        if_recused=_compute_numbers(terms, replace(record, recused=out), until),
-        if_taking_part=_compute_numbers(terms, replace(record, recused=in_), until),
+        if_recused=_compute_numbers(terms, replace(record, recused=out), until, phase),
+        if_taking_part=_compute_numbers(terms, replace(record, recused=in_), until, phase),
     )
 
 

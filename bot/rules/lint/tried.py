@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
+from bot.rules.decision.quorum_of_votes import find_votes_needed
 from bot.rules.facts.findings import Fact, Result
 from bot.rules.facts.problems import Path
 from bot.rules.facts.record import Channel
@@ -68,6 +69,8 @@ def _run_trials(terms: Terms) -> Iterator[Remark]:
         location = _Location.from_trial(trial)
         if not unanimous.quorate:
             facts = {"present": unanimous.present or 0, "needed": unanimous.quorum or 0}
+            if (votes := find_votes_needed(unanimous.findings)) is not None and not votes.met:
+                facts = {name: int(str(votes.facts[name])) for name in facts}
             yield remark("quorum-never-met", location.quorum, location.quorum_clause, **location.facts, **facts)
             continue
         judge = Judge(trial)
@@ -220,9 +223,10 @@ def _list_moves(before: Verdict, channel: Channel) -> tuple[list[_Move], list[_M
     if _is_carried(before):
         return [("for-loses", Stance.FOR, Stance.AWAY), ("for-loses", Stance.FOR, Stance.THERE)], []
     attending = [("presence-carries", Stance.THERE, Stance.AWAY)] if before.quorate else []
+    new_vote = "against-carries" if before.quorate else _MAKES_QUORUM
     opposing = [
-        ("against-carries" if before.quorate else _MAKES_QUORUM, Stance.AGAINST, Stance.AWAY),
-        ("against-carries", Stance.AGAINST, Stance.THERE),
+        (new_vote, Stance.AGAINST, Stance.AWAY),
+        (new_vote, Stance.AGAINST, Stance.THERE),
         ("against-carries", Stance.AGAINST, Stance.FOR),
     ]
     return opposing + attending, attending if channel is Channel.MEETING else []

@@ -31,7 +31,7 @@ from bot.rules.facts.comparing import Count
 from bot.rules.facts.conditions import counts
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Record
-from bot.rules.facts.sets import HEADS, IN_PERSON, VOTES, Sets
+from bot.rules.facts.sets import HEADS, IN_PERSON, VOTES, VOTING, Sets
 from bot.rules.lint.trials import Counts, Stance, State, Trial
 from bot.rules.terms.by_class import as_for
 from bot.rules.terms.parts import Terms
@@ -105,7 +105,7 @@ class Judge:
         roll = build_roll(self._terms, record, record.closes_at)
         sets = build_sets(self._terms, roll)
         ballots = frozenset([ballot.seat for ballot in record.ballots if roll.refused.get(ballot.seat) not in NO_RIGHT])
-        return {name: sets[name] for name in (*HEADS, *VOTES, IN_PERSON)} | {_BALLOTS: ballots}
+        return {name: sets[name] for name in (*HEADS, *VOTES, IN_PERSON, VOTING)} | {_BALLOTS: ballots}
 
     @cached_property
     def _unanimous_sets(self) -> list[Sets]:

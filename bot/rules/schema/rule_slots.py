@@ -111,6 +111,8 @@ class QuorumForm(Slot):
     `none` says that the terms require no quorum. `without` cites what an inquorate meeting may do. `fallback` is a
     lower requirement for when the quorum is missed. `to_go_on` is the quorum to continue, once a meeting has been
     quorate. `missed` applies when a vote between meetings misses the quorum.
+
+    A quorum that counts `votes_cast` is made only by those who vote for or against.
     """
 
     to_meet: RuleForm | None = None

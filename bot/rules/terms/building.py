@@ -8,7 +8,7 @@ from fractions import Fraction
 
 from bot.rules.facts.comparing import Count, Measure, Op
 from bot.rules.facts.conditions import AllOf, AnyOf, Condition, negated
-from bot.rules.facts.sets import HEADS, IN_PERSON, VOTES, Sets, is_of_heads
+from bot.rules.facts.sets import HEADS, IN_PERSON, VOTES, VOTING, Sets, is_of_heads
 from bot.rules.schema.basics import ALL, TABLE, BlankRef, Office
 from bot.rules.schema.rule_slots import ConditionForm, QuorumForm, RuleForm, WhoForm
 from bot.rules.schema.slots import ClassForm, OrganisationForm
@@ -64,16 +64,30 @@ def build_rule(form: RuleForm, ground: Ground) -> Rule:
     return Rule(condition=build(condition, ground), clause=form.clause, words=form.words, reading=form.reading)
 
 
+def build_quorum_rule(form: RuleForm, ground: Ground) -> Rule:
+    """Build a rule of a quorum, in which `votes_cast` has only the votes of those who count as present."""
+    rule = build_rule(form, ground)
+    return replace(rule, condition=_limit_to_present(rule.condition))
+
+
+def _limit_to_present(condition: Condition) -> Condition:
+    if isinstance(condition, AllOf | AnyOf):
+        return type(condition)(tuple(map(_limit_to_present, condition.parts)))
+    if isinstance(condition, Count) and condition.what == "votes_cast":
+        return replace(condition, what=VOTING)
+    return condition
+
+
 def build_quorums(form: QuorumForm, ground: Ground) -> Quorums:
     """Build the quorum rules, with any fallback, from their written form."""
-    rules = tuple(build_rule(rule, ground) for rule in (form.to_meet, form.to_decide) if rule is not None)
-    to_go_on = None if form.to_go_on is None else build_rule(form.to_go_on, ground)
+    rules = tuple(build_quorum_rule(rule, ground) for rule in (form.to_meet, form.to_decide) if rule is not None)
+    to_go_on = None if form.to_go_on is None else build_quorum_rule(form.to_go_on, ground)
     needs = Quorums(rules=rules, without=form.without, to_go_on=to_go_on, missed=form.missed)
     instead = form.fallback
     if instead is None:
         return needs
     fallback = Fallback(
-        rule=build_rule(instead, ground),
+        rule=build_quorum_rule(instead, ground),
         from_attempt=instead.from_attempt,
         vote=None if instead.vote is None else build_rule(instead.vote, ground),
         needs_ratification=instead.needs_ratification,
@@ -236,7 +250,6 @@ def full_strength(ground: Ground) -> Sets:
     everybody = frozenset(ground.seats)
     sets: dict[str, frozenset[str]] = dict.fromkeys((*HEADS, *VOTES), frozenset())
     sets.update(dict.fromkeys(("seats", "in_post", "present", IN_PERSON), everybody))
-    sets.update(
-        dict.fromkeys(("eligible", "entitled", "silent", "votes_cast", "responded", "votes_present"), ground.units)
-    )
+    votes = ("eligible", "entitled", "silent", "votes_cast", VOTING, "responded", "votes_present")
+    sets.update(dict.fromkeys(votes, ground.units))
     return sets

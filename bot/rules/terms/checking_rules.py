@@ -14,6 +14,8 @@ from bot.rules.schema.rule_slots import ConditionForm, RuleForm, WhoForm
 
 PARTS = ("for", "against", "abstain", "silent", "absent", "recused", "vacant")
 """The sets of which a share above 1 may be taken, as in "twice as many for as against"."""
+VOTES_CAST = "votes_cast"
+"""The only set of votes that a quorum can count."""
 
 
 def unknown(path: Path, word: str, known: Iterable[str], what: str) -> Iterator[Problem]:
@@ -32,9 +34,9 @@ def parts_of(form: ConditionForm) -> Iterator[tuple[Path, ConditionForm]]:
 
 
 def rule_problems(form: TermsForm, path: Path, rule: RuleForm) -> Iterator[Problem]:
-    """Yield the problems with the rule at `path`. A quorum may count only heads, and a vote either heads or votes."""
-    heads = "quorum" in path and path[-1] != "vote"
-    yield from _check_condition(form, (*path, "rule"), rule.rule, HEADS if heads else (*VOTES, *HEADS))
+    """Yield the problems with the rule at `path`. A quorum counts heads or the votes cast, and a vote any set."""
+    is_quorum = "quorum" in path and path[-1] != "vote"
+    yield from _check_condition(form, (*path, "rule"), rule.rule, HEADS if is_quorum else (*VOTES, *HEADS))
     if not rule.clause and not rule.reading:
         yield Problem(path, "must name its clause or its reading")
 
@@ -75,12 +77,14 @@ def _list_thresholds(condition: ConditionForm) -> list[object]:
 def _check_comparison(
     form: TermsForm, path: Path, condition: ConditionForm, sets: tuple[str, ...]
 ) -> Iterator[Problem]:
-    for name, word in (("count", condition.count), ("of", condition.of)):
+    is_quorum_of_votes = sets == HEADS and condition.count == VOTES_CAST
+    countable = tuple(dict.fromkeys((*sets, VOTES_CAST)))
+    for name, word, known in (("count", condition.count, countable), ("of", condition.of, sets)):
         parts = () if word is None else tuple(word.split(SUM))
         for part in parts:
-            if part not in sets:
-                hint = "cannot be counted here; use one of: " + ", ".join(sets)
-                yield Problem((*path, name), hint, part, near(part, sets))
+            if part not in known:
+                hint = "cannot be counted here; use one of: " + ", ".join(known)
+                yield Problem((*path, name), hint, part, near(part, known))
         if len({part in HEADS for part in parts}) > 1:
             yield Problem((*path, name), "mixes attendance and votes", ", ".join(parts))
     thresholds = _list_thresholds(condition)
@@ -90,7 +94,7 @@ def _check_comparison(
         yield Problem(path, "a share needs `of`, and a number must not have it", str(thresholds[0]))
     else:
         yield from _check_share(path, condition, thresholds[0])
-    yield from _check_measure(form, path, condition)
+    yield from (_check_quorum_of_votes if is_quorum_of_votes else _check_measure)(form, path, condition)
     for name, counted, who in (("who", condition.count, condition.who), ("of_who", condition.of, condition.of_who)):
         yield from who_problems(form, (*path, name), who, counts_present=name == "who" and counted == "present")
         of_organisations = form.ballots.unit == "organisation" and counted is not None and not is_of_heads(counted)
@@ -100,6 +104,15 @@ def _check_comparison(
         yield from unknown(
             (*path, "reading"), condition.reading, (reading.name for reading in form.readings), "reading"
         )
+
+
+def _check_quorum_of_votes(form: TermsForm, path: Path, condition: ConditionForm) -> Iterator[Problem]:
+    """It must be a plain minimum. Any other rule could show who abstained, or be met by staying away."""
+    is_maximum = condition.at_most is not None or condition.fewer_than is not None or "not" in path
+    if is_maximum or condition.who or condition.each or condition.by:
+        yield Problem(path, "a quorum of votes_cast must be a minimum, without who, each or by")
+    if form.ballots.unit == "organisation" and condition.of and condition.each_organisation_at_most != 1:
+        yield Problem(path, "votes are by organisation, so this share needs each_organisation_at_most: 1")
 
 
 def _check_share(path: Path, condition: ConditionForm, threshold: object) -> Iterator[Problem]:

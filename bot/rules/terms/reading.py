@@ -113,7 +113,7 @@ def _assemble(form: TermsForm, source: bytes, fill: Mapping[str, object], editio
     blanks = _blanks(form, ground, fill)
     classes = _build_classes(form, ground, blanks)
     to_meet, to_decide = (
-        None if rule is None else building.build_rule(rule, ground)
+        None if rule is None else building.build_quorum_rule(rule, ground)
         for rule in (form.quorum.to_meet, form.quorum.to_decide)
     )
     by_channel = {

@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING
 
 from bot.rules.decision.franchise import build_roll, build_sets
 from bot.rules.decision.lodged import can_cast_free_proxy
-from bot.rules.decision.quorum import Quorum, resolve_rules
+from bot.rules.decision.quorum import Quorum
+from bot.rules.decision.quorum_of_votes import count_attendance
 from bot.rules.engine.decide import judge_votes
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Ballot, Capacity, Choice, Record, Ruling
@@ -38,7 +39,7 @@ def quorum_at(terms: Terms, house: MeetingFacts, *, decision_class: str = "", re
         record = assemble_roll(house).to_record(kind.id)
     terms = as_for(terms, kind.id)
     sets = build_sets(terms, build_roll(terms, record))
-    return resolve_rules(terms, kind, record, sets).quorum
+    return count_attendance(terms, kind, record, sets)
 
 
 def inquorate(tx: Transaction, house: MeetingFacts, item: AgendaItem, decision_class: str) -> Finding | None:

@@ -1130,6 +1130,15 @@ finding-quorum-organisations = Mae angen { $each } aelod â phleidlais o bob sef
     [0] Mae digon o bob un
    *[other] Nid oes digon o’r rhain: { $missing }
  }
+finding-quorum-votes = { $counted ->
+    [possible] Caiff { $present } o’r rhai sy’n bresennol bleidleisio. Mae angen i { $needed } bleidleisio o blaid neu yn erbyn i gael cworwm
+    [consensus] Cymerodd { $present } ran heb ymatal. Rhaid i { $needed } wneud hynny i gael cworwm
+    [hidden] Mae { $present } wedi ymateb hyd yma. Mae angen i { $needed } bleidleisio o blaid neu yn erbyn i gael cworwm, ac ni ddangosir eto faint sy’n ymatal
+   *[cast] { $present ->
+        [0] Ni phleidleisiodd neb
+       *[other] Pleidleisiodd { $present }
+     } o blaid neu yn erbyn gan gyfrif tuag at y cworwm. Mae angen { $needed }
+ }
 finding-inquorate = Nid oedd cworwm, felly ni ellid penderfynu
 finding-quorum-fallback = { $met ->
     [yes] Ni chafwyd y cworwm arferol, ond mae’r rheolau’n caniatáu un llai yma

@@ -47,6 +47,7 @@ figures-votes = { $for } o blaid, { $against } yn erbyn{ $abstain ->
 figures-needed = { $figures } (angen { $needed })
 figures-turnout = { $count } aelod { $how ->
     [present] yn bresennol
+    [for-or-against] wedi pleidleisio o blaid neu yn erbyn
     [responded] wedi ymateb
    *[voted] wedi pleidleisio
  }

@@ -460,6 +460,7 @@ rule-deputies-not-counted = { $deputies }: ddim yn cyfrif tuag at y cworwm
 
 rule-count = { $amount } { $what ->
     [present] yn bresennol
+    [voting] yn pleidleisio o blaid neu yn erbyn
     [against] yn erbyn
    *[for] o blaid
  }

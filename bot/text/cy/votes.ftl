@@ -70,6 +70,8 @@ card-quorum-count = Dim cworwm nes bydd { $count } arall { $stage ->
     [consensus] wedi ymateb
    *[vote] wedi pleidleisio
  }
+card-quorum-votes = Mae angen i { $count } bleidleisio o blaid neu yn erbyn i gael cworwm
+card-quorum-votes-short = Dim cworwm nes bydd { $count } arall wedi pleidleisio o blaid neu yn erbyn
 card-quorum-other = Dim cworwm eto
 card-conflict = { $count ->
     [one] Mae { $who } wedi datgan buddiant. Yn aros am ddyfarniad.

@@ -1245,6 +1245,15 @@ finding-quorum-organisations = The quorum needs { $each ->
     [0] This is met for each
    *[other] This is not met for { $missing }
  }
+finding-quorum-votes = { $counted ->
+    [possible] { $present } of those present can vote. A quorum needs { $needed } to vote for or against
+    [consensus] { $present } took part without abstaining. { $needed } must do so for a quorum
+    [hidden] { $present } responded so far. A quorum needs { $needed } to vote for or against, and abstentions are not shown yet
+   *[cast] { $present ->
+        [0] No one
+       *[other] { $present }
+     } voted for or against and counted towards the quorum, which needs { $needed }
+ }
 finding-inquorate = Not quorate, so no decision could be made
 finding-quorum-fallback = { $met ->
     [yes] The usual quorum was not met, but the rules allow a smaller one here

@@ -51,6 +51,7 @@ figures-turnout = { $count ->
    *[other] { $count } members
  } { $how ->
     [present] present
+    [for-or-against] voted for or against
     [responded] responded
    *[voted] voted
  }

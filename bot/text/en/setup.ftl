@@ -481,6 +481,7 @@ rule-deputies-not-counted = { $deputies } don’t count towards the quorum
 
 rule-count = { $amount } { $what ->
     [present] present
+    [voting] voting for or against
     [against] against
    *[for] in favour
  }

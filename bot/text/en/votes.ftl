@@ -91,6 +91,11 @@ card-quorum-count = Not quorate until { $count } more { $stage ->
        *[other] vote
      }
  }
+card-quorum-votes = A quorum needs { $count } to vote for or against
+card-quorum-votes-short = Not quorate until { $count } more { $count ->
+    [one] votes
+   *[other] vote
+ } for or against
 card-quorum-other = Not quorate yet
 card-conflict = { $count ->
     [one] { $who } has declared an interest. Ruling awaited.

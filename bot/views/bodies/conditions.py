@@ -11,7 +11,7 @@ from bot.rules.editing.voteless import is_counting_voteless
 from bot.rules.editing.voters import count_full_turnout
 from bot.rules.facts.comparing import Count, Op
 from bot.rules.facts.conditions import AllOf, AnyOf, Condition, NotOf, counts
-from bot.rules.facts.sets import SUM, is_of_heads
+from bot.rules.facts.sets import SUM, VOTING, is_of_heads
 from bot.rules.terms.titles import each
 from bot.text import body_words, own
 from bot.text.naming import count_titles, title_of
@@ -122,7 +122,7 @@ class Describer:
         amount = self._describe_number(count) if is_number or has_formula else self._describe_share(count)
         if self.is_quorum and count.what == "present" and is_number:
             phrase = amount
-        elif count.what in {"present", "for", "against"}:
+        elif count.what in {"present", "for", "against", VOTING}:
             phrase = say("rule-count", what=count.what, amount=amount)
         else:
             phrase = say("rule-count-other", amount=amount, counted=self._name_set(count.what))

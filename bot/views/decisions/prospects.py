@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
     from bot.text import Words
 
-PLAIN = frozenset({"heads", "office"})
+PLAIN = frozenset({"heads", "office", "votes"})
 """The quorum requirements that the main quorum line already covers."""
 
 

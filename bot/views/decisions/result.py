@@ -24,7 +24,7 @@ from bot.views.decisions.layout import Quote, compose_about, get_cost
 from bot.views.decisions.next_steps import NextSteps
 from bot.views.decisions.number_needed import explain_need
 from bot.views.decisions.status import choose_casting_key, get_headline
-from bot.views.decisions.tallies import describe_figures
+from bot.views.decisions.tallies import describe_figures, find_too_few_votes
 from bot.views.decisions.ties import (
     describe_declined_casting,
     explain_tie,
@@ -101,6 +101,7 @@ def list_notes(brief: DecisionBrief, outcome: Outcome, words: Words) -> list[str
     if has_casting_vote(outcome) and brief.status.state is not State.CASTING_VOTE:
         return [words.say(choose_casting_key("result-on-casting-vote", brief), **body_words(brief.terms))]
     is_short = outcome.present is not None and outcome.quorum is not None and outcome.present < outcome.quorum
+    is_short = is_short or find_too_few_votes(outcome) is not None
     has_enough = outcome.needed is not None and outcome.votes_for >= outcome.needed
     if (outcome.result is Result.INQUORATE and not is_short) or (outcome.result is Result.LOST and has_enough):
         unmet = (finding for finding in list_reasons(brief, outcome) if is_unmet_reason(finding))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.rules.decision.quorum_of_votes import find_votes_needed
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Choice
 from bot.rules.forecast.ratified import count_present, count_proxy_votes
@@ -12,7 +13,7 @@ from bot.text import holder_of, own
 from bot.views.decisions.ties import TIES
 
 if TYPE_CHECKING:
-    from bot.rules.facts.findings import Outcome
+    from bot.rules.facts.findings import Finding, Outcome
     from bot.rules.facts.record import MeetingVote
     from bot.rules.terms.parts import Terms
     from bot.services.read_models.decision import DecisionBrief
@@ -29,6 +30,9 @@ def describe_figures(brief: DecisionBrief, outcome: Outcome, words: Words, *, ne
     if outcome.present is None or (outcome.result is Result.UNDETERMINED and not is_unconfirmed):
         return ""
     if outcome.result is Result.INQUORATE:
+        if (cast := find_too_few_votes(outcome)) is not None:
+            turnout = words.say("figures-turnout", count=cast.facts["present"], how="for-or-against")
+            return words.say("figures-needed", figures=turnout, needed=cast.facts["needed"])
         how = "present" if brief.room is not None else "responded" if brief.consenting else "voted"
         turnout = words.say("figures-turnout", count=outcome.present, how=how)
         if outcome.quorum is not None and outcome.present < outcome.quorum:
@@ -47,6 +51,12 @@ def describe_figures(brief: DecisionBrief, outcome: Outcome, words: Words, *, ne
     if needed and explains_result(outcome) and brief.status.state is not State.TIE_FALLS:
         return words.say("figures-needed", figures=figures, needed=outcome.needed)
     return figures
+
+
+def find_too_few_votes(outcome: Outcome) -> Finding | None:
+    """Return the finding that too few voted for or against, under a quorum that counts only them."""
+    votes = find_votes_needed(outcome.findings)
+    return votes if votes is not None and not votes.met and votes.facts["counted"] == "cast" else None
 
 
 def describe_agreement(outcome: Outcome, words: Words) -> str:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.rules.decision.quorum_of_votes import find_votes_needed
 from bot.text import Words, body_words, holder_of
 from bot.text.naming import name_group
 from bot.views.decisions.presence import count_turnout
@@ -34,8 +35,11 @@ def list_quorum_risks(
     With `offices_only`, list every officer whom it lacks, and nothing else. With `in_full`, leave nothing out.
     """
     outlook = brief.outlook
-    if outlook is None or outlook.quorate is not False:
+    if outlook is None:
         return []
+    votes = [] if offices_only else list_votes_needed(brief, words)
+    if outlook.quorate is not False:
+        return votes
     needed = None if in_full or brief.room is not None else outlook.needed
     in_person = 0 if needed is None else needed - len(by_proxy(brief))
     needs_everyone = in_person > 0 and in_person == outlook.base
@@ -52,7 +56,19 @@ def list_quorum_risks(
         risks.append(words.say("card-quorum-count", count=outlook.missing_heads, stage=stage))
     if not risks and not needs_everyone and _lacks_a_group(outlook):
         risks.append(_describe_missing_groups(outlook, brief, words))
-    return risks
+    return [*risks, *votes]
+
+
+def list_votes_needed(brief: DecisionBrief, words: Words) -> list[str]:
+    """Say how many must vote for or against, if the quorum counts only them and they are not known to be enough."""
+    outlook = brief.outlook
+    finding = None if outlook is None or brief.needs_no_vote else find_votes_needed(outlook.findings)
+    if outlook is None or finding is None or (outlook.quorate and brief.room is None):
+        return []
+    needed, present = (int(str(finding.facts[name])) for name in ("needed", "present"))
+    if finding.facts["counted"] != "cast":
+        return [words.say("card-quorum-votes", count=needed)]
+    return [words.say("card-quorum-votes-short", count=needed - present)] if present < needed else []
 
 
 def _describe_missing_office(brief: DecisionBrief, office: str, state: str, stage: str, words: Words) -> str:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.rules.decision.quorum_of_votes import find_votes_needed
 from bot.rules.facts.findings import Outcome, Result
 from bot.text import Words, body_words, holder_of, own, stress, title_of
 from bot.views.decisions.hindrances import in_dispute
@@ -112,6 +113,8 @@ def quorum_so_far(brief: DecisionBrief, words: Words) -> str:
         return ""
     if outlook.quorate:
         return words.say("quorum-reached")
+    if outlook.quorate is None and (votes := find_votes_needed(outlook.findings)) is not None:
+        return words.say("full-stop", sentence=words.say("card-quorum-votes", count=votes.facts["needed"]))
     by_state, own_words = _group_missing_offices(brief, outlook.missing_offices, words), body_words(brief.terms)
     barred = by_state.pop("-out", [])
     missing = words.listing(

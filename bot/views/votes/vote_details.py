@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.periods import discussion
+from bot.rules.decision.quorum_of_votes import find_votes_needed
 from bot.text import Words, body_words, holder_of, own_lines, strong
 from bot.views.components.blocks import (
     PIECE,
@@ -143,7 +144,8 @@ def _describe_quorum(brief: DecisionBrief, words: Words) -> list[str]:
             "needed": outlook.quorum,
             "cited": words.cited(next((finding.clause for finding in reversed(deciding)), "")),
         }
-        lines.append(words.say("details-quorum-met" if outlook.quorate else "details-quorum-not-met", **facts))
+        if outlook.quorate is not None or find_votes_needed(outlook.findings) is None:
+            lines.append(words.say("details-quorum-met" if outlook.quorate else "details-quorum-not-met", **facts))
     elif outlook.quorate is False:
         lines.append(words.say("card-quorum-other"))
     other_rules = [

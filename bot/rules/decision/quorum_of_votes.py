@@ -1,0 +1,64 @@
+"""Check a quorum of those who vote for or against, where their votes are not cast yet or are secret."""
+
+from __future__ import annotations
+
+from collections import ChainMap
+from dataclasses import replace
+from typing import Literal, cast
+
+from bot.rules.decision.quorum import QUORUM_VOTES, InForce, Quorum, resolve_rules
+from bot.rules.facts.findings import Finding
+from bot.rules.facts.record import Channel, Record
+from bot.rules.facts.sets import MAY_VOTE, VOTING, Sets
+from bot.rules.terms.parts import DecisionClass, Terms
+
+Counted = Literal["cast", "consensus", "possible", "hidden"]
+"""The votes for and against, those who did not abstain, those in the room who can vote, or secret responses."""
+
+
+def count_attendance(terms: Terms, kind: DecisionClass, record: Record, sets: Sets) -> Quorum:
+    """Return a meeting's quorum apart from any vote. It is enough that those present could cast the votes it needs."""
+    quorum = label_votes(resolve_rules(terms, kind, record, _with_voting(sets, sets[MAY_VOTE])).quorum, "possible")
+    votes = [finding for finding in quorum.findings if finding.code == QUORUM_VOTES]
+    telling = [finding for finding in votes if finding.met is quorum.met] or (votes if quorum.needed is None else [])
+    if not telling:
+        return quorum
+    needed, present = max((int(str(found.facts["needed"])), int(str(found.facts["present"]))) for found in telling)
+    do_heads_decide = (quorum.needed or 0) >= needed and (quorum.present >= (quorum.needed or 0)) is quorum.met
+    return quorum if do_heads_decide else quorum._replace(present=present, needed=needed)
+
+
+def resolve_rules_so_far(terms: Terms, kind: DecisionClass, record: Record, sets: Sets) -> tuple[InForce, Sets]:
+    """Return the rules in force during a vote, and the sets that were counted. Neither reveals a secret abstention.
+
+    If the quorum depends on whether a secret vote is an abstention, it is neither met nor missed.
+    """
+    if record.channel is not Channel.MEETING and terms.ballots.shown == "as-cast":
+        return resolve_rules(terms, kind, record, sets), sets
+    most = _with_voting(sets, sets[MAY_VOTE])
+    rules = resolve_rules(terms, kind, record, most)
+    quorum = label_votes(rules.quorum, "possible" if record.channel is Channel.MEETING else "hidden")
+    if record.channel is not Channel.MEETING and quorum.met and find_votes_needed(quorum.findings):
+        fewest = _with_voting(sets, frozenset())
+        quorum = quorum._replace(met=resolve_rules(terms, kind, record, fewest).quorum.met or None)
+    return rules._replace(quorum=quorum), most
+
+
+def find_votes_needed(findings: tuple[Finding, ...]) -> Finding | None:
+    """Return the finding on the largest number of votes for or against that a quorum needs, if it counts them."""
+    votes = (finding for finding in findings if finding.code == QUORUM_VOTES)
+    return max(votes, key=lambda finding: int(str(finding.facts["needed"])), default=None)
+
+
+def _with_voting(sets: Sets, voting: frozenset[str]) -> Sets:
+    """Replace one set without copying the others, some of which are only worked out when they are read."""
+    return ChainMap({VOTING: voting}, cast("dict[str, frozenset[str]]", sets))
+
+
+def label_votes(quorum: Quorum, counted: Counted) -> Quorum:
+    """Record in each finding on a quorum of votes what it counted."""
+    findings = tuple(
+        replace(finding, facts={**finding.facts, "counted": counted}) if finding.code == QUORUM_VOTES else finding
+        for finding in quorum.findings
+    )
+    return quorum._replace(findings=findings)
