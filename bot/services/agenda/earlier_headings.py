@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING
 
 from bot.services.agenda.carried_parts import carry_heading, find_heading
 from bot.services.agenda.items import is_automatic, lies_ahead
-from bot.services.agenda.sub_items import list_unstored, set_heading
+from bot.services.agenda.stranded_letters import list_earlier_headings
+from bot.services.agenda.sub_items import set_heading
 from storage.facts import Act, ItemKind, SittingState
 
 if TYPE_CHECKING:
@@ -25,7 +26,9 @@ class StoreEarlierHeadings:
 
 def has_unstored_headings(tx: Transaction, query: StoreEarlierHeadings) -> bool:
     meetings = _list_open_meetings(tx, query.body)
-    return any(list_unstored(tx.items(meeting)) or any(_list_carried_parts(tx, meeting)) for meeting in meetings)
+    return any(
+        list_earlier_headings(tx, tx.items(meeting)) or any(_list_carried_parts(tx, meeting)) for meeting in meetings
+    )
 
 
 def store_earlier_headings(tx: Transaction, command: StoreEarlierHeadings) -> bool:
@@ -33,7 +36,7 @@ def store_earlier_headings(tx: Transaction, command: StoreEarlierHeadings) -> bo
     for meeting in meetings:
         tx.lock_meeting(meeting)
     carried = [pair for meeting in meetings for pair in _list_carried_parts(tx, meeting)]
-    numbered = [pair for meeting in meetings for pair in list_unstored(tx.items(meeting))]
+    numbered = [pair for meeting in meetings for pair in list_earlier_headings(tx, tx.items(meeting))]
     for source, copy in carried:
         carry_heading(tx, source, copy)
     for item, heading in numbered:

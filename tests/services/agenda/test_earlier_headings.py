@@ -8,13 +8,15 @@ from bot.cli.command import main
 from bot.jobs import store_outstanding_headings
 from bot.rules.facts.record import Ruling
 from bot.services.agenda import carried_parts, sub_items
+from bot.services.meetings.agenda_editing import AddItems, add_items
 from tests.services.agenda.helpers import sub_items as parts
 from tests.services.agenda.helpers.pasted import finish
 from tests.storage.released import moor
 from tests.storage.released.kept import upgraded
 from tests.support.services.corrections.correcting import confirm, correct, get_count, never_there
-from tests.support.services.meeting_world import called, gathered
-from tests.support.services.meetings.proxy_world import lodge, start
+from tests.support.services.meeting_world import LEAD, called, gathered
+from tests.support.services.meetings.proxy_world import lodge, start, write
+from tests.support.services.secrecy.months import accepted
 from tests.support.services.write_up_world import enter_motion
 from tests.support.storage.raw import count, execute
 
@@ -52,6 +54,46 @@ def test_an_agenda_that_was_sent_gets_its_safeguards_once(tmp_path):
     assert main(["migrate", "--database", url]) == 0
     assert count(url, "events") == events
     assert main(["verify", "--database", url]) == 0
+
+
+async def move_to_part_two_alone(world, meeting, title):
+    """Store the agenda as 0.4.0 left it after a heading was made confidential."""
+    items = await parts.read_items(world, meeting)
+
+    def move(tx):
+        for item in items.values():
+            tx.update_item(item.id, has_current_numbering=None, can_be_unnumbered=None)
+        tx.update_item(items[title].id, confidential="Personal", place=100)
+
+    await write(world, move)
+
+
+@pytest.mark.parametrize("is_added_later", [False, True])
+@pytest.mark.parametrize(
+    ("agenda", "headings"),
+    [
+        ("3. Hall\n3.1 Roof\n4. Staff\na) Pay\nb) Grievance", {"Roof": "Hall", "Pay": "Staff", "Grievance": "Staff"}),
+        ("3. Hall\na) Roof\n4. Staff\na) Pay\ni) Bonus", {"Roof": "Hall", "Pay": "Staff", "Bonus": "Pay"}),
+        ("3. Staff\na) Pay\n4. Hall\na) Roof", {"Roof": "Hall", "Pay": "Staff"}),
+        ("3. Hall\na) Roof\n4. Staff\n5. Fete", {"Roof": "Hall"}),
+    ],
+)
+async def test_letters_that_were_left_in_part_one_follow_their_own_heading(
+    world, upgrade, agenda, headings, is_added_later
+):
+    meeting = await called(world, matters="1. Fundraising" if is_added_later else agenda)
+    if is_added_later:
+        accepted(await world.do(add_items, AddItems, LEAD, meeting=meeting, titles=agenda))
+    await moor.rule_out(world, "gp", await parts.find(world, meeting, "Hall"))
+    await moor.rule_out(world, "dental", await parts.find(world, meeting, "Staff"))
+    await move_to_part_two_alone(world, meeting, "Staff")
+    await upgrade()
+    assert await parts.read_headings(world, meeting) == headings
+    assert set(await parts.list_confidential(world, meeting)) == {"Staff", *headings} - {"Roof"}
+    for title in headings:
+        item = await parts.find(world, meeting, title)
+        barred = [entry.seat for entry in await world.look(lambda tx, item=item: tx.item_conflicts(meeting, item))]
+        assert barred == ["gp" if title == "Roof" else "dental"]
 
 
 async def test_a_part_that_was_already_carried_forward_gets_its_headings_ruling(world, upgrade):
