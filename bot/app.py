@@ -117,6 +117,8 @@ class Quorate:
         await start_store(self.store, self.settings.database_url)
         self.clock.by = self.store.time
         self._on_stop(CLOSE_SECONDS, self.store.stop)
+        await self.store.refuse_unfinished_restore()
+        await self.store.mark_in_use()
         await store_outstanding_minutes(self.store)
         await store_outstanding_headings(self.store)
         await store_outstanding_states(self.store)

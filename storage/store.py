@@ -15,6 +15,7 @@ from storage.database.disk import is_disk_full
 from storage.database.engine import Engine, Work
 from storage.database.failures import NotStoredError
 from storage.database.grants import grant, require_role
+from storage.database.reloading import record_location, refuse_reloaded
 from storage.database.schema import refuse_newer, require_current
 from storage.database.sqlite import SqliteEngine
 from storage.facts import Act, Body, Decision, OutboxMessage
@@ -93,6 +94,14 @@ class Store:
         await asyncio.to_thread(lambda: require_current(read_revisions(self._engine.database)))
         await self._engine.start(self._messages_queued.set)
         self._running = True
+
+    async def refuse_unfinished_restore(self) -> None:
+        """Raise UnfinishedRestoreError if this is known to be a backup that `pg_restore` loaded."""
+        await asyncio.to_thread(refuse_reloaded, self._engine.database)
+
+    async def mark_in_use(self) -> None:
+        """Record that this is the current database, so that a backup of it is recognised."""
+        await asyncio.to_thread(record_location, self._engine.database)
 
     async def stop(self) -> None:
         """Refuse new work, and wait up to ten seconds for transactions in flight."""

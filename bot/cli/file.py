@@ -86,6 +86,7 @@ def _check_options(wanted: Wanted) -> str:
 async def _write_in_each_workspace(store: Store, wanted: Wanted, to: tuple[TextIO, TextIO]) -> int:
     if not wanted.body:
         raise CommandError(words().say("replay-no-body", body=wanted.body))
+    await store.refuse_unfinished_restore()
     bodies = await find_bodies(store, wanted.body, wanted.team)
     await store_outstanding_minutes(store, bodies, strict=True)
     return max([await write_for(store, body.team, wanted, len(bodies) > 1, to) for body in bodies])

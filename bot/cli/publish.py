@@ -52,6 +52,7 @@ def publish(body: str, folder: Path, *, database: str, out: TextIO, err: TextIO,
     async def run(store: Store) -> int:
         committee = await find_body(store, body, team)
         await store_outstanding_minutes(store, [committee], strict=True)
+        await store.refuse_unfinished_restore()
         act = Act(team=committee.team, person="", request="", via="terminal")
         about = await store.read(site, SiteQuery(act=act, body=committee.key))
         if about is None or not about.asked.body.public:

@@ -216,4 +216,6 @@ async def _apply(database: str, steps: list[Step], *, store_minutes: bool = Fals
         if store_minutes:
             await store_outstanding_minutes(store)
             await store_outstanding_headings(store)
-        return await store.run_together(steps)
+        results = await store.run_together(steps)
+        await store.mark_in_use()
+        return results

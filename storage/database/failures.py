@@ -20,6 +20,16 @@ class NewerSchemaError(SchemaError):
         super().__init__(f"it was made by a newer version of Quorate (revision {revision}). Upgrade Quorate.")
 
 
+class UnfinishedRestoreError(SchemaError):
+    """`pg_restore` loaded the database, and no one has compared it with the one that it replaces."""
+
+    def __init__(self) -> None:
+        super().__init__(
+            "it was loaded from a backup, so it may be out of date. "
+            "Run quorate restore --after-pg-restore (see docs/administration/restoring.md)."
+        )
+
+
 class ForgetfulError(Exception):
     """The database's configuration is not durable, so committed votes could be lost."""
 

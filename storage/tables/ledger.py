@@ -197,4 +197,6 @@ class Instance(Row, table=True):
     """When a server was last known to be running. Command-line tools move `clock`, but not this."""
     disconnected_at: datetime | None = column(Instant(), nullable=True)
     """Since when every heartbeat has come from a server that could not hear Slack. None if the last one could."""
+    location: str | None = None
+    """On PostgreSQL, where the database was last in use. See `storage/database/reloading.py`."""
     __table_args__ = (holds("single", "id = 1"),)
