@@ -11,7 +11,7 @@ from functools import cache
 from importlib.metadata import version
 from typing import Any
 
-from sqlalchemy import bindparam, insert, or_, select, text, update
+from sqlalchemy import bindparam, func, insert, or_, select, text, update
 
 from storage import tables as t
 from storage.canonical import encode, moment, plain
@@ -86,6 +86,21 @@ _SELECT_LAST_OR_EARLIER = Prepared(
     .where(or_(_events.c.type == bindparam("type"), _events.c.at < bindparam("since")))
     .order_by(_events.c.seq.desc())
     .limit(1)
+)
+_LAST_EARLIER = (
+    select(_events.c.seq)
+    .where(_events.c.team == bindparam("team"), _events.c.origin == bindparam("origin"))
+    .where(_events.c.at < bindparam("since"))
+    .order_by(_events.c.seq.desc())
+    .limit(1)
+    .correlate(None)
+    .scalar_subquery()
+)
+_SELECT_BY_TYPE_SINCE = Prepared(
+    EVENTS.select()
+    .where(_events.c.team == bindparam("team"), _events.c.origin == bindparam("origin"))
+    .where(_events.c.seq > func.coalesce(_LAST_EARLIER, -1), _events.c.type == bindparam("type"))
+    .order_by(_events.c.seq)
 )
 _SELECT_STORED_MINUTES = Prepared(
     EVENTS.select().where(_events.c.origin == bindparam("origin"), text(STORES_MINUTES)).order_by(_events.c.seq)
@@ -223,6 +238,10 @@ class AuditLogQueries(OutcomeQueries):
     def entries_of(self, body: str, type: str) -> tuple[AuditEvent, ...]:  # noqa: A002 - the event's field name
         """Return the body's events of one type, earliest first."""
         return self._all(EVENTS, _SELECT_BY_TYPE, origin=self.origin(body), type=type)
+
+    def entries_since(self, body: str, kind: str, since: datetime) -> tuple[AuditEvent, ...]:
+        """Return the body's events of one type from `since` onwards, earliest first. Older events are not searched."""
+        return self._all(EVENTS, _SELECT_BY_TYPE_SINCE, origin=self.origin(body), type=kind, since=since)
 
     def pending_data(self, body: str, types: Collection[str]) -> list[Mapping[str, Any]]:
         """Return the data of the events of these types that this transaction has logged. `entries_of` lacks them."""

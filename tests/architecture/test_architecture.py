@@ -138,6 +138,7 @@ def test_only_the_attendance_modules_and_the_accounts_of_its_history_read_the_ra
     assert {_name(path) for path in SOURCES if reads.search(path.read_text(encoding="utf-8"))} == {
         "bot/services/people/attendance.py",
         "bot/services/people/came.py",
+        "bot/services/meetings/earlier_lists.py",
         "bot/services/people/room.py",
         "bot/services/people/seats.py",
         "bot/services/people/secretaries.py",

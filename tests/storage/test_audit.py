@@ -196,3 +196,14 @@ async def test_an_event_is_found_since_its_own_time_but_not_since_a_later_one(ev
 
     assert await voting.read(search, Do(act=act())) == [True, True, False]
     assert not await voting.read(lambda tx, _: tx.has_event_since(BODY, "other", first.at), Do(act=act()))
+
+
+async def test_events_are_listed_since_their_own_time_but_not_since_a_later_one(events, voting):
+    last, tick = events[-1], timedelta(microseconds=1)
+
+    def search(tx, _):
+        return [last in tx.entries_since(BODY, last.type, last.at + step * tick) for step in (-1, 0, 1)]
+
+    assert await voting.read(search, Do(act=act())) == [True, True, False]
+    listed = await voting.read(lambda tx, _: tx.entries_since(BODY, last.type, events[0].at), Do(act=act()))
+    assert list(listed) == [event for event in events if event.type == last.type]

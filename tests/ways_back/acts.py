@@ -95,6 +95,7 @@ _UNDONE = {
     "put_for_show_of_hands > save_corrections": "test_undoing.py::test_a_motion_is_struck_out_however_it_was_entered[put_for_show_of_hands]",
     "put_with_all_in_favour > save_corrections": "test_undoing.py::test_a_motion_is_struck_out_however_it_was_entered[put_with_all_in_favour]",
     "clear_hands > record_hands": "meetings/test_count_again.py::test_a_count_on_the_wrong_side_is_seen_and_entered_again_without_troubling_anyone",
+    "choose_list > choose_list": "tests/write_ups/test_who_was_there.py::test_an_answer_that_led_to_no_entry_is_asked_about_again",
     "preside > preside": "meetings/test_roll.py::test_the_lead_takes_the_chair_back_once_the_ruling_is_lifted",
     "record_casting_vote > answer_write_up": "test_undoing.py::test_a_recorded_casting_vote_is_refused",
     "ratify > save_corrections": "corrections/test_ratifications_and_privacy.py::test_a_mistaken_answer_is_put_right_once_confirmed",

@@ -25,11 +25,14 @@ from bot.services.decisions.proposal import OpenDecision
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.calling import CallMeeting, call_meeting
+from bot.services.meetings.earlier_lists import ChooseList, choose_list, offer_lists
 from bot.services.meetings.ending_votes import CloseVote, close_vote
 from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.meetings.show_of_hands import record_show_of_hands
 from bot.services.meetings.tabling import PutDecision, put_decision
+from bot.services.meetings.untouched import WriteUpAnswers
+from bot.services.people.at_meeting import load_meeting
 from bot.services.record.chosen_budget import find_preset, list_offered_budgets
 from bot.services.record.confirmers import list_confirmers
 from bot.services.record.rules_input import load_facts
@@ -48,7 +51,9 @@ from tests.support.services.world import terms_data
 from tests.write_ups.description import ZONE, Gap, Meeting, Motion
 
 NEWCOMER = "newcomer"
-QUESTIONS = frozenset({"budget-unnamed", "covers-unanswered", "replaced-unanswered", "same-matter-unanswered"})
+QUESTIONS = frozenset(
+    {"item-attendance-unknown", "budget-unnamed", "covers-unanswered", "replaced-unanswered", "same-matter-unanswered"}
+)
 """These need an answer. If they passed for refusals, two records could match only because both were empty."""
 BUDGETS = {"Old year": ("2026-04-01", "2027-03-31"), "New year": ("2027-04-01", "2028-03-31")}
 NEW_TERMS = {"cluster": {"quorum": "12"}, "pcpg": {"quorum": "13"}, "pmg": {"abstentions": "agree"}}
@@ -147,9 +152,9 @@ def begin_meeting(entry: Entry, gap: Gap | None) -> None:
             _pass_over_ratification(entry)
 
 
-def end_meeting(entry: Entry) -> None:
+def end_meeting(entry: Entry, write_up: WriteUpAnswers | None = None) -> None:
     """Close the meeting, and confirm its results."""
-    entry.require(close_meeting, CloseMeeting, entry.chair, meeting=entry.meeting, confirmed=True)
+    entry.require(close_meeting, CloseMeeting, entry.chair, meeting=entry.meeting, confirmed=True, write_up=write_up)
     _give_confirmations(entry)
 
 
@@ -244,6 +249,7 @@ def _enter_motion(entry: Entry, motion: Motion) -> None:
         entry.require(note_others, NoteOthers, SECRETARY, meeting=entry.meeting, seats=moves)
     items = database.read().items(entry.meeting)
     item = next(item.id for item in items if (item.kind, item.title) == (ItemKind.MATTER, motion.subject))
+    confirm_list(entry, item)
     if motion.withdrawn:
         entry.require(record_interest, RecordInterest, SECRETARY, item=item, person=motion.withdrawn, **INTEREST)
     service = put_decision if motion.hands is None else put_for_show_of_hands
@@ -257,6 +263,16 @@ def _enter_motion(entry: Entry, motion: Motion) -> None:
         entry.require(finish_item, FinishItem, SECRETARY, item=item)
     elif motion.hands is not None:
         record_hands(entry, put.decision, motion.hands)
+
+
+def confirm_list(entry: Entry, item: str) -> None:
+    """If a write-up asks who was present for an item, answer that it was those who are listed now."""
+    tx = entry.database.read(SECRETARY)
+    meeting = load_meeting(tx, entry.meeting, lock=False)
+    for offered in offer_lists(tx, meeting, tx.item(item)):
+        if {row.seat: row.person for row in offered.people if row.seat in meeting.holders} == meeting.there:
+            entry.require(choose_list, ChooseList, SECRETARY, item=item, key=offered.key)
+            return
 
 
 def describe_motion(motion: Motion) -> dict[str, str]:

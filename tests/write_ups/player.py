@@ -18,6 +18,7 @@ from bot.services.meetings.calling import CallMeeting, call_meeting
 from bot.services.meetings.recorded_casting import RecordCastingVote, record_casting_vote
 from bot.services.meetings.running import TakeItem, take_item
 from bot.services.meetings.tabling import PutDecision, put_decision
+from bot.services.meetings.untouched import WriteUpAnswers
 from bot.services.record.matter_links import DIFFERENT, FIELD_PREFIX
 from bot.services.record.matter_questions import list_reviewers
 from bot.services.record.outcomes import ended
@@ -37,6 +38,8 @@ class Player:
 
     recorder = ""
     """Who enters each show of hands, if not the person in the chair."""
+    closing: WriteUpAnswers | None = None
+    """The answers on the form that closes a write-up."""
 
     def __init__(self, story: Story) -> None:
         self.story = story
@@ -53,9 +56,8 @@ class Player:
             call_meeting, CallMeeting, entry.chair, body=entry.body, **NEXT_MEETING
         ).meeting
         begin_meeting(entry, self.story.gap)
-        for business in self.story.business:
-            self.take_business(business)
-        end_meeting(entry)
+        self.take_agenda()
+        end_meeting(entry, self.closing)
         self.items[self.story.later.subject] = self.add_item(self.next_meeting, self.story.later.title)
         self.review_answers()
 
@@ -99,6 +101,10 @@ class Player:
         entry = self.entry
         declared = entry.require(declare_on_item, DeclareOnItem, member, item=item, kind="financial", nature="Paid")
         entry.require(rule_on_item, RuleOnItem, entry.chair, conflict=declared.conflict, ruling=Ruling.WITHDRAW)
+
+    def take_agenda(self) -> None:
+        for business in self.story.business:
+            self.take_business(business)
 
     def take_business(self, business: Business) -> None:
         item = self.items[business.subject]

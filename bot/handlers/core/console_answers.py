@@ -70,7 +70,7 @@ async def render_current(
     stage = console.step.stage if console.step.item == position.item else None
     if position.how and stage is Stage.MOTION:
         preset = preset or {"how": position.how}
-    if stage not in (Stage.DECLARATIONS, Stage.RULING, Stage.CHAIR):
+    if stage not in (Stage.DECLARATIONS, Stage.RULING, Stage.CHAIR, Stage.LIST):
         position = replace(position, how="")
     entered = replace(entered, position=position, values=preset or entered.values)
     is_agenda = position.mode is Mode.AGENDA and console.step.stage is not Stage.START

@@ -49,6 +49,7 @@ from bot.services.meetings.attendance import NoteActing, note_acting
 from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.covered_parts import COVERS
 from bot.services.meetings.deputy_cover import NO_ONE
+from bot.services.meetings.earlier_lists import ChooseList, choose_list
 from bot.services.meetings.ending_votes import CloseVote, close_vote
 from bot.services.meetings.everybody import NobodyDeclares, nobody_declares
 from bot.services.meetings.guests_invited import NAME_LIMIT, InviteGuest, invite_guest
@@ -73,7 +74,7 @@ from bot.services.votes.show_of_hands import (
 from bot.text import body_words, own, plainly
 from bot.views.components import form
 from bot.views.components.boxes import read_boxes
-from bot.views.console import motions
+from bot.views.console import earlier_lists, motions
 from bot.views.console.business import APOLOGIES, PRESENT, WELCOME, list_apologies, list_ticked, read_start_ticks
 from bot.views.console.interest_form import render_declarer
 from bot.views.console.overtaken import write_overtaken_note
@@ -392,6 +393,10 @@ def _plan_chair(console: Console, tap: Interaction, _words: Words) -> Plan:
     return Call(preside, Preside(act=tap.act, meeting=tap.value, seat=seat, is_for_earlier_item=is_earlier))
 
 
+def _plan_list(console: Console, tap: Interaction, _words: Words) -> Plan:
+    return Call(choose_list, ChooseList(act=tap.act, item=console.step.item, key=tap.entered(earlier_lists.FIELD)))
+
+
 def _plan_declarations(_console: Console, tap: Interaction, _words: Words) -> Plan:
     is_answered = tap.entered("interests") == "none"
     return Call(nobody_declares, NobodyDeclares(act=tap.act, meeting=tap.value)) if is_answered else None
@@ -585,6 +590,7 @@ def _plan_end(_console: Console, tap: Interaction, _words: Words) -> Plan:
 _PLANNERS: Mapping[Stage, Callable[[Console, Interaction, Words], Plan]] = {
     Stage.START: _plan_start,
     Stage.CHAIR: _plan_chair,
+    Stage.LIST: _plan_list,
     Stage.DECLARATIONS: _plan_declarations,
     Stage.RULING: _plan_ruling,
     Stage.MINUTES: _plan_minutes,

@@ -411,6 +411,7 @@ CODES: Mapping[str, str] = {
     "count-disputed": "The result depends on members who say that they were wrongly counted. Facts: ref, count.",
     "not-all-voted": "Some members present have not voted, and no one has confirmed asking them. Facts: seats.",
     "proxy-not-cast": "These seats gave a free proxy that its holder has not cast. Facts: seats.",
+    "item-attendance-unknown": "A write-up is out of turn, and must say who was there for the item.",
     "item-chair-unknown": "A write-up went back past a change of chair, and must say who chaired the item.",
     "arrival-needs-correction": "Recording a member as there from the start would change what is already entered.",
     "chair-ruled-out": "The person in the chair is ruled out of the item, and must hand over first. Facts: seat.",

@@ -17,6 +17,7 @@ from bot.services.console.steps import Stage, find_step
 from bot.services.corrections.business import map_choices
 from bot.services.corrections.drafts import build_draft, load_for_correction
 from bot.services.corrections.waiting import put_slip_right
+from bot.services.meetings.earlier_lists import keep_list
 from bot.services.meetings.joined_matters import list_safeguarded_matters
 from bot.services.meetings.tabling import DecisionPut
 from bot.services.people.at_meeting import load_meeting
@@ -118,17 +119,21 @@ def _replace(tx: Transaction, command: EnterAgain, under: str) -> DecisionPut | 
         return removed
     if command.motion.item == item.id:  # It keeps its place in the order in which items were taken.
         tx.update_item(item.id, first_settled_at=item.first_settled_at or item.settled_at)
-    result = _put(tx, command, item.meeting)
+    result = _put(tx, command, item.meeting, is_same_item=command.motion.item == item.id)
     if isinstance(result, DecisionPut) and not result.result:
         hands = _copy_hands(tx, facts, result.decision, is_recorded=is_recorded)
         preset_hands(tx, item.meeting, command.motion.item, result.decision, hands)
     return result
 
 
-def _put(tx: Transaction, command: EnterAgain, ident: str) -> DecisionPut | ProgressSet | Refusal | FieldErrors:
+def _put(
+    tx: Transaction, command: EnterAgain, ident: str, *, is_same_item: bool
+) -> DecisionPut | ProgressSet | Refusal | FieldErrors:
     act, motion = command.act, command.motion
     if isinstance(opened := open_item(tx, OpenItem(act=act, item=motion.item)), Refusal):
         return opened
+    if is_same_item and (item := tx.item(motion.item)) and (meeting := load_meeting(tx, ident)):
+        keep_list(tx, meeting, item)
     waiting = set_progress(
         tx, SetProgress(act=act, item=motion.item, stage=Stage.MOTION, text=motion.text, cost=motion.amount)
     )

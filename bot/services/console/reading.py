@@ -21,6 +21,7 @@ from bot.services.decisions.amounts import money_named
 from bot.services.interests.undeclared import RegisterMatch, map_undeclared_on_items
 from bot.services.meetings.beginning import can_hand_over
 from bot.services.meetings.closing_checks import Unheard, check_may_close, still_to_ask
+from bot.services.meetings.earlier_lists import has_gone_back
 from bot.services.meetings.joined_matters import list_undoable_joins
 from bot.services.meetings.mistaken_hands import count_hands
 from bot.services.meetings.moving_items import list_moving
@@ -122,6 +123,8 @@ class Console:
     """Without a quorum, how many absent members have a proxy that the terms do not count towards it."""
     can_separate: bool = False
     """The motion was stopped after the reader linked it to other business, and they can take that back."""
+    has_gone_back: bool = False
+    """A write-up has had to say who was there for an item. It is read only for the closing form."""
     can_appoint: bool = False
     can_close_vote: bool = False
     counted: Counter[Choice] | None = None
@@ -255,7 +258,9 @@ def read_closing(tx: Transaction, query: MeetingQuery) -> tuple[Console, Unfinis
     brief = console.meeting
     if brief.open_votes or brief.reader is None or not brief.reader.may_run:
         return None
-    console = replace(console, untouched_parts=list_closing_parts(tx, meeting))
+    console = replace(
+        console, untouched_parts=list_closing_parts(tx, meeting), has_gone_back=has_gone_back(tx, meeting)
+    )
     return console, sort_for_closing(tx, meeting, console.untouched_parts, is_item_by_item=False)
 
 

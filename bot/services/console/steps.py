@@ -12,6 +12,7 @@ from bot.rules.facts.findings import Waiting
 from bot.services.agenda.declarations import undeclared
 from bot.services.agenda.summons import check_business_notified
 from bot.services.decisions.casting_vote import awaits_chair
+from bot.services.meetings.earlier_lists import EarlierList, offer_lists
 from bot.services.meetings.hand_over import list_earlier_item_chairs
 from bot.services.meetings.quorum import inquorate, inquorate_there
 from bot.services.meetings.ratification import is_awaiting_ratification
@@ -41,6 +42,8 @@ class Stage(StrEnum):
     START = "start"
     CHAIR = "chair"
     """Someone has to take the chair: no one is in it, or that person is ruled out of the item."""
+    LIST = "list"
+    """People came or went, and a write-up is out of turn, so it asks who was there for the item."""
     DECLARATIONS = "declarations"
     MINUTES = "minutes"
     RATIFICATION = "ratification"
@@ -75,6 +78,8 @@ class MeetingStep:
     """The person who takes this step. Empty if anyone who runs the meeting can. A secretary may close a vote too."""
     chairs: tuple[str, ...] = ()
     """The seats that can take the chair."""
+    lists: tuple[EarlierList, ...] = ()
+    """The lists of people who may have been there for the item."""
     is_earlier_item: bool = False
     """The chair has changed hands since a write-up skipped the item, so it asks who chaired it."""
     key: str = ""
@@ -94,6 +99,7 @@ def find_step(tx: Transaction, meeting: MeetingFacts) -> MeetingStep:
         len(tx.tabled_at(meeting.meeting.id)),
         (item.motion_text, item.motion_cost) if item and step.stage is Stage.MOTION else None,
         sorted(meeting.there.items()) if step.stage in _COUNTS_THOSE_PRESENT else None,
+        *(earlier.key for earlier in step.lists),
     )
     return replace(step, key=hashlib.sha256(repr(facts).encode()).hexdigest()[:16])
 
@@ -168,6 +174,8 @@ def _find_result_step(tx: Transaction, motion: Decision) -> MeetingStep:
 def _find_item_step(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> MeetingStep:
     if item.kind is ItemKind.DECLARATIONS:
         return MeetingStep(stage=Stage.DECLARATIONS)
+    if lists := offer_lists(tx, meeting, item):
+        return MeetingStep(stage=Stage.LIST, lists=lists)
     stage = _find_business(tx, meeting, item)
     if stage is Stage.NOTING:
         to_confirm = item.decision if item.standing == StandingItem.CONFIRMATION else ""

@@ -17,6 +17,7 @@ from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.decisions.ratification import ask_to_record, hold_answer, needs_confirming, record_answer
 from bot.services.matters.interests import list_interests, list_ruled_out
+from bot.services.meetings.earlier_lists import check_list_is_known
 from bot.services.meetings.hand_over import check_chair_is_free
 from bot.services.meetings.ratification_notices import has_notices_due, send_notices
 from bot.services.meetings.reported_attendance import (
@@ -298,7 +299,12 @@ def store_answer(tx: Transaction, checked: Checked) -> Ratified:
 def check_recorder(tx: Transaction, facts: DecisionFacts, meeting: Meeting | None, command: Ratify) -> Finding | None:
     """Return the reason why the actor cannot record this answer, or None if they can."""
     finding = _check_may_record(tx, facts, meeting, command, tx.now())
-    return finding or _check_not_ruled_out(tx, facts, meeting, command)
+    return finding or _check_not_ruled_out(tx, facts, meeting, command) or _check_list(tx, facts.decision, meeting)
+
+
+def _check_list(tx: Transaction, decision: Decision, meeting: Meeting | None) -> Finding | None:
+    held = load_meeting(tx, meeting.id, lock=False) if meeting else None
+    return check_list_is_known(tx, held, find_ratification_item(tx, decision, held.meeting)) if held else None
 
 
 def _end_item(tx: Transaction, meeting: Meeting) -> None:

@@ -41,6 +41,7 @@ from bot.services.matters.shared_interests import list_item_interests
 from bot.services.meetings.closing_checks import check_consensus
 from bot.services.meetings.covered_parts import choose_covered
 from bot.services.meetings.decided_since import check_not_decided_since, mark_later_business
+from bot.services.meetings.earlier_lists import check_list_is_known
 from bot.services.meetings.ending_votes import close_now
 from bot.services.meetings.hand_over import check_chair_is_free, check_chair_is_known
 from bot.services.meetings.joined_matters import join_item, separate_item
@@ -166,7 +167,7 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
     if item is None or meeting is None:
         return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "tabling", meeting, command.act.person) or _check_item(tx, meeting.at_item(item.id), item)
-    if finding is not None:
+    if (finding := finding or check_list_is_known(tx, meeting, item)) is not None:
         return refuse_at(tx, "decision", finding, meeting)
     if command.same_matter.get(item.matter) == DIFFERENT and separate_item(tx, meeting, item):
         item = tx.item(item.id) or item  # The form was refused after it had joined them, and the answer has changed.

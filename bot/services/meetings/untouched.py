@@ -11,6 +11,7 @@ from bot.services.agenda.items import AFTER_A_VOTE, find_imposed_state, is_autom
 from bot.services.agenda.order import is_listed
 from bot.services.matters.headings import find_followed_heading, list_parts
 from bot.services.matters.labels import label_items, list_headings
+from bot.services.meetings.earlier_lists import restore_list
 from bot.services.people.at_meeting import change, unsettled
 from bot.services.people.confidence import is_item_hidden
 from bot.services.record.decided_parts import find_deciding_motion
@@ -177,4 +178,4 @@ def finish_write_up(
         order = [item.id for item in items if is_listed(item)]
         tx.log(meeting.body.id, "slack:meeting:order-recorded", {"meeting": meeting.meeting.id, "items": order})
         meeting = change(tx, meeting, taken_order=" ".join(order))
-    return meeting if answers.is_item_by_item else change(tx, meeting, item="")
+    return meeting if answers.is_item_by_item else change(tx, restore_list(tx, meeting), item="")

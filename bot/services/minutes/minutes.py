@@ -14,6 +14,7 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
 from bot.services.common.write_ups import add_to_batch, queue_receipts
 from bot.services.decisions.meeting_denials import list_business
+from bot.services.meetings.earlier_lists import check_list_is_known
 from bot.services.meetings.quorum import inquorate_there, without_unsent, without_unsent_deputies
 from bot.services.minutes.stored import find_stored
 from bot.services.people.at_meeting import (
@@ -231,7 +232,11 @@ def _check_can_approve(tx: Transaction, approving: MeetingFacts, meeting: Meetin
         return Finding(code="approval-unconfirmed", met=False, reading="state")
     if tx.record_corrections(meeting.meeting.id, CorrectionState.WAITING):
         return not_met(meeting.terms, "corrections-waiting", "minutes")
-    return before_its_time(approving, tx.now()) or inquorate_there(approving)
+    items = (item for item in tx.items(approving.meeting.id) if item.kind is ItemKind.MINUTES)
+    item = next((item for item in items if item.decision == meeting.meeting.id), None)
+    return (
+        before_its_time(approving, tx.now()) or check_list_is_known(tx, approving, item) or inquorate_there(approving)
+    )
 
 
 def record_approval(

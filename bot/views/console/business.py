@@ -355,7 +355,7 @@ def offer_chair_to_officer(console: Console, words: Words) -> list[Block]:
     """Offer the handover once an officer has arrived. It is not made for them, because it moves the casting vote."""
     brief, seat = console.meeting, console.late_officer
     is_voting = bool(brief.open_votes) and console.step.stage is not Stage.HANDS
-    is_busy = is_voting or console.step.stage in (Stage.START, Stage.CHAIR, Stage.TIE, Stage.END)
+    is_busy = is_voting or console.step.stage in (Stage.START, Stage.CHAIR, Stage.LIST, Stage.TIE, Stage.END)
     if not seat or is_busy or not console.can_hand_over or (console.item and seat in console.item.recused):
         return []
     line = words.say("console-officer-arrived", who=who(brief, brief.holders[seat] or ""))

@@ -24,7 +24,7 @@ from bot.views.components.blocks import (
 )
 from bot.views.components.boxes import is_box, render_boxes
 from bot.views.components.form import Field
-from bot.views.console import business, motions, summons
+from bot.views.console import business, earlier_lists, motions, summons
 from bot.views.console.change_ratification import offer_ratification_change
 from bot.views.console.earlier_decisions import offer_earlier_decisions
 from bot.views.console.item_interests import offer_ruling_change, render_interests
@@ -62,6 +62,7 @@ _STEP, _WAITING = "step", "waiting"
 _RENDERERS = {
     Stage.START: business.render_start,
     Stage.CHAIR: business.render_chair,
+    Stage.LIST: earlier_lists.render_lists,
     Stage.DECLARATIONS: business.render_declarations,
     Stage.MINUTES: business.render_minutes,
     Stage.RATIFICATION: business.render_ratification,
@@ -228,7 +229,9 @@ def _render_top(console: Console, words: Words) -> Iterator[Block]:
     motion = next(iter(brief.open_votes), None)
     quorum = (motion and motion.quorum) or (item and item.quorum) or brief.quorum
     facts = [heading(brief, words) if brief.is_recorded_afterwards else own(brief.body.name, MAX_NAME)]
-    facts += [] if stage is Stage.NOT_QUORATE else [strong(describe_item_quorum(quorum, brief.quorum, words))]
+    facts += (
+        [] if stage in (Stage.NOT_QUORATE, Stage.LIST) else [strong(describe_item_quorum(quorum, brief.quorum, words))]
+    )
     facts += [words.say("console-part-two")] if console.is_confidential else []
     yield context(" · ".join(facts), marked=True)
     if item is not None:

@@ -39,7 +39,7 @@ def render_closing(console: Console, unfinished: Unfinished, words: Words, notic
         *ask_about_untouched(unfinished.untouched, words),
         *ask_about_parts("closing-parts", console.untouched_parts, brief, words),
         *_describe_formal(unfinished, brief, words),
-        *_ask_about_order(brief, words),
+        *_ask_about_order(console, words),
         *render_times(brief, words),
         *(render_log(brief, words) if brief.terms.meetings.closing.financial_log else ()),
         *list_items("write-up-untouched-list", unfinished.untouched, brief, words),
@@ -57,9 +57,10 @@ def _describe_formal(unfinished: Unfinished, brief: MeetingBrief, words: Words) 
     return blocks
 
 
-def _ask_about_order(brief: MeetingBrief, words: Words) -> list[Block]:
+def _ask_about_order(console: Console, words: Words) -> list[Block]:
     """Items can be entered in any order, so that order says nothing about the meeting's until someone says so."""
-    if brief.sitting.taken_order or sort_as_taken(brief.agenda, brief) == brief.agenda:
+    brief = console.meeting
+    if brief.sitting.taken_order or (sort_as_taken(brief.agenda, brief) == brief.agenda and not console.has_gone_back):
         return []
     field = Field(name="order", label=words.say("write-up-order"))
     return [form.picked(field, list_choices("write-up-order", (_AGENDA, "entered"), words), entered=_AGENDA)]

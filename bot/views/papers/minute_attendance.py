@@ -315,7 +315,7 @@ def _describe_times(stays: Sequence[Stay], brief: MeetingBrief, words: Words) ->
     stays, moments = brief.attendance.join_swaps(stays), list_moments(brief)
     stays_on = _is_still_in_room(stays, moments, brief)
     if moments != sorted(moments):
-        stays, moments = _follow_corrected_order(stays, moments)
+        stays, moments = _follow_corrected_order(stays, _redate_declarations(moments, brief))
     since, until, is_timed = stays[0].since, stays[-1].until, not stays[-1].is_corrected
     details = []
     if since is not None and any(moment.at < since and not moment.is_vote_open for moment in moments):
@@ -388,15 +388,27 @@ def _cite_both(earlier: int, later: int, brief: MeetingBrief, words: Words) -> s
     return words.listing(cite_positions([position], brief, words) for position in (earlier, later))
 
 
+def _redate_declarations(moments: Sequence[Moment], brief: MeetingBrief) -> list[Moment]:
+    """The first motion to be entered can finish the declarations, but they had the people of the item after them."""
+    declarations = {number for number, entry in brief.agenda if entry.item.kind is ItemKind.DECLARATIONS}
+    redated = list(moments)
+    for index, moment in enumerate(moments):
+        if moment.number in declarations and any(later.at <= moment.at for later in moments[index + 1 :]):
+            redated[index] = replace(moment, at=moments[index + 1].at)
+    return redated
+
+
 def _follow_corrected_order(stays: Sequence[Stay], moments: Sequence[Moment]) -> tuple[list[Stay], list[Moment]]:
     """Renumber the times so that they follow the order of business, with the person at the same items as before."""
     start, attended = min(moment.at for moment in moments), []
     renumbered = [replace(moment, at=start + timedelta(minutes=index)) for index, moment in enumerate(moments)]
     for old, new in zip(moments, renumbered, strict=True):
         if any(stay.covers(old.at) for stay in stays):
-            until = None if new is renumbered[-1] else new.at
+            until = None if new is renumbered[-1] and stays[-1].until is None else new.at
             attended.append(replace(stays[-1], since=new.at, until=until, is_corrected=True))
-    return (attended, renumbered) if attended else (list(stays), sorted(moments))
+    if attended:
+        return attended, renumbered
+    return [stays[-1] if stays[-1].until is None else stays[0]], sorted(moments)  # They came after it all, or before.
 
 
 def _say_with_time(key: str, entered_at: datetime | None, brief: MeetingBrief, words: Words, **facts: str) -> str:

@@ -50,7 +50,9 @@ async def enter(clerk: Secretary) -> None:
     await clerk.take("Public questions")
     await clerk.note("Public questions", PAUSE)
     await clerk.take("Reports")
+    await clerk.say_who_was_present("7 present")
     await clerk.note("Reports")
+    await clerk.say_who_was_present("7 present")
     for site, supporters in (("Mill Lane", (CAT, DAN)), ("Top Field", (EVE, HAL))):
         await clerk.move(site, f"That the council objects to the houses at {site}.", "agreed", *supporters)
         await clerk.next_item()

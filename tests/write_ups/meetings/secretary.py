@@ -99,6 +99,11 @@ class Secretary(Console):
         self.taps = before + 1
         await self.submit(why="arrived or left")
 
+    async def say_who_was_present(self, people: str) -> None:
+        """Answer the question that only a write-up asks, about an item that is out of turn."""
+        if self.field("people"):
+            await self.submit(people=people)
+
     async def defer(self, title: str, **until: str) -> None:
         self.expect(title)
         await self.submit(next="deferred", **until)

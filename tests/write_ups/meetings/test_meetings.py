@@ -9,7 +9,8 @@ from tests.write_ups.meetings.playing import play
 from tests.write_ups.meetings.record import list_differences
 from tests.write_ups.meetings.stories import STORIES
 
-MAX_TAPS_FOR_A = 120
+MAX_TAPS_FOR_A = 124
+"""Four of these say who was present, because Reports is taken out of turn after a member is co-opted."""
 
 
 def test_at_least_78_of_the_84_events_need_no_workaround():

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from dataclasses import replace
 from datetime import timedelta
+from itertools import cycle
 
 from bot.services.console.entered_motions import EnteredMotion
 from bot.services.console.reading import Console, read_console
 from bot.services.console.starting import Expected
 from bot.services.console.steps import MeetingStep, Stage
+from bot.services.meetings.earlier_lists import Attender, EarlierList, Source
 from bot.services.meetings.tabling import PutDecision
 from bot.services.meetings.untouched import Unfinished
 from bot.services.people.meeting_facts import MeetingQuery
@@ -23,12 +25,20 @@ from bot.views.console.position import Mode, Position
 from bot.views.console.screen import render_console
 from bot.views.console.write_up import render_write_up
 from bot.views.console.write_up_closing import render_closing
-from storage.facts import InError, ItemConflict
+from storage.facts import InError, ItemConflict, PresenceState
 from tests.support.views import briefs as b
 from tests.support.views.meetings.meeting_briefs import HELD, HOLDERS, SAY, brief, called
 
 ITEM_AT = {Stage.DECLARATIONS: "I1", Stage.MINUTES: "I4", Stage.RATIFICATION: "I5", Stage.START: "", Stage.END: ""}
 ITEM_AT |= dict.fromkeys((Stage.TIE, Stage.CONFIRMATION, Stage.RESULT), "I3")
+
+
+def _make_lists(count):
+    people = [Attender(seat, person, PresenceState.PRESENT) for seat, person in HOLDERS.items() if person]
+    sources = cycle(Source)
+    return tuple(
+        EarlierList(source=next(sources), item="I2", people=frozenset(people[missing:])) for missing in range(count)
+    )
 
 
 def screen(meeting, stage, *, item=None, actor="", step=None, entered=None, **details):
@@ -76,6 +86,8 @@ def views(own):
     for stage in (Stage.NOT_QUORATE, Stage.TIE, Stage.END):
         yield stage.value, screen(meeting, stage)
     yield "who chaired", screen(meeting, Stage.CHAIR, step={"chairs": ("lead", "gp"), "is_earlier_item": True})
+    for label, count in (("who was there", 2), ("who was there, many lists", len(HOLDERS))):
+        yield label, screen(meeting, Stage.LIST, step={"lists": _make_lists(count)})
     yield "chair", screen(meeting, Stage.CHAIR, step={"chairs": ("gp",)})
     conflict = ItemConflict(
         team="T0", id="X1", body="B0", meeting="M0", item="I2", seat="dental", declared_by="U0DENTAL", kind="personal",
