@@ -45,8 +45,8 @@ def start_at_fixed_time(request, monkeypatch):
     offset = START - datetime.now(UTC)
     init_store, init_app = Store.__init__, Quorate.__init__
 
-    def init_store_with_offset(store, engine, own_offset=None):
-        init_store(store, engine, own_offset or (lambda: offset))
+    def init_store_with_offset(store, engine, own_offset=None, *args, **kwargs):
+        init_store(store, engine, own_offset or (lambda: offset), *args, **kwargs)
 
     def init_app_with_offset(app, settings, clock=None, *args, **kwargs):
         init_app(app, settings, clock or Clock(offset), *args, **kwargs)
