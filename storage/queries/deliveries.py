@@ -10,6 +10,7 @@ from sqlalchemy import bindparam, func, select, update
 from storage import tables as t
 from storage.database.connection import DbConnection, Prepared
 from storage.facts import Decision, OutboxMessage, PersonKind
+from storage.message_keys import is_key_of
 from storage.queries.scope import TransactionScope
 
 CARD, SIGNATURE_REQUEST = "card", "signature-request"
@@ -23,13 +24,16 @@ _has_key = (_outbox.c.team == bindparam("by_team"), _outbox.c.key == bindparam("
 _RECORD_DELIVERY = Prepared(
     update(_outbox).where(*_has_key, _outbox.c.delivered_at.is_(None)).values(delivered_at=bindparam("now"))
 )
+_RECORD_ASKING = Prepared(
+    update(_outbox).where(*_has_key, _outbox.c.asked_at.is_(None)).values(asked_at=bindparam("now"))
+)
 _SELECT_DELIVERED = Prepared(select(_outbox.c.delivered_at).where(*_has_key))
 _SELECT_OF_DECISION = Prepared(
-    select(*_outbox.c["key", "kind", "to", "delivered_at", "downtime_seconds"], _people.c.kind)
+    select(*_outbox.c["key", "kind", "to", "asked_at", "downtime_seconds"], _people.c.kind)
     .select_from(_outbox)
     .outerjoin(_people, (_people.c.team == _outbox.c.team) & (_people.c.id == _outbox.c.to))
     .where(_outbox.c.team == bindparam("by_team"), _outbox.c.decision == bindparam("by_decision"))
-    .where(_outbox.c.delivered_at.is_not(None))
+    .where(_outbox.c.asked_at.is_not(None))
 )
 _ADD_DOWNTIME = Prepared(
     update(_outbox)
@@ -72,7 +76,8 @@ def is_timed_delivery(message: OutboxMessage, sent_ts: str) -> bool:
 
 def record_delivery(link: DbConnection, team: str, key: str, now: datetime) -> None:
     """Record when a message first reached its recipient. Later edits of the message do not change that time."""
-    link.change(_RECORD_DELIVERY, by_team=team, by_key=key, now=now)
+    is_request = any(is_key_of(key, kind) for kind in REQUEST_KINDS)
+    link.change(_RECORD_ASKING if is_request else _RECORD_DELIVERY, by_team=team, by_key=key, now=now)
 
 
 def list_deliveries(link: DbConnection, team: str, decision: str) -> list[Delivery]:

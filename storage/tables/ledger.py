@@ -164,6 +164,7 @@ class Outbox(Row, table=True):
     meeting: str | None = None
     sent_hash: str = Field(sa_column=Column(String, nullable=False, server_default=text("''")))
     redraw: int = Field(sa_column=Column(Integer, nullable=False, server_default="0"))
+    asked_at: datetime | None = column(Instant(), nullable=True)
     downtime_seconds: int | None = None
     __table_args__ = (
         UniqueConstraint("team", "key"),

@@ -19,9 +19,9 @@ _opened_at = select(_decisions.c.opened_at).where(
 )
 _DELIVER = Prepared(
     update(_outbox)
-    .where(_outbox.c.team != NEIGHBOUR, _outbox.c.delivered_at.is_(None))
+    .where(_outbox.c.team != NEIGHBOUR, _outbox.c.asked_at.is_(None))
     .where(or_(*(_outbox.c.kind == kind for kind in sorted(REQUEST_KINDS))))
-    .values(delivered_at=_opened_at.scalar_subquery())
+    .values(asked_at=_opened_at.scalar_subquery())
 )
 
 

@@ -1,4 +1,4 @@
-"""Record the downtime since a request was delivered, and date the deliveries that a running period depends on."""
+"""Record when a request was delivered and the downtime since, also for those that a running period depends on."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ import sqlalchemy as sa
 from alembic import op
 
 from storage.columns import Instant
+from storage.migrations.first.columns import MOMENT
 
 revision = "0148"
 down_revision = "0147"
@@ -22,11 +23,12 @@ _SELECT_SENT = sa.text(
     "AND (o.sent_ts <> '' OR o.state = 'sent')"
 ).columns(ready_at=Instant())
 _DATE_DELIVERY = sa.text(
-    "UPDATE outbox SET delivered_at = :at, downtime_seconds = :seconds WHERE number = :number"
+    "UPDATE outbox SET asked_at = :at, downtime_seconds = :seconds WHERE number = :number"
 ).bindparams(sa.bindparam("at", type_=Instant()))
 
 
 def upgrade() -> None:
+    op.add_column("outbox", sa.Column("asked_at", MOMENT, nullable=True))
     op.add_column("outbox", sa.Column("downtime_seconds", sa.Integer(), nullable=True))
     connection = op.get_bind()
     for number, sent_ts, ready_at, state, seconds in connection.execute(_SELECT_SENT).all():
