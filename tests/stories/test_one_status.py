@@ -179,7 +179,8 @@ async def test_the_committees_page_counts_a_disputed_result(story):
     await story.press(NURSE, "vote.object")
     await story.do(Console(story.slack, NURSE, CHANNEL).submit(claim="abstain"))
     assert "Result disputed · £6,000\nDo not spend." in await story.read_result(SECOND)
-    (receipt,) = (shown(message) for message in story.slack.dms(NURSE) if SECOND in shown(message))
+    receipt, stop = (shown(message) for message in story.slack.dms(NURSE) if SECOND in shown(message))
+    assert "Stop: result disputed" in stop
     assert f"£6,000 · Result disputed · {SECOND}\nYour vote: For\nYou said the vote recorded for you is" in receipt
 
 

@@ -82,7 +82,12 @@ async def test_someone_ticked_by_mistake_no_longer_carries_spending(world, tmp_p
     accepted(await confirm(world, meeting))
     assert await get_count(world, motion) == ("lost", 8, 1)
     assert (await world.look(lambda tx: came(tx, meeting)))["medicines"] == "apologies"
-    assert await list_told(world, "result-corrected", stage="corrected") == [CHANNEL, PEOPLE["lead"], SIGNATORY]
+    assert await list_told(world, "result-corrected", stage="corrected") == [
+        CHANNEL,
+        PEOPLE["lead"],
+        SIGNATORY,
+        SECRETARY,
+    ]
     assert await list_told(world, "record-corrected") == [PEOPLE["medicines"]]
     assert await audit(world, tmp_path) == ""
 

@@ -45,6 +45,7 @@ async def test_a_member_who_cannot_start_a_vote_puts_it_on_the_next_agenda(demo)
 
 async def test_a_motion_that_speaks_of_rescinding_is_asked_which_decision_it_means(demo):
     await carry_the_clinic(demo)
+    await demo.answer("U0SIGNATORY", "Signature needed", "signature.sign")
     chair = console(demo)
     await demo.slack.command(LEAD, CHANNEL, "/quorate agenda")
     await chair.fill_in("agenda.add", title="Second thoughts")
