@@ -11,11 +11,13 @@ from bot.services.meetings.quorum import quorum_at
 from bot.services.minutes.action_numbers import find_confidential, number_actions, numbered
 from bot.services.minutes.arising import list_reported
 from bot.services.people.came import find_newcomers
+from bot.services.people.item_times import list_item_times
 from bot.services.people.proxy_instructions import Lodging, list_lodgings, load_instructions
 from bot.services.people.secretaries import find_secretaries, list_implied_secretaries
 from bot.services.people.stays import ARRIVED, Attendance, Stay, load_attendance
 from bot.services.people.unconfirmed_alternates import not_sent
 from bot.services.read_models.chairs import find_chairs
+from bot.services.record.outcomes import list_motions
 from bot.services.record.presence_denials import find_latest_denials
 from bot.services.record.roll import list_mandates, take_roll
 from storage.facts import ItemState, PresenceState
@@ -23,7 +25,7 @@ from storage.facts.around_meetings import Denies
 from storage.facts.record_corrections import CorrectionState
 
 if TYPE_CHECKING:
-    from collections.abc import Collection
+    from collections.abc import Collection, Sequence
     from datetime import datetime
 
     from bot.services.people.meeting_facts import MeetingFacts
@@ -98,6 +100,7 @@ def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
     stays = attended.attendance.stays if attended.attendance else ()
     late, _ = _find_arrivals(tx, house, without=not_sent(tx.sendings(house.meeting.id)))
     moved = {*late, *(attended.attendance.find_broken_seats() if attended.attendance else ())}
+    moved -= _find_seats_at_every_item(tx, house, stays) if house.sitting.taken_order else set()
     chair, item_chairs = find_chairs(tx, house, stays)
     following = next(iter(tx.meetings(house.body.id, after=house.meeting.held_at)), None)
     return replace(
@@ -144,6 +147,16 @@ def _was_sent_before_reopening(tx: Transaction, meeting: Meeting) -> bool:
 
     reopened = max(list_positions("slack:meeting:reopened"), default=0)
     return any(sent < reopened for sent in list_positions("slack:minutes:sent"))
+
+
+def _find_seats_at_every_item(tx: Transaction, meeting: MeetingFacts, stays: Sequence[Stay]) -> set[str]:
+    """Return the seats whose last occupant missed nothing, although entering items out of turn broke their stay."""
+    began = meeting.sitting.began_at or meeting.meeting.held_at
+    items = tx.items(meeting.meeting.id)
+    times = [at for item in items for at, _ in list_item_times(item, list_motions(tx, item), began)]
+    stayed = {(stay.seat, stay.person) for stay in stays if stay.until is None}
+    own = {key: [stay for stay in stays if (stay.seat, stay.person) == key] for key in stayed}
+    return {seat for (seat, _), rows in own.items() if all(any(row.covers(at) for row in rows) for at in times)}
 
 
 def _is_quorate_without(tx: Transaction, meeting: MeetingFacts, seats: set[str]) -> bool:

@@ -150,6 +150,8 @@ def compare(story: Story) -> Differences:
     random = Random(" ".join((*story.meeting.present, *(business.subject for business in story.business))))
     agenda = tuple(sorted(story.business, key=lambda business: business.is_confidential))  # Part II comes last.
     story = replace(story, business=agenda, gap=story.gap or Gap(delay=timedelta(days=2)))
+    if story.meeting.ratification:  # It is entered first, and would come after the items of the notice.
+        story = replace(story, is_in_notice=False)
     truth, order = make_truth(story, random), list(story.business)
     while order == list(story.business):
         random.shuffle(order)
